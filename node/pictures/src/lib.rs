@@ -6,6 +6,8 @@
 
 use std::io::Cursor;
 
+use fast_image_resize::images::{TypedImage, TypedImageRef};
+use fast_image_resize::pixels::U8x3;
 use fast_image_resize::{FilterType, ResizeAlg, ResizeOptions, Resizer};
 use image::codecs::jpeg::JpegEncoder;
 use image::imageops;
@@ -203,10 +205,14 @@ fn fit((width, height): (u32, u32), (width_max, height_max): (u32, u32)) -> (u32
 
 /// Most of the work on a picture. This library does it several times faster than `image` itself.
 fn resize(picture: &DynamicImage, (width, height): (u32, u32), filter: FilterType) -> DynamicImage {
-    let mut resized = DynamicImage::new_rgb8(width, height);
+    const IS_RGB: &str = "both have eight bits for each of three colours";
+    let mut resized = RgbImage::new(width, height);
+    // Without the type of the pixels the library is compiled for all thirteen, which takes a minute.
+    let from = TypedImageRef::<U8x3>::from_buffer(picture.width(), picture.height(), picture.as_bytes()).expect(IS_RGB);
+    let mut to = TypedImage::from_buffer(width, height, &mut resized).expect(IS_RGB);
     let options = ResizeOptions::new().resize_alg(ResizeAlg::Convolution(filter));
-    Resizer::new().resize(picture, &mut resized, &options).expect("both have eight bits for each of three colours");
-    resized
+    Resizer::new().resize_typed(&from, &mut to, &options).expect(IS_RGB);
+    resized.into()
 }
 
 /// Chats cut squares out of the middle, so the whole picture is there, in front of its own colours.
