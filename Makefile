@@ -17,7 +17,7 @@ dist := $(CARGO_TARGET_DIR)/dist
 with-settings = settings=$$(.ci/env $(config)) && eval "$$settings"
 cargo = $(with-settings) && cargo
 config =
-simulation-build simulation-test: config = .ci/quick.toml
+simulation-build simulation-test: config = .ci/quick.toml .ci/simulation.toml
 demo: config = .ci/quick.toml .ci/demo.toml
 # What `make bin` prints: the folder of the build that was asked for last.
 last := $(CARGO_TARGET_DIR)/last
@@ -97,20 +97,20 @@ jepsen: harness ## torments clusters in every way there is, and checks every ans
 simulate = cp Cargo.lock jepsen-tests/simulation/Cargo.lock && $(with-settings) && \
 	mkdir -p $(CARGO_TARGET_DIR) && \
 	sed -n '/^\[profile/,$$p' Cargo.toml >$(CARGO_TARGET_DIR)/profile.toml && cd jepsen-tests/simulation && \
-	cargo --config $(CARGO_TARGET_DIR)/profile.toml $(1) $(or $(2),run) --release --quiet
+	cargo --config $(CARGO_TARGET_DIR)/profile.toml $(config:%=--config ../../%) $(or $(1),run) --release --quiet
 SEEDS ?= 500
 
 simulation: set-up ## whole clusters in one thread, each from one seed; goes on where it stopped, SEEDS=500 further ones
 	@$(call simulate) -- many --seeds $(SEEDS) --jobs $$(nproc) --ledger $(ledger) $(now)
 
 simulation-build: set-up
-	@$(call simulate,--config ../../$(config),build)
+	@$(call simulate,build)
 
 # The seeds that have found bugs, and new ones each time.
 simulation-test: simulation-build
-	@$(call simulate,--config ../../$(config)) -- regressions
-	@$(call simulate,--config ../../$(config)) -- many --from $$((RANDOM * 32768 + RANDOM + 1000000)) --seeds 100 --jobs $$(nproc)
-	@$(call simulate,--config ../../$(config)) -- decoders --cases 10000 --seed $$RANDOM
+	@$(call simulate) -- regressions
+	@$(call simulate) -- many --from $$((RANDOM * 32768 + RANDOM + 1000000)) --seeds 100 --jobs $$(nproc)
+	@$(call simulate) -- decoders --cases 10000 --seed $$RANDOM
 
 decoders: set-up ## whatever reads bytes from outside, given bytes that are nearly right; CASES=1000000 for each
 	@$(call simulate) -- decoders --cases $(or $(CASES),1000000) --seed $$RANDOM --ledger $(ledger) $(now)
