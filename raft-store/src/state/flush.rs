@@ -134,9 +134,7 @@ impl LayeredStore {
             }
             let before = tables.active.bytes();
             if before < bytes_max {
-                for (key, value) in changes {
-                    tables.active.insert(key, value);
-                }
+                tables.active.extend(changes);
                 let written = tables.active.bytes() - before;
                 if tables.sealed.is_some() && before + written >= bytes_max / 2 {
                     self.is_urgent.store(true, Ordering::Relaxed);

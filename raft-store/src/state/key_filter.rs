@@ -118,7 +118,7 @@ impl FilterWriter {
 
     /// Adds the keys of a memtable that the database has now.
     pub(super) fn insert_flushed(&mut self, table: &MemTable) {
-        for (key, value) in table.point_rows().filter(|(key, _)| is_filtered(key)) {
+        for (key, value) in table.listed_rows().filter(|(key, _)| is_filtered(key)) {
             match value {
                 Some(_) => self.insert(key),
                 None => self.deleted += 1,

@@ -2,19 +2,19 @@
 //!
 //! A purchase writes rows all over the key space. Keeping all of them sorted, as RocksDB's memtable does, would cost
 //! more than everything else that apply does. So only rows that are read in order are kept sorted; the others are in
-//! lists with hash tables of their positions, and are sorted once, when the table is flushed.
+//! a list with a hash index, and are sorted once, when the table is flushed.
 
 use std::collections::BTreeMap;
 use std::hash::BuildHasher;
 use std::hint::black_box;
 use std::ops::Bound;
 
-use foldhash::fast::RandomState;
-use hashbrown::HashTable;
-use hashbrown::hash_table::Entry;
+use foldhash::quality::RandomState;
 use livedrop_domain::RowKey;
 use livedrop_domain::keys::{self, SCAN_PREFIX_BYTES};
 use livedrop_domain::view::ScanOrder;
+
+use super::hash_index::HashIndex;
 
 /// A value, or `None` for a row that is deleted.
 pub(super) type RowValue<'a> = Option<&'a [u8]>;
@@ -22,72 +22,49 @@ pub(super) type RowValue<'a> = Option<&'a [u8]>;
 /// A row's key and its new value.
 pub(super) type RowChange<'a> = (&'a [u8], RowValue<'a>);
 
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct MemTable {
     arena: Arena,
     hasher: RandomState,
     ordered: BTreeMap<RowKey, RowRef>,
-    /// Rows that are only read by their full key, each once.
-    points: Vec<RowRef>,
-    /// Where each of them is.
-    point_index: HashTable<Position>,
-    /// In the order of the writes: the last one of a key wins.
-    grouped: Vec<GroupedRow>,
-    /// The newest row of each group (rows with a common key prefix).
-    groups: HashTable<Position>,
+    /// The other rows, in the order of the writes: the last one of a key wins.
+    listed: Vec<RowRef>,
+    /// Finds them by [`hashed_part`].
+    index: HashIndex,
     has_deletions: bool,
 }
 
-/// A position in a list, with the hash of the row's key or group, so that the hash table can grow without reading keys.
-#[derive(Debug)]
-struct Position {
-    hash: u32,
-    at: u32,
-}
-
-/// A hash as the hash tables take it: they use its lowest and its highest bits.
-fn spread(hash: u32) -> u64 {
-    (u64::from(hash) << 32) | u64::from(hash)
-}
-
-#[derive(Debug)]
-struct GroupedRow {
-    row: RowRef,
-    /// The index of the previous row of the group.
-    previous: Option<u32>,
-}
-
-/// How the rows of a key prefix are indexed.
-enum KeyIndex {
-    Ordered,
-    Hashed,
-    Grouped,
-}
-
-impl KeyIndex {
-    fn of(key: &[u8]) -> Self {
-        match key.first() {
-            Some(prefix) if keys::POINT_LOOKUP.contains(prefix) => KeyIndex::Hashed,
-            Some(prefix) if keys::PREFIX_SCAN.contains(prefix) && key.len() >= SCAN_PREFIX_BYTES => KeyIndex::Grouped,
-            _ => KeyIndex::Ordered,
-        }
+/// What a listed row is found by: its key, or the prefix that it shares with the rows that are scanned with it (its
+/// group). `None` for rows that are kept sorted.
+fn hashed_part(key: &[u8]) -> Option<&[u8]> {
+    match key.first()? {
+        prefix if keys::POINT_LOOKUP.contains(prefix) => Some(key),
+        prefix if keys::PREFIX_SCAN.contains(prefix) => key.get(..SCAN_PREFIX_BYTES),
+        _ => None,
     }
 }
 
-/// The approximate size of all rows of one order: two of them are in the hash table, and one in a group.
-const ORDER_BYTES: usize = 400;
+/// The approximate size of a listed row, with its share of the others.
+const LISTED_ROW_BYTES: usize = 140;
+
+impl Default for MemTable {
+    fn default() -> Self {
+        MemTable::with_capacity(0)
+    }
+}
 
 impl MemTable {
-    /// An empty table with capacity for orders of `bytes` in total, because growing a hash table would block apply. The
-    /// memory is not used before there are rows.
+    /// An empty table with capacity for `bytes` of rows, because growing would block apply. The memory is not used before
+    /// there are rows.
     pub(super) fn with_capacity(bytes: usize) -> Self {
-        let orders = bytes / ORDER_BYTES;
+        let rows = bytes / LISTED_ROW_BYTES;
         MemTable {
-            points: Vec::with_capacity(2 * orders),
-            point_index: HashTable::with_capacity(2 * orders),
-            grouped: Vec::with_capacity(orders),
-            groups: HashTable::with_capacity(orders),
-            ..MemTable::default()
+            arena: Arena::default(),
+            hasher: RandomState::default(),
+            ordered: BTreeMap::new(),
+            listed: Vec::with_capacity(rows),
+            index: HashIndex::with_capacity(rows),
+            has_deletions: false,
         }
     }
 
@@ -95,64 +72,34 @@ impl MemTable {
     pub(super) fn clear(&mut self) {
         self.arena.clear();
         self.ordered.clear();
-        self.points.clear();
-        self.point_index.clear();
-        self.grouped.clear();
-        self.groups.clear();
+        self.listed.clear();
+        self.index.clear();
         self.has_deletions = false;
     }
 
-    /// Sets the value of a row.
+    /// Sets the values of rows, in this order.
+    pub(super) fn extend<'a>(&mut self, changes: impl Iterator<Item = RowChange<'a>>) {
+        self.index.extend(changes.filter_map(|(key, value)| {
+            self.has_deletions |= value.is_none();
+            let Some(part) = hashed_part(key) else {
+                self.ordered.insert(RowKey::new(key), self.arena.push(&[], value));
+                return None;
+            };
+            self.listed.push(self.arena.push(key, value));
+            Some(self.hasher.hash_one(part) as u32)
+        }));
+    }
+
+    #[cfg(test)]
     pub(super) fn insert(&mut self, key: &[u8], value: RowValue) {
-        self.has_deletions |= value.is_none();
-        match KeyIndex::of(key) {
-            KeyIndex::Ordered => {
-                let row = self.arena.push(&[], value);
-                self.ordered.insert(RowKey::new(key), row);
-            }
-            KeyIndex::Hashed => {
-                let (hash, row) = (self.hash(key), self.arena.push(key, value));
-                let (arena, points) = (&self.arena, &self.points);
-                let is_it = |known: &Position| known.hash == hash && arena.key(&points[known.at as usize]) == key;
-                match self.point_index.entry(spread(hash), is_it, |known| spread(known.hash)) {
-                    Entry::Occupied(entry) => self.points[entry.get().at as usize] = row,
-                    Entry::Vacant(entry) => {
-                        entry.insert(Position { hash, at: self.points.len() as u32 });
-                        self.points.push(row);
-                    }
-                }
-            }
-            KeyIndex::Grouped => {
-                let (hash, row) = (self.hash(&key[..SCAN_PREFIX_BYTES]), self.arena.push(key, value));
-                let at = self.grouped.len() as u32;
-                let (arena, grouped) = (&self.arena, &self.grouped);
-                let is_it = |known: &Position| {
-                    known.hash == hash
-                        && arena.key(&grouped[known.at as usize].row)[..SCAN_PREFIX_BYTES] == key[..SCAN_PREFIX_BYTES]
-                };
-                let before = match self.groups.entry(spread(hash), is_it, |known| spread(known.hash)) {
-                    Entry::Occupied(mut entry) => Some(std::mem::replace(&mut entry.get_mut().at, at)),
-                    Entry::Vacant(entry) => {
-                        entry.insert(Position { hash, at });
-                        None
-                    }
-                };
-                self.grouped.push(GroupedRow { row, previous: before });
-            }
-        }
+        self.extend([(key, value)].into_iter());
     }
 
     /// The value of a row, if it was changed here.
     pub(super) fn get(&self, key: &[u8]) -> Option<RowValue<'_>> {
-        let row = match KeyIndex::of(key) {
-            KeyIndex::Ordered => self.ordered.get(&RowKey::new(key))?,
-            KeyIndex::Hashed => {
-                let hash = self.hash(key);
-                let row = |known: &Position| &self.points[known.at as usize];
-                let is_it = |known: &Position| known.hash == hash && self.arena.key(row(known)) == key;
-                row(self.point_index.find(spread(hash), is_it)?)
-            }
-            KeyIndex::Grouped => self.group(&key[..SCAN_PREFIX_BYTES]).find(|row| self.arena.key(row) == key)?,
+        let row = match hashed_part(key) {
+            None => self.ordered.get(&RowKey::new(key))?,
+            Some(part) => self.candidates(part).find(|row| self.arena.key(row) == key)?,
         };
         Some(self.arena.value(row))
     }
@@ -175,11 +122,11 @@ impl MemTable {
         // Either a range within one group, or a scan of the whole state.
         let mut rows: Vec<RowChange> = match from.first_chunk::<SCAN_PREFIX_BYTES>() {
             Some(group) if to <= &keys::prefix_end(group)[..] && keys::PREFIX_SCAN.contains(&group[0]) => {
-                let mut rows: Vec<_> = self.group(group).map(|row| self.row(row)).collect();
+                let mut rows: Vec<_> = self.candidates(group).map(|row| self.row(row)).collect();
                 rows.reverse();
                 rows
             }
-            _ => in_order().chain(self.listed().map(|row| self.row(row))).collect(),
+            _ => in_order().chain(self.listed_rows()).collect(),
         };
         rows.retain(|(key, _)| from <= *key && *key < to);
         directed(sorted(rows), order)
@@ -188,7 +135,7 @@ impl MemTable {
     /// All rows, in order.
     pub(super) fn sorted(&self) -> impl Iterator<Item = RowChange<'_>> {
         let mut lists = BTreeMap::<u8, Vec<SortKey>>::new();
-        for (place, row) in self.listed().enumerate() {
+        for (place, row) in self.listed.iter().enumerate() {
             let key = self.arena.key(row);
             lists.entry(key[0]).or_default().push(sort_key(key, place));
         }
@@ -205,18 +152,17 @@ impl MemTable {
     /// The listed rows of one prefix, in order. The last of several with the same key stays.
     fn sorted_list(&self, mut list: Vec<SortKey>) -> impl Iterator<Item = RowChange<'_>> {
         list.sort_unstable();
-        // The numbers have all but the last bytes of a key, so equal ones are rare.
-        if list.windows(2).any(|pair| (pair[0].0, pair[0].1 >> 32) == (pair[1].0, pair[1].1 >> 32)) {
-            let key = |row: &SortKey| self.listed_row(row).0;
-            list.sort_by(|a, b| key(a).cmp(key(b)));
-            list.dedup_by(|later, first| {
-                let same = key(later) == key(first);
-                if same {
-                    *first = *later;
-                }
-                same
-            });
-        }
+        // The numbers have all but the last bytes of a key. Only rows that are alike in them are read.
+        let are_alike = |a: &SortKey, b: &SortKey| (a.0, a.1 >> 32) == (b.0, b.1 >> 32);
+        let key = |row: &SortKey| self.listed_row(row).0;
+        list.chunk_by_mut(are_alike).for_each(|alike| alike.sort_by_key(key));
+        list.dedup_by(|later, first| {
+            let same = are_alike(later, first) && key(later) == key(first);
+            if same {
+                *first = *later;
+            }
+            same
+        });
         (0..list.len()).map(move |next| {
             if next.is_multiple_of(READ_AHEAD) {
                 // The rows are all over the memory. Reading a byte of several at once fetches them at the same time.
@@ -234,45 +180,28 @@ impl MemTable {
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.points.is_empty() && self.ordered.is_empty() && self.grouped.is_empty()
+        self.listed.is_empty() && self.ordered.is_empty()
     }
 
     /// Its approximate size in memory.
     pub(super) fn bytes(&self) -> usize {
         /// The approximate overhead of a row.
         const ROW: usize = 32;
-        self.arena.bytes() + ROW * (self.points.len() + self.grouped.len() + 4 * self.ordered.len())
+        self.arena.bytes() + ROW * (self.listed.len() + 4 * self.ordered.len())
     }
 
-    /// The rows of a group, newest first.
-    fn group<'a>(&'a self, group: &[u8]) -> impl Iterator<Item = &'a RowRef> {
-        let hash = self.hash(group);
-        let grouped = |at: u32| &self.grouped[at as usize];
-        let is_it = |known: &Position| {
-            known.hash == hash && &self.arena.key(&grouped(known.at).row)[..SCAN_PREFIX_BYTES] == group
-        };
-        let newest = self.groups.find(spread(hash), is_it).map(|known| known.at);
-        std::iter::successors(newest, move |at| grouped(*at).previous).map(move |at| &grouped(at).row)
+    /// The listed rows with this [`hashed_part`], newest first, and rarely others with the same hash.
+    fn candidates(&self, part: &[u8]) -> impl Iterator<Item = &RowRef> {
+        self.index.find(self.hasher.hash_one(part) as u32).map(|at| &self.listed[at])
     }
 
-    /// The rows that are only read by their full key, in no order.
-    pub(super) fn point_rows(&self) -> impl Iterator<Item = RowChange<'_>> {
-        self.points.iter().map(|row| self.row(row))
+    /// The rows that are not kept sorted, in the order of the writes, overwritten ones too.
+    pub(super) fn listed_rows(&self) -> impl Iterator<Item = RowChange<'_>> {
+        self.listed.iter().map(|row| self.row(row))
     }
 
-    /// The rows that are not kept sorted; those of a group in the order of the writes.
-    fn listed(&self) -> impl Iterator<Item = &RowRef> {
-        self.points.iter().chain(self.grouped.iter().map(|grouped| &grouped.row))
-    }
-
-    /// A row of [`MemTable::listed`].
     fn listed_row(&self, (_, place): &SortKey) -> RowChange<'_> {
-        let place = *place as u32 as usize;
-        self.row(self.points.get(place).unwrap_or_else(|| &self.grouped[place - self.points.len()].row))
-    }
-
-    fn hash(&self, bytes: &[u8]) -> u32 {
-        self.hasher.hash_one(bytes) as u32
+        self.row(&self.listed[*place as u32 as usize])
     }
 
     fn row(&self, row: &RowRef) -> RowChange<'_> {
@@ -465,8 +394,9 @@ mod tests {
         #[test]
         fn a_table_reads_like_a_sorted_map(
             writes in prop::collection::vec((any_key(), prop::option::of(any::<u8>())), 0..200),
+            capacity in 0..200_usize,
         ) {
-            let (mut table, mut model) = (MemTable::default(), BTreeMap::new());
+            let (mut table, mut model) = (MemTable::with_capacity(capacity * LISTED_ROW_BYTES), BTreeMap::new());
             for (key, value) in &writes {
                 table.insert(key, value.as_ref().map(std::slice::from_ref));
                 model.insert(&key[..], value.as_ref().map(std::slice::from_ref));

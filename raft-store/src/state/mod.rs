@@ -11,6 +11,7 @@
 mod database;
 mod executor;
 mod flush;
+mod hash_index;
 mod install;
 mod key_filter;
 mod memtable;
