@@ -207,7 +207,7 @@ fn fit((width, height): (u32, u32), (width_max, height_max): (u32, u32)) -> (u32
 fn resize(picture: &DynamicImage, (width, height): (u32, u32), filter: FilterType) -> DynamicImage {
     const IS_RGB: &str = "both have eight bits for each of three colours";
     let mut resized = RgbImage::new(width, height);
-    // Without the type of the pixels the library is compiled for all thirteen, which takes a minute.
+    // Without the type of the pixels the library is compiled for all thirteen, and this crate takes twice as long.
     let from = TypedImageRef::<U8x3>::from_buffer(picture.width(), picture.height(), picture.as_bytes()).expect(IS_RGB);
     let mut to = TypedImage::from_buffer(width, height, &mut resized).expect(IS_RGB);
     let options = ResizeOptions::new().resize_alg(ResizeAlg::Convolution(filter));
