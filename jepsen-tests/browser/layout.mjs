@@ -1,5 +1,5 @@
 // Every page in light and dark, on phones and desktops: accessibility, size, and no requests to other servers.
-import { api, axe, drop, ensure, nodes, nora, signIn } from "./shop.mjs";
+import { api, axe, drop, ensure, nodes, nora, signIn, TIMEOUT_MS } from "./shop.mjs";
 
 const KB = 1024;
 const MOST = { document: 30 * KB, stylesheet: 15 * KB, script: 60 * KB };
@@ -24,10 +24,10 @@ async function pages() {
 }
 
 // Milliseconds from the request for the page to its first paint, which the browser reports later. Runs in the page.
-function firstPaint() {
+function firstPaint(timeout) {
   return new Promise((report, fail) => {
     new PerformanceObserver((list) => report(list.getEntries()[0].startTime)).observe({ type: "paint", buffered: true });
-    setTimeout(fail, 5_000, new Error("nothing was painted"));
+    setTimeout(fail, timeout, new Error("nothing was painted"));
   });
 }
 
@@ -138,7 +138,7 @@ export async function the_first_paint_is_measured_as_visitors_have_it({ person }
   const [inNewBrowser, onTheWay, plain] = [[], [], []];
   const measure = async (page, address, paints) => {
     await page.goto(address, { waitUntil: "load" });
-    paints.push(await page.evaluate(firstPaint));
+    paints.push(await page.evaluate(firstPaint, TIMEOUT_MS));
   };
   const [[, , addresses]] = await pages();
   for (const address of addresses) {

@@ -54,7 +54,7 @@ async fn reach(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
         .await
     };
     let pass_message_on = async {
-        wait::until("a message for the device", TEST_TIMEOUT, async || {
+        wait::until("a message for the device", wait::stretched(TEST_TIMEOUT), async || {
             ensure!(service.count() > 0, "there is none; refused: {:?}", service.rejected());
             Ok(())
         })

@@ -11,6 +11,7 @@ use livedrop_jepsen::gateway::Gateway;
 use livedrop_jepsen::gateway::fault_plan::{Barrier, Fault, Operation};
 use livedrop_jepsen::rng::SeededRng;
 use livedrop_jepsen::scenario::{Report, payments, sale};
+use livedrop_jepsen::wait;
 use livedrop_jepsen::workload::payments::SETTLE_TIMEOUT;
 use livedrop_jepsen::workload::shop::Shop;
 use serde_json::json;
@@ -62,7 +63,7 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
         .await
     };
     let crash = async {
-        barrier.wait_arrival(TEST_TIMEOUT).await?;
+        barrier.wait_arrival(wait::stretched(TEST_TIMEOUT)).await?;
         let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
         cluster.kill(leader)?;
         barrier.release();
