@@ -1,7 +1,8 @@
 // What buyers do.
-import { ben, buy, drop, ensure, nodes, nora, signIn, signUp, until } from "./shop.mjs";
+import { ben, buy, drop, ensure, nodes, nora, signIn, signUp, stretched, TIMEOUT_MS, until } from "./shop.mjs";
 
 const paid = (page) => page.locator("#order.good").waitFor();
+const isStreamOf = (id) => (request) => request.url().includes(`/live?drops=${id}`);
 
 export async function a_new_buyer_buys({ person }) {
   const page = await person();
@@ -14,21 +15,51 @@ export async function a_new_buyer_buys({ person }) {
   ensure((await page.locator("main li").count()) === 1, "her order is not in the list");
 }
 
+/// Opens the page of a drop, and waits until it hears of changes.
+async function watch(page, id) {
+  await Promise.all([page.waitForResponse(isStreamOf(id)), page.goto(`/drops/${id}`)]);
+}
+
+/// Has the page note when an element first becomes visible, and returns a function that waits for that time. On a busy
+/// machine Playwright learns of it more than a second after the page.
+async function noteAppearance(page, selector) {
+  await page.evaluate((selector) => {
+    const look = () => {
+      if (document.querySelector(selector)?.checkVisibility()) window.appearedAt = Date.now();
+      else requestAnimationFrame(look);
+    };
+    window.appearedAt = 0;
+    look();
+  }, selector);
+  return async () => {
+    await page.waitForFunction(() => window.appearedAt !== 0);
+    const time = await page.evaluate(() => window.appearedAt);
+    ensure(time, "the page was loaded again");
+    return time;
+  };
+}
+
+/// Creates a drop that opens soon, and runs `prepare` with its id before it does. A machine that was too slow for that
+/// gets another drop and more time. Returns the time of the opening, and the result of `prepare`.
+async function beforeAnOpening(prepare) {
+  for (let lead = 4_000; lead < TIMEOUT_MS; lead *= 2) {
+    const { id, starts_at } = await drop(5, lead);
+    const [opensAt, prepared] = [Date.parse(starts_at), await prepare(id)];
+    if (Date.now() < opensAt) return { opensAt, prepared };
+  }
+  throw new Error("the page was never ready before its drop opened");
+}
+
 export async function a_sell_out_is_seen_in_another_window_within_two_seconds({ person }) {
-  const { id } = await drop(1);
-  const watcher = await person();
-  await watcher.goto(`/drops/${id}`);
-  await watcher.evaluate(() => { window.sameWindow = true; });
-  // The window hears of changes once its connection stands.
-  await watcher.waitForResponse((response) => response.url().includes("/live?"), { timeout: 3_000 }).catch(() => {});
-  const buyer = await ben();
+  const [{ id }, buyer, watcher] = [await drop(1), await ben(), await person()];
+  await watch(watcher, id);
+  const soldOutAt = await noteAppearance(watcher, ".state.sold-out");
   await buyer("POST", "/v1/orders", { drop_id: id, quantity: 1, payment_method: "pm_card_ok" });
-  const began = performance.now();
-  await watcher.locator(".state.sold-out").waitFor();
-  const took = Math.round(performance.now() - began);
+  const boughtAt = Date.now();
+  // The window may be quicker than the answer to the buyer.
+  const took = Math.max(0, (await soldOutAt()) - boughtAt);
   console.log(`the other window showed it after ${took} ms`);
   ensure(took < 2_000, `it took ${took} ms`);
-  ensure(await watcher.evaluate(() => window.sameWindow), "the page was loaded again");
   ensure(await watcher.getByRole("link", { name: "Join the waiting list" }).isVisible(), "there is no waiting list");
   ensure(!(await watcher.getByRole("link", { name: /^Buy for/ }).isVisible()), "it is still offered");
 }
@@ -36,27 +67,27 @@ export async function a_sell_out_is_seen_in_another_window_within_two_seconds({ 
 export async function a_countdown_opens_the_drop({ person }) {
   const page = await person();
   await signIn(page, "Ada buys", "/");
-  const { id, starts_at } = await drop(5, 4_000);
-  await page.goto(`/drops/${id}`);
-  ensure(await page.locator(".state.upcoming").isVisible(), "it is open already");
-  ensure(!(await page.locator("form.buy").isVisible()), "it can be bought too early");
-  await page.locator("form.buy button").waitFor();
-  const late = Date.now() - Date.parse(starts_at);
+  const { opensAt, prepared } = await beforeAnOpening(async (id) => {
+    await watch(page, id);
+    return { offeredAt: await noteAppearance(page, "form.buy"), wasUpcoming: await page.locator(".state.upcoming").isVisible() };
+  });
+  ensure(prepared.wasUpcoming, "it is open already");
+  const late = (await prepared.offeredAt()) - opensAt;
   console.log(`the button to buy came ${late} ms after the time`);
-  ensure(late >= 0 && late < 3_000, `it came ${late} ms after the time`);
+  ensure(late >= 0, `it can be bought ${-late} ms too early`);
+  ensure(late < 3_000, `it came ${late} ms after the time`);
   await buy(page);
   await paid(page);
 }
 
 export async function a_countdown_opens_the_drop_though_the_page_could_not_connect({ person }) {
   const page = await person();
-  // The browser does not try it again.
-  const failed = page.waitForEvent("requestfailed", (request) => request.url().includes("/live?"));
-  await page.route(/\/live\?/, (route) => route.abort(), { times: 1 });
-  const { id } = await drop(5, 4_000);
-  await page.goto(`/drops/${id}`);
-  await failed;
-  await page.getByRole("link", { name: /^Buy for/ }).waitFor({ timeout: 60_000 });
+  await page.route(/\/live\?/, (route) => route.abort());
+  await beforeAnOpening((id) => {
+    const failed = page.waitForEvent("requestfailed", isStreamOf(id));
+    return Promise.all([failed, page.goto(`/drops/${id}`)]);
+  });
+  await page.getByRole("link", { name: /^Buy for/ }).waitFor({ timeout: stretched(60_000) });
 }
 
 export async function a_failed_search_is_followed_by_a_good_one({ person }) {

@@ -9,11 +9,12 @@ use livedrop_jepsen::api::PASSWORD;
 use livedrop_jepsen::cluster::{Demo, Ports};
 use livedrop_jepsen::external::{Trial, external_test, is_installed, tools};
 
-/// With one demo, and in this order: later ones depend on the data of earlier ones.
-const TESTS: [&str; 15] = [
+/// These have limits for times, so they do not run beside the many clusters that the others share the machine with.
+const MEASURING: [&str; 2] = ["a_sell_out_is_seen_in_another_window_within_two_seconds", "a_countdown_opens_the_drop"];
+
+/// In this order: later ones depend on the data of earlier ones.
+const STORIES: [&str; 13] = [
     "a_new_buyer_buys",
-    "a_sell_out_is_seen_in_another_window_within_two_seconds",
-    "a_countdown_opens_the_drop",
     "a_countdown_opens_the_drop_though_the_page_could_not_connect",
     "the_buying_path_works_without_scripts",
     "a_creator_makes_a_drop_and_watches_it_sell",
@@ -29,16 +30,20 @@ const TESTS: [&str; 15] = [
 ];
 
 pub fn tests() -> Vec<Trial> {
+    [with_one_demo("alone", &MEASURING), with_one_demo("demo", &STORIES)].into_iter().flatten().collect()
+}
+
+fn with_one_demo(module: &str, names: &[&'static str]) -> Vec<Trial> {
     let lacks = missing_requirement();
     // Listing the tests does not start a cluster.
     let fixture = Arc::new(OnceLock::new());
     let browser_test = |name: &'static str| {
         let fixture: Arc<OnceLock<Fixture>> = fixture.clone();
-        external_test(&format!("demo::{name}"), lacks.clone(), move || async move {
+        external_test(&format!("{module}::{name}"), lacks.clone(), move || async move {
             fixture.get_or_init(Fixture::start).run(name)
         })
     };
-    TESTS.into_iter().map(browser_test).collect()
+    names.iter().copied().map(browser_test).collect()
 }
 
 pub fn missing_requirement() -> Option<String> {
