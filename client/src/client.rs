@@ -114,6 +114,11 @@ impl Client {
         Client { timeout: self.timeout.max(timeout), ..self.clone() }
     }
 
+    /// The same client, whose reads include what it has seen until now, but not what its clones see later.
+    pub(crate) fn with_own_min_index(&self) -> Self {
+        Client { min_index: Arc::new(self.min_index.load(Ordering::Relaxed).into()), ..self.clone() }
+    }
+
     /// The same client, for one node only.
     pub fn at(&self, endpoint: &Endpoint) -> Self {
         Client { endpoints: Arc::new(Endpoints::new(vec![endpoint.clone()])), ..self.clone() }

@@ -163,6 +163,17 @@ async fn a_lost_follower_fails_the_audit() {
 }
 
 #[tokio::test]
+async fn searches_wait_for_the_first_products_but_not_for_those_that_are_created_meanwhile() {
+    let cluster = FakeCluster::start(0, 2).await;
+    let line = "search --products 3 --creators 1 --changes 5 --rate 20 --duration 0.5";
+    let (ended, report) = run(&cluster.endpoints, line).await;
+    assert_eq!(ended.code, 0, "{report:#}");
+    let shop = cluster.shop();
+    assert!(shop.products.len() > 3, "{report:#}");
+    assert_eq!(shop.search_min_indexes, [3].into());
+}
+
+#[tokio::test]
 async fn the_disk_benchmark_needs_no_node_and_leaves_no_files() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().display();

@@ -90,7 +90,6 @@ pub async fn run(context: &Context, args: BenchSearchArgs) -> Result<Exit, Comma
     if args.duration.is_zero() {
         return Ok(Exit::Ok);
     }
-    // One client per node, as clients share the highest log index that they have seen.
     let nodes: Vec<Client> = nodes(context);
     let everything = nodes[0].search(&Default::default()).await.context("the products cannot be searched")?.body;
     print_note(&format!("searching {} products, {} times per second", everything.total, args.rate));
@@ -115,10 +114,13 @@ pub async fn run(context: &Context, args: BenchSearchArgs) -> Result<Exit, Comma
     Ok(if report.failed.is_empty() && report.lost == 0 { Exit::Ok } else { Exit::Failed })
 }
 
+/// A client for each node. They search as strangers do: with the seller's log index, each search would wait for the newest
+/// product, and have the node index it early.
 fn nodes(context: &Context) -> Vec<Client> {
     let once = Policy { attempts: 1, ..Policy::default() };
-    let node =
-        |endpoint: &crate::Endpoint| context.client.with_local_address(None).at(endpoint).with_policy(once.clone());
+    let node = |endpoint: &crate::Endpoint| {
+        context.client.with_local_address(None).with_own_min_index().at(endpoint).with_policy(once.clone())
+    };
     context.client.endpoints().iter().map(node).collect()
 }
 

@@ -56,7 +56,10 @@ pub struct FakeShop {
     pub verified_imports: usize,
     /// People who were asked to follow.
     pub invited: HashSet<String>,
+    /// The log index of a new one is their number.
     pub products: Vec<serde_json::Value>,
+    /// The log indexes that searches have asked to include.
+    pub search_min_indexes: HashSet<u64>,
     /// Uploaded files; the first one is `pic_1`.
     pub pictures: Vec<Vec<u8>>,
     /// What the drop says about parcels and tax, by field.

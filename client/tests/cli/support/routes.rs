@@ -3,6 +3,7 @@
 mod draws;
 mod own_account;
 mod passkeys;
+mod search;
 
 use std::sync::{Arc, Mutex};
 
@@ -30,7 +31,7 @@ use livedrop_proto::rest::orders::{
 };
 use livedrop_proto::rest::pictures::Picture;
 use livedrop_proto::rest::problem::code;
-use livedrop_proto::rest::{List, Money, NODE_HEADER, Problem, Wide};
+use livedrop_proto::rest::{INDEX_HEADER, List, Money, NODE_HEADER, Problem, Wide};
 use serde_json::{Map, Value, json};
 
 use super::{FakeShop, Fault};
@@ -105,6 +106,7 @@ pub fn router(shop: Arc<Mutex<FakeShop>>, place: usize, addresses: Vec<String>) 
         .merge(draws::routes())
         .merge(own_account::routes())
         .merge(passkeys::routes())
+        .merge(search::routes())
         .fallback(async || problem(404, code::NOT_FOUND))
         .layer(middleware::from_fn_with_state(node.clone(), record_request))
         .with_state(node)
@@ -177,7 +179,7 @@ async fn create_product(State(node): State<Node>, Json(mut product): Json<Value>
     ];
     own.into_iter().for_each(|(field, value)| product[field] = value);
     shop.products.insert(0, product.clone());
-    (StatusCode::CREATED, Json(product)).into_response()
+    (StatusCode::CREATED, [(INDEX_HEADER, shop.products.len())], Json(product)).into_response()
 }
 
 async fn products(State(node): State<Node>) -> Response {
