@@ -79,14 +79,25 @@ impl Cluster {
 
     /// Runs `livedropctl` and parses its JSON output. Fails when it does.
     pub async fn run_livedropctl(&self, what: &[String]) -> Result<Value> {
+        self.run_livedropctl_allowing(what, |_| false).await
+    }
+
+    /// The same, but a failure counts only if its output is not one that `is_allowed`.
+    pub async fn run_livedropctl_allowing(
+        &self,
+        what: &[String],
+        is_allowed: impl FnOnce(&Value) -> bool,
+    ) -> Result<Value> {
         let (mut command, line) = (self.livedropctl()?, what.join(" "));
         command.args(["-o", "json"]).args(what);
         // Asynchronous, because it may take minutes.
         let output = tokio::task::spawn_blocking(move || command.output()).await?;
         let output = output.with_context(|| format!("running livedropctl {line}"))?;
         let (output_text, why) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
-        ensure!(output.status.success(), "livedropctl {line}: {}\n{output_text}{why}", output.status);
-        serde_json::from_str(&output_text).with_context(|| format!("the output of livedropctl {line}: {output_text}"))
+        let parsed = serde_json::from_str(&output_text);
+        let is_good = output.status.success() || parsed.as_ref().is_ok_and(is_allowed);
+        ensure!(is_good, "livedropctl {line}: {}\n{output_text}{why}", output.status);
+        parsed.with_context(|| format!("the output of livedropctl {line}: {output_text}"))
     }
 }
 

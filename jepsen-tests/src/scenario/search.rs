@@ -200,7 +200,7 @@ async fn check_pagination(cluster: &mut Cluster, shop: &Shop, sort: &str, report
 async fn measure_index_lag(cluster: &Cluster, size: Parameters, report: &mut Report) -> Result<()> {
     let (rate, seconds) = (size.rate.to_string(), size.seconds.to_string());
     let measure = ["bench", "search", "--rate", &rate, "--duration", &seconds, "--changes", "5"].map(str::to_owned);
-    let measured = cluster.run_livedropctl(&measure).await?;
+    let measured = search_load::bench(cluster, &measure, size.load.refused_max).await?;
     let times = |of: &str| {
         let at = |part: &str| measured[of][part].as_f64().unwrap_or(f64::NAN);
         format!("p50 {:.1} ms, p99 {:.1} ms, most {:.1} ms", at("p50"), at("p99"), at("max"))

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
-use serde_json::json;
+use serde_json::Value;
 
 use super::Report;
 use crate::cluster::Cluster;
@@ -26,11 +26,24 @@ pub struct Parameters {
     pub slowdown_max: f64,
     /// The maximum 99th percentile of the search latency during purchases.
     pub p99_max: Duration,
+    /// The share of searches that may be refused as `overloaded`, as a node does that lacks processor time for a moment.
+    pub refused_max: f64,
+}
+
+/// Runs `livedropctl bench search`. No search may fail, but for a share that is refused as `overloaded`.
+pub(super) async fn bench(cluster: &Cluster, arguments: &[String], refused_max: f64) -> Result<Value> {
+    let few_were_refused = |measured: &Value| {
+        let count = |number: &Value| number.as_f64().unwrap_or(f64::NAN);
+        let (answered, refused) = (count(&measured["searches"]), count(&measured["failed"]["overloaded"]));
+        let has_one_reason = measured["failed"].as_object().is_some_and(|reasons| reasons.len() == 1);
+        has_one_reason && refused / (answered + refused) <= refused_max
+    };
+    cluster.run_livedropctl_allowing(arguments, few_were_refused).await
 }
 
 /// Needs a cluster with products.
 pub async fn run(cluster: &Cluster, shop: &Shop, size: Parameters, report: &mut Report) -> Result<()> {
-    let Parameters { rate, rounds, round, slowdown_max: times_max, p99_max } = size;
+    let Parameters { rate, rounds, round, slowdown_max: times_max, p99_max, refused_max } = size;
     let drop_id = shop.open_drop(100_000_000, 0).await?;
     let (at, lasts) = (rate.to_string(), round.as_secs().to_string());
     let search = ["bench", "search", "--rate", &at, "--duration", &lasts].map(str::to_owned);
@@ -41,7 +54,7 @@ pub async fn run(cluster: &Cluster, shop: &Shop, size: Parameters, report: &mut 
         let alone = buy(shop, &drop_id, &format!("browse-alone-{number}"), round).await?;
         let mark = format!("browse-beside-{number}");
         let (measured, beside) =
-            tokio::join!(cluster.run_livedropctl(&search), buy(shop, &drop_id, &mark, WARM_UP + round));
+            tokio::join!(bench(cluster, &search, refused_max), buy(shop, &drop_id, &mark, WARM_UP + round));
         let (measured, beside) = (measured?, beside?);
         let time = |part: &str| measured["latency_ms"][part].as_f64().context("searches were measured");
         let (p50, p99) = (time("p50")?, time("p99")?);
@@ -49,7 +62,6 @@ pub async fn run(cluster: &Cluster, shop: &Shop, size: Parameters, report: &mut 
         report.add_line(format!(
             "purchases per second: alone {alone:.0}, during {rate} searches per second {beside:.0}; {searches} searches: p50 {p50:.1} ms, p99 {p99:.1} ms"
         ));
-        ensure!(measured["failed"] == json!({}), "searches failed: {}", measured["failed"]);
         pairs.alone.push(alone);
         pairs.under_load.push(beside);
         p99s.push(p99);

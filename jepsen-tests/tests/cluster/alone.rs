@@ -57,9 +57,11 @@ async fn a_killed_node_exits_at_once_on_a_busy_machine() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn all_nodes_give_the_same_search_results_even_after_an_index_rebuild() {
     let mut seed = seed("all_nodes_give_the_same_search_results_even_after_an_index_rebuild");
-    // The goals are two seconds, a third fewer purchases, and a second; the limits here allow for a busy machine.
+    // The goals are two seconds, a third fewer purchases, a second, and no refusal; the limits here allow for a busy
+    // machine.
     let (late, round) = (Duration::from_secs(20), Duration::from_secs(2));
-    let load = search_load::Parameters { rate: 50, rounds: 1, round, slowdown_max: 5.0, p99_max: late };
+    let load =
+        search_load::Parameters { rate: 50, rounds: 1, round, slowdown_max: 5.0, p99_max: late, refused_max: 0.1 };
     let size = search::Parameters { products: 2_000, rate: 50, seconds: 5, lag_p99_max: late, load };
     let run = async |cluster: &mut Cluster| search::run(cluster, &mut seed, size).await;
     Cluster::with(Options::three(), run).await.unwrap();

@@ -213,7 +213,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::Search { products, rate, seconds, rounds } => {
             let (round, p99_max) = (Duration::from_secs(5), Duration::from_secs(1));
-            let beside = search_load::Parameters { rate, rounds, round, slowdown_max: 1.5, p99_max };
+            let beside = search_load::Parameters { rate, rounds, round, slowdown_max: 1.5, p99_max, refused_max: 0.0 };
             let size =
                 search::Parameters { products, rate, seconds, lag_p99_max: Duration::from_secs(2), load: beside };
             reports.push(
