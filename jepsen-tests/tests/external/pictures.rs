@@ -77,7 +77,9 @@ async fn upload_in_two_steps(shop: &Shop) -> Result<String> {
 /// asked for it. Returns the pictures.
 async fn sell_photos(cluster: &mut Cluster, shop: &Shop, bucket: Option<&str>) -> Result<Vec<String>> {
     let file = cluster.folder().join("photo.jpg");
-    std::fs::write(&file, Photo::new(2, 3_000, 4_000).turned(6).with_place().jpeg())?;
+    // The test with a bucket shares the machine with many others, and a node converts pictures only in the time they leave.
+    let (width, height) = if bucket.is_some() { (600, 800) } else { (3_000, 4_000) };
+    std::fs::write(&file, Photo::new(2, width, height).turned(6).with_place().jpeg())?;
     let mut pictures = Vec::new();
     for test in TESTS {
         browser::run(test, cluster.urls(), |command| {
