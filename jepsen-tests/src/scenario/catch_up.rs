@@ -30,7 +30,9 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
     cluster.kill(away)?;
     // What it applied between that response and its crash is much less.
     let beyond = applied + 2_000;
-    let purged = wait::until("the leader to purge entries that the stopped node needs", STATE_TIMEOUT, async || {
+    // That many entries take as long as the machine needs for them.
+    let timeout = wait::stretched(STATE_TIMEOUT);
+    let purged = wait::until("the leader to purge entries that the stopped node needs", timeout, async || {
         let purged = cluster.purged_index(leader).await?;
         ensure!(purged > beyond, "the log is purged up to {purged}, the node was at {applied}");
         Ok(purged)
