@@ -9,6 +9,7 @@ use reqwest::{Client, Method, RequestBuilder};
 use serde_json::{Value, json};
 
 use crate::outcome::Outcome;
+use crate::wait;
 
 /// The request timeout, well above the server's limit of 2 s.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
@@ -81,7 +82,10 @@ impl Api {
     pub async fn register(&self, node: &str, name: &str, role: &str) -> Result<()> {
         let email = format!("{name}@example.com");
         let new = json!({ "email": email, "password": PASSWORD, "display_name": name, "role": role });
-        self.post(&format!("{node}/v1/accounts"), None, new).await?.expect_status(201, "registering an account")?;
+        // A node's first password costs ten times as much as later ones, at a low priority: seconds on a busy machine.
+        let request = self.request(Method::POST, &format!("{node}/v1/accounts"), None);
+        let answer = send(request.timeout(wait::stretched(REQUEST_TIMEOUT)).json(&new)).await?;
+        answer.expect_status(201, "registering an account")?;
         Ok(())
     }
 
