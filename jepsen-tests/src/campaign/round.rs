@@ -102,7 +102,7 @@ async fn recover(cluster: &mut Cluster, shop: &Shop, supervisor: &mut Supervisor
             let key = format!("after-all-at-{node}");
             let purchase = Purchase { drop_id, buyer: node, key, quantity: 1 };
             let (began, mut sold_ns) = (Instant::now(), None);
-            while sold_ns.is_none() && began.elapsed() < RECOVERY_TIMEOUT {
+            while sold_ns.is_none() && began.elapsed() < wait::stretched(RECOVERY_TIMEOUT) {
                 match shop.attempt(&purchase, node).await.is_ok() {
                     true => sold_ns = Some(shop.recorder.now_ns()),
                     false => wait::delay(POLL_INTERVAL).await,
