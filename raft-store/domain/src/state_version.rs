@@ -13,7 +13,7 @@
 //! before it applies an entry of an unsupported version, and does not open a state with one.
 //!
 //! A command handler checks the version where its behaviour changed: `if state_version::current(tx)? >= 3`. Commands,
-//! fields, replies and events of version 3 are only used while it is active, since an older program could not decode
+//! fields, replies and events of a version are only used once it is active, since an older program could not decode
 //! them.
 
 use minicbor::{Decode, Encode};
@@ -40,7 +40,9 @@ use crate::{FatalError, View};
 ///   API keys, and are closed. Sessions are listed by account, with the device that signed in. Accounts have passkeys,
 ///   and can ask for a second factor. They have a language. Those that were disabled lately are listed, so that
 ///   purchases read no others.
-pub const LATEST: u32 = 3;
+/// - 4: the cluster records its payment gateway. Refunds that were made at the gateway are recorded. Receipts keep the
+///   names of the day of purchase. Closing an account releases the units that are offered to it.
+pub const LATEST: u32 = 4;
 
 /// The version of a new cluster.
 const INITIAL: u32 = 1;
@@ -105,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    #[should_panic(expected = "UnsupportedVersion { version: 4 }")]
+    #[should_panic(expected = "UnsupportedVersion { version: 5 }")]
     fn unsupported_version_stops_the_node_before_the_entry_is_applied() {
         let _stopped = activate(&mut Machine::default(), LATEST + 1);
     }
