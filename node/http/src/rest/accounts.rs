@@ -252,7 +252,7 @@ pub async fn remove_password(
     caller: Caller,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     caller.ensure_recent(&rest).await?;
     rest.backend.linearizable().await?;
     let (account, methods) = load_methods(&rest, caller.account_id()).await?;

@@ -65,7 +65,7 @@ pub async fn create(
     context: Context,
     Json(body): Json<shape::NewApiKey>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     if body.site.is_none() {
         caller.ensure_recent(&rest).await?;
     }
@@ -96,7 +96,7 @@ pub async fn revoke(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let key_id: ApiKeyId = id.parse().map_err(|_| Problem::not_found("key"))?;
     let command = accounts::Command::RevokeApiKey(RevokeApiKey { account_id: caller.account_id(), key_id });
     let (_, index) = rest.propose(&context.request_id, command).await?;
@@ -135,7 +135,7 @@ pub async fn set_sites(
     context: Context,
     Json(body): Json<shape::Sites>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let (mut validator, mut origins) = (Validator::default(), Vec::<String>::new());
     validator.ensure(body.origins.len() <= SITES_MAX, "/origins", list_of(SITES_MAX));
     for (place, typed) in body.origins.iter().enumerate().take(SITES_MAX) {

@@ -51,7 +51,7 @@ pub async fn set_address(
     context: Context,
     Json(body): Json<shape::Address>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
     let (address, country) = checked_address(body)?;
     let plain = serde_json::to_vec(&address).expect("API types serialize to JSON");
@@ -105,7 +105,7 @@ pub async fn latest_address(
     caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let get = |view: &dyn View| shipping::latest_address(view, caller.account_id());
     let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
     let address = match read.value {
@@ -135,7 +135,7 @@ pub async fn ship(
     context: Context,
     Json(body): Json<shape::NewShipment>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let order_id = parse_id(&id)?;
     let shape::NewShipment { carrier, number, link } = body;
     let parcel = checked_parcel(shape::NewParcel { order_id: id, carrier, number, link })?;
@@ -233,7 +233,7 @@ async fn read_order<T>(
     headers: &HeaderMap,
     get: impl FnOnce(&dyn View, &Order) -> Result<T, FatalError>,
 ) -> Result<(Order, T, u64), Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let id = parse_id(id)?;
     let get = |view: &dyn View| {
         let Some(order) = orders::get(view, id)? else { return Ok(None) };

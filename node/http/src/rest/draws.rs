@@ -59,7 +59,7 @@ pub async fn enter(
     context: Context,
     Json(body): Json<shape::EnterDraw>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let quantity = body.quantity.unwrap_or(1);
     if !(1..=QUANTITY_MAX).contains(&quantity) {
@@ -118,7 +118,7 @@ pub async fn leave(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let alias = rest.statement_key()?.alias(drop_id, account_id);
     let command = Command::Leave(draws::Leave { drop_id, alias, account_id });
@@ -222,7 +222,7 @@ pub async fn hand_in(
     context: Context,
     Json(body): Json<shape::HandIn>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let drop_id = parse_id(&id)?;
     let get = |view: &dyn View| Ok((drops::get(view, drop_id)?, draws::get(view, drop_id)?));
     let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;

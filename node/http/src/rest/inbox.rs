@@ -118,7 +118,7 @@ pub async fn set_preferences(
     disabled_kinds.sort();
     disabled_kinds.dedup();
     if disabled_kinds.iter().any(|kind| *kind >= Kind::DropDelayed) {
-        rest.ensure_upgraded()?;
+        rest.require_version(3)?;
     }
     let command = notifications::SetPreferences { account_id: caller.account_id(), muted, disabled_kinds };
     let (inbox, index) = change_inbox(&rest, &context, Command::SetPreferences(command)).await?;

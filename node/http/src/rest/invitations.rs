@@ -53,7 +53,7 @@ pub async fn counts(
     Seller(creator_id): Seller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let get = |view: &dyn View| messaging::invitation_counts(view, creator_id);
     let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
     let messaging::InvitationCounts { asked, accepted, declined } = read.value;
@@ -77,7 +77,7 @@ pub async fn invite(
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     rest.ensure_mail()?;
     let (mut summary, addresses) = requested_language(&headers).within(|| read_people(&headers, &context))?;
     let strangers = find_strangers(&rest, creator_id, &addresses).await?;
@@ -270,7 +270,7 @@ async fn new_invitations(rest: &Rest, strangers: &[Stranger<'_>]) -> Result<Vec<
 }
 
 async fn load(rest: &Rest, id: &str) -> Result<(InvitationId, Invitation), Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let id: InvitationId = id.parse().map_err(|_| ended())?;
     rest.backend.linearizable().await?;
     let invitation = read_state(&*rest.backend, |view| messaging::invitation(view, id))?.value;

@@ -52,7 +52,7 @@ pub async fn request_verification(
     caller: Caller,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     rest.ensure_mail()?;
     propose_mail(&rest, &context, caller.account_id(), Kind::VerifyEmail, None).await
 }
@@ -216,7 +216,7 @@ pub async fn sign_in_by_code(
     headers: HeaderMap,
     Json(body): Json<shape::SignInByCode>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let code = parse_code(&body.code).ok_or_else(|| Problem::field("/code", text("field-mailed-code")))?;
     let mut attempt = rest.begin_login_attempt(&body.email, context.client).await?;
     attempt.check_begins();
@@ -242,7 +242,7 @@ pub async fn sign_in_by_code(
     Problems,
 ))]
 pub async fn channels(State(rest): State<Rest>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let get = |view: &dyn View| messaging::channels(view, caller.account_id());
     let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&channels_shape(&read.value)).at(read.index))
@@ -262,7 +262,7 @@ pub async fn set_channels(
     context: Context,
     Json(body): Json<shape::Channels>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let mut validator = Validator::default();
     let mail_off = switched_off(&mut validator, Channel::Mail, &body.mail, "/mail");
     let push_off = switched_off(&mut validator, Channel::Push, &body.push, "/push");
@@ -326,7 +326,7 @@ pub async fn add_device(
     context: Context,
     Json(body): Json<shape::PushSubscription>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let shape::PushSubscription { endpoint, keys, .. } = body;
     let mut validator = Validator::default();
     let is_short = endpoint.len() <= ENDPOINT_MAX;
@@ -373,7 +373,7 @@ pub async fn remove_devices(
     caller: Caller,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let command = Command::RemoveDevices(RemoveDevices { account_id: caller.account_id() });
     let (_, index) = rest.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
@@ -389,7 +389,7 @@ pub async fn test_devices(
     caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let get = |view: &dyn View| Ok((messaging::keys(view)?, messaging::channels(view, caller.account_id())?.devices));
     let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;
     let items = match (&rest.push, read.value) {
@@ -458,7 +458,7 @@ pub async fn outbox(State(rest): State<Rest>) -> Result<ApiResponse, Problem> {
 
 /// Sends a mail to the account with this address, if there is one.
 async fn request_mail(rest: &Rest, context: &Context, email: &str, kind: Kind) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     rest.ensure_mail()?;
     rest.count_mail_request(context.client).await?;
     rest.backend.linearizable().await?;
@@ -483,7 +483,7 @@ pub async fn propose_mail(
 
 /// The account that the link in a mail belongs to.
 pub async fn open_link(rest: &Rest, purpose: Purpose, token: &str) -> Result<Account, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     rest.backend.linearizable().await?;
     let now = rest.now();
     let account = read_state(&*rest.backend, |view| links::open(view, purpose, token, now))?.value;

@@ -252,12 +252,10 @@ impl Rest {
         known.load(Ordering::Relaxed)
     }
 
-    /// Rejects what older nodes cannot process, until all have been upgraded.
-    fn ensure_upgraded(&self) -> Result<(), Problem> {
-        match self.is_upgraded() {
-            true => Ok(()),
-            false => Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-upgrade-first"))),
-        }
+    /// Rejects a request that needs state version `version`, until the cluster has activated it.
+    fn require_version(&self, version: u32) -> Result<(), Problem> {
+        let is_active = if version <= 3 { self.is_upgraded() } else { is_version_active(&*self.backend, version) };
+        if is_active { Ok(()) } else { Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-upgrade-first"))) }
     }
 
     /// Rejects what needs a mail in a shop that sends none.

@@ -46,7 +46,7 @@ pub async fn edit(
     context: Context,
     Json(body): Json<shape::EditAccount>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let shape::EditAccount { display_name, language } = body;
     let mut validator = Validator::default();
     if let Some(name) = &display_name {
@@ -83,7 +83,7 @@ pub async fn change_email(
     context: Context,
     Json(body): Json<shape::NewEmail>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     caller.ensure_recent(&rest).await?;
     let mut validator = Validator::default();
     let email = validate_email(&mut validator, &body.email, "/email");
@@ -110,7 +110,7 @@ pub async fn confirm_email(
     Path(token): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     rest.backend.linearizable().await?;
     let now = rest.now();
     // Both are of one state: the link proves only the address that it was sent to, and the next request names another.
@@ -157,7 +157,7 @@ pub async fn undo_email(
     Problems,
 ))]
 pub async fn sessions(State(rest): State<Rest>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let get = |view: &dyn View| accounts::sessions_of(view, caller.account_id(), SESSIONS_MAX);
     let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
     let open = |session: Session| shape::OpenSession {
@@ -186,7 +186,7 @@ pub async fn end_session(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let missing = || Problem::not_found("session");
     let session_id: SessionId = id.parse().map_err(|_| missing())?;
     let found = consistency::read_existing(&rest, |view| accounts::active_session(view, session_id)).await?;
@@ -210,7 +210,7 @@ pub async fn end_session(
     Problems,
 ))]
 pub async fn close(State(rest): State<Rest>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     caller.ensure_recent(&rest).await?;
     close_account(&rest, &context, None, caller.account_id()).await
 }

@@ -78,7 +78,7 @@ const PARTS_OF_ALL: usize = 10;
     Problems,
 ))]
 pub async fn read(State(rest): State<Rest>, caller: Caller) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     caller.ensure_recent(&rest).await?;
     // All parts are read from the state of this node.
     let index = rest.backend.linearizable().await?;

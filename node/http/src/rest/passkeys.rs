@@ -44,7 +44,7 @@ use livedrop_consensus::format;
     Problems,
 ))]
 pub async fn challenge(State(rest): State<Rest>, context: Context) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let rp_id = rest.ensure_relying_party()?.id.clone();
     let challenge = new_challenge(&rest, &context, Purpose::SignIn, None).await?;
     Ok(ApiResponse::ok(&shape::PasskeyChallenge { challenge, rp_id }))
@@ -66,7 +66,7 @@ pub async fn sign_in(
     headers: HeaderMap,
     Json(body): Json<shape::PasskeyAnswer>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let opened = match create_session(&rest, &context, &headers, &body).await {
         // All its sessions were closed, and this node did not know it yet.
         Err(problem) if *problem.code() == error_codes::ACCOUNT_CHANGED => {
@@ -130,7 +130,7 @@ pub async fn open_by_proof(
     Problems,
 ))]
 pub async fn begin(State(rest): State<Rest>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     caller.ensure_recent(&rest).await?;
     let rp_id = rest.ensure_relying_party()?.id.clone();
     let (account, methods) = load_methods(&rest, caller.account_id()).await?;
@@ -164,7 +164,7 @@ pub async fn add(
     context: Context,
     Json(body): Json<shape::NewPasskey>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     caller.ensure_recent(&rest).await?;
     let shape::NewPasskey { name, credential } = body;
     let mut validator = Validator::default();
@@ -231,7 +231,7 @@ pub async fn remove(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     caller.ensure_recent(&rest).await?;
     let id = decode(&id).ok_or_else(missing)?;
     rest.backend.linearizable().await?;

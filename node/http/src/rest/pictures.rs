@@ -54,7 +54,7 @@ pub async fn upload(
     Seller(creator_id): Seller,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let Context { request_id, body, .. } = context;
     if body.len() > UPLOAD_MAX {
         return Err(too_large());
@@ -81,7 +81,7 @@ pub async fn begin_upload(
     context: Context,
     Json(body): Json<shape::NewPictureUpload>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let mut validator = Validator::default();
     let fits = (1..=UPLOAD_MAX as u64).contains(&body.bytes);
     validator.ensure(fits, "/bytes", from_to(1, UPLOAD_MAX));

@@ -290,7 +290,7 @@ fn validate_tags(validator: &mut Validator, tags: &[String]) {
 /// The ids of pictures. Invalid ones are recorded as an error.
 fn checked_pictures(rest: &Rest, validator: &mut Validator, ids: &[String]) -> Result<Vec<PictureId>, Problem> {
     if !ids.is_empty() {
-        rest.ensure_upgraded()?;
+        rest.require_version(3)?;
     }
     let pictures: Vec<PictureId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
     let are_valid = ids.len() <= PICTURES_MAX

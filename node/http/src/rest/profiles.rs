@@ -46,7 +46,7 @@ pub async fn set(
     context: Context,
     Json(body): Json<shape::Profile>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let mut validator = Validator::default();
     let text = input::trim_invisible(&body.text).to_owned();
     validator.length(&text, 0..=TEXT_MAX, "/text");

@@ -40,7 +40,7 @@ use livedrop_workers::mail::links;
     Problems,
 ))]
 pub async fn methods(State(rest): State<Rest>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     consistency::wait_until_fresh(&rest, &headers, None, Consistency::Local).await?;
     let (account, SignInMethods { passkeys, totp }) = load_methods(&rest, caller.account_id()).await?;
     Ok(ApiResponse::ok(&shape::SignInMethods {
@@ -60,7 +60,7 @@ pub async fn methods(State(rest): State<Rest>, caller: Caller, headers: HeaderMa
     Problems,
 ))]
 pub async fn new_app(State(rest): State<Rest>, caller: Caller) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     caller.ensure_recent(&rest).await?;
     let (account, _) = load_methods(&rest, caller.account_id()).await?;
     let secret = totp::new_secret();
@@ -83,7 +83,7 @@ pub async fn confirm_app(
     context: Context,
     Json(body): Json<shape::ConfirmApp>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     caller.ensure_recent(&rest).await?;
     let secret = BASE32_NOPAD.decode(body.secret.as_bytes()).ok().and_then(|secret| secret.try_into().ok());
     let secret: [u8; 20] = secret.ok_or_else(|| Problem::field("/secret", text("field-app-secret")))?;
@@ -103,7 +103,7 @@ pub async fn confirm_app(
     Problems,
 ))]
 pub async fn require(State(rest): State<Rest>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     caller.ensure_recent(&rest).await?;
     let index = set(&rest, &context, caller.account_id(), true, None).await.map_err(|problem| {
         let is_missing = *problem.code() == error_codes::NOT_FOUND;
@@ -121,7 +121,7 @@ pub async fn require(State(rest): State<Rest>, caller: Caller, context: Context)
     Problems,
 ))]
 pub async fn remove(State(rest): State<Rest>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     caller.ensure_recent(&rest).await?;
     let index = set(&rest, &context, caller.account_id(), false, None).await?;
     Ok(ApiResponse::no_content().at(index))
@@ -145,7 +145,7 @@ pub async fn sign_in(
     headers: HeaderMap,
     Json(body): Json<shape::SecondFactor>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let opened = match (body.code, body.passkey) {
         (Some(code), None) => {
             let code = parse_code(&code).ok_or_else(|| Problem::field("/code", text("field-app-code")))?;
@@ -236,7 +236,7 @@ pub async fn request_reset(
     context: Context,
     Json(body): Json<shape::Ticket>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     rest.ensure_mail()?;
     let Ticket { account, first, .. } = Ticket::open(&rest, &body.ticket).await?;
     if first == FirstStep::MailedCode {

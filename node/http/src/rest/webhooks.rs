@@ -52,7 +52,7 @@ pub async fn create(
     validate(&rest, Some(&url), Some(&events))?;
     let discord = match format {
         Some(shape::WebhookFormat::Discord) => {
-            rest.ensure_upgraded()?;
+            rest.require_version(3)?;
             Some(true)
         }
         None => None,

@@ -129,7 +129,7 @@ pub async fn remove_second_factor(
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let account_id = find_open_account(&rest, &id).await?.id;
     let command = SetSecondFactor { account_id, required: false, totp: None };
     let (_, index) = change_account(&rest, &context, &operator, Command::SetSecondFactor(command)).await?;
@@ -203,7 +203,7 @@ pub async fn close(
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let account_id = find_account(&rest, &id).await?.id;
     close_account(&rest, &context, Some(by), account_id).await
 }

@@ -52,7 +52,7 @@ pub async fn accounts(
 ) -> Result<ApiResponse, Problem> {
     let verified = query.verified.filter(|is_known| *is_known);
     if verified.is_some() {
-        rest.ensure_upgraded()?;
+        rest.require_version(3)?;
     }
     let mut validator = Validator::default();
     validator.ensure(body.accounts.len() <= IMPORT_MAX, "/accounts", format!("must be at most {IMPORT_MAX}"));

@@ -37,7 +37,7 @@ pub async fn list(
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let page_request = PageRequest::<MailId>::new(query.limit, query.cursor.as_deref())?;
     let scanned = if query.state.is_none() { page_request.fetch_limit() } else { SCAN_MAX };
     let get = |view: &dyn View| messaging::mails(view, page_request.after, scanned);
@@ -62,7 +62,7 @@ pub async fn resend(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let id = id.parse().map_err(|_| Problem::not_found("mail or invitation"))?;
     match rest.propose_as(&context.request_id, Some(by), Command::Resend(Resend { id })).await? {
         (Reply::Messaging(messaging::Reply::Resent(mail)), index) => {
@@ -86,7 +86,7 @@ pub async fn test(
     _: Operator,
     Json(body): Json<shape::TestMail>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let mailer = rest.ensure_mail()?;
     let to = input::normalize_email(&body.to).map_err(|why| Problem::field("/to", why.to_string()))?;
     Ok(ApiResponse::ok(&mailer.send_test(&to).await))

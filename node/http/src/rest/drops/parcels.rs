@@ -51,7 +51,7 @@ pub async fn list(
     Path(id): Path<String>,
     paged: Paged<Position>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let id = parse_id(&id)?;
     let as_table = wants_csv(&paged.headers);
     let get = |view: &dyn View| {
@@ -170,7 +170,7 @@ pub async fn ship(
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let id = parse_id(&id)?;
     ensure_owner(consistency::read_existing(&rest, |view| drops::get(view, id)).await?, creator_id)?;
     let language = requested_language(&headers);

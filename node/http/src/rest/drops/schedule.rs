@@ -78,7 +78,7 @@ pub async fn create(
     check_threshold(&mut validator, body.low_stock_threshold);
     validator.finish()?;
     if draw.is_some() {
-        rest.ensure_upgraded()?;
+        rest.require_version(3)?;
     }
     // Loaded first, because the response contains it and a missing product is rejected early.
     let product = load_product(&rest, product_id).await?;

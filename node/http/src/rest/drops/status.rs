@@ -57,7 +57,7 @@ pub async fn withdraw(
     context: Context,
     Json(body): Json<shape::Withdraw>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
     let sku = given_or_only_sku(&rest, drop_id, body.sku).await?;
     let command = drops::Command::Withdraw(drops::Withdraw { drop_id, creator_id, sku, quantity });
@@ -82,7 +82,7 @@ pub async fn delay(
     context: Context,
     Json(body): Json<shape::DelayDrop>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let drop_id = parse_id(&id)?;
     let mut validator = Validator::default();
     let ships_by = checked_day(&mut validator, &body.ships_by, rest.now());

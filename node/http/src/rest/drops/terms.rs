@@ -53,7 +53,7 @@ impl RequestedTerms {
         if self.is_empty() {
             return Ok(None);
         }
-        rest.ensure_upgraded()?;
+        rest.require_version(3)?;
         let mut validator = Validator::default();
         let ships_to = self.ships_to.map(|destinations| {
             let fits = destinations.len() <= DESTINATIONS_MAX;
@@ -150,7 +150,7 @@ pub async fn unlock(
     context: Context,
     Json(body): Json<draws::Unlock>,
 ) -> Result<ApiResponse, Problem> {
-    rest.ensure_upgraded()?;
+    rest.require_version(3)?;
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let mut attempt = rest.begin_unlocking(drop_id, account_id, context.client).await?;
     attempt.check_begins();

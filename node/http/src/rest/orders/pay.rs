@@ -30,7 +30,7 @@ pub fn payment_terms(rest: &Rest, method: String) -> Result<PaymentTerms, Proble
         return Err(invalid_method());
     }
     if is_card_token(&method) {
-        rest.ensure_upgraded()?;
+        rest.require_version(3)?;
     }
     Ok(rest.payments.terms(method))
 }
@@ -143,7 +143,7 @@ pub async fn refund(
     };
     let shape::RefundRequest { amount, restock, units } = body;
     if units.is_some() {
-        rest.ensure_upgraded()?;
+        rest.require_version(3)?;
         if amount.is_some() {
             return Err(Problem::field("/units", text("field-units-or-amount")));
         }
