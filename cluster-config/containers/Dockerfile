@@ -1,7 +1,7 @@
 # syntax=docker/dockerfile:1
 # One image for nodes and operators. Build it from the root of the repository:
 #
-#   docker build --file cluster-config/containers/Dockerfile --tag livedrop .
+#   docker build --file cluster-config/containers/Dockerfile --build-arg LIVEDROP_COMMIT="$(git rev-parse HEAD)" --tag livedrop .
 
 FROM rust:1.95-bookworm AS build
 # hadolint ignore=DL3008
@@ -10,6 +10,8 @@ RUN apt-get update \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /source
 COPY . .
+# For --version, since .git is not copied.
+ARG LIVEDROP_COMMIT
 # The caches outlive the build, so that RocksDB is compiled only once.
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/target \

@@ -22,12 +22,12 @@ use livedrop_consensus::join::JoinSetupError;
 use livedrop_consensus::members::NodeRemoved;
 use livedrop_consensus::raft::{JoinError, StartError};
 use livedrop_consensus::telemetry::Telemetry;
-use livedrop_consensus::{resources, telemetry, tls};
+use livedrop_consensus::{resources, telemetry, tls, version};
 use livedrop_workers::pictures::run_converter;
 
 /// The long form of `--version`: everything that has to be compatible in an upgrade.
 static VERSIONS: LazyLock<String> = LazyLock::new(|| {
-    let (program, rules, data, peers) = (env!("CARGO_PKG_VERSION"), state_version::LATEST, FORMAT, PEER_PROTOCOL);
+    let (program, rules, data, peers) = (version::get(), state_version::LATEST, FORMAT, PEER_PROTOCOL);
     format!(
         "{program}\nrules          1 to {rules}; a cluster uses the newest version that all its nodes support\n\
          data           format {data}\npeer protocol  {peers}\nbackups        format {BACKUP_FORMAT}"
@@ -45,7 +45,7 @@ Exit codes:
 
 /// Sells limited stock in timed drops, durable on a majority of nodes.
 #[derive(Debug, Parser)]
-#[command(name = "livedropd", version, long_version = VERSIONS.as_str(), after_help = EXIT_CODES, args_conflicts_with_subcommands = true)]
+#[command(name = "livedropd", version = version::get(), long_version = VERSIONS.as_str(), after_help = EXIT_CODES, args_conflicts_with_subcommands = true)]
 struct Arguments {
     #[command(subcommand)]
     command: Option<Command>,

@@ -5,5 +5,6 @@
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
 fn main() -> std::process::ExitCode {
+    livedrop_consensus::version::set(livedrop_version::version!());
     livedrop_node::command_line::main()
 }

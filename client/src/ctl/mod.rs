@@ -46,16 +46,24 @@ mod waitlist;
 
 use std::pin::Pin;
 use std::process::ExitCode;
+use std::sync::OnceLock;
 
-use clap::{CommandFactory, Parser};
+use clap::{CommandFactory, FromArgMatches};
 
 use context::Context;
 use error::{CommandError, Exit};
 use options::{Cli, Command};
 
+static VERSION: OnceLock<&str> = OnceLock::new();
+
+/// Sets what `--version` prints. The binary does this, so that a new commit does not recompile the library.
+pub fn set_version(version: &'static str) {
+    let _ = VERSION.set(version);
+}
+
 /// Parses the arguments and runs the command.
 pub fn main() -> ExitCode {
-    let cli = match Cli::try_parse() {
+    let cli = match tree().try_get_matches().and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => cli,
         Err(error) => {
             // Help and version are printed to standard output. A closed pipe is no error.
@@ -79,7 +87,7 @@ pub fn main() -> ExitCode {
 
 /// The command-line definition, for documentation and tests.
 pub fn tree() -> clap::Command {
-    Cli::command()
+    Cli::command().version(VERSION.get().copied().unwrap_or(env!("CARGO_PKG_VERSION")))
 }
 
 async fn run(cli: Cli) -> Result<Exit, CommandError> {

@@ -27,6 +27,7 @@ pub mod retention;
 pub mod telemetry;
 pub mod tls;
 pub mod upgrade;
+pub mod version;
 
 /// The tests in `tests/` use this crate by its public name.
 #[cfg(test)]

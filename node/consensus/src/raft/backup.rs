@@ -149,7 +149,7 @@ fn manifest(cluster_id: &str, node_id: u64, snapshot: &Snapshot) -> Result<Manif
         state_hash: format::hex(&snapshot.snapshot.hash()),
         state_bytes: snapshot.snapshot.bytes(),
         files: snapshot.snapshot.files() as u64,
-        version: env!("CARGO_PKG_VERSION").to_owned(),
+        version: crate::version::get().to_owned(),
     })
 }
 

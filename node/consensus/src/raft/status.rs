@@ -121,7 +121,7 @@ pub(super) fn local_status(raft: &Raft, identity: &Identity, disk: &DiskHealth) 
     NodeStatus {
         node_id: identity.node_id,
         incarnation: identity.incarnation.to_vec(),
-        version: env!("CARGO_PKG_VERSION").to_owned(),
+        version: crate::version::get().to_owned(),
         term: metrics.current_term,
         voted_for: Some(metrics.vote.leader_id.node_id).filter(|_| metrics.current_term > 0),
         leader: metrics.current_leader,

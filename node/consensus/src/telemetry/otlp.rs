@@ -44,7 +44,7 @@ pub fn start(config: &NodeConfig, telemetry: &Telemetry) -> anyhow::Result<()> {
         KeyValue::new("service.name", "livedrop"),
         KeyValue::new("service.namespace", config.cluster.id.clone()),
         KeyValue::new("service.instance.id", config.node.id.to_string()),
-        KeyValue::new("service.version", env!("CARGO_PKG_VERSION")),
+        KeyValue::new("service.version", crate::version::get()),
     ]);
     exporter.set_resource(&resource.build());
     let (spans, waiting) = mpsc::channel(settings.trace_queue_spans);
