@@ -101,6 +101,7 @@ fn operation(method: &Method, path: &str) -> Option<(Operation, String)> {
     let parts: Vec<&str> = path.strip_prefix("/v1/")?.split('/').collect();
     let (operation, id) = match (method, parts.as_slice()) {
         (&Method::POST, ["payment_intents"]) => (Operation::Create, ""),
+        (&Method::GET, ["payment_intents"]) => (Operation::ListIntents, ""),
         (&Method::GET, ["payment_intents", id]) => (Operation::Retrieve, *id),
         (&Method::POST, ["payment_intents", id, "confirm"]) => (Operation::Confirm, *id),
         (&Method::POST, ["payment_intents", id, "cancel"]) => (Operation::Cancel, *id),
@@ -143,6 +144,7 @@ fn execute(
         Operation::Cancel => intents.cancel(&call.id),
         Operation::Retrieve => (intents.retrieve(&call.id), Vec::new()),
         Operation::Refund => intents.refund(&call.parameters),
+        Operation::ListIntents => (intents.list(&call.parameters), Vec::new()),
         Operation::ListRefunds => (intents.list_refunds(&call.parameters), Vec::new()),
         Operation::ListDisputes => (intents.list_disputes(&call.parameters), Vec::new()),
         Operation::ListEvents => (intents.list_events(&call.parameters), Vec::new()),

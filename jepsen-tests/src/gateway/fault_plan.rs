@@ -17,6 +17,7 @@ pub enum Operation {
     Cancel,
     Retrieve,
     Refund,
+    ListIntents,
     ListRefunds,
     ListDisputes,
     ListEvents,
@@ -25,7 +26,7 @@ pub enum Operation {
 impl Operation {
     /// Whether it is read-only.
     pub(super) fn is_read(self) -> bool {
-        matches!(self, Self::Retrieve | Self::ListRefunds | Self::ListDisputes | Self::ListEvents)
+        matches!(self, Self::Retrieve | Self::ListIntents | Self::ListRefunds | Self::ListDisputes | Self::ListEvents)
     }
 }
 

@@ -12,6 +12,7 @@
 //! payment method begins at `requires_payment_method`, and is confirmed with a [`token`](tokens).
 
 mod disputes;
+mod list;
 mod tokens;
 
 use std::collections::BTreeMap;

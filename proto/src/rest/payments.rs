@@ -1,7 +1,7 @@
 //! Payments, as operators see them.
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use utoipa::{IntoParams, ToSchema};
 
 use super::Money;
 use super::orders::OrderStatus;
@@ -83,6 +83,71 @@ pub struct Movement {
     /// `ord_…`
     pub order_id: String,
     pub amount: Money,
+}
+
+/// The query of `GET /v1/admin/payments/charges`.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ListCharges {
+    /// Only payments that were created at this time or later; all when absent.
+    #[param(format = DateTime)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub since: Option<String>,
+    /// The most entries of the page, 1 to 100; 20 when absent.
+    #[param(minimum = 1, maximum = 100, default = 20)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u32>,
+    /// The `next_cursor` of the page before; the first page when absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// How a charge at the gateway compares with the shop's records.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ChargeFinding {
+    /// It is the payment of its order.
+    Recorded,
+    /// The shop does not have the order that it names.
+    NoOrder,
+    /// The shop has its order, which was not paid with it.
+    NotRecorded,
+    /// It is the payment of its order, and the gateway has refunded more of it than the shop has recorded.
+    RefundNotRecorded,
+    /// It names no order: something else uses the same account at the gateway.
+    Foreign,
+}
+
+/// `GET /v1/admin/payments/charges`: a charge, as the gateway reports it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[non_exhaustive]
+pub struct GatewayCharge {
+    /// The gateway's id of the payment.
+    pub intent_id: String,
+    #[schema(format = DateTime)]
+    pub created_at: String,
+    /// The order that it names, `ord_…`; null if it names none.
+    #[schema(required)]
+    pub order_id: Option<String>,
+    pub charged: Money,
+    pub refunded: Money,
+    pub finding: ChargeFinding,
+}
+
+impl GatewayCharge {
+    pub fn new(
+        intent_id: String,
+        created_at: String,
+        order_id: Option<String>,
+        charged: Money,
+        refunded: Money,
+        finding: ChargeFinding,
+    ) -> Self {
+        GatewayCharge { intent_id, created_at, order_id, charged, refunded, finding }
+    }
 }
 
 /// The result of `POST /v1/webhooks/stripe`.

@@ -5,6 +5,8 @@ use std::future::ready;
 use futures_util::future::BoxFuture;
 use livedrop_domain::{Money, OrderId, Timestamp, payments};
 
+use super::audit::ChargePage;
+
 /// A payment gateway. Every call that changes something carries an idempotency key; the same key repeats the same
 /// request.
 pub trait Gateway: Send + Sync + 'static {
@@ -49,6 +51,17 @@ pub trait Gateway: Send + Sync + 'static {
         _charged: Money,
     ) -> BoxFuture<'a, Result<Option<Dispute>, GatewayError>> {
         Box::pin(ready(Ok(None)))
+    }
+
+    /// The charged payments among at most `limit` that were created since then, newest first, continuing after the
+    /// payment `after`.
+    fn charges<'a>(
+        &'a self,
+        _since: Timestamp,
+        _after: Option<&'a str>,
+        _limit: usize,
+    ) -> BoxFuture<'a, Result<ChargePage, GatewayError>> {
+        Box::pin(ready(Err(GatewayError::Refused { code: "not_supported".to_owned() })))
     }
 
     /// The order that a payment belongs to.

@@ -8,6 +8,7 @@
 //! Every gateway call is preceded by an intent in the replicated log and followed by its result, so a new leader
 //! continues where the last one stopped. The state machine of a payment is in the domain (module `payments`).
 
+pub mod audit;
 mod config;
 pub mod gateway;
 mod metrics;
@@ -64,6 +65,11 @@ impl Gateways {
     /// The sandbox, and a replacement for Stripe.
     pub fn with_stripe(backend: Arc<dyn Backend>, stripe: Arc<dyn Gateway>) -> Self {
         Gateways { sandbox: Arc::new(Sandbox::new(backend)), stripe: Some(stripe) }
+    }
+
+    /// Stripe, if this node has a key for it.
+    pub fn stripe(&self) -> Option<Arc<dyn Gateway>> {
+        self.stripe.clone()
     }
 
     fn get(&self, gateway: domain::Gateway) -> Option<&dyn Gateway> {

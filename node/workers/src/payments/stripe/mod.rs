@@ -5,6 +5,7 @@
 //! (verified results), [`amounts`] (units of currencies).
 
 pub mod amounts;
+mod charges;
 mod client;
 mod parse;
 mod rate_limit;
@@ -20,6 +21,7 @@ use futures_util::future::BoxFuture;
 use livedrop_domain::{Money, OrderId, Timestamp};
 use serde::de::DeserializeOwned;
 
+use super::audit::ChargePage;
 use super::gateway::{Charge, Dispute, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest};
 use amounts::Scale;
 use client::{ApiResponse, HttpClient};
@@ -296,6 +298,15 @@ impl Gateway for Stripe {
         charged: Money,
     ) -> BoxFuture<'a, Result<Option<Dispute>, GatewayError>> {
         Box::pin(self.dispute(intent_id, charged))
+    }
+
+    fn charges<'a>(
+        &'a self,
+        since: Timestamp,
+        after: Option<&'a str>,
+        limit: usize,
+    ) -> BoxFuture<'a, Result<ChargePage, GatewayError>> {
+        Box::pin(self.list_charges(since, after, limit))
     }
 
     fn order_of<'a>(&'a self, intent_id: &'a str) -> BoxFuture<'a, Result<Option<OrderId>, GatewayError>> {

@@ -22,6 +22,7 @@ pub(super) enum Endpoint {
     Confirm,
     Cancel,
     Retrieve,
+    Intents,
     Refund,
     Refunds,
     Disputes,

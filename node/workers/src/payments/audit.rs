@@ -1,0 +1,50 @@
+//! Compares the charges at a gateway with the shop's payments. They differ after a restore from a backup: the gateway
+//! still has what was charged and refunded after the backup.
+
+use livedrop_domain::payments::{self, Payment, Stage};
+use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View, orders};
+use livedrop_proto::rest::payments::ChargeFinding;
+
+/// A payment that the gateway has charged.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ListedCharge {
+    pub intent_id: String,
+    /// When the payment was created.
+    pub created_at: Timestamp,
+    /// The order in its metadata.
+    pub order_id: Option<OrderId>,
+    pub charged: Money,
+    /// In the minor unit of the charged currency; 0 if the gateway does not report it.
+    pub refunded: u64,
+}
+
+/// The charged payments on one page of the gateway's list. It can be empty although more pages follow.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct ChargePage {
+    pub charges: Vec<ListedCharge>,
+    /// The id of the last payment on the page, if more follow.
+    pub next: Option<String>,
+}
+
+/// Compares a charge with the state, which must be read after the gateway: a payment's id is committed before it is
+/// charged, so every charge of this cluster is found then.
+pub fn compare(view: &dyn View, charge: &ListedCharge) -> Result<ChargeFinding, FatalError> {
+    let Some(order_id) = charge.order_id else { return Ok(ChargeFinding::Foreign) };
+    Ok(match payments::get(view, order_id)? {
+        Some(payment) => compare_payment(&payment, charge),
+        None if orders::get(view, order_id)?.is_some() => ChargeFinding::NotRecorded,
+        None => ChargeFinding::NoOrder,
+    })
+}
+
+fn compare_payment(payment: &Payment, charge: &ListedCharge) -> ChargeFinding {
+    let is_same = payment.intent_id.as_ref() == Some(&charge.intent_id);
+    if !is_same || matches!(payment.stage, Stage::Closed | Stage::Declined) {
+        return ChargeFinding::NotRecorded;
+    }
+    // The first release sent some currencies in other units, so their amounts cannot be compared.
+    if charge.charged == payment.amount && charge.refunded > payment.refund_requested() {
+        return ChargeFinding::RefundNotRecorded;
+    }
+    ChargeFinding::Recorded
+}
