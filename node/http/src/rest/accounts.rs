@@ -142,8 +142,7 @@ pub fn validate_email(validator: &mut Validator, email: &str, pointer: &str) -> 
 }
 
 pub fn validate_display_name(validator: &mut Validator, name: &str, pointer: &str) {
-    validator.length(name, 1..=DISPLAY_NAME_MAX, pointer);
-    validator.ensure(!name.chars().any(char::is_control), pointer, text("field-control"));
+    validator.line(name, 1..=DISPLAY_NAME_MAX, pointer);
 }
 
 /// Loads the account of an authenticated request.

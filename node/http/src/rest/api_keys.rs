@@ -168,8 +168,7 @@ async fn validate(rest: &Rest, body: shape::NewApiKey, token: &ApiKeyToken) -> R
     };
     let name =
         name.unwrap_or_else(|| site.iter().flat_map(|site| site.origin.chars()).take(KEY_NAME_MAX).collect::<String>());
-    validator.length(&name, 1..=KEY_NAME_MAX, "/name");
-    validator.ensure(!name.chars().any(char::is_control), "/name", text("field-control"));
+    validator.line(&name, 1..=KEY_NAME_MAX, "/name");
     let is_life = expires_in_days.is_none_or(|days| (1..=DAYS_MAX).contains(&days));
     validator.ensure(is_life, "/expires_in_days", from_to(1, DAYS_MAX));
     let most = rest.limits.as_ref().map_or(PER_MINUTE_MAX, |limits| limits.rate(Policy::Account).per_minute);

@@ -284,8 +284,7 @@ fn checked_address(body: shape::Address) -> Result<(shape::Address, Country), Pr
         ("/city", address.city.as_str(), 1..=100),
         ("/region", region.unwrap_or_default(), 0..=100),
     ] {
-        validator.length(typed, characters, pointer);
-        validator.ensure(!typed.chars().any(char::is_control), pointer, text("field-control"));
+        validator.line(typed, characters, pointer);
     }
     let country: Option<Country> = address.country.parse().ok().filter(|_| country::name(&address.country).is_some());
     let country = validator.require(country, "/country", text("field-country"));
@@ -302,7 +301,7 @@ pub fn checked_parcel(parcel: shape::NewParcel) -> Result<NewParcel, Problem> {
     let order_id = validator.require(order_id.parse().ok(), "/order_id", text("field-order-id"));
     for (pointer, text) in [("/carrier", Some(&carrier)), ("/number", number.as_ref()), ("/link", link.as_ref())] {
         if let Some(text) = text {
-            validator.length(text, 1..=TRACKING_MAX, pointer);
+            validator.line(text, 1..=TRACKING_MAX, pointer);
         }
     }
     // Pages show it as a link, so it must not be a script.

@@ -128,11 +128,11 @@ const ID_PREFIXES: [&str; 11] =
 /// The part after the prefix: Crockford's Base32, in upper or lower case.
 const ULID_PATTERN: &str = "[0-9A-HJKMNP-TV-Za-hjkmnp-tv-z]{26}";
 /// Text without control characters.
-const SINGLE_LINE_PATTERN: &str = r"^[^\u0000-\u001f\u007f-\u009f]*$";
+const SINGLE_LINE_PATTERN: &str = r"^[^\u0000-\u001f\u007f-\u009f\u2028\u2029]*$";
 /// Prefix of list schemas, such as `List_Drop`.
 const LIST: &str = "List_";
 /// Request fields without control characters, by schema and field.
-const SINGLE_LINE_FIELDS: [(&str, &str); 15] = [
+const SINGLE_LINE_FIELDS: &[(&str, &str)] = &[
     ("CreateAccount", "display_name"),
     ("AdminCreateAccount", "display_name"),
     ("ImportedAccount", "display_name"),
@@ -140,6 +140,12 @@ const SINGLE_LINE_FIELDS: [(&str, &str); 15] = [
     ("EditAccount", "display_name"),
     ("NewApiKey", "name"),
     ("NewPasskey", "name"),
+    ("NewItem", "sku"),
+    ("NewShipment", "carrier"),
+    ("NewShipment", "number"),
+    ("NewShipment", "link"),
+    ("NewProduct", "name"),
+    ("ChangeProduct", "name"),
     ("NewProduct", "tags"),
     ("ChangeProduct", "tags"),
     ("Address", "name"),

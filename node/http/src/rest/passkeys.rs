@@ -168,8 +168,7 @@ pub async fn add(
     caller.ensure_recent(&rest).await?;
     let shape::NewPasskey { name, credential } = body;
     let mut validator = Validator::default();
-    validator.length(&name, 1..=KEY_NAME_MAX, "/name");
-    validator.ensure(!name.chars().any(char::is_control), "/name", text("field-control"));
+    validator.line(&name, 1..=KEY_NAME_MAX, "/name");
     validator.finish()?;
     let account_id = caller.account_id();
     let (Credential { id, public_key, sign_count }, challenged_at) = register(&rest, account_id, &credential).await?;

@@ -42,7 +42,7 @@ pub async fn create(
     Json(body): Json<shape::NewProduct>,
 ) -> Result<ApiResponse, Problem> {
     let mut validator = Validator::default();
-    validator.length(&body.name, 1..=NAME_MAX, "/name");
+    validator.line(&body.name, 1..=NAME_MAX, "/name");
     validator.length(&body.description, 0..=DESCRIPTION_MAX, "/description");
     let image_url = body.image_url.map(|url| validate_image_url(&mut validator, &url));
     validate_tags(&mut validator, &body.tags);
@@ -155,7 +155,7 @@ pub async fn edit(
         }
     };
     let mut validator = Validator::default();
-    validator.length(body.name.as_deref().unwrap_or("-"), 1..=NAME_MAX, "/name");
+    validator.line(body.name.as_deref().unwrap_or("-"), 1..=NAME_MAX, "/name");
     validator.length(body.description.as_deref().unwrap_or_default(), 0..=DESCRIPTION_MAX, "/description");
     let image_url =
         body.image_url.map(|url| if url.is_empty() { url } else { validate_image_url(&mut validator, &url) });
@@ -283,7 +283,7 @@ fn validate_image_url(validator: &mut Validator, typed: &str) -> String {
 fn validate_tags(validator: &mut Validator, tags: &[String]) {
     validator.ensure(tags.len() <= TAGS_MAX, "/tags", list_of(TAGS_MAX));
     for (place, tag) in tags.iter().enumerate() {
-        validator.ensure(is_tag(tag), &format!("/tags/{place}"), text("field-tag"));
+        validator.ensure(is_tag(tag) && !tag.contains(input::is_control), &format!("/tags/{place}"), text("field-tag"));
     }
 }
 

@@ -123,7 +123,7 @@ pub fn device_name(headers: &HeaderMap) -> String {
         (Some(browser), Some(system)) => format!("{browser} on {system}"),
         (Some(browser), None) => browser.to_owned(),
         // A product has a version, as in "livedropctl/0.1.0".
-        (None, _) => agent.split(['/', ' ']).next().unwrap_or_default().chars().take(DEVICE_MAX).collect(),
+        (None, _) => agent.split(['/', ' ', '\t']).next().unwrap_or_default().chars().take(DEVICE_MAX).collect(),
     }
 }
 

@@ -39,6 +39,7 @@ mod search;
 mod second_factor;
 mod session_revocation;
 mod sign_in_queue;
+mod single_lines;
 mod sse_reader;
 mod statements;
 mod stream_resume;

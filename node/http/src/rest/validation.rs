@@ -1,7 +1,7 @@
 //! Validation of request fields. All invalid fields are reported at once, before anything is proposed.
 
 use livedrop_domain::{Currency, Money, PRICE_MAX, Timestamp};
-use livedrop_proto::rest;
+use livedrop_proto::{input, rest};
 use livedrop_texts::{Text, text};
 
 use super::PaymentConfig;
@@ -35,6 +35,12 @@ impl Validator {
     pub fn length(&mut self, typed: &str, characters: std::ops::RangeInclusive<usize>, pointer: &str) {
         let detail = text("field-length").with("least", characters.start()).with("most", characters.end());
         self.ensure(characters.contains(&typed.chars().count()), pointer, detail);
+    }
+
+    /// As [`length`](Validator::length), for a text without line breaks and other control characters.
+    pub fn line(&mut self, typed: &str, characters: std::ops::RangeInclusive<usize>, pointer: &str) {
+        self.length(typed, characters, pointer);
+        self.ensure(!typed.contains(input::is_control), pointer, text("field-control"));
     }
 
     pub fn time(&mut self, input: Option<&str>, pointer: &str) -> Option<Timestamp> {

@@ -235,7 +235,7 @@ async fn current_version(rest: &Rest, id: DropId) -> Result<u64, Problem> {
 fn checked_items(validator: &mut Validator, items: Vec<shape::NewItem>) -> Vec<NewItem> {
     validator.ensure((1..=ITEMS_MAX).contains(&items.len()), "/items", text("field-items").with("most", ITEMS_MAX));
     for (position, item) in items.iter().enumerate() {
-        validator.length(&item.sku, 1..=SKU_MAX, &format!("/items/{position}/sku"));
+        validator.line(&item.sku, 1..=SKU_MAX, &format!("/items/{position}/sku"));
         let once = items[..position].iter().all(|other| other.sku != item.sku);
         validator.ensure(once, &format!("/items/{position}/sku"), text("field-unique"));
         let stock = (1..=STOCK_MAX).contains(&item.stock);
