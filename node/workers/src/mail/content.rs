@@ -9,6 +9,7 @@ use livedrop_domain::messaging::{self, Broadcast, Channel, InvitationStatus, Kin
 use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::shipping::{self, SealedAddress};
 use livedrop_domain::{AccountId, FatalError, InvitationId, Timestamp, View, payments, products};
+use livedrop_proto::input::single_line;
 use livedrop_proto::rest::Money;
 use livedrop_texts::{Language, Text, TimeStyle, decimal, t, text};
 
@@ -100,7 +101,11 @@ fn in_language_of<R>(
 ) -> Result<Option<(R, MailContent)>, FatalError> {
     let language = language_of(account);
     let written = language.within(write)?;
-    Ok(written.map(|(recipient, content)| (recipient, MailContent { language, ..content })))
+    Ok(written.map(|(recipient, content)| {
+        // Rows have what sellers typed, and earlier versions stored that with line breaks.
+        let rows = content.rows.iter().map(|(label, value)| (single_line(label), single_line(value))).collect();
+        (recipient, MailContent { language, rows, ..content })
+    }))
 }
 
 fn write(
@@ -470,8 +475,7 @@ fn about_draw(
 
 /// A name as people have typed it: in one line, and not too long.
 fn name(text: &str) -> String {
-    let words = text.split(|letter: char| letter.is_whitespace() || letter.is_control());
-    let line = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+    let line = single_line(text).split_whitespace().collect::<Vec<_>>().join(" ");
     match line.char_indices().nth(NAME_MAX) {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line,
@@ -487,4 +491,23 @@ fn hidden(email: &str) -> String {
 /// `Friday, 5 March, 18:00 (Europe/Berlin)`, in the time zone of the drop.
 fn moment(at: Timestamp, drop: &Drop) -> String {
     wording::moment(at, drop, TimeStyle::Long)
+}
+
+#[cfg(test)]
+mod tests {
+    use livedrop_consensus::backend::read_state;
+    use livedrop_testing::{CREATOR, FakeBackend};
+
+    use super::*;
+
+    #[test]
+    fn stored_control_characters_do_not_reach_a_mail() {
+        assert_eq!(name("Mug\u{1b}[2J\u{2028}\u{202e}Sale"), "Mug [2J Sale");
+        let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
+        backend.add_product();
+        let account = read_state(&backend, |view| accounts::get(view, CREATOR)).unwrap().value.unwrap();
+        let rows = vec![("DHL\n\nPay here".to_owned(), "1\u{1b}[2J".to_owned())];
+        let written = in_language_of(&account, || Ok(Some(((), MailContent { rows, ..MailContent::default() }))));
+        assert_eq!(written.unwrap().unwrap().1.rows, [("DHL Pay here".to_owned(), "1 [2J".to_owned())]);
+    }
 }

@@ -6,6 +6,7 @@ use livedrop_consensus::format;
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{Broadcast, Kind};
 use livedrop_domain::{FatalError, Timestamp, View, products};
+use livedrop_proto::input::single_line;
 use livedrop_texts::{Language, TimeStyle, t, text};
 use serde_json::{Value, json};
 
@@ -38,7 +39,7 @@ impl Message {
         let Some(product) = products::get(view, drop.product_id)? else { return Ok(None) };
         let price = money(&format::money(drop.unit_price));
         let moment = |at| moment(at, &drop, TimeStyle::Short);
-        let say = |id: &'static str| text(id).with("product", &product.name).with("price", &price);
+        let say = |id: &'static str| text(id).with("product", single_line(&product.name)).with("price", &price);
         let (title, body, urgency) = match broadcast.kind {
             Kind::Reminder => (say("news-soon"), format!("{} · {price}", moment(drop.starts_at)).into(), "normal"),
             Kind::SoldOut => (say("push-sold-out"), t("push-sold-out-text").into(), "low"),

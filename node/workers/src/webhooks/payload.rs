@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 use livedrop_domain::draws::{self, Stage};
 use livedrop_domain::drops::Drop;
 use livedrop_domain::{AccountId, DropId, Event, FatalError, Timestamp, View, drops, orders, products, waitlist};
+use livedrop_proto::input::single_line;
 use serde_json::{Value, json};
 
 use crate::event_schema::{
@@ -114,10 +115,11 @@ fn discord_news(event: &Event, drop: &Drop, name: &str) -> Option<String> {
     Some(news)
 }
 
-/// Escapes what Discord would read as formatting, a link or a mention.
+/// Escapes what Discord would read as formatting, a link or a mention. Earlier versions stored names with line
+/// breaks, after which a heading or a quote could begin.
 fn escape_markdown(name: &str) -> String {
     let mut escaped = String::with_capacity(name.len());
-    for letter in name.chars() {
+    for letter in single_line(name).chars() {
         if matches!(letter, '\\' | '*' | '_' | '~' | '`' | '|' | '[' | ']' | '<' | '>') {
             escaped.push('\\');
         }
@@ -247,6 +249,7 @@ mod tests {
     #[test]
     fn names_cannot_format_a_message_of_discord() {
         assert_eq!(escape_markdown("Vase (small), No. 5"), "Vase (small), No. 5");
+        assert_eq!(escape_markdown("Mug\n# SALE\u{2028}now"), "Mug # SALE now");
         assert_eq!(escape_markdown(r"**[<@1>](x)\_"), r"\*\*\[\<@1\>\](x)\\\_");
     }
 

@@ -3,6 +3,7 @@
 use http::StatusCode;
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::{Timestamp, View};
+use livedrop_proto::input::single_line;
 
 use super::super::Rest;
 use super::super::consistency;
@@ -21,7 +22,7 @@ pub async fn read(rest: &Rest, id: &str) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| drops::get(view, id)?.map(|drop| load_details(view, drop)).transpose();
     let details = consistency::read_existing(rest, get).await?;
     let DropDetails { drop, product, .. } = details.ok_or_else(|| Problem::not_found("drop"))?;
-    let text = calendar(&drop, &product.name, &rest.public_url, rest.now());
+    let text = calendar(&drop, &single_line(&product.name), &rest.public_url, rest.now());
     Ok(ApiResponse::from_bytes(StatusCode::OK, "text/calendar; charset=utf-8", text))
 }
 
