@@ -1,8 +1,9 @@
-//! Writes results to standard output.
+//! Writes results to standard output and messages to standard error. Whatever goes to a terminal passes [`printable`].
 
-use std::io::{self, Write};
+use std::io::{self, IsTerminal, Write};
 
 use comfy_table::{ContentArrangement, Table, presets};
+use livedrop_proto::input::{is_control, is_direction_override};
 use serde::Serialize;
 
 use super::options::Format;
@@ -44,22 +45,33 @@ impl Output {
         self.bytes(format!("{}\n", text.trim_end_matches('\n')).as_bytes())
     }
 
+    /// Files and pipes get the bytes unchanged, so that an export can be imported again.
     pub fn bytes(&self, bytes: &[u8]) -> io::Result<()> {
         let mut stdout = io::stdout().lock();
-        stdout.write_all(bytes)?;
+        if stdout.is_terminal() {
+            stdout.write_all(printable(&String::from_utf8_lossy(bytes)).as_bytes())?;
+        } else {
+            stdout.write_all(bytes)?;
+        }
         stdout.flush()
     }
 }
 
 /// Prints a message to standard error.
 pub fn print_note(text: &str) {
+    print_prompt(&format!("{text}\n"));
+}
+
+/// As [`print_note`], without a line break.
+pub fn print_prompt(text: &str) {
     // A closed standard error is no reason to fail.
-    let _ = writeln!(io::stderr(), "{}", printable(text));
+    let _ = io::stderr().write_all(printable(text).as_bytes());
 }
 
 /// Replaces control characters other than line breaks: a terminal would obey those of nodes, proxies and files.
 pub fn printable(text: &str) -> String {
-    text.chars().map(|letter| if letter.is_control() && letter != '\n' { ' ' } else { letter }).collect()
+    let is_obeyed = |letter| letter != '\n' && is_control(letter) || is_direction_override(letter);
+    text.replace("\r\n", "\n").replace(is_obeyed, " ")
 }
 
 /// Columns without borders, which `cut` and `awk` can process.
@@ -94,5 +106,10 @@ mod tests {
         let rows = || vec![vec!["1".to_owned(), "Mug\u{1b}[31m\nred\u{7}".to_owned()]];
         assert_eq!(columns(Some(&["ID", "NAME"]), rows()), "ID  NAME\n1   Mug [31m red");
         assert_eq!(columns(None, rows()), "1  Mug [31m\n   red", "a text of several lines keeps them");
+    }
+
+    #[test]
+    fn rows_of_an_export_keep_their_line_breaks_only() {
+        assert_eq!(printable("a,\u{1b}[2J\r\nb\rc,\u{9b}2J\u{202e}\r\n"), "a, [2J\nb c, 2J \n");
     }
 }

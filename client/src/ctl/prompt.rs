@@ -1,10 +1,11 @@
 //! Prompts at the terminal.
 
-use std::io::{self, BufRead, IsTerminal, Write};
+use std::io::{self, BufRead, IsTerminal};
 use std::process::{Command, Stdio};
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
+use super::output::print_prompt;
 
 /// Asks for confirmation of an irreversible action. Fails without a terminal and in CI jobs, unless `--yes` is given.
 pub fn confirm(context: &Context, question: &str) -> Result<(), CommandError> {
@@ -16,7 +17,7 @@ pub fn confirm(context: &Context, question: &str) -> Result<(), CommandError> {
         let why = "it cannot be undone, and there is no terminal to confirm it";
         return Err(CommandError::new(Exit::Usage, format!("not done: {question}"), why, "repeat it with --yes"));
     }
-    eprint(&format!("{question} [y/N] "));
+    print_prompt(&format!("{question} [y/N] "));
     match read_line()?.trim() {
         "y" | "Y" | "yes" => Ok(()),
         _ => Err(CommandError::new(Exit::Failed, "not done", "it was not confirmed", "")),
@@ -52,10 +53,10 @@ fn choose_password(
 
 fn ask_password(question: &str) -> Result<String, CommandError> {
     let typed = if io::stdin().is_terminal() {
-        eprint(question);
+        print_prompt(question);
         let _quiet = EchoOff::new();
         let typed = read_line()?;
-        eprint("\n");
+        print_prompt("\n");
         typed
     } else {
         read_line()?
@@ -71,7 +72,7 @@ fn ask_password(question: &str) -> Result<String, CommandError> {
 /// A code of a mail or an app: typed, or the next line of standard input.
 pub fn code() -> Result<String, CommandError> {
     if io::stdin().is_terminal() {
-        eprint("Code: ");
+        print_prompt("Code: ");
     }
     let code = read_line()?.trim().to_owned();
     if code.is_empty() {
@@ -88,11 +89,6 @@ fn read_line() -> Result<String, CommandError> {
         .read_line(&mut text)
         .map_err(|error| CommandError::new(Exit::Failed, "standard input cannot be read", error.to_string(), ""))?;
     Ok(text)
-}
-
-fn eprint(text: &str) {
-    // A closed standard error is no reason to fail.
-    let _ = io::stderr().write_all(text.as_bytes());
 }
 
 /// Turns off the terminal's echo until it is dropped.
