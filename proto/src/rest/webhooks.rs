@@ -81,6 +81,7 @@ pub struct RotateWebhookSecret {
 pub struct WebhookEndpoint {
     /// `whk_…`
     pub id: String,
+    /// For an API key without `sell`, the part that may be a credential is replaced by `…`.
     pub url: String,
     /// All when empty.
     pub events: Vec<String>,
@@ -101,10 +102,10 @@ pub struct WebhookEndpoint {
     pub format: Option<WebhookFormat>,
 }
 
-/// A secret must not reach a log line.
+/// Neither the secret nor the URL, which may contain a credential, must reach a log line.
 impl fmt::Debug for WebhookEndpoint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("WebhookEndpoint").field("id", &self.id).field("url", &self.url).finish_non_exhaustive()
+        f.debug_struct("WebhookEndpoint").field("id", &self.id).finish_non_exhaustive()
     }
 }
 

@@ -60,7 +60,7 @@ static PARTS: [(&str, Read); 15] = [
         let uri = call.uri_of_creator();
         async move { drops::list(call.state(), OriginalUri(uri), HeaderMap::new()).await }.boxed()
     }),
-    ("webhook_endpoints", |call| webhooks::list(call.state(), call.seller(), HeaderMap::new()).boxed()),
+    ("webhook_endpoints", |call| webhooks::list(call.state(), call.seller(), call.caller(), HeaderMap::new()).boxed()),
 ];
 /// The number of parts that every account has. The others are those of creators.
 const PARTS_OF_ALL: usize = 10;

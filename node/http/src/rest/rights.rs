@@ -107,6 +107,12 @@ pub fn ensure(identity: &Identity, method: &Method, route: Option<&MatchedPath>)
     }
 }
 
+/// Whether the caller is a person, or a key with this right. A secret that lets its holder do what a right allows is
+/// shown only to such callers.
+pub fn holds(identity: &Identity, right: Right) -> bool {
+    identity.key.is_none_or(|key| key.has(right))
+}
+
 /// As [`ensure`], for a purchase. Whose drops a key may buy is checked when the drop is known.
 pub fn ensure_purchase(identity: &Identity) -> Result<(), Problem> {
     match identity.key {

@@ -1,9 +1,11 @@
 //! Webhook endpoints of creators.
 
 pub mod deliveries;
+mod masked_url;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
+use livedrop_domain::accounts::Right;
 use livedrop_domain::webhooks::{self, Command, EVENT_NAME_MAX, EVENTS_MAX, Endpoint, SecretBytes, URL_MAX};
 use livedrop_domain::{Reply, View, WebhookId};
 use livedrop_proto::rest;
@@ -16,11 +18,12 @@ use super::body::Json;
 use super::consistency;
 use super::context::Context;
 use super::idempotency::OptionalIdempotencyKey;
-use super::identity::Seller;
+use super::identity::{Caller, Seller};
 use super::ids;
 use super::openapi::Problems;
 use super::problem::{Problem, list_of};
 use super::response::ApiResponse;
+use super::rights;
 use super::validation::Validator;
 use livedrop_consensus::format;
 use livedrop_workers::event_schema::KINDS;
@@ -77,11 +80,12 @@ pub async fn create(
 pub async fn list(
     State(rest): State<Rest>,
     Seller(creator_id): Seller,
+    caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| webhooks::endpoints(view, creator_id);
     let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
-    let items: Vec<_> = read.value.iter().map(endpoint_shape).collect();
+    let items: Vec<_> = read.value.iter().map(|endpoint| endpoint_shape_for(&caller, endpoint)).collect();
     Ok(ApiResponse::ok(&rest::List { items, has_more: false, next_cursor: None }).at(read.index))
 }
 
@@ -95,6 +99,7 @@ pub async fn list(
 pub async fn read(
     State(rest): State<Rest>,
     Seller(creator_id): Seller,
+    caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
@@ -102,7 +107,7 @@ pub async fn read(
     let get = |view: &dyn View| webhooks::endpoint(view, creator_id, id);
     let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;
     let endpoint = read.value.ok_or_else(|| not_found().at(read.index))?;
-    Ok(ApiResponse::ok(&endpoint_shape(&endpoint)).at(read.index))
+    Ok(ApiResponse::ok(&endpoint_shape_for(&caller, &endpoint)).at(read.index))
 }
 
 /// Edit, enable or disable a webhook endpoint.
@@ -223,6 +228,15 @@ fn not_found() -> Problem {
 fn endpoint_shape_with_secret(endpoint: &Endpoint) -> shape::WebhookEndpoint {
     let secret = endpoint.secrets.first().map(|secret| format_secret(&secret.bytes.0));
     shape::WebhookEndpoint { secret, ..endpoint_shape(endpoint) }
+}
+
+/// An endpoint as a reader may see it. Whoever knows the URL of a chat or an automation service can post there.
+fn endpoint_shape_for(caller: &Caller, endpoint: &Endpoint) -> shape::WebhookEndpoint {
+    let mut shown = endpoint_shape(endpoint);
+    if !rights::holds(&caller.0, Right::Sell) {
+        shown.url = masked_url::mask(&shown.url, shown.format.is_some());
+    }
+    shown
 }
 
 fn endpoint_shape(endpoint: &Endpoint) -> shape::WebhookEndpoint {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use livedrop_domain::accounts::Role;
+use livedrop_domain::accounts::{Right, Role};
 use livedrop_domain::orders::{self, Order};
 use livedrop_domain::payments::{self, Payment};
 use livedrop_domain::{FatalError, OrderId, Reply, View, drops, idempotency_record};
@@ -26,6 +26,7 @@ use super::super::openapi::Problems;
 use super::super::pagination::Paged;
 use super::super::problem::Problem;
 use super::super::response::ApiResponse;
+use super::super::rights;
 use super::order_response;
 use crate::auth::Identity;
 use livedrop_consensus::backend::read_state;
@@ -81,12 +82,21 @@ pub async fn read(
     let response = match caching::is_known(&headers, &etag) {
         true => caching::not_modified(),
         false => {
-            let payment = found.1.as_ref().filter(|payment| sees_all || is_for_creator(&found.0, payment));
-            order_response(StatusCode::OK, &found.0, payment)
+            let (order, payment) = found;
+            let payment = payment.filter(|payment| sees_all || is_for_creator(&order, payment));
+            response_for(&caller.0, &order, payment)
         }
     };
     let no_store = HeaderValue::from_static(caching::NO_STORE);
     Ok(response.with(header::ETAG, etag).with(header::CACHE_CONTROL, no_store).at(index))
+}
+
+/// The order as a reader may see it. The redirect URL and the client secret continue its payment, which needs `buy`.
+fn response_for(reader: &Identity, order: &Order, mut payment: Option<Payment>) -> ApiResponse {
+    if let Some(payment) = payment.as_mut().filter(|_| !rights::holds(reader, Right::Buy)) {
+        payment.next_action = None;
+    }
+    order_response(StatusCode::OK, order, payment.as_ref())
 }
 
 /// Parses the maximum wait, such as `10s`.
@@ -167,7 +177,7 @@ pub async fn find(
     };
     let read = consistency::read(&rest, &headers, query.consistency, Consistency::Linearizable, get).await?;
     match read.value {
-        Some(Ok((order, payment))) => Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(read.index)),
+        Some(Ok((order, payment))) => Ok(response_for(&caller.0, &order, payment).at(read.index)),
         Some(Err(problem)) => Err(problem),
         None => Err(Problem::missing("detail-no-request").at(read.index)),
     }

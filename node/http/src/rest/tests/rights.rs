@@ -298,3 +298,36 @@ async fn a_key_has_a_limit_of_its_own() {
     assert_eq!(ask(&key).await.expect_problem(429, "rate_limited")["violated-policies"], json!(["key"]));
     ask(&ada).await.expect(200);
 }
+
+#[tokio::test]
+async fn a_key_that_cannot_sell_sees_no_credential_in_a_webhook_url() {
+    let node = upgraded();
+    let cora = node.account("cora", "creator").await;
+    let url = "https://chat.example/api/webhooks/1/Tok3n";
+    let endpoint = node.post("/v1/webhook_endpoints", json!({"url": url, "format": "discord"}));
+    let path = endpoint.token(&cora).send().await.expect(201).header("location").to_owned();
+    let reader = text(&create(&node, &cora, json!({"name": "Books", "rights": ["read"]})).await, "key");
+    let seller = text(&create(&node, &cora, json!({"name": "Till", "rights": ["read", "sell"]})).await, "key");
+    let masked = "https://chat.example/…";
+    for (token, shown) in [(&reader, masked), (&seller, url), (&cora, url)] {
+        assert_eq!(node.get(&path).token(token).send().await.expect(200).text_at("url"), shown);
+        let list = node.get("/v1/webhook_endpoints").token(token).send().await.expect(200).json();
+        assert_eq!(list["items"][0]["url"], shown);
+    }
+    node.call("PATCH", &path).json(json!({"url": masked})).token(&cora).send().await.expect_invalid_fields(&["/url"]);
+}
+
+#[tokio::test]
+async fn a_key_that_cannot_buy_cannot_continue_a_payment() {
+    let shop = super::payments::Fixture::selling(upgraded(), json!({"stock": 1})).await;
+    let id = shop.buy("challenged", Some("pm_card_action")).await.text_at("id");
+    shop.process_payment(&id).await;
+    for (rights, is_shown) in [(json!(["read"]), false), (json!(["read", "buy"]), true)] {
+        let key = text(&create(&shop.node, &shop.buyer, json!({"name": "App", "rights": rights})).await, "key");
+        for path in [format!("/v1/orders/{id}"), "/v1/orders?idempotency_key=challenged".to_owned()] {
+            let payment = shop.node.get(&path).token(&key).send().await.expect(200).json()["payment"].take();
+            assert_eq!(payment["status"], "requires_action");
+            assert_eq!(payment["redirect_url"].is_string() || payment["client_secret"].is_string(), is_shown, "{path}");
+        }
+    }
+}
