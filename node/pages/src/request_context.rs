@@ -147,6 +147,11 @@ impl RequestContext {
         }
     }
 
+    /// Products and drops are public, so the API returns those of other creators. In the studio they are not found.
+    pub fn require_owner(&self, creator_id: &str) -> Result<(), PageError> {
+        if self.require_creator()?.id == creator_id { Ok(()) } else { Err(PageError::not_found()) }
+    }
+
     pub fn address(&self) -> &str {
         &self.0.address
     }

@@ -153,6 +153,7 @@ pub async fn render_page(
     let api = context.api();
     let found = api.request(Method::GET, format!("/v1/drops/{id}")).send_unless_known::<Drop>("").await?;
     let (version, drop) = found.ok_or_else(PageError::not_found)?;
+    context.require_owner(&drop.creator_id)?;
     let view = DropView::new(&drop, context.now());
     let (numbers, alerts, product, buyers, early) = tokio::join!(
         SalesNumbers::load(context, &drop),

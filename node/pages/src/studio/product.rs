@@ -100,10 +100,11 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
 
 pub async fn change(context: RequestContext, Path(id): Path<String>, form: UploadForm) -> Result<Page, PageError> {
     context.require_creator()?;
+    let current = ProductForm::load(&context, &id).await?;
     let (fields, refused) = ProductForm::receive(&context, form).await?;
     // If that version is still current, only changed fields are sent: the form cannot represent every value that a
     // product may have.
-    let before = Some(ProductForm::load(&context, &id).await?).filter(|before| before.version == fields.version);
+    let before = Some(current).filter(|before| before.version == fields.version);
     let edit = match refused.map_or_else(|| fields.edit(before.as_ref()), Err) {
         Ok(edit) => edit,
         Err(wrong) => return render_page(&context, Some(id), fields, Some(wrong)).await,
@@ -160,11 +161,12 @@ impl ProductForm {
         Ok((fields, refused))
     }
 
-    /// The form for an existing product.
+    /// The form for an existing product of this creator.
     async fn load(context: &RequestContext, id: &str) -> Result<Self, PageError> {
         let (_, headers, body) =
             context.api().request(Method::GET, format!("/v1/products/{id}")).full_response().await?;
         let product: Product = serde_json::from_slice(&body).map_err(|error| PageError::Internal(error.to_string()))?;
+        context.require_owner(&product.creator_id)?;
         let version = headers.get(http::header::ETAG).and_then(|etag| etag.to_str().ok()).unwrap_or_default();
         Ok(ProductForm {
             price: format::plain_amount(&product.price),

@@ -86,6 +86,7 @@ fn origin_of(address: &str) -> String {
 pub async fn example(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {
     let creator = &context.require_creator()?.display_name;
     let drop: Drop = context.api().get(format!("/v1/drops/{id}")).await?;
+    context.require_owner(&drop.creator_id)?;
     let page = Page::render(&ExamplePage { shop: context.branding().public_url(), creator, drop })?;
     let mut response = page.into_response();
     let file = HeaderValue::from_static("attachment; filename=\"index.html\"");

@@ -333,3 +333,39 @@ async fn a_creator_with_many_drops_finds_all_of_them_on_small_pages() {
         }
     }
 }
+
+#[tokio::test]
+async fn the_studio_finds_nothing_of_another_creator() {
+    let shop = super::delivery::lanterns().await;
+    let (node, order) = (&shop.node, shop.paid_parcel("parcel").await);
+    let product = node.product(&shop.creator).await.text_at("id");
+    node.account("oz", "creator").await;
+    let (owner, other) = (node.sign_in_by_form("ada").await, node.sign_in_by_form("oz").await);
+    let call = |method: &str, path: &str, session: &str| {
+        node.call(method, &format!("/studio/{path}")).header("host", "localhost").header("cookie", session)
+    };
+    let of_drop = |page: &str| format!("drops/{}{page}", shop.drop);
+    let pages = ["", "/buyers.csv", "/parcels", "/parcels.csv", "/site.html", "/slips"].map(of_drop);
+    for path in pages.into_iter().chain([format!("products/{product}")]) {
+        assert_eq!(call("GET", &path, &owner).send().await.status, 200, "{path}");
+        assert_eq!(call("GET", &path, &other).send().await.status, 404, "{path}");
+    }
+    let page = call("GET", "products/new", &other).send().await.expect(200).text;
+    let token = hidden(&page, "form_token");
+    for (path, fields) in [
+        (format!("products/{product}"), "name=Mine&price=wrong"),
+        (format!("products/{product}/retire"), ""),
+        (format!("orders/{order}/refund"), ""),
+        (format!("orders/{order}/ship"), "carrier=DHL"),
+        (of_drop("/restock"), "quantity=1"),
+        (of_drop("/plan"), ""),
+        (of_drop("/rules"), "limit=wrong"),
+        (of_drop("/withdraw"), "quantity=1"),
+        (of_drop("/delay"), ""),
+        (of_drop("/parcels"), "table=wrong"),
+        (of_drop("/cancel"), ""),
+    ] {
+        let response = call("POST", &path, &other).body(format!("form_token={token}&{fields}")).send().await;
+        assert_eq!(response.status, 404, "{path}");
+    }
+}

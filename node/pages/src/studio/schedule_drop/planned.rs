@@ -28,6 +28,7 @@ pub async fn change(
     let (address, page) = (format!("/v1/drops/{id}"), format!("/studio/drops/{id}"));
     let found = context.api().request(Method::GET, &address).send_unless_known::<Drop>("").await?;
     let (version, drop) = found.ok_or_else(PageError::not_found)?;
+    context.require_owner(&drop.creator_id)?;
     let why = match form.changes(&drop, context.now(), context.sends_mail()) {
         Ok(change) if change == ChangeDrop::default() => return Ok(Page::redirect(&page)),
         // To set units aside changes the ETag, but not the part of it that the API compares.
