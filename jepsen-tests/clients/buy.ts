@@ -46,9 +46,24 @@ async function buy(token: string, drop_id: string) {
   return status;
 }
 
+/** Reads a drop and its orders as JSON, and both as files. No result needs a cast. */
+async function checkSale(token: string, id: string) {
+  const api = createClient<paths>({ baseUrl, headers: { authorization: `Bearer ${token}` } });
+  const params = { path: { id } };
+  const drop = expect(await api.GET("/v1/drops/{id}", { params }));
+  const calendar = expect(await api.GET("/v1/drops/{id}.ics", { params, parseAs: "text" }));
+  if (!calendar.includes(drop.product.name)) throw new Error(calendar);
+  const orders = expect(await api.GET("/v1/drops/{id}/orders", { params }));
+  const table = expect(await api.GET("/v1/drops/{id}/orders.csv", { params, parseAs: "text" }));
+  if (!orders.items.every((order) => table.includes(order.id))) throw new Error(table);
+  const parcels = expect(await api.GET("/v1/drops/{id}/shipments", { params }));
+  if (parcels.items.length > 0) throw new Error("the drop ships nothing");
+}
+
 const [creator, buyer] = [await openAccount("creator"), await openAccount("buyer")];
 const drop_id = await openDrop(creator, 2);
 const results = [await buy(buyer, drop_id)];
 while (results.at(-1) === "confirmed") results.push(await buy(buyer, drop_id));
+await checkSale(creator, drop_id);
 results.push(await buy(await createKey(buyer), await openDrop(creator, 1)));
 console.log(results.join(" "));

@@ -1,7 +1,7 @@
 //! Drops: timed sales of limited stock.
 
 mod cache;
-mod calendar;
+pub mod calendar;
 pub mod ledger;
 pub mod orders;
 pub mod parcels;
@@ -58,11 +58,9 @@ pub struct ReadDrop {
 }
 
 /// Read a drop with its stock.
-///
-/// With `.ics` after the id, the answer is a calendar file with its start.
 #[utoipa::path(get, path = "/v1/drops/{id}", operation_id = "read_drop", tag = "drops",
     params(("id" = String, Path, description = "`drp_…`"), ReadDrop), responses(
-    (status = 200, description = "The drop.", content((shape::Drop = "application/json"), (String = "text/calendar"))),
+    (status = 200, description = "The drop.", body = shape::Drop),
     (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,

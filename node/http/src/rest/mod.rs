@@ -389,6 +389,8 @@ fn routes() -> OpenApiRouter<Rest> {
         .routes(routes!(drops::status::end))
         .routes(routes!(drops::status::cancel))
         .routes(routes!(drops::orders::list))
+        .routes(routes!(drops::orders::export))
+        .routes(routes!(drops::parcels::export))
         .routes(routes!(drops::parcels::list, drops::parcels::ship))
         .routes(routes!(waitlist::join, waitlist::read, waitlist::leave))
         .routes(routes!(draws::enter, draws::read, draws::leave))

@@ -50,6 +50,11 @@ use livedrop_workers::event_schema;
 )]
 struct Api;
 
+/// Operations with a suffix after a path parameter. The router cannot match these, so another handler calls them.
+#[derive(OpenApi)]
+#[openapi(paths(super::drops::calendar::read))]
+struct Unrouted;
+
 struct BearerScheme;
 
 impl Modify for BearerScheme {
@@ -162,6 +167,7 @@ pub fn to_json(mut document: Document) -> Bytes {
 }
 
 fn complete(document: &mut Document) {
+    document.merge(Unrouted::openapi());
     document.servers = Some(vec![Server::new("/")]);
     for (path, item) in &mut document.paths.paths {
         for (method, operation) in [

@@ -25,6 +25,7 @@ const ROUTES: [(Right, &[&str]); 4] = [
             "GET /v1/orders/{id}/shipments",
             "GET /v1/orders/{id}/receipt",
             "GET /v1/drops/{id}/orders",
+            "GET /v1/drops/{id}/orders.csv",
             "GET /v1/drops/{id}/stats",
             "GET /v1/drops/{id}/alerts",
             "GET /v1/drops/{id}/waitlist",
@@ -81,6 +82,7 @@ const ROUTES: [(Right, &[&str]); 4] = [
         Right::Fulfil,
         &[
             "GET /v1/drops/{id}/shipments",
+            "GET /v1/drops/{id}/shipments.csv",
             "POST /v1/drops/{id}/shipments",
             "POST /v1/orders/{id}/shipments",
             "GET /v1/orders/{id}/address",

@@ -7,6 +7,7 @@ use livedrop_proto::input::single_line;
 
 use super::super::Rest;
 use super::super::consistency;
+use super::super::openapi::Problems;
 use super::super::problem::Problem;
 use super::super::response::ApiResponse;
 use super::{DropDetails, load_details, parse_id};
@@ -16,7 +17,13 @@ const DURATION_MS: u64 = 3_600_000;
 /// The longest line, without its end (section 3.1).
 const LINE_BYTES: usize = 75;
 
-/// Responds with the calendar file of a drop.
+/// Download the start of a drop as a calendar file.
+#[utoipa::path(get, path = "/v1/drops/{id}.ics", operation_id = "read_drop_calendar", tag = "drops",
+    params(("id" = String, Path, description = "`drp_…`")), responses(
+    (status = 200, description = "The calendar file (RFC 5545).", body = String, content_type = "text/calendar"),
+    (status = 404, description = "`not_found`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
 pub async fn read(rest: &Rest, id: &str) -> Result<ApiResponse, Problem> {
     let id = parse_id(id)?;
     let get = |view: &dyn View| drops::get(view, id)?.map(|drop| load_details(view, drop)).transpose();

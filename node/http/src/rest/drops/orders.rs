@@ -10,10 +10,12 @@ use livedrop_domain::payments::{self, Payment};
 use livedrop_domain::{DropId, FatalError, View, accounts, drops};
 use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::orders as shape;
 
 use super::super::Rest;
+use super::super::consistency;
 use super::super::identity::Seller;
 use super::super::openapi::Problems;
 use super::super::pagination::Paged;
@@ -27,11 +29,10 @@ use livedrop_workers::order_json::embedded_order;
 
 /// List the orders of a drop, newest first.
 ///
-/// The drop must be the caller's own.
+/// The drop must be the caller's own. With `Accept: text/csv`, the response is that of `GET /v1/drops/{id}/orders.csv`.
 #[utoipa::path(get, path = "/v1/drops/{id}/orders", operation_id = "list_drop_orders", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), Page), responses(
-    (status = 200, description = "A page, or all orders with `Accept: text/csv`.", content(
-        (rest::List<shape::Order> = "application/json"), (String = "text/csv"))),
+    (status = 200, description = "A page.", body = rest::List<shape::Order>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -60,6 +61,27 @@ pub async fn list(
     };
     let found = found.iter().map(json).collect();
     Ok(paged.respond(found).at(read.index))
+}
+
+/// Download all orders of a drop as CSV, newest first.
+///
+/// The drop must be the caller's own.
+#[utoipa::path(get, path = "/v1/drops/{id}/orders.csv", operation_id = "export_drop_orders", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), responses(
+    (status = 200, description = "A header row, and a row for each order.", body = String, content_type = "text/csv"),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn export(
+    State(rest): State<Rest>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let id = parse_id(&id)?;
+    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, |view| drops::get(view, id)).await?;
+    ensure_owner(read.value, creator_id)?;
+    Ok(csv(&rest, id).at(read.index))
 }
 
 /// The payment of an order, if the creator sees it. Most orders need no lookup.

@@ -9,6 +9,7 @@ use livedrop_domain::{AccountId, DropId, FatalError, View, drops, products};
 use livedrop_proto::input::InputError;
 use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, parcels_csv};
 use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery as shape;
 use livedrop_proto::rest::list::Page;
 
@@ -23,8 +24,8 @@ use super::super::response::ApiResponse;
 use super::super::validation::ERRORS_MAX;
 use super::super::{body, consistency};
 use super::orders::{CHUNK_ORDERS, csv_response, wants_csv};
-use super::parse_id;
 use super::status::ensure_owner;
+use super::{load_product, parse_id};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::format;
 
@@ -37,11 +38,10 @@ const COMMAND_BYTES: usize = 32 << 10;
 ///
 /// These are the orders that are paid and neither sent nor refunded. The drop must be the caller's own. A page may have
 /// fewer than `limit` entries although there is a next one. Unlike other lists it is linearizable, unless `consistency`
-/// is `local`.
+/// is `local`. With `Accept: text/csv`, the response is that of `GET /v1/drops/{id}/shipments.csv`.
 #[utoipa::path(get, path = "/v1/drops/{id}/shipments", operation_id = "list_parcels", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), Page), responses(
-    (status = 200, description = "A page, or all parcels with `Accept: text/csv`: a table to fill in and to send back.", content(
-        (rest::List<shape::Parcel> = "application/json"), (String = "text/csv"))),
+    (status = 200, description = "A page.", body = rest::List<shape::Parcel>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -71,6 +71,29 @@ pub async fn list(
         return Ok(csv(&rest, id, product).at(read.index));
     }
     Ok(paged.respond_until(parcel_shapes(&rest, found).await?, next).at(read.index))
+}
+
+/// Download all parcels of a drop that are to be sent as CSV.
+///
+/// The drop must be the caller's own. With carriers filled in, the table is the body for `POST /v1/drops/{id}/shipments`.
+#[utoipa::path(get, path = "/v1/drops/{id}/shipments.csv", operation_id = "export_parcels", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), responses(
+    (status = 200, description = "A header row, and a row for each parcel.", body = String, content_type = "text/csv"),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn export(
+    State(rest): State<Rest>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    rest.require_version(3)?;
+    let id = parse_id(&id)?;
+    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, |view| drops::get(view, id)).await?;
+    let drop = ensure_owner(read.value, creator_id)?;
+    let product = load_product(&rest, drop.product_id).await?;
+    Ok(csv(&rest, id, product.name).at(read.index))
 }
 
 type OrderToSend = (Order, Option<StoredAddress>);

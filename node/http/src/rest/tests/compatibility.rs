@@ -54,7 +54,12 @@ impl ApiDocument {
             // Names of path parameters are not part of the contract.
             let path: Vec<&str> = path.split('/').map(|part| if part.starts_with('{') { "{}" } else { part }).collect();
             for (method, operation) in entries(methods) {
-                self.operation(&format!("{} {}", method.to_uppercase(), path.join("/")), operation, &mut lines);
+                let name = format!("{} {}", method.to_uppercase(), path.join("/"));
+                self.operation(&name, operation, &mut lines);
+                // An export is described at its own path, and is also served without the suffix for `Accept: text/csv`.
+                if let Some(list) = name.strip_suffix(".csv") {
+                    self.operation(list, operation, &mut lines);
+                }
             }
         }
         lines

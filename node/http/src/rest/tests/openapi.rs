@@ -9,7 +9,7 @@ use super::super::error_codes;
 use super::Node;
 
 /// All operations.
-const ROUTES: [&str; 168] = [
+const ROUTES: [&str; 171] = [
     "POST /v1/accounts",
     "GET /v1/me",
     "PATCH /v1/me",
@@ -98,7 +98,10 @@ const ROUTES: [&str; 168] = [
     "POST /v1/drops/{id}/resume",
     "POST /v1/drops/{id}/end",
     "POST /v1/drops/{id}/cancel",
+    "GET /v1/drops/{id}.ics",
     "GET /v1/drops/{id}/orders",
+    "GET /v1/drops/{id}/orders.csv",
+    "GET /v1/drops/{id}/shipments.csv",
     "POST /v1/drops/{id}/withdraw",
     "POST /v1/drops/{id}/delay",
     "GET /v1/drops/{id}/shipments",
@@ -393,4 +396,27 @@ async fn swagger_ui_is_served() {
     let node = Node::new();
     let page = node.get("/docs/").send().await.expect(200);
     assert!(page.header("content-type").starts_with("text/html"));
+}
+
+/// Generated clients would type the result as a union, whose fields cannot be used without a cast.
+#[tokio::test]
+async fn no_operation_succeeds_with_two_media_types() {
+    for (method, path, operation) in operations(&document(&Node::new()).await) {
+        let responses = operation["responses"].as_object().expect("there are responses").iter();
+        let contents = responses.filter(|(status, _)| status.starts_with('2')).map(|(_, one)| &one["content"]);
+        let types: BTreeSet<_> = contents.filter_map(Value::as_object).flat_map(|content| content.keys()).collect();
+        assert!(types.len() <= 1, "{method} {path}: {types:?}");
+    }
+}
+
+#[tokio::test]
+async fn an_export_is_the_same_by_its_path_and_by_the_accept_header() {
+    let shop = super::delivery::lanterns().await;
+    let order = shop.paid_parcel("parcel").await;
+    for list in ["orders", "shipments"] {
+        let get = |suffix: &str| shop.node.get(&format!("/v1/drops/{}/{list}{suffix}", shop.drop)).token(&shop.creator);
+        let by_path = get(".csv").send().await.expect(200).text;
+        assert!(by_path.contains(&order), "{by_path}");
+        assert_eq!(by_path, get("").header("accept", "text/csv").send().await.expect(200).text);
+    }
 }
