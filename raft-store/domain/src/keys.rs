@@ -43,6 +43,10 @@ pub const PRODUCT: u8 = 0x20;
 pub const PRODUCT_BY_CREATOR: u8 = 0x21;
 /// `tag, 0x00, product`.
 pub const PRODUCT_BY_TAG: u8 = 0x22;
+/// `product, index` → the name that it had until that entry, if it was ordered under that name.
+pub const FORMER_PRODUCT_NAME: u8 = 0x23;
+/// `creator, index` → the name that it had until that entry, if it sold under that name.
+pub const FORMER_CREATOR_NAME: u8 = 0x24;
 
 /// `picture`.
 pub const PICTURE: u8 = 0x28;
@@ -195,6 +199,8 @@ pub const SITE: u8 = 0x97;
 pub const SIGN_IN_METHODS: u8 = 0x98;
 /// `account` that was disabled or closed since state version 3, and still is.
 pub const DISABLED_ACCOUNT: u8 = 0x99;
+/// `account` that was disabled or closed, while its unpaid orders are being cancelled → the progress.
+pub const ACCOUNT_RELEASE: u8 = 0x9c;
 
 /// Rows that end with their account: their keys begin with its id.
 pub const OF_ACCOUNT: [u8; 11] = [

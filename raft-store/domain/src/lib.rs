@@ -31,6 +31,7 @@ pub mod merkle;
 pub mod messages;
 pub mod messaging;
 mod money;
+pub mod names;
 pub mod notifications;
 pub mod orders;
 pub mod payments;

@@ -13,8 +13,8 @@ use crate::transaction::Tx;
 use crate::view::View;
 use crate::write_buffer::WriteBuffer;
 use crate::{
-    Timestamp, accounts, audit, batch, cdn, codec, draws, drops, follows, members, messaging, notifications, orders,
-    payments, pictures, products, profiles, sandbox, scheduler, shipping, state_version, waitlist, webhooks,
+    Timestamp, accounts, audit, batch, cdn, codec, draws, drops, follows, members, messaging, names, notifications,
+    orders, payments, pictures, products, profiles, sandbox, scheduler, shipping, state_version, waitlist, webhooks,
 };
 
 /// The context of a command handler, besides the state.
@@ -145,8 +145,14 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
     Ok(match command {
         Command::Scheduler(command) => Reply::Scheduler(scheduler::tick(tx, entry, &command)?),
         Command::Members(command) => members::apply(tx, entry, command)?.into(),
-        Command::Accounts(command) => accounts::apply(tx, entry, command)?.into(),
-        Command::Products(command) => products::apply(tx, entry, command, drops::was_in_drop)?.into(),
+        Command::Accounts(command) => {
+            names::keep_creator_name(tx, entry, &command)?;
+            accounts::apply(tx, entry, command)?.into()
+        }
+        Command::Products(command) => {
+            names::keep_product_name(tx, entry, &command)?;
+            products::apply(tx, entry, command, drops::was_in_drop)?.into()
+        }
         Command::Drops(command) => drops::apply(tx, entry, command)?.into(),
         Command::Orders(command) => orders::apply(tx, entry, command)?.into(),
         Command::Payments(command) => payments::apply(tx, entry, command)?.into(),

@@ -9,8 +9,8 @@ use crate::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, FatalError};
 
 /// Closes an account. Its row stays, without the person: orders and drops refer to it. A creator keeps the name, which is
-/// on receipts, but not the role, so that no account can follow any more. What belongs to the account is deleted by ticks.
-/// Closing again changes nothing.
+/// on receipts, but not the role, so that no account can follow any more. Ticks release the units that it holds, and
+/// delete what belongs to it. Closing again changes nothing.
 ///
 /// Rejects: `AccountNotFound`. Emits `SessionClosed` for each API key, and `SessionsClosed`.
 pub(super) fn close(tx: &mut Tx, entry: &Entry, command: Close) -> Result<Reply, ApplyError> {

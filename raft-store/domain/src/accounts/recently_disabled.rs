@@ -4,7 +4,7 @@
 //! state machine refuses what these accounts do. Anybody can add one by closing an account, also while a drop sells:
 //! therefore they are listed, and no purchase reads the account of another buyer.
 
-use super::{TOKEN_LIFETIME_MAX_MS, is_disabled, table};
+use super::{Release, TOKEN_LIFETIME_MAX_MS, is_disabled, put_release, table};
 use crate::transaction::{self, Tx};
 use crate::{AccountId, Entry, FatalError, Timestamp, View, keys, state_version};
 
@@ -22,7 +22,7 @@ pub(crate) struct RecentlyDisabled {
     unlisted_until: Timestamp,
 }
 
-/// Records that an account was disabled.
+/// Records that an account was disabled. It cannot pay any more, so ticks release the units that it holds.
 pub(super) fn record_disabled(tx: &mut Tx, entry: &Entry, id: AccountId) -> Result<(), FatalError> {
     let until = entry.now.after_ms(TOKEN_LIFETIME_MAX_MS);
     if state_version::current(tx)? >= 3 {
@@ -30,6 +30,9 @@ pub(super) fn record_disabled(tx: &mut Tx, entry: &Entry, id: AccountId) -> Resu
         recent.add(id, until, entry.now);
         recent.put(tx);
         table::mark_disabled(tx, id);
+    }
+    if state_version::current(tx)? >= 4 {
+        put_release(tx, id, Some(Release::Orders { before: None }));
     }
     tx.put([keys::REVOKED_TOKENS_EXPIRY], &until);
     tx.recently_disabled = None;

@@ -1,7 +1,7 @@
 use super::types::{Recipient, classify};
 use super::{Kind, Notification, table};
 use crate::transaction::Tx;
-use crate::{Entry, FatalError, accounts};
+use crate::{Entry, FatalError, accounts, state_version};
 
 /// Records the events of an entry that accounts are notified of, after all of its commands.
 ///
@@ -18,10 +18,13 @@ pub(crate) fn record(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
 }
 
 /// Whether to record the event. Drops of disabled creators are not advertised, but their cancellation is still
-/// recorded.
+/// recorded. The orders that closing an account cancels leave no new rows of that account.
 fn should_record(tx: &Tx, kind: Kind, recipient: Recipient) -> Result<bool, FatalError> {
     match recipient {
         Recipient::Followers(creator) if kind != Kind::DropCancelled => Ok(!accounts::is_disabled(tx, creator)?),
+        Recipient::Account(buyer) if kind == Kind::OrderCancelled && accounts::is_marked_disabled(tx, buyer)? => {
+            Ok(state_version::current(tx)? < 4 || accounts::is_open(tx, buyer)?)
+        }
         _ => Ok(true),
     }
 }

@@ -33,7 +33,7 @@ pub use messages::{Command, Event, OrderSummary, PlaceOrder, Rejection, Reply, U
 pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movements};
 pub use stats::{DropStats, MinuteBucket, minute_buckets, stats};
 pub use table::{Position, get, of_buyer, of_drop};
-pub(crate) use table::{all, as_placed, first_due_hold, schedule_hold_check};
+pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule_hold_check};
 pub(crate) use transitions::{
     UnitsAfterRefund, WaitlistOffer, begin_payment, begin_refund, complete_refund, confirm, mark_shipped,
     record_refund, refund_units, release_units, report_partial_refund, reserve_again, reserve_offer, revert_refund,

@@ -113,6 +113,11 @@ pub(crate) fn first_due_hold(view: &dyn View, from: Timestamp, now: Timestamp) -
     Ok(Some((row, Timestamp(time), ids)))
 }
 
+/// Whether an order of the drop was placed by the entry at `from` or a later one.
+pub(crate) fn any_placed_from(view: &dyn View, drop: DropId, from: u64) -> Result<bool, FatalError> {
+    Ok(!placed_from(view, drop, from, 1)?.is_empty())
+}
+
 /// At most `limit` rows of orders by log entry, from the entry at `from` on: its index, and the ids of its orders.
 pub(super) fn placed_from(
     view: &dyn View,

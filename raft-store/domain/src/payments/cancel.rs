@@ -34,6 +34,23 @@ pub(super) fn cancel(tx: &mut Tx, entry: &Entry, command: Cancel) -> Result<Repl
     }
 }
 
+/// Cancels an order that is reserved or paying, as if its buyer had. Others stay as they are.
+///
+/// Emits `Cancelled`, or `Due` if the gateway must be asked first.
+pub(crate) fn cancel_unpaid(tx: &mut Tx, entry: &Entry, order: Order) -> Result<(), FatalError> {
+    match order.status {
+        Status::Reserved => {
+            orders::release_units(tx, entry, order, Status::Cancelled)?;
+        }
+        Status::Paying => {
+            let payment = table::get_existing(tx, &order)?;
+            request_cancellation(tx, entry, order, payment, CancelReason::Cancelled)?;
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
 /// Cancels the payment of an order that is paying. A payment that was never confirmed is closed at once, with its
 /// order; otherwise the gateway must first confirm that it cannot be charged any more. The first reason is kept.
 ///

@@ -37,6 +37,7 @@ mod report;
 mod table;
 mod types;
 
+pub(crate) use cancel::cancel_unpaid;
 pub(crate) use cancel_drop_orders::cancel_drop_order;
 pub(crate) use expire_hold::expire_hold;
 pub use messages::{

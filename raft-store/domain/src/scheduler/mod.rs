@@ -1,13 +1,14 @@
 //! Everything that happens because time passes: drops open and end, draws are closed and drawn, holds and payments time
-//! out, orders of cancelled drops are cancelled, waitlists are served, and expired rows are deleted: idempotency keys,
-//! deliveries, notifications, mails, sessions, signing keys, what belonged to closed accounts, audit records and the event
-//! log.
+//! out, orders of cancelled drops and unpaid ones of disabled accounts are cancelled, waitlists are served, and expired
+//! rows are deleted: idempotency keys, deliveries, notifications, mails, sessions, signing keys, what belonged to closed
+//! accounts, audit records and the event log.
 //!
 //! Time is a command. The leader proposes a [`Tick`] when [`is_due`] reports due work; a tick does a bounded amount and
 //! reports whether there is more, like `pulse` in TigerBeetle. A node's own clock decides nothing.
 
 mod backfill;
 mod forget;
+mod release;
 mod tick;
 
 use backfill::BackfillProgress;
@@ -160,6 +161,7 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp) -> Result<bool, Fat
     Ok(!drops::due(view, now, 1)?.is_empty()
         || orders::first_due_hold(view, progress.holds, now)?.is_some()
         || !drops::pending_cancellations(view, 1)?.is_empty()
+        || !accounts::pending_releases(view, 1)?.is_empty()
         || !waitlist::due(view, 1)?.is_empty()
         || idempotency::first_due(view, progress.keys, now)?.is_some()
         || webhooks::first_expired(view, progress.deliveries.unwrap_or_default(), now)?.is_some()

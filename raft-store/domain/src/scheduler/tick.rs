@@ -1,4 +1,4 @@
-use super::{SweepProgress, Tick, TickReport, backfill, forget, sweep_progress, sweep_progress_key};
+use super::{SweepProgress, Tick, TickReport, backfill, forget, release, sweep_progress, sweep_progress_key};
 use crate::event_log::{self, Retention};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
@@ -11,18 +11,21 @@ use crate::{
 const SHARES: usize = 8;
 /// The number of drops whose waitlists are processed in turn.
 const WAITLISTS_AT_ONCE: usize = 16;
+/// The number of disabled accounts whose units are released in turn.
+const ACCOUNTS_AT_ONCE: usize = 16;
 /// The maximum number of entrants of draws in one tick: purchases wait for it, some milliseconds.
 const ENTRANTS_PER_TICK: usize = 250;
 
 type Task = fn(&mut Sweep, &Tick) -> Result<(), FatalError>;
 
 /// All tasks, the most time-critical first.
-const TASKS: [Task; 15] = [
+const TASKS: [Task; 16] = [
     |sweep, _| sweep.drops(),
     |sweep, _| sweep.waitlists(),
     |sweep, _| sweep.draws(),
     |sweep, _| sweep.holds(),
     |sweep, _| sweep.cancelled_drops(),
+    |sweep, _| sweep.disabled_accounts(),
     |sweep, _| sweep.idempotency_keys(),
     |sweep, _| sweep.webhook_cleanups(),
     |sweep, _| sweep.expired_deliveries(),
@@ -156,6 +159,25 @@ impl Sweep<'_, '_> {
             drops::save_cancellation_progress(self.tx, drop, last.filter(|_| !is_last));
             // Finding the end costs one unit, too: many drops without orders must not be processed in one tick.
             self.spend(usize::from(is_last));
+        }
+        Ok(())
+    }
+
+    /// Accounts take turns, so that one with many orders does not delay the units of others.
+    fn disabled_accounts(&mut self) -> Result<(), FatalError> {
+        while self.budget > 0 {
+            let pending = accounts::pending_releases(self.tx, ACCOUNTS_AT_ONCE.min(self.budget))?;
+            if pending.is_empty() {
+                break;
+            }
+            for (account, next) in pending {
+                if self.budget == 0 {
+                    break;
+                }
+                release::advance(self.tx, self.entry, account, next)?;
+                self.spend(1);
+                self.offer_freed_units()?;
+            }
         }
         Ok(())
     }

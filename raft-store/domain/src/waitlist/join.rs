@@ -5,7 +5,7 @@ use crate::drops::Phase;
 use crate::error::ensure;
 use crate::orders::{Order, Status};
 use crate::transaction::Tx;
-use crate::{ApplyError, DropId, Entry, FatalError, drops, orders, state_version};
+use crate::{AccountId, ApplyError, DropId, Entry, FatalError, drops, orders, state_version};
 
 /// Joins the waitlist of a variant without units for sale.
 ///
@@ -104,10 +104,26 @@ fn rejoin(
 
 /// Leaves a waitlist. Changes nothing for accounts that do not wait or have an offer. Never rejected.
 pub(super) fn leave(tx: &mut Tx, entry: &Entry, command: Leave) -> Result<Reply, ApplyError> {
-    let Leave { drop_id, account_id } = command;
+    remove_waiter(tx, entry, command.drop_id, command.account_id)?;
+    Ok(Reply::Left)
+}
+
+/// Removes an account from the waitlists of the first drop after `after` that has waiters, and returns that drop. No
+/// index lists the waitlists of an account, since every join would have to write it.
+pub(crate) fn leave_next(
+    tx: &mut Tx,
+    entry: &Entry,
+    account_id: AccountId,
+    after: Option<DropId>,
+) -> Result<Option<DropId>, FatalError> {
+    let Some(drop_id) = table::next_drop(tx, after)? else { return Ok(None) };
+    remove_waiter(tx, entry, drop_id, account_id)?;
+    Ok(Some(drop_id))
+}
+
+fn remove_waiter(tx: &mut Tx, entry: &Entry, drop_id: DropId, account_id: AccountId) -> Result<(), FatalError> {
     let waitlist_entry = table::account_entry(tx, drop_id, account_id)?;
-    let Some(WaitlistEntry { item, sequence, offered: None }) = waitlist_entry else { return Ok(Reply::Left) };
-    // No rejections from here on.
+    let Some(WaitlistEntry { item, sequence, offered: None }) = waitlist_entry else { return Ok(()) };
     let waitlist = table::get(tx, drop_id, item)?;
     let waitlist =
         Waitlist { waiting: waitlist.waiting.checked_sub(1).expect("no count is ever negative"), ..waitlist };
@@ -119,7 +135,7 @@ pub(super) fn leave(tx: &mut Tx, entry: &Entry, command: Leave) -> Result<Reply,
         // The waitlist may be marked as due.
         drops::queue_waitlists(tx, drop_id);
     }
-    Ok(Reply::Left)
+    Ok(())
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 //! ```text
 //!  join ──► waiting ──units freed──► offered: an order is reserved
 //!              │
-//!              ├──leave──► removed
+//!              ├──leave, or the account is closed──► removed
 //!              ├──the per-customer limit is reached──► removed
 //!              └──the drop is over──► removed
 //! ```
@@ -29,6 +29,7 @@ mod types;
 
 pub use draw::FIRST_AFTER_DRAW;
 pub(crate) use draw::add_drawn;
+pub(crate) use join::leave_next;
 pub use messages::{Command, Event, Join, Leave, Rejection, Reply};
 pub(crate) use offer::{offer_freed_units, process_due};
 pub(crate) use table::{all_entries, all_waiters, all_waitlists, due};

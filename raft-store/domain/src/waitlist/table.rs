@@ -171,6 +171,13 @@ pub(crate) fn due(view: &dyn View, limit: usize) -> Result<Vec<DropId>, FatalErr
     rows.iter().map(|(row, _)| drop_of(row)).collect()
 }
 
+/// The first drop after `after` that has waiters.
+pub(super) fn next_drop(view: &dyn View, after: Option<DropId>) -> Result<Option<DropId>, FatalError> {
+    let from = after.map_or(vec![keys::WAITLIST], |drop| keys::prefix_end(&keys::of_id(keys::WAITLIST, drop.bytes())));
+    let rows = view.scan(&from, &[keys::WAITLIST + 1], ScanOrder::Forward, 1)?;
+    rows.first().map(|(row, _)| drop_of(row)).transpose()
+}
+
 /// Every waitlist, for invariant checks.
 pub(crate) fn all_waitlists(view: &dyn View) -> Result<Vec<(DropId, u16, Waitlist)>, FatalError> {
     view.scan(&[keys::WAITLIST], &[keys::WAITLIST + 1], ScanOrder::Forward, usize::MAX)?

@@ -66,6 +66,8 @@ pub fn rows(view: &MemView) -> BTreeMap<Vec<u8>, Vec<u8>> {
         // The key up to the log index, if it has one.
         let name = match key[0] {
             keys::EVENT_LOG => continue,
+            // An entry stores one former name, however often it renames.
+            keys::FORMER_CREATOR_NAME => continue,
             keys::HOLD_DUE | keys::IDEMPOTENCY_EXPIRY | keys::WEBHOOK_EXPIRY => &key[..9],
             keys::SESSION_EXPIRY | keys::NOTIFICATION_EXPIRY | keys::MAIL_EXPIRY => &key[..9],
             keys::SANDBOX_LEDGER => &key[..1],
