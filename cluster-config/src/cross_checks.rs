@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
 use crate::error::{ConfigError, Origin};
+use crate::parser::Finding;
 use crate::sections::cluster::{Member, without_scheme};
 use crate::{CdnProvider, NodeConfig, PaymentGateway, PictureStore};
 
 /// All conflicts between individually valid options, except for addresses: see `listeners` and `members`.
-pub(crate) fn check(config: &NodeConfig) -> Vec<ConfigError> {
+pub(crate) fn check(config: &NodeConfig) -> Vec<Finding> {
     let mut mistakes = timers(config);
     mistakes.extend(sizes(config));
     mistakes.extend(payments(config));
@@ -16,7 +17,6 @@ pub(crate) fn check(config: &NodeConfig) -> Vec<ConfigError> {
     mistakes.extend(pictures(config));
     mistakes.extend(streams(config));
     mistakes.extend(caches(config));
-    mistakes.extend(joining(config));
     mistakes.extend(certificates("peer.tls", &config.peer.tls.configured_files()));
     mistakes.extend(certificates("http.tls", &config.http.tls.configured_files()));
     mistakes
@@ -50,26 +50,31 @@ pub(crate) fn members(members: &[Member], origin: &Origin) -> Vec<ConfigError> {
 }
 
 /// Listen addresses that conflict, or that need an explicit permission.
-pub(crate) fn listeners(config: &NodeConfig) -> Vec<ConfigError> {
+pub(crate) fn listeners(config: &NodeConfig) -> Vec<Finding> {
     let mut mistakes = Vec::new();
     if collide(config.http.listen, config.peer.listen) {
         mistakes.push(option_error(
             "http.listen",
             format!("{} is also peer.listen", config.http.listen),
             "Give clients and nodes different ports.",
+            &["peer.listen", "cluster.members", "cluster.join"],
         ));
     }
-    let open = |listen: SocketAddr, secured: bool, allowed: bool| !listen.ip().is_loopback() && !secured && !allowed;
+    // An incomplete TLS section has an error of its own.
+    let open = |listen: SocketAddr, files: &[(&str, bool)], allowed: bool| {
+        !listen.ip().is_loopback() && !files.iter().any(|(_, given)| *given) && !allowed
+    };
     let (peer, http) = (&config.peer, &config.http);
-    if open(peer.listen, peer.tls.is_on(), peer.insecure_beyond_loopback) {
+    if open(peer.listen, &peer.tls.configured_files(), peer.insecure_beyond_loopback) {
         mistakes.push(option_error(
             "peer.listen",
             format!("{} can be reached from other machines, and [peer.tls] has no certificates", peer.listen),
             "Create certificates with `livedropctl cert` and name them in [peer.tls]; or listen on 127.0.0.1; or set \
              peer.insecure_beyond_loopback = true in a private network.",
+            &["peer.tls.certificate", "peer.insecure_beyond_loopback"],
         ));
     }
-    if open(http.listen, http.tls.is_on(), http.insecure_beyond_loopback) {
+    if open(http.listen, &http.tls.configured_files(), http.insecure_beyond_loopback) {
         mistakes.push(option_error(
             "http.listen",
             format!(
@@ -78,6 +83,7 @@ pub(crate) fn listeners(config: &NodeConfig) -> Vec<ConfigError> {
             ),
             "Name a certificate and its key in [http.tls]; or listen on 127.0.0.1; or set \
              http.insecure_beyond_loopback = true behind a proxy that speaks TLS, in a private network.",
+            &["http.tls.certificate", "http.insecure_beyond_loopback"],
         ));
     }
     // A joining node is not among the initial members.
@@ -87,6 +93,7 @@ pub(crate) fn listeners(config: &NodeConfig) -> Vec<ConfigError> {
             "cluster.members",
             format!("the clients' address of node {} is {}, but [http.tls] is on", own.id, own.http),
             "Write https:// in http of each member.",
+            &["cluster.join"],
         ));
     }
     mistakes
@@ -97,7 +104,7 @@ fn collide(one: SocketAddr, other: SocketAddr) -> bool {
     one.port() == other.port() && overlap
 }
 
-fn timers(config: &NodeConfig) -> Vec<ConfigError> {
+fn timers(config: &NodeConfig) -> Vec<Finding> {
     let raft = &config.raft;
     let mut mistakes = Vec::new();
     if raft.election_timeout_max_ms < 3 * raft.heartbeat_ms {
@@ -105,6 +112,7 @@ fn timers(config: &NodeConfig) -> Vec<ConfigError> {
             "raft.election_timeout_max_ms",
             format!("{} is less than three heartbeats of {}", raft.election_timeout_max_ms, raft.heartbeat_ms),
             "Two lost heartbeats must not cause an election: raise it or lower raft.heartbeat_ms.",
+            &["raft.heartbeat_ms"],
         ));
     }
     if raft.election_timeout_max_ms < raft.election_timeout_min_ms + raft.heartbeat_ms {
@@ -115,6 +123,7 @@ fn timers(config: &NodeConfig) -> Vec<ConfigError> {
                 raft.election_timeout_max_ms, raft.election_timeout_min_ms
             ),
             "Without a range between the two, all nodes start elections at the same time: raise it.",
+            &["raft.heartbeat_ms", "raft.election_timeout_min_ms"],
         ));
     }
     if config.auth.refresh_token_seconds <= config.auth.access_token_seconds {
@@ -122,18 +131,20 @@ fn timers(config: &NodeConfig) -> Vec<ConfigError> {
             "auth.refresh_token_seconds",
             format!("{} is not longer than auth.access_token_seconds", config.auth.refresh_token_seconds),
             "A refresh token must outlive the access token that it replaces: raise it.",
+            &["auth.access_token_seconds"],
         ));
     }
     mistakes
 }
 
-fn sizes(config: &NodeConfig) -> Vec<ConfigError> {
+fn sizes(config: &NodeConfig) -> Vec<Finding> {
     let mut mistakes = Vec::new();
     if config.batch.max_bytes < 2 * config.limits.body_bytes {
         mistakes.push(option_error(
             "batch.max_bytes",
             format!("{} is less than twice limits.body_bytes, {}", config.batch.max_bytes, config.limits.body_bytes),
             "A command with the longest allowed body must fit into an entry: raise it.",
+            &["limits.body_bytes"],
         ));
     }
     if config.batch.queue_commands < config.batch.max_commands {
@@ -141,30 +152,33 @@ fn sizes(config: &NodeConfig) -> Vec<ConfigError> {
             "batch.queue_commands",
             format!("{} is less than batch.max_commands, {}", config.batch.queue_commands, config.batch.max_commands),
             "The queue must be able to fill an entry: raise it.",
+            &["batch.max_commands"],
         ));
     }
     mistakes
 }
 
-fn payments(config: &NodeConfig) -> Vec<ConfigError> {
+fn payments(config: &NodeConfig) -> Vec<Finding> {
     let (payments, mut mistakes) = (&config.payments, Vec::new());
     if payments.gateway == PaymentGateway::Stripe && payments.stripe_key_file.is_empty() {
         mistakes.push(option_error(
             "payments.stripe_key_file",
             "payments.gateway is \"stripe\" but there is no key".to_owned(),
             "Write Stripe's secret key into a file that only this user can read, and name it here.",
+            &[],
         ));
     }
     mistakes
 }
 
-fn mail(config: &NodeConfig) -> Vec<ConfigError> {
+fn mail(config: &NodeConfig) -> Vec<Finding> {
     let (mail, mut mistakes) = (&config.mail, Vec::new());
     if !mail.server.is_empty() && mail.from.is_empty() {
         mistakes.push(option_error(
             "mail.from",
             "mail.server is set, but this is not".to_owned(),
             "Write the sender of the shop's mails, for example \"Live Drops <orders@shop.example>\".",
+            &[],
         ));
     }
     if !mail.server.is_empty() && config.http.public_url.is_empty() && !config.http.listen.ip().is_loopback() {
@@ -172,6 +186,7 @@ fn mail(config: &NodeConfig) -> Vec<ConfigError> {
             "http.public_url",
             "mail.server is set, but this is not".to_owned(),
             "Write the address at which people open the shop: the links in mails lead there.",
+            &["http.listen"],
         ));
     }
     if mail.user.is_empty() != mail.password_file.is_empty() {
@@ -180,12 +195,13 @@ fn mail(config: &NodeConfig) -> Vec<ConfigError> {
             &format!("mail.{lacking}"),
             format!("mail.{set} is set, but this is not"),
             "A relay takes both or none: set this, too, or remove the other one.",
+            &[],
         ));
     }
     mistakes
 }
 
-fn pictures(config: &NodeConfig) -> Vec<ConfigError> {
+fn pictures(config: &NodeConfig) -> Vec<Finding> {
     let pictures = &config.pictures;
     let needed = [
         ("s3_url", &pictures.s3_url, "Write the address of the service."),
@@ -199,24 +215,30 @@ fn pictures(config: &NodeConfig) -> Vec<ConfigError> {
     ];
     let lacking = needed.into_iter().filter(|(_, value, _)| pictures.store == PictureStore::S3 && value.is_empty());
     let mistake = |(key, _, advice): (&str, &String, &str)| {
-        option_error(&format!("pictures.{key}"), "pictures.store is \"s3\", but this is not set".to_owned(), advice)
+        option_error(
+            &format!("pictures.{key}"),
+            "pictures.store is \"s3\", but this is not set".to_owned(),
+            advice,
+            &[],
+        )
     };
     lacking.map(mistake).collect()
 }
 
-fn streams(config: &NodeConfig) -> Vec<ConfigError> {
+fn streams(config: &NodeConfig) -> Vec<Finding> {
     let (events, mut mistakes) = (&config.events, Vec::new());
     if events.stalled_ms < 2 * events.heartbeat_ms {
         mistakes.push(option_error(
             "events.stalled_ms",
             format!("{} is less than two of events.heartbeat_ms, {}", events.stalled_ms, events.heartbeat_ms),
             "Idle streams would be disconnected like slow ones: raise it.",
+            &["events.heartbeat_ms"],
         ));
     }
     mistakes
 }
 
-fn caches(config: &NodeConfig) -> Vec<ConfigError> {
+fn caches(config: &NodeConfig) -> Vec<Finding> {
     let (cdn, mut mistakes) = (&config.cdn, Vec::new());
     if cdn.provider != CdnProvider::Cloudflare {
         return mistakes;
@@ -226,6 +248,7 @@ fn caches(config: &NodeConfig) -> Vec<ConfigError> {
             "cdn.zone",
             "cdn.provider is \"cloudflare\" but there is no zone".to_owned(),
             "Write the zone id, which is shown in Cloudflare's dashboard.",
+            &[],
         ));
     }
     if cdn.token_file.is_empty() {
@@ -233,6 +256,7 @@ fn caches(config: &NodeConfig) -> Vec<ConfigError> {
             "cdn.token_file",
             "cdn.provider is \"cloudflare\" but there is no token".to_owned(),
             "Write a token that may purge the zone into a file that only this user can read, and name it here.",
+            &[],
         ));
     }
     if cdn.base_url.split_whitespace().count() != 1 {
@@ -240,25 +264,14 @@ fn caches(config: &NodeConfig) -> Vec<ConfigError> {
             "cdn.base_url",
             "cdn.provider is \"cloudflare\" but there is more than one address".to_owned(),
             "Write one address; several are for \"generic\".",
-        ));
-    }
-    mistakes
-}
-
-fn joining(config: &NodeConfig) -> Vec<ConfigError> {
-    let (cluster, mut mistakes) = (&config.cluster, Vec::new());
-    if !cluster.join_token.is_empty() && !cluster.is_joining() {
-        mistakes.push(option_error(
-            "cluster.join_token",
-            "there is a join token, but no member to contact".to_owned(),
-            "Name the peer addresses of members with --peers or cluster.join; `livedropctl member add` shows both.",
+            &[],
         ));
     }
     mistakes
 }
 
 /// TLS needs all of its files.
-fn certificates(section: &str, files: &[(&str, bool)]) -> Vec<ConfigError> {
+fn certificates(section: &str, files: &[(&str, bool)]) -> Vec<Finding> {
     let (given, lacking): (Vec<_>, Vec<_>) = files.iter().copied().partition(|(_, given)| *given);
     let lacking = if given.is_empty() { Vec::new() } else { lacking };
     let names = given.iter().map(|(key, _)| format!("{section}.{key}")).collect::<Vec<_>>().join(" and ");
@@ -267,15 +280,18 @@ fn certificates(section: &str, files: &[(&str, bool)]) -> Vec<ConfigError> {
             &format!("{section}.{key}"),
             format!("{names} is set, but this is not"),
             "Name the file, or remove the whole section.",
+            &[],
         )
     };
     lacking.into_iter().map(mistake).collect()
 }
 
-fn option_error(path: &str, problem: String, advice: &str) -> ConfigError {
-    ConfigError { path: path.to_owned(), origin: Origin::Unspecified, problem, advice: advice.to_owned() }
+/// `others`: the options whose defaults could cause this error, besides that at `path`.
+fn option_error(path: &str, problem: String, advice: &str, others: &[&str]) -> Finding {
+    let error = ConfigError { path: path.to_owned(), origin: Origin::Unspecified, problem, advice: advice.to_owned() };
+    Finding::concluded(error, others)
 }
 
 fn member_error(origin: &Origin, problem: String, advice: &str) -> ConfigError {
-    ConfigError { origin: origin.clone(), ..option_error("cluster.members", problem, advice) }
+    ConfigError { path: "cluster.members".to_owned(), origin: origin.clone(), problem, advice: advice.to_owned() }
 }

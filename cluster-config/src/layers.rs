@@ -135,30 +135,51 @@ impl Layers {
         self.values.remove(path)
     }
 
-    /// Reports the remaining values as unknown, and variables that are one underscore short of a known name.
-    pub fn into_unknown(self, known: &[String]) -> Vec<ConfigError> {
+    /// Reports the remaining values as unknown, and variables that are one underscore short of a known name. Each error
+    /// comes with the options that may have been meant.
+    pub fn into_unknown(self, known: &[String]) -> Vec<(ConfigError, Vec<&String>)> {
         let mut mistakes = Vec::new();
         for (path, given) in self.values {
-            let advice = match closest(&path, known) {
-                Some(near) => format!("Did you mean {near}?"),
-                None => "Remove it; config.defaults.toml lists every option.".to_owned(),
+            let meant = probably_meant(&path, known);
+            let advice = match meant[..] {
+                [only] => format!("Did you mean {only}?"),
+                _ => "Remove it; config.defaults.toml lists every option.".to_owned(),
             };
             let problem = "there is no such option".to_owned();
-            mistakes.push(ConfigError { path, origin: given.origin, problem, advice });
+            mistakes.push((ConfigError { path, origin: given.origin, problem, advice }, meant));
         }
         for name in self.unrecognized {
-            let meant = known.iter().find(|path| environment_name(path).replace("__", "_") == name);
+            let meant = known.iter().find(|path| environment_name(path).replace("__", "_") == name.replace("__", "_"));
             if let Some(path) = meant {
-                mistakes.push(ConfigError {
+                let error = ConfigError {
                     path: path.clone(),
                     problem: "a section and its key are joined by two underscores".to_owned(),
                     advice: format!("Write {}.", environment_name(path)),
                     origin: Origin::Environment(name),
-                });
+                };
+                mistakes.push((error, vec![path]));
             }
         }
         mistakes
     }
+}
+
+/// The options that an unknown path may stand for: one with a typo, those whose key was abbreviated or extended, or
+/// those with the same key in another section.
+pub(crate) fn probably_meant<'a>(path: &str, known: &'a [String]) -> Vec<&'a String> {
+    fn split(path: &str) -> (&str, &str) {
+        path.rsplit_once('.').unwrap_or(("", path))
+    }
+    if let Some(near) = closest(path, known) {
+        return vec![near];
+    }
+    let (section, key) = split(path);
+    let is_similar = |candidate: &&String| {
+        let (its_section, its_key) = split(candidate);
+        its_section == section && (its_key.starts_with(key) || key.starts_with(its_key))
+    };
+    let similar: Vec<&String> = known.iter().filter(is_similar).collect();
+    if similar.is_empty() { known.iter().filter(|candidate| split(candidate).1 == key).collect() } else { similar }
 }
 
 /// The environment variable of an option: `raft.heartbeat_ms` → `LIVEDROP_RAFT__HEARTBEAT_MS`.

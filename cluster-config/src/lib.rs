@@ -142,11 +142,11 @@ impl NodeConfig {
 
         let mut reader = Parser::new(layers);
         let (config, complete) = Self::read(&mut reader);
-        let mut mistakes = reader.finish();
-        mistakes.extend(cross_checks::check(&config));
+        let mut conflicts = cross_checks::check(&config);
         if complete {
-            mistakes.extend(cross_checks::listeners(&config));
+            conflicts.extend(cross_checks::listeners(&config));
         }
+        let mistakes = reader.finish(conflicts);
         if mistakes.is_empty() { Ok(config) } else { Err(ConfigErrors(mistakes)) }
     }
 
@@ -208,7 +208,7 @@ impl NodeConfig {
         own.expect("a checked configuration has its own node among the members")
     }
 
-    /// Warnings about valid options that are probably unintended, such as limits that make other limits ineffective.
+    /// Warnings about valid options that are probably unintended, such as Stripe's keys with the sandbox gateway.
     pub fn warnings(&self) -> Vec<ConfigError> {
         warnings::warnings(self)
     }

@@ -1,8 +1,10 @@
 //! Parses options from the layers. It collects all errors instead of stopping at the first, and it records every option
 //! that is read: the option reference is generated from that, so it is always up to date.
 
+use std::collections::BTreeSet;
+
 use crate::error::{ConfigError, Origin};
-use crate::layers::{Layers, SourcedValue};
+use crate::layers::{Layers, SourcedValue, probably_meant};
 use crate::value::ValueKind;
 
 /// An option in the reference.
@@ -26,18 +28,39 @@ pub(crate) struct SectionDoc {
     pub description: Vec<&'static str>,
 }
 
+/// An error, and the options from whose values it was concluded. An invalid or misspelled option has its default
+/// instead of the intended value, so what follows from it may be false and is not reported.
+#[derive(Debug)]
+pub(crate) struct Finding {
+    error: ConfigError,
+    /// Empty for an error in the value itself.
+    premises: Vec<String>,
+}
+
+impl Finding {
+    /// An error that follows from the value of its own option and those of `others`.
+    pub fn concluded(error: ConfigError, others: &[&str]) -> Self {
+        let premises = others.iter().map(|path| (*path).to_owned()).chain([error.path.clone()]).collect();
+        Self { error, premises }
+    }
+}
+
 #[derive(Debug, Default)]
 pub(crate) struct Parser {
     layers: Layers,
-    errors: Vec<ConfigError>,
+    findings: Vec<Finding>,
+    /// The options that are set.
+    given: BTreeSet<String>,
     pub sections: Vec<SectionDoc>,
     pub options: Vec<OptionDoc>,
 }
 
 impl Parser {
     pub fn new(mut layers: Layers) -> Self {
-        let mistakes = std::mem::take(&mut layers.errors);
-        Self { layers, errors: mistakes, ..Self::default() }
+        let errors = std::mem::take(&mut layers.errors);
+        let mut parser = Self { layers, ..Self::default() };
+        errors.into_iter().for_each(|error| parser.push_error(error));
+        parser
     }
 
     /// Starts a section; the options that follow belong to it.
@@ -96,27 +119,25 @@ impl Parser {
             description: effect.to_vec(),
         });
         let path = self.path(key);
-        self.layers.take(&path)
+        let value = self.layers.take(&path)?;
+        self.given.insert(path);
+        Some(value)
     }
 
-    /// Reports a required option that is not set.
+    /// Reports an option that is not set, although it is required for a node that does not join.
     pub fn missing(&mut self, key: &str, advice: &str) {
-        let problem = "this is required".to_owned();
-        self.push_error(ConfigError {
-            path: self.path(key),
-            origin: Origin::Unspecified,
-            problem,
-            advice: advice.to_owned(),
-        });
+        let (problem, advice) = ("this is required".to_owned(), advice.to_owned());
+        let error = ConfigError { path: self.path(key), origin: Origin::Unspecified, problem, advice };
+        self.push_finding(Finding::concluded(error, &["cluster.join"]));
     }
 
-    /// The number of errors so far.
-    pub fn error_count(&self) -> usize {
-        self.errors.len()
+    /// Reports an invalid value.
+    pub fn push_error(&mut self, error: ConfigError) {
+        self.findings.push(Finding { error, premises: Vec::new() });
     }
 
-    pub fn push_error(&mut self, mistake: ConfigError) {
-        self.errors.push(mistake);
+    pub fn push_finding(&mut self, finding: Finding) {
+        self.findings.push(finding);
     }
 
     pub fn path(&self, key: &str) -> String {
@@ -124,18 +145,33 @@ impl Parser {
         format!("{}.{key}", section.name)
     }
 
-    /// All errors, including unknown options.
-    pub fn finish(self) -> Vec<ConfigError> {
-        // An unreadable file explains all missing options; reporting each would hide the cause.
-        let unreadable = self.errors.iter().any(|mistake| mistake.path.starts_with("line "));
-        let mut mistakes = self.errors;
-        if unreadable {
-            mistakes.retain(|mistake| mistake.origin != Origin::Unspecified);
-        }
+    /// All errors: those of reading, unknown options, then `conflicts`; without those that another one may have caused.
+    pub fn finish(self, conflicts: Vec<Finding>) -> Vec<ConfigError> {
         let known: Vec<String> =
             self.options.iter().map(|option| format!("{}.{}", option.section, option.key)).collect();
-        mistakes.extend(self.layers.into_unknown(&known));
-        mistakes
+        let mut findings = self.findings;
+        let mut uncertain = BTreeSet::new();
+        let mut meant = Vec::new();
+        for Finding { error, .. } in findings.iter().filter(|finding| finding.premises.is_empty()) {
+            // An error in an element is one of its list.
+            let path = error.path.split('[').next().unwrap_or_default();
+            if path.starts_with("line ") {
+                // Any option may be in a file that cannot be parsed.
+                meant.extend(&known);
+            } else if path.contains('.') {
+                uncertain.insert(path.to_owned());
+            } else {
+                meant.extend(probably_meant(path, &known));
+            }
+        }
+        for (error, options) in self.layers.into_unknown(&known) {
+            findings.push(Finding { error, premises: Vec::new() });
+            meant.extend(options);
+        }
+        uncertain.extend(meant.into_iter().filter(|path| !self.given.contains(*path)).cloned());
+        findings.extend(conflicts);
+        findings.retain(|finding| !finding.premises.iter().any(|path| uncertain.contains(path)));
+        findings.into_iter().map(|finding| finding.error).collect()
     }
 }
 

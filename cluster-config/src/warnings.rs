@@ -1,7 +1,132 @@
-//! Warnings about valid configurations that are probably unintended: limits that make other limits ineffective.
+//! Warnings about valid configurations that are probably unintended. They are no errors, because each can be
+//! intended, and a configuration with which a node has run must still start it after an upgrade.
 
-use crate::NodeConfig;
+use std::net::IpAddr;
+
 use crate::error::{ConfigError, Origin};
+use crate::sections::cluster::without_scheme;
+use crate::{CdnProvider, NodeConfig, PaymentGateway};
+
+pub(crate) fn warnings(config: &NodeConfig) -> Vec<ConfigError> {
+    let mut warnings = limits(config);
+    warnings
+        .extend([proxy(config), public_url(config), payments(config), mail(config), cdn(config)].into_iter().flatten());
+    warnings
+}
+
+fn warning(path: &str, problem: String, advice: &str) -> ConfigError {
+    ConfigError { path: path.to_owned(), origin: Origin::Unspecified, problem, advice: advice.to_owned() }
+}
+
+/// The first of these options that is set.
+fn first_set(options: &[(&'static str, &String)]) -> Option<&'static str> {
+    options.iter().find(|(_, value)| !value.is_empty()).map(|(path, _)| *path)
+}
+
+/// Signs of a proxy in front of the node, while none is trusted.
+fn proxy(config: &NodeConfig) -> Option<ConfigError> {
+    let http = &config.http;
+    if !http.trusted_proxies.is_empty() || !config.limits.enabled {
+        return None;
+    }
+    let is_plain = !http.tls.is_on();
+    let sign = if is_plain && http.public_url.starts_with("https://") {
+        "http.public_url has https and this node has no certificate, so a proxy is in front of it"
+    } else if config.cdn.provider != CdnProvider::None {
+        "cdn.provider names a cache in front of this node"
+    } else if is_plain && !http.listen.ip().is_loopback() && !is_reached_directly(config) {
+        "http.insecure_beyond_loopback is meant for nodes behind a proxy"
+    } else {
+        return None;
+    };
+    Some(warning(
+        "http.trusted_proxies",
+        format!("this is empty, but {sign}"),
+        "All clients of a proxy share one rate limit until its address is listed here.",
+    ))
+}
+
+/// Whether people open the shop at the address of a node, or on this machine, as with the published port of a container.
+fn is_reached_directly(config: &NodeConfig) -> bool {
+    let public_url = &config.http.public_url;
+    let members = config.cluster.members.iter().map(|member| &member.http);
+    let mut nodes = members.chain([&config.node.http_address]);
+    if public_url.is_empty() {
+        nodes.any(|url| is_local(url))
+    } else {
+        is_local(public_url) || nodes.any(|url| url == public_url)
+    }
+}
+
+fn is_local(url: &str) -> bool {
+    let address = without_scheme(url).unwrap_or(url);
+    let host = address.rsplit_once(':').filter(|(_, port)| !port.ends_with(']')).map_or(address, |(host, _)| host);
+    host == "localhost" || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
+}
+
+fn public_url(config: &NodeConfig) -> Option<ConfigError> {
+    let http = &config.http;
+    (http.public_url.is_empty() && !http.trusted_proxies.is_empty() && !http.listen.ip().is_loopback()).then(|| {
+        warning(
+            "http.public_url",
+            "this is not set, but http.trusted_proxies names a proxy".to_owned(),
+            "Links and passkeys use the address of each node: write the URL at which people open the shop.",
+        )
+    })
+}
+
+fn payments(config: &NodeConfig) -> Option<ConfigError> {
+    let payments = &config.payments;
+    match payments.gateway {
+        PaymentGateway::Sandbox => {
+            let set = first_set(&[
+                ("stripe_key_file", &payments.stripe_key_file),
+                ("stripe_publishable_key", &payments.stripe_publishable_key),
+                ("stripe_webhook_secrets_file", &payments.stripe_webhook_secrets_file),
+                ("stripe_return_url", &payments.stripe_return_url),
+            ])?;
+            Some(warning(
+                "payments.gateway",
+                format!("payments.{set} is set, but the gateway is \"sandbox\", which moves no money"),
+                "Write gateway = \"stripe\", unless Stripe is only kept for refunds of earlier payments.",
+            ))
+        }
+        PaymentGateway::Stripe => payments.stripe_publishable_key.is_empty().then(|| {
+            warning(
+                "payments.stripe_publishable_key",
+                "this is not set, so the shop's pages cannot take cards".to_owned(),
+                "Write Stripe's publishable key (pk_…), unless buyers pay through the API only.",
+            )
+        }),
+    }
+}
+
+fn mail(config: &NodeConfig) -> Option<ConfigError> {
+    let mail = &config.mail;
+    let set = first_set(&[("from", &mail.from), ("news_from", &mail.news_from), ("user", &mail.user)])?;
+    mail.server.is_empty().then(|| {
+        let problem = format!("mail.{set} is set, but this is not, so no mail is sent");
+        warning("mail.server", problem, "Write the URL of the SMTP relay.")
+    })
+}
+
+fn cdn(config: &NodeConfig) -> Option<ConfigError> {
+    let cdn = &config.cdn;
+    let has_default_url = cdn.base_url.starts_with("https://api.cloudflare.com/");
+    match cdn.provider {
+        CdnProvider::None => {
+            let set = first_set(&[("zone", &cdn.zone), ("token_file", &cdn.token_file)]);
+            let set = set.or((!has_default_url).then_some("base_url"))?;
+            let problem = format!("cdn.{set} is set, but the provider is \"none\", so no cache is purged");
+            Some(warning("cdn.provider", problem, "Write \"cloudflare\" or \"generic\"."))
+        }
+        CdnProvider::Generic => has_default_url.then(|| {
+            let problem = "cdn.provider is \"generic\", but this is the URL of Cloudflare's API".to_owned();
+            warning("cdn.base_url", problem, "Write the URL of each cache.")
+        }),
+        CdnProvider::Cloudflare => None,
+    }
+}
 
 /// Two limits, the first of which should not exceed the second.
 struct LimitPair {
@@ -13,8 +138,8 @@ struct LimitPair {
     advice: &'static str,
 }
 
-/// Every such pair of a configuration, in the order of the options.
-pub(crate) fn warnings(config: &NodeConfig) -> Vec<ConfigError> {
+/// Limits that make other limits ineffective, in the order of the options.
+fn limits(config: &NodeConfig) -> Vec<ConfigError> {
     let (http, limits, events) = (&config.http, &config.limits, &config.events);
     let streams_max = (http.max_connections / 5 * 4) as u64;
     let left = http.max_connections as u64 - streams_max.min(events.streams as u64);
@@ -79,7 +204,6 @@ pub(crate) fn warnings(config: &NodeConfig) -> Vec<ConfigError> {
 impl LimitPair {
     fn warning(self) -> ConfigError {
         let LimitPair { path, value, other, limit: most, advice } = self;
-        let problem = format!("{value} is more than {other}, {most}");
-        ConfigError { path: path.to_owned(), origin: Origin::Unspecified, problem, advice: advice.to_owned() }
+        warning(path, format!("{value} is more than {other}, {most}"), advice)
     }
 }

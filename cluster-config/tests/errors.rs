@@ -3,13 +3,13 @@
 use expect_test::{Expect, expect};
 use livedrop_config::{Flags, NodeConfig};
 
-const ONE_MEMBER: &str = r#"
+pub(super) const ONE_MEMBER: &str = r#"
 [cluster]
 id = "shop"
 members = [{ id = 1, peer = "127.0.0.1:9090", http = "http://127.0.0.1:8080" }]
 "#;
 
-fn load(text: &str, environment: &[(&str, &str)], flags: Flags) -> Result<NodeConfig, String> {
+pub(super) fn load(text: &str, environment: &[(&str, &str)], flags: Flags) -> Result<NodeConfig, String> {
     let environment = environment.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
     NodeConfig::parse(Some(("shop.toml", text)), environment, flags).map_err(|errors| errors.to_string())
 }
@@ -53,14 +53,13 @@ fn all_errors_of_all_sources_are_reported_at_once() {
         text,
         &environment,
         &expect![[r#"
-        13 errors in the configuration:
+        12 errors in the configuration:
           colour (in shop.toml): this is outside of any section. Move it into its section, for example [node] or [http].
           cluster.id (in shop.toml): "My Shop" is not 1 to 64 of a-z, 0-9 and -. Write 1 to 64 of a-z, 0-9 and -.
           cluster.members[0].id (in shop.toml): this is not a whole number of 1 or more. Give each node its own id.
           cluster.members[0].peer (in shop.toml): "somewhere" is not an address. Write host:port, for example 10.0.0.1:9090.
           cluster.members[1].http (in shop.toml): "127.0.0.1:8082" is not an address. Write http://host:port without a path, for example http://10.0.0.1:8080.
           cluster.members[1].weight (in shop.toml): there is no such option. Write { id = 1, peer = "10.0.0.1:9090", http = "http://10.0.0.1:8080" } for each node.
-          node.id: this is required. Say which of cluster.members this is: --node-id N, LIVEDROP_NODE__ID=N or id = N.
           http.listen (in shop.toml): "localhost:8080" is not an address with a port. Write an IP address and a port, for example 127.0.0.1:8080 or [::]:8080; a name is not resolved here.
           http.threads (from LIVEDROP_HTTP__THREADS): "many" is not a whole number that fits. Write a number of threads, 0 to 256.
           raft.heartbeat_ms (in shop.toml): 5 is not between 10 and 10000. Write a number of milliseconds, 10 to 10000.
@@ -90,10 +89,9 @@ fn an_empty_configuration_lists_the_required_options() {
         "",
         &[],
         &expect![[r#"
-        3 errors in the configuration:
+        2 errors in the configuration:
           cluster.id: this is required. Write 1 to 64 of a-z, 0-9 and -.
           cluster.members: this is required. Write { id = 1, peer = "10.0.0.1:9090", http = "http://10.0.0.1:8080" } for each node.
-          node.id: this is required. Say which of cluster.members this is: --node-id N, LIVEDROP_NODE__ID=N or id = N.
     "#]],
     );
 }
@@ -127,10 +125,9 @@ fn conflicting_options_are_reported() {
         text,
         &[],
         &expect![[r#"
-            8 errors in the configuration:
+            7 errors in the configuration:
               cluster.members (in shop.toml): more than one member has the id 1. Give each node its own id.
               cluster.members (in shop.toml): the address 127.0.0.1:9091 is used more than once. Give each node its own peer and http address.
-              node.id (in shop.toml): 4 is not among the members of the cluster. Choose an id of cluster.members, or add this node to that list.
               raft.election_timeout_max_ms: 500 is less than three heartbeats of 200. Two lost heartbeats must not cause an election: raise it or lower raft.heartbeat_ms.
               raft.election_timeout_max_ms: 500 is less than a heartbeat above raft.election_timeout_min_ms, 400. Without a range between the two, all nodes start elections at the same time: raise it.
               auth.refresh_token_seconds: 60 is not longer than auth.access_token_seconds. A refresh token must outlive the access token that it replaces: raise it.
@@ -347,9 +344,8 @@ fn the_join_token_and_addresses_are_validated() {
         &both,
         &[("LIVEDROP_CLUSTER__JOIN_TOKEN", "4")],
         &expect![[r#"
-            2 errors in the configuration:
+            1 error in the configuration:
               cluster.join_token (from LIVEDROP_CLUSTER__JOIN_TOKEN): "4" is not a token of `livedropctl member add`: the node's id, a dot and the secret; or nothing. Write a token of `livedropctl member add`: the node's id, a dot and the secret; or nothing.
-              node.data_dir: without a join token, {id} has no value. Write the directory of this node, or pass its token with --join.
         "#]],
     );
     expect_errors(

@@ -1,4 +1,6 @@
 mod autoscale;
 mod errors;
 mod invite;
+mod one_mistake;
 mod shipped_files;
+mod warnings;

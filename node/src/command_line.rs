@@ -234,8 +234,8 @@ fn serve(arguments: &NodeArguments) -> ExitCode {
         Ok(telemetry) => telemetry,
         Err(errors) => return exit_with_config_errors(&errors),
     };
-    for doubt in config.warnings() {
-        tracing::warn!(%doubt, "options contradict each other");
+    for doubt in config.warnings().into_iter().chain(secrets::warnings(&config)) {
+        tracing::warn!(%doubt, "the configuration is probably not as intended");
     }
     resources::set_process_limits();
     let (wanted, allowed) = (config.http.max_connections, resources::connections_max());
@@ -276,14 +276,21 @@ fn check(arguments: &NodeArguments) -> ExitCode {
                 if !wrong.is_empty() {
                     return Err(ConfigErrors(wrong));
                 }
+                for warning in secrets::warnings(config) {
+                    eprintln!("livedropd: warning: {warning}");
+                }
                 settings::branding(config, &settings::public_url(config)).map(drop)
             };
             if let Some(Err(errors)) = configs.first().map(shared) {
                 return exit_with_config_errors(&errors);
             }
+            let mut shown = Vec::new();
             for config in configs {
-                for doubt in config.warnings() {
-                    eprintln!("livedropd: warning: {doubt}");
+                for warning in config.warnings() {
+                    if !shown.contains(&warning) {
+                        eprintln!("livedropd: warning: {warning}");
+                        shown.push(warning);
+                    }
                 }
                 // A closed pipe is no error.
                 let _ = write!(std::io::stdout(), "# Node {}\n\n{}\n", config.node.id, config.to_toml());

@@ -7,7 +7,7 @@ use serde::Serialize;
 use crate::cross_checks;
 use crate::error::{ConfigError, Origin};
 use crate::layers::RawValue;
-use crate::parser::Parser;
+use crate::parser::{Finding, Parser};
 use crate::value::{Boolean, Text, ValueKind, seconds};
 
 /// The name and the members of the cluster. This section is the same on every node, so all of them can share a file.
@@ -48,7 +48,7 @@ const MEMBERS_ADVICE: &str =
 const MEMBERS_SHOWN: &str = "[{ id = 1, peer = \"127.0.0.1:9090\", http = \"http://127.0.0.1:8080\" }]";
 
 impl Cluster {
-    /// Returns none after errors, which are reported already.
+    /// Returns none if errors, which are reported already, leave the members unknown.
     pub(crate) fn read(reader: &mut Parser) -> Option<Self> {
         reader.section("cluster", &[" The name and the members of the cluster. The same on every node."]);
         let name = Text {
@@ -62,13 +62,23 @@ impl Cluster {
             " The name of the cluster. Written into the data directory at the first start; a directory of another",
             " cluster is rejected.",
         ];
-        let mistakes = reader.error_count();
         let id = reader.optional("id", &name, "\"my-shop\"".to_owned(), true, &effect);
-        let id_is_wrong = reader.error_count() > mistakes;
         let members = read_members(reader);
         let Join { peers: join, token: join_token, auto_promote, reap_dead_after_seconds } = Join::read(reader);
         let joins = !join.is_empty();
-        if id.is_none() && !joins && !id_is_wrong {
+        if !joins && !join_token.is_empty() {
+            let error = ConfigError {
+                path: "cluster.join_token".to_owned(),
+                origin: Origin::Unspecified,
+                problem: "there is a join token, but no member to contact".to_owned(),
+                advice: "Name the peer addresses of members with --peers or cluster.join; `livedropctl member add` \
+                         shows both."
+                    .to_owned(),
+            };
+            reader.push_finding(Finding::concluded(error, &["cluster.join"]));
+            return None;
+        }
+        if id.is_none() && !joins {
             reader.missing("id", &name.advice());
         }
         let members = match members {
@@ -80,8 +90,14 @@ impl Cluster {
             }
             Members::Given(members) => members,
         };
-        let id = if joins { Some(id.unwrap_or_default()) } else { id };
-        Some(Self { id: id?, members: members?, join, join_token, auto_promote, reap_dead_after_seconds })
+        Some(Self {
+            id: id.unwrap_or_default(),
+            members: members?,
+            join,
+            join_token,
+            auto_promote,
+            reap_dead_after_seconds,
+        })
     }
 }
 
@@ -204,6 +220,18 @@ impl MemberList<'_> {
             self.report(&format!("[{place}]"), "this is not an entry of a member".to_owned(), MEMBERS_ADVICE);
             return None;
         };
+        let known = ["id", "peer", "http"];
+        let unknown: Vec<String> = entry.keys().filter(|key| !known.contains(&key.as_str())).cloned().collect();
+        // An unknown key is probably the missing one, misspelled.
+        let is_misspelled = !unknown.is_empty() && !known.iter().all(|key| entry.contains_key(*key));
+        let member = if is_misspelled { None } else { self.fields(place, &mut entry) };
+        for key in unknown {
+            self.report(&format!("[{place}].{key}"), "there is no such option".to_owned(), MEMBERS_ADVICE);
+        }
+        member
+    }
+
+    fn fields(&mut self, place: usize, entry: &mut toml::Table) -> Option<Member> {
         let id = match entry.remove("id") {
             Some(toml::Value::Integer(id)) if id >= 1 => Some(id.cast_unsigned()),
             _ => {
@@ -229,9 +257,6 @@ impl MemberList<'_> {
             without_scheme,
             "Write http://host:port without a path, for example http://10.0.0.1:8080.",
         );
-        for key in entry.keys() {
-            self.report(&format!("[{place}].{key}"), "there is no such option".to_owned(), MEMBERS_ADVICE);
-        }
         Some(Member { id: id?, peer: peer?, http: http? })
     }
 

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use serde::Serialize;
 
 use crate::error::{ConfigError, Origin};
-use crate::parser::Parser;
+use crate::parser::{Finding, Parser};
 use crate::sections::cluster::{Cluster, Member, is_host_port, token_node_id, without_scheme};
 use crate::value::{Text, ValueKind, count};
 
@@ -59,12 +59,13 @@ impl Node {
                 return None;
             }
             if known == 0 && data_dir.contains("{id}") {
-                reader.push_error(ConfigError {
+                let error = ConfigError {
                     path: "node.data_dir".to_owned(),
                     origin: Origin::Unspecified,
                     problem: "without a join token, {id} has no value".to_owned(),
                     advice: "Write the directory of this node, or pass its token with --join.".to_owned(),
-                });
+                };
+                reader.push_finding(Finding::concluded(error, &["cluster.join_token", "node.id"]));
                 return None;
             }
             let data_dir = PathBuf::from(data_dir.replace("{id}", &known.to_string()));
@@ -75,12 +76,13 @@ impl Node {
         }
         let own = cluster?.members.iter().find(|member| member.id == id);
         let Some(own) = own else {
-            reader.push_error(ConfigError {
+            let error = ConfigError {
                 path: "node.id".to_owned(),
                 origin,
                 problem: format!("{id} is not among the members of the cluster"),
                 advice: "Choose an id of cluster.members, or add this node to that list.".to_owned(),
-            });
+            };
+            reader.push_finding(Finding::concluded(error, &["cluster.members", "cluster.join"]));
             return None;
         };
         let data_dir = PathBuf::from(data_dir?.replace("{id}", &id.to_string()));
@@ -106,7 +108,9 @@ fn read_id(reader: &mut Parser, cluster: Option<&Cluster>) -> Option<(u64, Origi
         },
         (None, Some([only])) => Some((only.id, Origin::Unspecified)),
         (None, Some([])) => Some((0, Origin::Unspecified)),
-        (None, _) => {
+        // Whether an id is required depends on the members, whose error is reported already.
+        (None, None) => None,
+        (None, Some(_)) => {
             reader.missing("id", "Say which of cluster.members this is: --node-id N, LIVEDROP_NODE__ID=N or id = N.");
             None
         }

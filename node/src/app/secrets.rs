@@ -40,11 +40,85 @@ pub(crate) fn problems(config: &NodeConfig) -> Problems {
     found
 }
 
+/// Files that a node starts with, but whose secret is of the wrong kind. The secrets themselves are never shown.
+pub(crate) fn warnings(config: &NodeConfig) -> Vec<ConfigError> {
+    let config = &config.payments;
+    // A compatible service may have keys of any form.
+    let is_stripe = config.stripe_url == "https://api.stripe.com";
+    let check = |path: &str, file: &str, expected: &str, advice: &str| {
+        // `problems` reports a file that cannot be read.
+        let text = std::fs::read_to_string(file).ok()?;
+        let lines = text.lines().map(|line| line.trim_matches(|letter: char| !letter.is_ascii_graphic()));
+        let kinds: Vec<Option<&str>> = lines.filter(|line| !line.is_empty()).map(stripe_kind).collect();
+        let problem = match kinds.iter().find(|kind| kind.map_or(is_stripe, |kind| kind != expected)) {
+            Some(Some(kind)) => format!("{file} holds {kind}, not {expected}"),
+            Some(None) => format!("{file} holds something that is not {expected} of Stripe"),
+            None if kinds.is_empty() => format!("{file} is empty"),
+            None => return None,
+        };
+        Some(ConfigError { path: path.to_owned(), origin: Origin::Unspecified, problem, advice: advice.to_owned() })
+    };
+    let key = check(
+        "payments.stripe_key_file",
+        &config.stripe_key_file,
+        SECRET_KEY,
+        "No payment can succeed with it: write the key that begins with sk_ or rk_ into the file.",
+    );
+    let webhooks = check(
+        "payments.stripe_webhook_secrets_file",
+        &config.stripe_webhook_secrets_file,
+        SIGNING_SECRET,
+        "Stripe signs its webhooks with the endpoint's secret, which begins with whsec_: write that into the file.",
+    );
+    key.into_iter().chain(webhooks).collect()
+}
+
+const SECRET_KEY: &str = "a secret key";
+const SIGNING_SECRET: &str = "a webhook signing secret";
+
+/// What a key of Stripe is, by its prefix.
+fn stripe_kind(key: &str) -> Option<&'static str> {
+    match key.split_once('_')?.0 {
+        "sk" | "rk" | "rkcs" => Some(SECRET_KEY),
+        "pk" => Some("a publishable key"),
+        "whsec" => Some(SIGNING_SECRET),
+        _ => None,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use livedrop_config::Flags;
 
     use super::*;
+
+    #[test]
+    fn a_secret_of_the_wrong_kind_is_a_warning_that_does_not_show_it() {
+        let folder = tempfile::tempdir().unwrap();
+        let (key_file, webhooks_file) = (folder.path().join("key"), folder.path().join("webhooks"));
+        let warned = |key: &str, webhooks: &str, more: &str| {
+            std::fs::write(&key_file, key).unwrap();
+            std::fs::write(&webhooks_file, webhooks).unwrap();
+            let text = format!(
+                "[node]\ndata_dir = \"/data\"\n[cluster]\njoin = [\"10.0.0.1:9090\"]\n[payments]\ngateway = \"stripe\"\n\
+                 stripe_key_file = {key_file:?}\nstripe_webhook_secrets_file = {webhooks_file:?}\n{more}"
+            );
+            let config = NodeConfig::parse(Some(("shop.toml", &text)), std::iter::empty(), Flags::default()).unwrap();
+            check(&config).expect("the node still starts");
+            let warnings = warnings(&config);
+            assert!(warnings.iter().all(|warning| !warning.to_string().contains("hidden")), "{warnings:?}");
+            warnings.into_iter().map(|warning| warning.path).collect::<Vec<_>>()
+        };
+        let (key, webhooks) = ("payments.stripe_key_file", "payments.stripe_webhook_secrets_file");
+        assert_eq!(warned("\u{feff}sk_live_hidden\r\n", "whsec_hidden\n\nwhsec_hidden2\n", ""), [""; 0]);
+        assert_eq!(warned("rk_live_hidden", "whsec_hidden", ""), [""; 0]);
+        assert_eq!(warned("pk_live_hidden", "whsec_hidden", ""), [key]);
+        assert_eq!(warned("whsec_hidden", "sk_live_hidden", ""), [key, webhooks]);
+        assert_eq!(warned("\"sk_live_hidden\"", "", ""), [key, webhooks]);
+        let compatible = "stripe_url = \"http://127.0.0.1:8420\"";
+        assert_eq!(warned("hidden", "hidden", compatible), [""; 0]);
+        assert_eq!(warned("pk_test_hidden", "hidden", compatible), [key]);
+    }
 
     #[test]
     fn each_file_that_cannot_be_used_is_named_before_the_node_starts() {

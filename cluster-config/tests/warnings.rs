@@ -1,0 +1,52 @@
+//! Valid configurations with which a shop cannot do what they suggest.
+
+use livedrop_config::Flags;
+
+use super::errors::{ONE_MEMBER, load};
+
+/// The options with warnings, for a node at `host` with these settings, which are separated by spaces.
+fn warnings(host: &str, settings: &str) -> Vec<String> {
+    let text = ONE_MEMBER.replace("127.0.0.1:8080", &format!("{host}:8080"));
+    let settings = settings.split_whitespace().map(|setting| setting.split_once('=').expect("it has a value"));
+    let flags = settings.fold(Flags::default(), |flags, (path, value)| flags.set("--set", path, value));
+    let config = load(&text, &[], flags).unwrap_or_else(|errors| panic!("{errors}"));
+    config.warnings().into_iter().map(|warning| warning.path).collect()
+}
+
+#[test]
+fn half_configured_services_are_named() {
+    for (settings, expected) in [
+        ("payments.stripe_key_file=key", &["payments.gateway"][..]),
+        ("payments.stripe_publishable_key=pk_live_1", &["payments.gateway"]),
+        ("payments.gateway=stripe payments.stripe_key_file=key", &["payments.stripe_publishable_key"]),
+        ("payments.gateway=stripe payments.stripe_key_file=key payments.stripe_publishable_key=pk_live_1", &[]),
+        ("mail.from=shop@shop.example", &["mail.server"]),
+        ("mail.from=shop@shop.example mail.server=smtps://mail.example", &[]),
+        ("cdn.base_url=http://cache:80", &["cdn.provider"]),
+        ("cdn.provider=generic http.trusted_proxies=127.0.0.1", &["cdn.base_url"]),
+    ] {
+        assert_eq!(warnings("127.0.0.1", settings), expected, "{settings}");
+    }
+}
+
+#[test]
+fn a_proxy_that_is_not_trusted_is_named_and_a_shop_without_one_is_not() {
+    let untrusted = &["http.trusted_proxies"][..];
+    for (host, settings, expected) in [
+        ("127.0.0.1", "http.public_url=https://shop.example", untrusted),
+        ("127.0.0.1", "cdn.provider=generic cdn.base_url=http://cache:80", untrusted),
+        ("10.0.0.1", "", untrusted),
+        ("10.0.0.1", "http.trusted_proxies=10.0.0.9", &["http.public_url"]),
+        ("10.0.0.1", "http.trusted_proxies=10.0.0.9 http.public_url=https://shop.example", &[]),
+        ("10.0.0.1", "http.public_url=http://10.0.0.1:8080", &[]),
+        ("10.0.0.1", "http.public_url=https://shop.example limits.enabled=false", &[]),
+        ("127.0.0.1", "http.listen=0.0.0.0:8080", &[]),
+        ("127.0.0.1", "", &[]),
+    ] {
+        let settings = format!("http.insecure_beyond_loopback=true {settings}");
+        assert_eq!(warnings(host, &settings), expected, "{host} {settings}");
+    }
+    let with_tls = ONE_MEMBER.replace("http://127.0.0.1", "https://10.0.0.1")
+        + "[http]\npublic_url = \"https://shop.example\"\n[http.tls]\ncertificate = \"a.pem\"\nkey = \"a.key\"\n";
+    assert_eq!(load(&with_tls, &[], Flags::default()).expect("it is valid").warnings(), []);
+}
