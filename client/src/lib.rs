@@ -41,6 +41,7 @@ mod products;
 mod request;
 mod response;
 pub mod retry;
+mod tls_failure;
 
 pub use client::{Answer, Client};
 pub use endpoints::{Endpoint, Endpoints, NotAnEndpoint};

@@ -12,6 +12,8 @@ use tonic::service::interceptor::InterceptedService;
 use tonic::transport::{Certificate, Channel, ClientTlsConfig, Endpoint, Identity};
 use tonic::{Code, Request, Status};
 
+use crate::tls_failure::TlsFailure;
+
 /// The timeout of a connection attempt.
 const CONNECT: Duration = Duration::from_secs(2);
 /// The interval of keep-alive pings: a membership change may send nothing for minutes.
@@ -40,6 +42,15 @@ impl OperateError {
             OperateError::Address { .. } | OperateError::Token | OperateError::Certificates(_) => Code::InvalidArgument,
             OperateError::Refused { status, .. } => status.code(),
         }
+    }
+
+    /// Whether the connection failed. A status that a node has sent has no source.
+    pub(crate) fn is_of_connection(&self) -> bool {
+        matches!(self, OperateError::Refused { status, .. } if std::error::Error::source(&**status).is_some())
+    }
+
+    pub(crate) fn tls_failure(&self) -> Option<&'static TlsFailure> {
+        TlsFailure::of(&self.to_string()).filter(|_| self.is_of_connection())
     }
 }
 
@@ -107,8 +118,8 @@ impl Peers {
         Ok(Peers { channels, tokens: vec![Bearer(None)] })
     }
 
-    /// Tries all nodes and tokens in turn until a node responds. Nodes that cannot be reached or know no leader, and
-    /// tokens that are invalid there, are skipped.
+    /// Tries all nodes and tokens in turn until a node responds. Nodes that cannot be reached, fail in TLS or know no
+    /// leader, and tokens that are invalid there, are skipped.
     ///
     /// Errors: `Refused`.
     pub async fn ask<T>(&self, call: impl AsyncFn(Wire) -> Result<T, Status>) -> Result<T, OperateError> {
@@ -119,16 +130,18 @@ impl Peers {
                     Ok(answer) => return Ok(answer),
                     Err(status) => status,
                 };
-                let (code, address) = (status.code(), address.clone());
-                let status = Box::new(status);
-                match code {
-                    Code::Unauthenticated => refused = Some(OperateError::Refused { address, status }),
-                    Code::Unavailable => {
-                        // An invalid token is reported in preference to an unreachable node.
-                        refused.get_or_insert(OperateError::Refused { address, status });
+                let error = OperateError::Refused { address: address.clone(), status: Box::new(status) };
+                match error.code() {
+                    Code::Unauthenticated => refused = Some(error),
+                    code if code == Code::Unavailable || error.tls_failure().is_some() => {
+                        // A node's response says more than a TLS failure, and that says more than no connection.
+                        let rank = |error: &OperateError| (!error.is_of_connection(), error.tls_failure().is_some());
+                        if refused.as_ref().is_none_or(|earlier| rank(earlier) < rank(&error)) {
+                            refused = Some(error);
+                        }
                         break;
                     }
-                    _ => return Err(OperateError::Refused { address, status }),
+                    _ => return Err(error),
                 }
             }
         }
@@ -205,5 +218,21 @@ mod tests {
         for address in ["", "9091", "host", ":9091", "http://a", "a:99999"] {
             assert!(Peers::new(&[address.to_owned()], &[]).is_err(), "{address}");
         }
+    }
+
+    #[tokio::test]
+    async fn a_tls_failure_is_reported_rather_than_a_node_that_is_down() {
+        let peers = Peers::new(&["a:1", "b:2", "c:3"].map(str::to_owned), &["t".into()]).expect("valid addresses");
+        let failed = |code, message: &str| {
+            let mut status = Status::new(code, "transport error");
+            status.set_source(std::sync::Arc::new(std::io::Error::other(message.to_owned())));
+            status
+        };
+        let down = || failed(Code::Unavailable, "Connection refused");
+        let statuses = [down(), failed(Code::Unknown, "received fatal alert: DecryptError"), down()];
+        let statuses = std::sync::Mutex::new(statuses.into_iter());
+        let refused = peers.ask(async |_wire| Err::<(), _>(statuses.lock().unwrap().next().unwrap())).await;
+        assert!(refused.unwrap_err().tls_failure().is_some());
+        assert_eq!(statuses.lock().unwrap().len(), 0, "another node may accept the certificate");
     }
 }

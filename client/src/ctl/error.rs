@@ -8,6 +8,7 @@ use livedrop_proto::rest::problem::{FieldError, code};
 use super::output::printable;
 use crate::Error;
 use crate::response::PROXY_ERROR_CODE;
+use crate::tls_failure::TlsFailure;
 
 /// The exit codes, as documented in `--help`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -102,6 +103,14 @@ impl<T> ErrorContext<T> for Result<T, Error> {
 
 fn explain(error: &Error) -> (Exit, String, String) {
     let advice = |text: &str| text.to_owned();
+    let tls_failure = match error {
+        Error::Unreachable { tried, .. } => tried.iter().find_map(|attempt| TlsFailure::of(&attempt.why)),
+        Error::Unanswered { why, .. } => TlsFailure::of(why),
+        _ => None,
+    };
+    if let Some(failure) = tls_failure {
+        return (Exit::Unreachable, format!("{error}\n{}", failure.cause), advice(failure.advice));
+    }
     match error {
         Error::Unreachable { .. } => {
             let todo = "check that the nodes run and that --endpoints names them (`livedropctl status`)";

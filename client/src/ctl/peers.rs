@@ -1,13 +1,16 @@
 //! Calls to the nodes' peer ports, for commands that change the cluster.
 
 use clap::Args;
+use livedrop_certificates::{CertificateInfo, is_signed_by};
 use livedrop_proto::rest::cluster::NodeRole;
 use secrecy::SecretString;
 use tonic::{Code, Status};
 
+use super::cert::clock;
 use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
-use crate::peer_client::{OperateError, Peers, Wire};
+use crate::peer_client::{Certificates, OperateError, Peers, Wire};
+use crate::tls_failure::NEW_CERTIFICATE;
 
 /// Which peer ports are asked.
 #[derive(Debug, Clone, Args)]
@@ -61,7 +64,12 @@ impl PeerArgs {
     ) -> Result<Result<T, OperateError>, CommandError> {
         if let Some(certificates) = &context.certificates {
             let peers = Peers::secured(&addresses, certificates).map_err(|error| command_error(&error, what))?;
-            return Ok(peers.ask(&call).await);
+            let result = peers.ask(&call).await;
+            // Returned as the outer error, which callers do not retry.
+            return match result.as_ref().err().and_then(|error| tls_error(error, certificates, what)) {
+                Some(error) => Err(error),
+                None => Ok(result),
+            };
         }
         let peers =
             |tokens: &[SecretString]| Peers::new(&addresses, tokens).map_err(|error| command_error(&error, what));
@@ -89,9 +97,34 @@ impl PeerArgs {
     }
 }
 
+/// Explains a failure of TLS at a peer port. `None` for other errors.
+fn tls_error(error: &OperateError, own: &Certificates, what: &str) -> Option<CommandError> {
+    let OperateError::Refused { address, .. } = error else { return None };
+    let (cause, advice) = match error.tls_failure() {
+        Some(failure) => (failure.cause.to_owned(), failure.advice),
+        // In TLS 1.3 a node refuses a certificate after the client has begun to send, so the client may see the closed
+        // connection before the alert.
+        None if error.is_of_connection() && error.code() != Code::Unavailable => (defect(own)?, NEW_CERTIFICATE),
+        None => return None,
+    };
+    Some(CommandError::new(Exit::Unreachable, what, format!("{address}: {cause} ({error})"), advice))
+}
+
+/// What is wrong with the user's certificate, as far as the files show it.
+fn defect(own: &Certificates) -> Option<String> {
+    let info = CertificateInfo::from_pem(&own.certificate).ok()?;
+    if !is_signed_by(&own.certificate, &own.authority) {
+        return Some("your certificate is not signed by the CA in --authority".to_owned());
+    }
+    (info.not_after < clock::now()).then(|| format!("your certificate expired at {}", info.not_after_text()))
+}
+
 /// Explains an error of the peer ports.
 pub fn command_error(error: &OperateError, what: &str) -> CommandError {
     let (exit, advice) = match error.code() {
+        _ if matches!(error, OperateError::Certificates(_)) => {
+            (Exit::Usage, "check the files with `livedropctl cert show`, and that the key belongs to --certificate")
+        }
         Code::Unauthenticated => (Exit::Refused, "run `livedropctl login` as an operator, or use --token-file"),
         Code::PermissionDenied => (Exit::Refused, "use an operator's certificate or account"),
         Code::InvalidArgument => (Exit::Usage, "see --help"),

@@ -89,6 +89,17 @@ impl CertificateInfo {
     }
 }
 
+/// Whether a certificate of a chain has the signature of one of the CAs. Both are PEM files. This is for diagnosis, and
+/// does not verify the chain.
+pub fn is_signed_by(chain: &str, authorities: &str) -> bool {
+    let blocks = |text: &str| Pem::iter_from_buffer(text.as_bytes()).map_while(Result::ok).collect::<Vec<_>>();
+    let (chain, authorities) = (blocks(chain), blocks(authorities));
+    let authorities: Vec<_> = authorities.iter().filter_map(|pem| pem.parse_x509().ok()).collect();
+    chain.iter().filter_map(|pem| pem.parse_x509().ok()).any(|certificate| {
+        authorities.iter().any(|authority| certificate.verify_signature(Some(authority.public_key())).is_ok())
+    })
+}
+
 /// The URIs and the hosts among the subject alternative names.
 fn alternative_names(
     certificate: &X509Certificate<'_>,

@@ -21,4 +21,4 @@ pub use authority::{CertificateAndKey, CertificateAuthority, Validity};
 pub use error::Error;
 pub use files::{AlreadyExists, CertificateFiles, read_certificate, read_private, write_pair};
 pub use holder::{Holder, InvalidHolder, Role};
-pub use info::{CertificateInfo, Purpose};
+pub use info::{CertificateInfo, Purpose, is_signed_by};
