@@ -4,6 +4,7 @@
 //! create the sample data → print how to use it → restart killed nodes, until stopped.
 
 mod certificates;
+mod moved;
 mod output;
 mod plan;
 mod ports;

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, bail};
 use livedrop_config::{Flags, Member, NodeConfig};
 
-use crate::demo::{Options, certificates};
+use crate::demo::{Options, certificates, moved};
 use crate::supervise::Program;
 
 /// The configuration file; it also marks the directory as a demo's.
@@ -50,6 +50,12 @@ impl Plan {
             let members = members(options)?;
             std::fs::create_dir_all(&directory).with_context(|| format!("cannot make {}", directory.display()))?;
             write_configuration(&file, &directory, &members)?;
+        } else if let Some(text) =
+            std::fs::read_to_string(&file).ok().and_then(|text| moved::relocated(&text, &directory))
+        {
+            write_atomically(&file, &text).with_context(|| {
+                format!("the demo was moved, and the paths in {} cannot be updated", file.display())
+            })?;
         }
         let nodes = match NodeConfig::load_all(&file, environment, &Flags::default()) {
             Ok(nodes) => nodes,
@@ -165,7 +171,7 @@ fn members(options: &Options) -> anyhow::Result<Vec<Member>> {
 }
 
 fn write_configuration(file: &Path, directory: &Path, members: &[Member]) -> anyhow::Result<()> {
-    let data_dir = directory.join("node-{id}");
+    let data_dir = directory.join(moved::DATA_DIR);
     let data_dir = data_dir.to_str().with_context(|| format!("{} is not UTF-8", directory.display()))?;
     let mut random = [0; 8];
     getrandom::fill(&mut random).context("the system provides no random bytes")?;
@@ -189,8 +195,11 @@ fn write_configuration(file: &Path, directory: &Path, members: &[Member]) -> any
     // All clients of a demo, including benchmarks, share one address.
     text += "\n[limits]\naccount_per_minute = 1000000\naccount_burst = 1000000\n";
     text += "address_per_minute = 100000000\naddress_burst = 100000000\n";
+    write_atomically(file, &text)
+}
 
-    // Written atomically: without its cluster id the data of the nodes would be unusable.
+/// Without its cluster id the data of the nodes would be unusable, so the file is never incomplete.
+fn write_atomically(file: &Path, text: &str) -> anyhow::Result<()> {
     let unfinished = file.with_extension("toml.new");
     let mut writer = std::fs::File::create(&unfinished)?;
     writer.write_all(text.as_bytes())?;
@@ -205,12 +214,13 @@ fn tls(directory: &Path) -> anyhow::Result<String> {
         let path = certificates::folder(directory).join(name);
         path.to_str().map(toml_string).with_context(|| format!("{} is not UTF-8", directory.display()))
     };
-    let (authority, certificate, key) = (path("authority.pem")?, path("node-{id}.pem")?, path("node-{id}.key")?);
+    let [authority, certificate, key] = moved::TLS_FILES.map(path);
+    let (authority, certificate, key) = (authority?, certificate?, key?);
     Ok(format!("\n[peer.tls]\nauthority = {authority}\ncertificate = {certificate}\nkey = {key}\n"))
 }
 
 /// A TOML string; JSON escapes are valid in TOML.
-fn toml_string(text: &str) -> String {
+pub(super) fn toml_string(text: &str) -> String {
     serde_json::Value::from(text).to_string()
 }
 
@@ -325,5 +335,34 @@ mod tests {
         make(&options(&directory)).expect("the plan is valid");
         make(&options(&directory)).expect("the plan is valid").remove_if_new();
         assert!(directory.join(CONFIGURATION).exists());
+    }
+
+    #[test]
+    fn a_moved_or_copied_demo_uses_its_own_files() {
+        let parent = tempfile::tempdir().expect("a temporary directory is created");
+        let [first, moved, copy] = ["first", "moved \"here\"", "copy"].map(|name| parent.path().join(name));
+        let cluster = make(&options(&first)).expect("the plan is valid").nodes[0].cluster.id.clone();
+        std::fs::rename(&first, &moved).expect("the directory is moved");
+        for directory in [&moved, &copy] {
+            let node = make(&options(directory)).expect("the plan is valid").nodes.remove(0);
+            assert_eq!((&node.node.data_dir, &node.cluster.id), (&directory.join("node-1"), &cluster));
+            assert!(Path::new(&node.peer.tls.authority).starts_with(directory));
+            livedrop_consensus::tls::check(&node).expect("the certificate is valid");
+            if std::fs::create_dir(&copy).is_ok() {
+                std::fs::copy(moved.join(CONFIGURATION), copy.join(CONFIGURATION)).expect("the file is copied");
+            }
+        }
+        assert!(!first.exists());
+    }
+
+    #[test]
+    fn an_edited_data_directory_is_kept() {
+        let directory = tempfile::tempdir().expect("a temporary directory is created");
+        make(&options(directory.path())).expect("the plan is valid");
+        let file = directory.path().join(CONFIGURATION);
+        let text = std::fs::read_to_string(&file).expect("the file exists");
+        std::fs::write(&file, text.replace("/node-{id}\"", "/disk/node-{id}\"")).expect("the file is written");
+        let plan = make(&options(directory.path())).expect("the plan is valid");
+        assert_eq!(plan.nodes[0].node.data_dir, directory.path().join("disk/node-1"));
     }
 }
