@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use livedrop_proto::input::file::{Entry, ListedProduct, PRODUCT_COLUMNS};
+use livedrop_proto::input::{is_control, single_line};
 use livedrop_proto::rest::products::{CreateProduct, EditProduct, ListProducts, Product};
 use livedrop_proto::rest::{Consistency, List};
 use serde::Serialize;
@@ -102,7 +103,11 @@ impl ExistingProducts {
     /// Takes the existing product that an entry of the file matches: by id, else the first with the same name.
     fn take(&mut self, listed: &ListedProduct) -> Option<Product> {
         let by_id = self.known.iter().position(|product| Some(&product.id) == listed.id.as_ref());
-        let of_name = |product: &Product| product.name == listed.product.name && !self.named.contains(&product.id);
+        // An earlier version may have imported the name with its line breaks.
+        let is_same = |name: &str| {
+            name == listed.product.name || name.contains(is_control) && single_line(name) == listed.product.name
+        };
+        let of_name = |product: &Product| is_same(&product.name) && !self.named.contains(&product.id);
         Some(self.known.remove(by_id.or_else(|| self.known.iter().position(of_name))?))
     }
 

@@ -18,6 +18,7 @@ pub mod country;
 mod email;
 pub mod file;
 mod image_url;
+mod line;
 mod link;
 mod number;
 mod sizes;
@@ -26,6 +27,7 @@ mod time;
 
 pub use email::{display_email, email_variants, normalize_email};
 pub use image_url::{is_displayable, parse_image_url};
+pub use line::{is_control, is_direction_override, single_line};
 pub use link::parse_link;
 pub use number::{format_percent, parse_amount, parse_count, parse_percent};
 pub use sizes::{Size, parse_sizes};

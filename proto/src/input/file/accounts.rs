@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::{Entry, ImportFile, InputError, Record, cell, normalize_column, whole};
 use crate::input::email::{no_email, not_an_email};
-use crate::input::{normalize_email, trim_invisible};
+use crate::input::{normalize_email, single_line, trim_invisible};
 use crate::rest::accounts::Role;
 use crate::rest::admin::ImportedAccount;
 
@@ -58,7 +58,7 @@ fn account(mut record: Record, role: Role) -> Result<ImportedAccount, InputError
         json["role"] = serde_json::to_value(role).expect("a role is JSON");
         let account: ImportedAccount =
             serde_json::from_value(json).map_err(|error| InputError::new(error.to_string()))?;
-        let display_name = one_line(whole(&account.display_name)?);
+        let display_name = single_line(whole(&account.display_name)?.trim());
         return Ok(ImportedAccount { email: normalize_email(whole(&account.email)?)?, display_name, ..account });
     }
     let email = email_of(&record)?;
@@ -72,17 +72,12 @@ fn account(mut record: Record, role: Role) -> Result<ImportedAccount, InputError
         id: account_id(&record).map(str::to_owned),
         display_name: display_name
             .as_deref()
-            .map(one_line)
+            .map(single_line)
             .unwrap_or_else(|| email.split('@').next().unwrap_or(&email).to_owned()),
         email,
         role,
         password_hash: record.get(PASSWORD_HASH).map(str::to_owned),
     })
-}
-
-/// A name that was typed in two lines, or copied from two cells.
-fn one_line(name: &str) -> String {
-    name.split(['\n', '\r', '\t']).map(str::trim).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
 fn follower(record: &Record) -> Result<String, InputError> {

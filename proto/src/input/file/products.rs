@@ -3,7 +3,7 @@
 use serde::Deserialize;
 
 use super::{Entry, ImportFile, InputError, Record, html, is_no, whole};
-use crate::input::{parse_amount, parse_image_url, trim_invisible};
+use crate::input::{is_control, parse_amount, parse_image_url, single_line, trim_invisible};
 use crate::rest::Money;
 use crate::rest::products::CreateProduct;
 
@@ -122,11 +122,11 @@ fn product(rows: &ProductRows, currency: Option<&str>) -> Result<ListedProduct, 
     Ok(ListedProduct {
         id: record.get(ID).filter(|id| id.starts_with("prd_")).map(str::to_owned),
         product: CreateProduct {
-            name: whole(strip_formula_guard(record.get(NAME).unwrap_or_default()))?.to_owned(),
+            name: single_line(whole(strip_formula_guard(record.get(NAME).unwrap_or_default()))?),
             description: html::to_text(whole(strip_formula_guard(record.get(DESCRIPTION).unwrap_or_default()))?),
             image_url: image_url.transpose()?,
             price,
-            tags: tags.map(|tag| strip_formula_guard(tag).to_owned()).collect(),
+            tags: tags.map(|tag| single_line(strip_formula_guard(tag))).collect(),
         },
     })
 }
@@ -160,6 +160,8 @@ fn from_api_product(json: serde_json::Value) -> Result<ListedProduct, InputError
     for text in [&name, &description].into_iter().chain(&tags) {
         whole(text)?;
     }
+    // Earlier versions stored, and export, names with line breaks.
+    let name = if name.contains(is_control) { single_line(&name) } else { name };
     Ok(ListedProduct { id, product: CreateProduct { name, description, image_url, price, tags } })
 }
 
@@ -304,6 +306,14 @@ mod tests {
             (6, "line 9", "there is no currency"),
         ] {
             assert!(errors[at].0 == line && errors[at].1.contains(why), "{:?}", errors[at]);
+        }
+    }
+
+    #[test]
+    fn a_name_in_several_lines_becomes_one_line() {
+        let own = r#"[{"name":"Blue\n\u001bmug","price":{"amount":500,"currency":"EUR"}}]"#;
+        for text in [own, "Name,Price\n\"Blue\r\nmug\",5\n", "Name,Price\nBlue\u{2028}mug,5\n"] {
+            assert_eq!(good(text)[0].0, "Blue mug", "{text:?}");
         }
     }
 }
