@@ -14,6 +14,8 @@ fn main() -> Result<()> {
     tonic_prost_build::configure()
         .bytes(".")
         .btree_map(".")
+        // So that these messages can gain fields without breaking programs that use the crate.
+        .type_attribute(".livedrop.settings.v1", "#[non_exhaustive]")
         .emit_rerun_if_changed(false)
         .out_dir(code)
         .compile_fds(descriptors)?;
