@@ -105,7 +105,8 @@ fn explain(error: &Error) -> (Exit, String, String) {
     let advice = |text: &str| text.to_owned();
     let tls_failure = match error {
         Error::Unreachable { tried, .. } => tried.iter().find_map(|attempt| TlsFailure::of(&attempt.why)),
-        Error::Unanswered { why, .. } => TlsFailure::of(why),
+        // A certificate is refused after the request was sent, and before it is read.
+        Error::Unanswered { why, .. } if why.contains("fatal alert: Certificate") => TlsFailure::of(why),
         _ => None,
     };
     if let Some(failure) = tls_failure {

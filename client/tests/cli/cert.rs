@@ -81,3 +81,17 @@ async fn files_are_not_overwritten_and_errors_are_explained() {
     let open = run("node --id 1 --host a").await;
     assert!(open.stderr.contains("others may use it"), "{}", open.stderr);
 }
+
+#[tokio::test]
+async fn control_characters_reach_a_pipe_but_no_terminal() {
+    let shell = shell();
+    // JSON does not escape this form of an escape sequence.
+    let dir = shell.home.path().join("\u{9b}2J");
+    let line = format!("cert authority --cluster shop -o json --dir {}", dir.display());
+    assert!(shell.run(&line).await.stdout.contains("\u{9b}2J"));
+    let mut terminal = tokio::process::Command::new("python3");
+    terminal.args(["-c", "import pty, sys; pty.spawn(sys.argv[1:])", env!("CARGO_BIN_EXE_livedropctl")]);
+    terminal.args(["cert", "show", "-o", "json"]).arg(dir.join("authority.pem")).stdin(std::process::Stdio::null());
+    let shown = String::from_utf8(terminal.output().await.unwrap().stdout).unwrap();
+    assert!(shown.contains("/ 2J/authority.pem"), "{shown:?}");
+}

@@ -93,7 +93,9 @@ fn a_demo_restarts_killed_nodes_and_cleans_up() {
     demo.process.wait().expect("it ends");
     wait_until_gone(&orphans);
 
-    let mut demo = Demo::start(&directory, None).expect("the program starts");
+    let moved = parent.path().join("moved");
+    std::fs::rename(&directory, &moved).expect("the directory is moved");
+    let mut demo = Demo::start(&moved, None).expect("the program starts");
     let lines_read = demo.wait_line("ready").unwrap();
     assert!(lines_read.iter().any(|line| line.starts_with("the sample data was changed")), "{lines_read:#?}");
 }

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod alone;
+mod certificates;
 mod demo;
 mod draws;
 mod jepsen;

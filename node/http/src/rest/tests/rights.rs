@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use http_body_util::BodyExt;
 use livedrop_domain::AccountId;
+use livedrop_domain::payments::{Command, Outcome, Report};
 use serde_json::{Value, json};
 use tonic::Code;
 
@@ -320,14 +321,17 @@ async fn a_key_that_cannot_sell_sees_no_credential_in_a_webhook_url() {
 #[tokio::test]
 async fn a_key_that_cannot_buy_cannot_continue_a_payment() {
     let shop = super::payments::Fixture::selling(upgraded(), json!({"stock": 1})).await;
-    let id = shop.buy("challenged", Some("pm_card_action")).await.text_at("id");
-    shop.process_payment(&id).await;
+    let id = shop.buy("challenged", Some("pm_card_ok")).await.text_at("id");
+    let challenge = Outcome::ActionRequired { url: "pi_1_secret_2".to_owned() };
+    for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".to_owned() }), (2, challenge)] {
+        shop.node.backend.execute(Command::Report(Report { order_id: id.parse().expect("an id"), attempt, result }));
+    }
     for (rights, is_shown) in [(json!(["read"]), false), (json!(["read", "buy"]), true)] {
         let key = text(&create(&shop.node, &shop.buyer, json!({"name": "App", "rights": rights})).await, "key");
         for path in [format!("/v1/orders/{id}"), "/v1/orders?idempotency_key=challenged".to_owned()] {
             let payment = shop.node.get(&path).token(&key).send().await.expect(200).json()["payment"].take();
             assert_eq!(payment["status"], "requires_action");
-            assert_eq!(payment["redirect_url"].is_string() || payment["client_secret"].is_string(), is_shown, "{path}");
+            assert_eq!(payment["client_secret"].is_string(), is_shown, "{path}");
         }
     }
 }
