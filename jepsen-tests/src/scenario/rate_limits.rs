@@ -32,6 +32,8 @@ const OVERLOAD_FACTOR: u64 = 10;
 const CONCURRENCY: usize = 30;
 /// The allowed deviation from the limit.
 const ADMITTED_MAX: f64 = 1.1;
+/// While the owner of a bucket does not respond in time, as on a busy machine, the other two nodes grant a third each.
+const ADMITTED_WITHOUT_OWNER_MAX: f64 = ADMITTED_MAX + 2.0 / 3.0;
 const ADMITTED_MIN: f64 = 0.9;
 /// The request interval of a client that exceeds its limit threefold, together with others of its account.
 const OVERLOAD_INTERVAL: Duration = Duration::from_millis(100);
@@ -63,8 +65,8 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
     wait_connected(began, MEETING_TIME).await?;
     check_login_throttle(&shop, &mut report).await?;
     wait_connected(began, SETTLING_TIME).await?;
-    count_admitted(&shop, "an account", ACCOUNT_LIMIT, Some(&shop.buyers[1]), &mut report).await?;
-    count_admitted(&shop, "an address", ADDRESS_LIMIT, None, &mut report).await?;
+    count_admitted(cluster, &shop, "an account", ACCOUNT_LIMIT, Some(&shop.buyers[1]), &mut report).await?;
+    count_admitted(cluster, &shop, "an address", ADDRESS_LIMIT, None, &mut report).await?;
     check_shared_address(&shop, &mut report).await?;
     Ok(report)
 }
@@ -131,6 +133,7 @@ async fn check_login_throttle(shop: &Shop, report: &mut Report) -> Result<()> {
 
 /// Sends ten times the limit through all nodes, and counts the admitted requests.
 async fn count_admitted(
+    cluster: &Cluster,
     shop: &Shop,
     whose: &str,
     Limit { burst, per_minute }: Limit,
@@ -139,6 +142,7 @@ async fn count_admitted(
 ) -> Result<()> {
     let path = if who.is_some() { "/v1/me".to_owned() } else { format!("/v1/products/{}", shop.product()) };
     let each = usize::try_from(OVERLOAD_FACTOR * burst)? / CONCURRENCY;
+    let timeouts_before = owner_timeouts(cluster).await?;
     let (began, mut senders) = (Instant::now(), JoinSet::new());
     for sender in 0..CONCURRENCY {
         // An account has many addresses.
@@ -170,11 +174,22 @@ async fn count_admitted(
     report.add_line(format!(
         "{whose}: of {sent} in {seconds:.1} s {let_through} were admitted, {times:.3} of {allowed:.0} allowed"
     ));
+    let timeouts = owner_timeouts(cluster).await? - timeouts_before;
+    let most = if timeouts > 0.0 { ADMITTED_WITHOUT_OWNER_MAX } else { ADMITTED_MAX };
     ensure!(
-        (ADMITTED_MIN..=ADMITTED_MAX).contains(&times),
-        "{whose}: {let_through} were admitted, but {allowed:.0} are allowed"
+        (ADMITTED_MIN..=most).contains(&times),
+        "{whose}: {let_through} were admitted, but {allowed:.0} are allowed; the owner timed out {timeouts} times"
     );
     Ok(())
+}
+
+/// How often the owner of a bucket has not responded to another node in time.
+async fn owner_timeouts(cluster: &Cluster) -> Result<f64> {
+    let mut sum = 0.0;
+    for id in cluster.ids() {
+        sum += cluster.metric(id, "livedrop_limits_unanswered_total").await?;
+    }
+    Ok(sum)
 }
 
 /// Two buyers at one address can buy while a third one there exceeds its limit.

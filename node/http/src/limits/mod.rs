@@ -11,8 +11,8 @@
 //! ```
 //!
 //! A caller can exceed its limit only by the credit of the leases: a twentieth of the bucket for all nodes together,
-//! which is charged afterwards. If an owner does not respond, each node grants its own share. Wrong passwords are
-//! counted by the same owners ([`login_throttle`]). This module does not know HTTP.
+//! which is charged afterwards. If an owner does not respond, each node grants what the caller has left of that node's
+//! share. Wrong passwords are counted by the same owners ([`login_throttle`]). This module does not know HTTP.
 
 mod bucket;
 mod lease;
@@ -201,11 +201,14 @@ impl ClusterLimiter {
                 caller.lease().request_dropped();
             }
         }
-        match decision {
-            LeaseDecision::Allowed { left } => Some(Verdict { wait_ns: None, left }),
-            LeaseDecision::Denied { until } => Some(Verdict { wait_ns: Some(until - now), left: 0 }),
-            LeaseDecision::AskOwner => None,
-        }
+        let verdict = match decision {
+            LeaseDecision::Allowed { left } => Verdict { wait_ns: None, left },
+            LeaseDecision::Denied { until } => Verdict { wait_ns: Some(until - now), left: 0 },
+            LeaseDecision::AskOwner => return None,
+        };
+        // Otherwise one late response of the owner would give a caller at its limit a full share on every node.
+        caller.bucket.take(1, self.rate(subject.policy).shared_by(self.owners.members()), now);
+        Some(verdict)
     }
 
     /// Waits until the lease allows or denies the request, or the owner times out.

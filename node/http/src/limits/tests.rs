@@ -129,6 +129,17 @@ async fn partitioned_nodes_grant_their_share() {
 }
 
 #[tokio::test]
+async fn an_unresponsive_owner_gives_a_caller_at_its_limit_nothing_more() {
+    let (peers, nodes) = three_nodes(Rate { per_minute: 1, burst: 600 });
+    count_allowed(&nodes, account(1), 3_000).await;
+    peers.disconnected.store(true, Ordering::Relaxed);
+    // Past the time for which the nodes remember that the bucket is empty, so that they ask the owner again.
+    nodes.iter().for_each(|node| node.advance(120_000));
+    let through = count_allowed(&nodes, account(1), 3_000).await;
+    assert!(through <= 60, "{through}");
+}
+
+#[tokio::test]
 async fn wrong_passwords_are_counted_once_for_all_nodes() {
     let (peers, nodes) = three_nodes(RATE);
     let mut allowed = 0;
