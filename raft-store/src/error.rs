@@ -3,6 +3,8 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
+use rocksdb::ErrorKind;
+
 /// An error of the store.
 #[derive(Debug, thiserror::Error)]
 pub enum StoreError {
@@ -19,8 +21,16 @@ pub enum StoreError {
     /// RocksDB returned an error.
     #[error("{doing}: {source}")]
     Database {
-        /// As in "opening the log database".
+        /// As in "writing the log".
         doing: &'static str,
+        #[source]
+        source: rocksdb::Error,
+    },
+
+    /// A database cannot be opened or read, and its files are not known to be damaged.
+    #[error("reading {what}: {source}")]
+    Unreadable {
+        what: &'static str,
         #[source]
         source: rocksdb::Error,
     },
@@ -102,10 +112,15 @@ pub enum StoreError {
 
     /// A stored file or row is corrupt. Nothing is repaired or truncated automatically.
     #[error(
-        "{what} is corrupt: {why}; check the disk, then remove the node from the cluster and let it join again with an \
-         empty directory and a new node id"
+        "{what} is corrupt: {why}; check the disk, and replace this node by a new one with an empty directory and a new \
+         node id (`livedropctl member replace`). If no other node has the data, restore a backup (`livedropd restore`), \
+         or continue with what is left here (`livedropd recover`)"
     )]
     Corrupt { what: String, why: String },
+
+    /// The snapshot in the data directory is incomplete or corrupt.
+    #[error("{}: {why}; remove this directory; the node creates a new snapshot", .path.display())]
+    DamagedSnapshot { path: PathBuf, why: String },
 
     /// A stored or received snapshot is incomplete, corrupt, or of another cluster.
     #[error("snapshot refused: {0}")]
@@ -117,6 +132,31 @@ pub enum StoreError {
 }
 
 impl StoreError {
+    /// Whether the next start would fail on the data directory in the same way. A locked directory or a full disk may
+    /// be fine a moment later.
+    pub fn is_permanent(&self) -> bool {
+        match self {
+            StoreError::NotADataDirectory { .. }
+            | StoreError::IdentityMismatch { .. }
+            | StoreError::UnsupportedFormat { .. }
+            | StoreError::UnsupportedStateVersion(_)
+            | StoreError::Missing(_)
+            | StoreError::IncompleteRestore(_)
+            | StoreError::Diverged { .. }
+            | StoreError::Corrupt { .. }
+            | StoreError::DamagedSnapshot { .. } => true,
+            StoreError::File { .. }
+            | StoreError::Database { .. }
+            | StoreError::Unreadable { .. }
+            | StoreError::State(_)
+            | StoreError::InUse(_)
+            | StoreError::NotEmpty(_)
+            | StoreError::CannotRecover(_)
+            | StoreError::Snapshot(_)
+            | StoreError::Stopped(_) => false,
+        }
+    }
+
     pub(crate) fn file(doing: &'static str, path: &Path) -> impl FnOnce(io::Error) -> StoreError {
         let path = path.to_owned();
         move |source| StoreError::File { doing, path, source }
@@ -124,6 +164,25 @@ impl StoreError {
 
     pub(crate) fn database(doing: &'static str) -> impl FnOnce(rocksdb::Error) -> StoreError {
         move |source| StoreError::Database { doing, source }
+    }
+
+    /// For opening or reading the database `what`, where most errors mean that its files are damaged.
+    pub(crate) fn reading(what: &'static str) -> impl FnOnce(rocksdb::Error) -> StoreError {
+        move |source| {
+            let is_damaged = match source.kind() {
+                // The last two come from a manifest without its column families, and from a wrong format number.
+                ErrorKind::Corruption | ErrorKind::NotFound | ErrorKind::InvalidArgument | ErrorKind::NotSupported => {
+                    true
+                }
+                // RocksDB has no kind for a missing file.
+                _ => source.to_string().contains("No such file or directory"),
+            };
+            if is_damaged {
+                StoreError::corrupt(what, source.to_string())
+            } else {
+                StoreError::Unreadable { what, source }
+            }
+        }
     }
 
     pub(crate) fn corrupt(what: impl Into<String>, why: impl Into<String>) -> StoreError {

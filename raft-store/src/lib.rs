@@ -33,7 +33,9 @@ pub use livedrop_domain as domain;
 
 pub use self::blocking::run_blocking;
 use self::directory::DataDirectory;
-pub use self::directory::{BALLAST, FORMAT, Identity, create_ballast, mark_diverged};
+pub use self::directory::{
+    BALLAST, FORMAT, Identity, check_log_damage, create_ballast, mark_diverged, mark_log_damaged,
+};
 pub use self::error::StoreError;
 pub use self::event_group::EventGroup;
 pub use self::event_receiver::EventReceiver;
@@ -83,14 +85,28 @@ pub fn open(directory: &Path, identity: &Identity, options: Options) -> Result<S
         state::create(state)
     })?);
     let number = directory.current_state()?;
-    let current = StateDatabase::open(directory.state(number), number, &options, stop.clone())?;
+    let current = StateDatabase::open(directory.state(number), number, &options, stop.clone()).map_err(as_corrupt)?;
+    let applied = current.metadata().map_err(as_corrupt)?.applied;
     let current = Arc::new(CurrentState::new(current));
     let snapshots = Snapshots::open(directory.clone(), stop.clone())?;
     let log = LogStore::open(directory.clone(), current.clone(), stop.clone(), &options)?;
+    // The log is purged only up to what the state has flushed. Consensus would install a newer snapshot first.
+    let covered = applied.max(snapshots.newest().and_then(|newest| newest.meta.last_log_id));
+    if let Some(purged) = log.purged().filter(|purged| covered < Some(*purged)) {
+        return Err(StoreError::corrupt("the state", format!("it is older than the log, which begins after {purged}")));
+    }
     let machine = StateMachine::new(directory.clone(), current, snapshots.clone(), stop, &options)?;
     let reader = Reader::new(machine.shared(), log.clone());
     let (incarnation, fresh) = (directory.incarnation, directory.is_new);
     Ok(Store { log, state_machine: machine, reader, snapshots, incarnation, is_new: fresh })
+}
+
+/// Rows that every start reads cannot be read or decoded.
+fn as_corrupt(error: StoreError) -> StoreError {
+    match error {
+        StoreError::State(fatal) => StoreError::corrupt("the state", fatal.to_string()),
+        other => other,
+    }
 }
 
 /// Lets the tests in `tests/` use the crate under its public name.

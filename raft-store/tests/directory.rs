@@ -14,7 +14,7 @@ fn an_empty_directory_is_initialized_and_can_be_reopened() {
     assert!(first.is_new);
     let incarnation = first.incarnation;
     drop(first);
-    assert_eq!(file_names(directory.path()), ["CURRENT", "IDENTITY", "LOCK", "log", "snapshots", "state-1"]);
+    assert_eq!(file_names(directory.path()), ["CURRENT", "IDENTITY", "LOCK", "SYNCED", "log", "snapshots", "state-1"]);
     let reopened = open(&directory);
     assert!(!reopened.is_new);
     assert_eq!(reopened.incarnation, incarnation);

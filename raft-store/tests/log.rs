@@ -281,6 +281,8 @@ async fn a_flipped_bit_in_an_entry_is_rejected() {
             let mut store = open(&directory);
             assert!(store.log.try_get_log_entries(0..9).await.is_err());
             assert_eq!(indices(&mut store.log, 5..9).await, [5, 6, 7, 8], "nothing was cut off");
+            drop(store);
+            assert!(open_error(&directory).contains(&format!("log entry {index}")), "the next start is refused");
         }
         edit_database(&directory, |db| {
             db.put_cf(&db.cf_handle("entries").expect("it is there"), index.to_be_bytes(), value).expect("no fault");
@@ -302,12 +304,15 @@ async fn an_entry_at_the_wrong_index_or_a_gap_is_rejected() {
     let mut store = open(&directory);
     assert!(store.log.try_get_log_entries(0..9).await.is_err());
     drop(store);
+    let remove_mark = || std::fs::remove_file(directory.path().join("LOG-DAMAGED")).expect("the read has left it");
+    remove_mark();
     edit_database(&directory, |db| {
         db.delete_cf(&db.cf_handle("entries").expect("it is there"), 4u64.to_be_bytes()).expect("no fault");
     });
     let mut store = open(&directory);
     assert!(store.log.try_get_log_entries(0..9).await.is_err());
     drop(store);
+    remove_mark();
     edit_database(&directory, |db| {
         db.delete_cf(&db.cf_handle("entries").expect("it is there"), 0u64.to_be_bytes()).expect("no fault");
     });

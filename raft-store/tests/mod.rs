@@ -4,6 +4,7 @@
 mod ahead;
 mod common;
 mod crash;
+mod damage;
 mod directory;
 mod flush;
 mod log;

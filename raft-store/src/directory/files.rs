@@ -16,6 +16,16 @@ pub(crate) fn write_atomically(path: &Path, bytes: &[u8]) -> Result<(), StoreErr
     sync_directory(parent(path))
 }
 
+/// The text of a small file; `None` when it does not exist. Bytes that are not UTF-8 are replaced, so that the caller
+/// reports the file as corrupt and not as unreadable.
+pub(crate) fn read_text(path: &Path) -> Result<Option<String>, StoreError> {
+    match fs::read(path) {
+        Ok(bytes) => Ok(Some(String::from_utf8_lossy(&bytes).into_owned())),
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(StoreError::file("reading", path)(error)),
+    }
+}
+
 /// Makes created, renamed and removed entries of `directory` durable.
 pub(crate) fn sync_directory(directory: &Path) -> Result<(), StoreError> {
     File::open(directory).and_then(|file| file.sync_all()).map_err(StoreError::file("syncing", directory))

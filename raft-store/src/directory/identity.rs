@@ -9,7 +9,6 @@
 //! check = 1a2b3c4d         (CRC32C of everything above; files of the first releases have none)
 //! ```
 
-use std::fs;
 use std::path::Path;
 
 use super::files;
@@ -44,11 +43,7 @@ pub(super) fn load_and_verify(path: &Path, identity: &Identity) -> Result<Option
 
 /// Reads the identity and the incarnation, if the file exists.
 pub(super) fn load(path: &Path) -> Result<Option<(Identity, [u8; 16])>, StoreError> {
-    let text = match fs::read_to_string(path) {
-        Ok(text) => text,
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
-        Err(error) => return Err(StoreError::file("reading", path)(error)),
-    };
+    let Some(text) = files::read_text(path)? else { return Ok(None) };
     let corrupt = |why: &str| StoreError::corrupt(path.display().to_string(), why);
     let body = match text.split_once(CHECKSUM_PREFIX) {
         Some((body, check)) if check.trim_end() != checksum(body) => {

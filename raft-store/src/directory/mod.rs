@@ -6,9 +6,11 @@
 //!  DIR/BALLAST       reserved space, deleted when the disk is full
 //!  DIR/CURRENT       the name of the current state database, as in "state-3"
 //!  DIR/log/          RocksDB: vote, log, purge marker; every write synced
+//!  DIR/SYNCED        the number of synced writes to the log, to detect a log that has lost its end
 //!  DIR/state-3/      RocksDB: the state as of some applied entry
 //!  DIR/snapshots/    one directory each; names that begin with "stage-" are incomplete
 //!  DIR/DIVERGED      exists only when the state is corrupted or differs from the majority's; contains the reason
+//!  DIR/LOG-DAMAGED   exists only when the log is corrupt or lacks acknowledged entries; contains the reason
 //!  DIR/MAKING        exists only during the first initialization
 //!  DIR/RESTORING     exists only during a restore from a backup
 //! ```
@@ -32,10 +34,27 @@ pub(crate) use self::restore_in_progress::RestoreInProgress;
 use crate::StoreError;
 
 const DIVERGED_FILE: &str = "DIVERGED";
+const LOG_DAMAGED_FILE: &str = "LOG-DAMAGED";
 
 /// Marks the directory as diverged, so that no node starts in it again. Blocks.
 pub fn mark_diverged(directory: &Path, why: &str) -> Result<(), StoreError> {
     write_atomically(&directory.join(DIVERGED_FILE), format!("{why}\n").as_bytes())
+}
+
+/// Marks the log in the directory as damaged, so that no node starts in it again unless it is recovered. Blocks.
+pub fn mark_log_damaged(directory: &Path, why: &str) -> Result<(), StoreError> {
+    write_atomically(&directory.join(LOG_DAMAGED_FILE), format!("{why}\n").as_bytes())
+}
+
+/// Fails with [`StoreError::Corrupt`] when the log in the directory is marked as damaged.
+pub fn check_log_damage(directory: &Path) -> Result<(), StoreError> {
+    read_mark(&directory.join(LOG_DAMAGED_FILE))?.map_or(Ok(()), |why| Err(StoreError::corrupt("the log", why)))
+}
+
+/// The reason in a mark, if the mark exists. A disk that damaged the data may fail to read the mark too, which is no
+/// permission to start.
+fn read_mark(path: &Path) -> Result<Option<String>, StoreError> {
+    Ok(files::read_text(path)?.map(|why| why.trim_end().to_owned()))
 }
 
 /// The file in a data directory that only reserves disk space.
@@ -70,12 +89,8 @@ impl DataDirectory {
         create_directory(path)?;
         let lock = DirectoryLock::acquire(path)?;
         let found = identity::load_and_verify(&path.join("IDENTITY"), identity)?;
-        let mark = path.join(DIVERGED_FILE);
-        match fs::read_to_string(&mark) {
-            Ok(why) => return Err(StoreError::Diverged { directory: path.to_owned(), why: why.trim_end().to_owned() }),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
-            // A disk that corrupted the state may fail to read the mark, too.
-            Err(error) => return Err(StoreError::file("reading", &mark)(error)),
+        if let Some(why) = read_mark(&path.join(DIVERGED_FILE))? {
+            return Err(StoreError::Diverged { directory: path.to_owned(), why });
         }
         let incarnation = match found {
             Some(incarnation) => incarnation,
@@ -108,6 +123,17 @@ impl DataDirectory {
         self.path.join("log")
     }
 
+    pub(crate) fn sync_count(&self) -> PathBuf {
+        self.path.join("SYNCED")
+    }
+
+    /// Accepts the log as it is, although it may have lost entries. Only for a node that continues alone.
+    pub(crate) fn accept_log(&self) -> Result<(), StoreError> {
+        remove_file(&self.sync_count())?;
+        remove_file(&self.path.join(LOG_DAMAGED_FILE))?;
+        sync_directory(&self.path)
+    }
+
     pub(crate) fn snapshots(&self) -> PathBuf {
         self.path.join("snapshots")
     }
@@ -120,12 +146,9 @@ impl DataDirectory {
     /// The number of the current state database.
     pub(crate) fn current_state(&self) -> Result<u64, StoreError> {
         let path = self.path.join("CURRENT");
-        match fs::read_to_string(&path) {
-            Ok(text) => state_number(text.trim_end())
-                .ok_or_else(|| StoreError::corrupt(path.display().to_string(), "it names no state database")),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => Err(StoreError::Missing(path)),
-            Err(error) => Err(StoreError::file("reading", &path)(error)),
-        }
+        let Some(text) = files::read_text(&path)? else { return Err(StoreError::Missing(path)) };
+        state_number(text.trim_end())
+            .ok_or_else(|| StoreError::corrupt(path.display().to_string(), "it names no state database"))
     }
 
     /// Makes the state database with this number the current one, durably.

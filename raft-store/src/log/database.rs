@@ -5,6 +5,7 @@
 //!  meta      "vote"         → checksummed vote
 //!            "purged"       → checksummed log id: the last purged entry
 //!            "committed"    → checksummed optional log id: up to here a restart may apply without asking other nodes
+//!            "syncs"        → checksummed number of synced writes (sync_count.rs)
 //! ```
 
 use std::path::Path;
@@ -21,6 +22,7 @@ const META: &str = "meta";
 const VOTE: &[u8] = b"vote";
 const PURGED: &[u8] = b"purged";
 const COMMITTED: &[u8] = b"committed";
+const SYNCS: &[u8] = b"syncs";
 
 /// What the log contained when it was opened.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -32,6 +34,8 @@ pub(crate) struct RecoveredLog {
     pub first: Option<u64>,
     /// The newest entry.
     pub last: Option<LogId>,
+    /// The number of synced writes. Releases before 0.3.0 do not count theirs.
+    pub syncs: u64,
 }
 
 #[derive(Debug)]
@@ -86,7 +90,7 @@ impl LogDatabase {
 
     /// Reads the metadata and both ends of the log, and checks that they are consistent.
     fn recover(&self) -> Result<RecoveredLog, StoreError> {
-        let meta = |key| self.db.get_cf(&self.meta(), key).map_err(StoreError::database("reading the log's metadata"));
+        let meta = |key| self.db.get_cf(&self.meta(), key).map_err(StoreError::reading("the log"));
         let mut found = RecoveredLog::default();
         if let Some(row) = meta(VOTE)? {
             found.vote = Some(codec::read_checksummed(&row, "the vote", |input| input.vote())?);
@@ -96,6 +100,9 @@ impl LogDatabase {
         }
         if let Some(row) = meta(COMMITTED)? {
             found.committed = codec::read_checksummed(&row, "the commit position", |input| input.optional_log_id())?;
+        }
+        if let Some(row) = meta(SYNCS)? {
+            found.syncs = codec::read_checksummed(&row, "the sync count", |input| input.u64())?;
         }
         let first = self.first_or_last_entry(IteratorMode::Start)?.map(|entry| entry.log_id);
         found.first = first.map(|id| id.index);
@@ -111,7 +118,7 @@ impl LogDatabase {
         match self.db.iterator_cf_opt(&self.entries(), ReadOptions::default(), mode).next() {
             None => Ok(None),
             Some(row) => {
-                let (key, value) = row.map_err(StoreError::database("reading the log"))?;
+                let (key, value) = row.map_err(StoreError::reading("the log"))?;
                 decode(&key, Bytes::from(value)).map(Some)
             }
         }
@@ -144,7 +151,7 @@ impl EntryIter<'_> {
             false => self.rows.seek_to_first(),
         }
         let Some((key, value)) = self.rows.item() else {
-            self.rows.status().map_err(StoreError::database("reading the log"))?;
+            self.rows.status().map_err(StoreError::reading("the log"))?;
             return Err(gap_error(self.next, self.to));
         };
         let entry = decode(key, Bytes::copy_from_slice(value))?;
@@ -184,6 +191,10 @@ impl LogBatch<'_> {
         self.put_meta(COMMITTED, |into| codec::put_optional_log_id(into, committed));
     }
 
+    pub(super) fn syncs(&mut self, count: u64) {
+        self.put_meta(SYNCS, |into| into.extend_from_slice(&count.to_be_bytes()));
+    }
+
     pub(super) fn append(&mut self, entry: &Entry) {
         write_checksummed(&mut self.scratch, |into| codec::put_entry(into, entry));
         self.rows.put_cf(&self.disk.entries(), entry.log_id.index.to_be_bytes(), &self.scratch);
@@ -221,7 +232,7 @@ fn open(path: &Path, db: &rocksdb::Options, options: &Options) -> Result<DB, Sto
         ColumnFamilyDescriptor::new(ENTRIES, tuning::log_entries(options)),
         ColumnFamilyDescriptor::new(META, tuning::log_meta()),
     ];
-    DB::open_cf_descriptors(db, path, families).map_err(StoreError::database("opening the log database"))
+    DB::open_cf_descriptors(db, path, families).map_err(StoreError::reading("the log"))
 }
 
 /// Decodes an entry and checks that its index matches its key.

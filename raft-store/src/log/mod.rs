@@ -15,6 +15,7 @@ mod database;
 mod metrics;
 mod offline;
 mod reader;
+mod sync_count;
 
 use std::io;
 use std::path::PathBuf;
@@ -34,7 +35,8 @@ use self::database::{LogBatch, LogDatabase, RecoveredLog};
 pub use self::metrics::LogMetrics;
 use self::metrics::LogMetricsRecorder;
 pub(crate) use self::offline::{OfflineLog, create_after, open_offline};
-use crate::directory::DataDirectory;
+use self::sync_count::SyncCount;
+use crate::directory::{DataDirectory, check_log_damage};
 use crate::fail_stop::{FailPoint, FailStop, Worker};
 use crate::state::CurrentState;
 use crate::types::{Entry, LeaderId, LogId, TypeConfig, Vote};
@@ -76,7 +78,7 @@ struct Inner {
     pending_bytes: AtomicUsize,
     space_freed: Notify,
     /// Keeps the directory locked while one of its databases is open.
-    _directory: Arc<DataDirectory>,
+    directory: Arc<DataDirectory>,
 }
 
 impl RaftLogStorage<TypeConfig> for LogStore {
@@ -326,6 +328,7 @@ struct Writer {
     /// A purge that waits until the state has flushed those entries.
     pending_purge: Option<LogId>,
     files_deleted_up_to: u64,
+    syncs: SyncCount,
 }
 
 impl Worker for Writer {
@@ -354,6 +357,7 @@ impl Writer {
     fn new(shared: Arc<Inner>, found: &RecoveredLog) -> Self {
         let last = found.first.and(found.last).map(|last| last.index);
         Writer {
+            syncs: SyncCount::open(&shared.directory.sync_count(), found.syncs),
             log: shared,
             first: found.first,
             last,
@@ -378,6 +382,7 @@ impl Writer {
                 if synced {
                     self.log.metrics.record_group(started.elapsed(), bytes);
                 }
+                self.syncs.copy(started);
                 if self.purged != purged {
                     self.delete_files();
                 }
@@ -421,11 +426,12 @@ impl Writer {
             }
         }
         self.purge(&mut batch)?;
+        let synced = group.urgent && !skips_sync(group);
+        if synced {
+            batch.syncs(self.syncs.increment());
+        }
         let bytes = batch.bytes();
-        shared
-            .database
-            .write(batch, group.urgent && !skips_sync(group))
-            .map_err(StoreError::database("writing the log"))?;
+        shared.database.write(batch, synced).map_err(StoreError::database("writing the log"))?;
         shared.stop.fail_point(FailPoint::LogWritten).map_err(StoreError::file("writing", &shared.path))?;
         Ok(bytes)
     }
@@ -529,7 +535,9 @@ impl LogStore {
         options: &Options,
     ) -> Result<Self, StoreError> {
         let path = directory.log();
+        check_log_damage(directory.path())?;
         let (disk, found) = LogDatabase::open(&path, options)?;
+        sync_count::verify(&directory.sync_count(), found.syncs)?;
         let shared = Arc::new(Inner {
             database: disk,
             queue: Queue::new(InMemoryLog::new(&found)),
@@ -541,11 +549,16 @@ impl LogStore {
             max_read_bytes: options.log_read_bytes,
             pending_bytes: AtomicUsize::new(0),
             space_freed: Notify::new(),
-            _directory: directory,
+            directory,
         });
         let writer = options.hooks.spawn("log-writer", Writer::new(shared.clone(), &found));
         let writer = writer.map_err(StoreError::file("starting the writer of", &shared.path))?;
         Ok(LogStore { handle: Arc::new(Handle { inner: shared, writer }), leader: None })
+    }
+
+    /// The last entry that was deleted from the start of the log.
+    pub(crate) fn purged(&self) -> Option<LogId> {
+        self.handle.inner.queue.lock().memory.purged
     }
 
     /// Current metrics.

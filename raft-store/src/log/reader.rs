@@ -9,8 +9,8 @@ use openraft::OptionalSend;
 use openraft::storage::RaftLogReader;
 
 use super::{LogReader, LogStore, cache};
-use crate::StoreError;
 use crate::types::{Entry, TypeConfig, Vote};
+use crate::{StoreError, mark_log_damaged};
 
 impl RaftLogReader<TypeConfig> for LogStore {
     /// Every entry of the range that the log contains. Entries may be missing only at the beginning (purged) and at the
@@ -84,7 +84,7 @@ impl LogStore {
         drop(waiting);
         let mut entries = Vec::new();
         for entry in older {
-            let entry = entry?;
+            let entry = entry.inspect_err(|error| self.mark_if_corrupt(error))?;
             if !fits(&&entry) {
                 return Ok(entries);
             }
@@ -92,6 +92,15 @@ impl LogStore {
         }
         entries.extend(newer.into_iter().take_while(|entry| fits(&entry)));
         Ok(entries)
+    }
+
+    /// A restarted node would read the same files, and fail again each time it needs that entry.
+    fn mark_if_corrupt(&self, error: &StoreError) {
+        if let StoreError::Corrupt { what, why } = error
+            && let Err(error) = mark_log_damaged(self.handle.inner.directory.path(), &format!("reading {what}: {why}"))
+        {
+            tracing::error!(%error, "the data directory cannot be marked");
+        }
     }
 }
 

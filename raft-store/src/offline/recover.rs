@@ -102,6 +102,7 @@ impl SurvivingNode {
         at(FailPoint::RecoverWrite)?;
         log.append_atomically(&Vote { leader_id, committed: false }, status.last.as_ref(), &entries)?;
         at(FailPoint::RecoverWritten)?;
+        directory.accept_log()?;
         Ok(id(next + 1))
     }
 }

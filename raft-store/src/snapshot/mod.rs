@@ -203,12 +203,7 @@ impl Snapshots {
 
 /// Reads the manifest of a published snapshot and checks that its files exist.
 fn load_manifest(path: &Path, directory: &DataDirectory) -> Result<Manifest, StoreError> {
-    let refuse = |why: String| {
-        StoreError::Snapshot(format!(
-            "{}: {why}; remove this directory; the node creates a new snapshot",
-            path.display()
-        ))
-    };
+    let refuse = |why: String| StoreError::DamagedSnapshot { path: path.to_owned(), why };
     let bytes = fs::read(path.join(MANIFEST)).map_err(|error| refuse(error.to_string()))?;
     let manifest = Manifest::decode(&bytes).map_err(|error| refuse(error.to_string()))?;
     if manifest.cluster_id != directory.identity.cluster_id {

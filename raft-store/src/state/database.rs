@@ -91,8 +91,7 @@ pub(crate) fn read_metadata(path: &Path) -> Result<StateMetadata, StoreError> {
 impl StateDatabase {
     pub(crate) fn open(path: PathBuf, number: u64, options: &Options, stop: FailStop) -> Result<Self, StoreError> {
         flush::remove_partial_file(&path)?;
-        let db =
-            DB::open(&tuning::state(options), &path).map_err(StoreError::database("opening the state database"))?;
+        let db = DB::open(&tuning::state(options), &path).map_err(StoreError::reading("the state"))?;
         let layers = Arc::new(LayeredStore::new(db, path.clone(), options, stop));
         let directory = StateDirectory { path: path.clone(), number, is_retired: AtomicBool::new(false) };
         let mut state = StateDatabase { layers: layers.clone(), threads: Vec::new(), directory };

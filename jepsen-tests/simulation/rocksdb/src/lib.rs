@@ -35,6 +35,9 @@ impl std::error::Error for Error {}
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ErrorKind {
     Corruption,
+    NotFound,
+    InvalidArgument,
+    NotSupported,
     IOError,
 }
 
