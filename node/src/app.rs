@@ -30,7 +30,7 @@ use livedrop_consensus::join::{self, JoiningNode};
 use livedrop_consensus::listen::listen;
 use livedrop_consensus::members::{self, Members};
 use livedrop_consensus::propose::Proposer;
-use livedrop_consensus::raft::{self, Consensus, StartError, StartParams};
+use livedrop_consensus::raft::{self, Consensus, JoinError, StartError, StartParams};
 use livedrop_consensus::readiness::{Check, Readiness};
 use livedrop_consensus::telemetry::{Telemetry, otlp, statsd};
 use livedrop_http::auth::RelyingParty;
@@ -86,6 +86,18 @@ fn open_store(config: &NodeConfig) -> anyhow::Result<Store> {
     Ok(livedrop_store::open(&config.node.data_dir, &identity, settings::store(config))?)
 }
 
+/// The error with which the node exits when consensus has failed: that its log is damaged, if that is the cause.
+fn explain(config: &NodeConfig, error: StartError) -> anyhow::Error {
+    let directory = &config.node.data_dir;
+    // Only the current leader knows of the loss. After a change of leader the node would start and vote again.
+    if matches!(error, StartError::Join(JoinError::LostEntries { .. }))
+        && let Err(error) = livedrop_store::mark_log_damaged(directory, &error.to_string())
+    {
+        tracing::error!(%error, "the data directory cannot be marked");
+    }
+    livedrop_store::check_log_damage(directory).map_or_else(Into::into, |()| error.into())
+}
+
 async fn serve(
     config: &NodeConfig,
     store: Store,
@@ -130,7 +142,7 @@ async fn serve(
     let starting = consensus_runtime.spawn(Consensus::start(start_up));
     // A new node waits here until enough peers have answered, for as long as it takes; it can be stopped meanwhile.
     let consensus = tokio::select! {
-        started = starting => started.context("starting consensus")??,
+        started = starting => started.context("starting consensus")?.map_err(|error| explain(config, error))?,
         () = &mut shutdown_signal => return Ok(()),
     };
 
@@ -289,7 +301,7 @@ async fn serve(
             anyhow::bail!("the listener for the other nodes has ended");
         }
         refused = join::wait_for_rejection(registration) => return Err(refused),
-        excluded = consensus.wait_until_excluded() => return Err(StartError::from(excluded).into()),
+        excluded = consensus.wait_until_excluded() => return Err(explain(config, excluded.into())),
         gone = &mut removed => gone.ok().flatten(),
         () = &mut shutdown_signal => None,
     };

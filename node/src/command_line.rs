@@ -334,27 +334,19 @@ fn was_removed(cause: &(dyn Error + 'static)) -> bool {
 /// Whether the next start would fail on the data directory in the same way. A locked directory or a full disk may be
 /// fine a moment later.
 fn is_data_refused(cause: &(dyn Error + 'static)) -> bool {
-    if let Some(StartError::Join(JoinError::Wiped { .. } | JoinError::LostData { .. } | JoinError::Evicted { .. })) =
-        cause.downcast_ref()
+    if let Some(StartError::Join(
+        JoinError::Wiped { .. }
+        | JoinError::LostData { .. }
+        | JoinError::LostEntries { .. }
+        | JoinError::Evicted { .. },
+    )) = cause.downcast_ref()
     {
         return true;
     }
     // openraft wraps the store's errors.
     let inside = cause.downcast_ref::<std::io::Error>().and_then(std::io::Error::get_ref);
     let stored = inside.and_then(|inside| inside.downcast_ref()).or_else(|| cause.downcast_ref());
-    matches!(
-        stored,
-        Some(
-            StoreError::NotADataDirectory { .. }
-                | StoreError::IdentityMismatch { .. }
-                | StoreError::UnsupportedFormat { .. }
-                | StoreError::UnsupportedStateVersion(_)
-                | StoreError::Missing(_)
-                | StoreError::IncompleteRestore(_)
-                | StoreError::Diverged { .. }
-                | StoreError::Corrupt { .. }
-        )
-    )
+    stored.is_some_and(StoreError::is_permanent)
 }
 
 #[cfg(test)]

@@ -19,6 +19,7 @@ use super::identity::Identity;
 use super::identity_check::JoinError;
 use super::leadership::{LeaderContact, Leadership};
 use super::lone_node::LoneNode;
+use super::lost_entries::LostEntries;
 use super::peers::Peers;
 use super::read_index::{ReadError, ReadIndex};
 use super::settings::ConsensusSettings;
@@ -61,6 +62,7 @@ pub(super) struct Inner {
     pub(super) leadership: watch::Receiver<Leadership>,
     pub(super) leader_contact: Arc<LeaderContact>,
     pub(super) lone_node: Arc<LoneNode>,
+    pub(super) lost_entries: Arc<LostEntries>,
     pub(super) leader_reads: ReadIndex,
     pub(super) follower_reads: ReadIndex,
     pub(super) settings: ConsensusSettings,
@@ -246,6 +248,7 @@ impl Consensus {
             tokio::select! {
                 by = self.0.peers.wait_until_evicted() => JoinError::Evicted { node, by },
                 by = self.0.lone_node.wait_for_detection() => JoinError::LostData { node, by },
+                lost = self.0.lost_entries.wait() => JoinError::LostEntries { node, by: lost.leader, index: lost.index },
             }
         })
     }

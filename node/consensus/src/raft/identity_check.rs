@@ -38,6 +38,8 @@ pub enum JoinError {
         cluster, stop it and start this node again; nothing was changed"
     )]
     LostData { node: u64, by: u64 },
+    #[error("node {node} has acknowledged entry {index} to node {by} and no longer has it")]
+    LostEntries { node: u64, by: u64, index: u64 },
     #[error(
         "node {node} was removed from this cluster, as node {by} reports; its id is never used again: to return, empty \
         the data directory and join as a new node (`livedropctl member add`)"

@@ -22,6 +22,7 @@ mod join_service;
 mod leadership;
 mod limits;
 mod lone_node;
+mod lost_entries;
 mod membership;
 mod network;
 mod operator_auth;
@@ -39,6 +40,7 @@ mod start;
 mod status;
 mod trace_service;
 mod transfer;
+mod workarounds;
 
 pub use self::consensus::{Consensus, WriteError};
 pub use self::forward::{BATCH_BYTES_MAX, ForwardOutcome, ForwardedBatch, Forwarder, ProposeForwarded, Refusal};

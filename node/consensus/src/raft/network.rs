@@ -34,7 +34,8 @@ use tonic::{Code, Status, Streaming};
 
 use super::commit_piggyback::coalesce_commits;
 use super::peers::{Link, PeerChannel, Peers};
-use super::{convert, snapshot};
+use super::workarounds::{drop_foreign_commit, uncommit_pre_vote};
+use super::{convert, lost_entries, snapshot};
 
 pub(super) type RpcError = RPCError<TypeConfig>;
 pub(super) type AppendResult = Result<StreamAppendResult<TypeConfig>, RpcError>;
@@ -170,7 +171,7 @@ impl RaftNetworkV2<TypeConfig> for PeerNetwork {
             let (session, over) = oneshot::channel::<Infallible>();
             let mut requests = Box::pin(coalesce_commits(requests).take_until(over).map(move |request| {
                 sent.increment();
-                convert::append_to_pb(request)
+                convert::append_to_pb(drop_foreign_commit(request))
             }));
             // openraft applies its backoff where the next request is polled. Calling the peer before that would retry a
             // dead one about a thousand times per second.
@@ -206,7 +207,7 @@ impl RaftNetworkV2<TypeConfig> for PeerNetwork {
         let mut client = self.link()?.raft();
         let call = client.pre_vote(convert::vote_request_to_pb(&request));
         let response = self.call(RPCTypes::Vote, &option, call).await?;
-        convert::vote_response_from_pb(response).map_err(network_error)
+        convert::vote_response_from_pb(response).map(uncommit_pre_vote).map_err(network_error)
     }
 
     async fn transfer_leader(
@@ -356,7 +357,7 @@ pub(super) struct HeartbeatStream {
 impl HeartbeatStream {
     pub(super) async fn open(mut client: RaftClient<PeerChannel>) -> Result<Self, Status> {
         let (requests, sent) = mpsc::channel(1);
-        let responses = client.append(ReceiverStream::new(sent)).await?.into_inner();
+        let responses = client.append(lost_entries::as_heartbeats(ReceiverStream::new(sent))).await?.into_inner();
         Ok(HeartbeatStream { requests, responses })
     }
 

@@ -21,6 +21,7 @@ use super::join_service::JoinHandler;
 use super::leadership::LeaderContact;
 use super::limits::LeaseProvider;
 use super::lone_node::{self, LoneNode};
+use super::lost_entries::LostEntries;
 use super::operator_auth::OperatorAuth;
 use super::operator_service::OperatorHandler;
 use super::peers::{Connector, Link, Peers};
@@ -54,6 +55,7 @@ struct Inner {
     closing: CancellationToken,
     leader_contact: Arc<LeaderContact>,
     lone_node: Arc<LoneNode>,
+    lost_entries: Arc<LostEntries>,
     disk: Arc<DiskHealth>,
 }
 
@@ -102,6 +104,7 @@ impl PeerServices {
             closing: CancellationToken::new(),
             leader_contact: Arc::default(),
             lone_node: Arc::default(),
+            lost_entries: Arc::default(),
             disk: Arc::default(),
         }))
     }
@@ -168,6 +171,10 @@ impl PeerServices {
     /// What calls have shown while this node is alone in its cluster.
     pub(super) fn lone_node(&self) -> &Arc<LoneNode> {
         &self.0.lone_node
+    }
+
+    pub(super) fn lost_entries(&self) -> &Arc<LostEntries> {
+        &self.0.lost_entries
     }
 
     /// The disk alarms of this node and its peers.

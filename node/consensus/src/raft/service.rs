@@ -6,14 +6,17 @@ use std::time::Duration;
 use futures_util::{Stream, StreamExt};
 use livedrop_proto::{admin as admin_pb, raft as pb};
 use openraft::errors::Fatal;
+use openraft::raft::StreamAppendError;
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 use tonic::{Request, Response, Status, Streaming};
 
 use super::convert;
+use super::lost_entries::{self, LostEntry};
 use super::network::describe;
 use super::peer_services::PeerServices;
 use super::read_index::ReadError;
+use super::workarounds::drop_foreign_commit;
 use super::{lone_node, picture_service, snapshot, status};
 
 /// Upper limit of a read's deadline.
@@ -47,11 +50,12 @@ impl pb::raft_server::Raft for RaftService {
         let leader = self.services.authorize(&request)?;
         let raft = &self.services.consensus()?.raft;
         let leader_contact = self.services.leader_contact().clone();
+        let is_heartbeats = lost_entries::is_heartbeats(&request);
         // An unreadable message ends the stream; the leader opens another one and resends what was not acknowledged.
         let requests = request.into_inner().map(move |message| match message {
             Ok(message) => {
                 leader_contact.record();
-                let request = convert::append_from_pb(message);
+                let request = convert::append_from_pb(message).map(drop_foreign_commit);
                 request.inspect_err(|error| tracing::error!(leader, %error, "an append request cannot be read")).ok()
             }
             Err(status) => {
@@ -61,15 +65,21 @@ impl pb::raft_server::Raft for RaftService {
         });
         let requests = requests.take_while(|request| std::future::ready(request.is_some()));
         let requests = requests.filter_map(std::future::ready);
-        let responses = raft.stream_append(requests).map(|response| match response {
-            Ok(appended) => Ok(convert::appended_to_pb(appended)),
-            Err(fatal) => Err(stopped(fatal)),
+        let (own_raft, lost) = (raft.clone(), self.services.lost_entries().clone());
+        let responses = raft.stream_append(requests).map(move |response| {
+            let appended = response.map_err(stopped)?;
+            if is_heartbeats && let Err(StreamAppendError::Conflict(missing)) = &appended {
+                own_raft.runtime_config().elect(false);
+                lost.record(LostEntry { leader, index: missing.index });
+            }
+            Ok(convert::appended_to_pb(appended))
         });
         Ok(Response::new(Box::pin(responses.take_until(self.services.closing()))))
     }
 
     async fn vote(&self, request: Request<pb::VoteRequest>) -> Result<Response<pb::VoteResponse>, Status> {
         self.services.authorize(&request)?;
+        self.services.lost_entries().ensure_none()?;
         let raft = &self.services.consensus()?.raft;
         let response = raft.vote(convert::vote_request_from_pb(request.into_inner())?).await.map_err(stopped)?;
         Ok(Response::new(convert::vote_response_to_pb(&response)))
@@ -77,6 +87,7 @@ impl pb::raft_server::Raft for RaftService {
 
     async fn pre_vote(&self, request: Request<pb::VoteRequest>) -> Result<Response<pb::VoteResponse>, Status> {
         self.services.authorize(&request)?;
+        self.services.lost_entries().ensure_none()?;
         let raft = &self.services.consensus()?.raft;
         let response = raft.pre_vote(convert::vote_request_from_pb(request.into_inner())?).await.map_err(stopped)?;
         Ok(Response::new(convert::vote_response_to_pb(&response)))

@@ -131,6 +131,7 @@ impl Consensus {
             leadership,
             leader_contact,
             lone_node,
+            lost_entries: services.lost_entries().clone(),
             leader_reads,
             follower_reads,
             settings,
