@@ -69,7 +69,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, rounds: usize, newer: 
 }
 
 /// The active state version, and the program versions of the nodes.
-async fn versions(cluster: &Cluster, shop: &Shop) -> Result<(u64, Vec<String>)> {
+pub(super) async fn versions(cluster: &Cluster, shop: &Shop) -> Result<(u64, Vec<String>)> {
     let seen = shop.api.get(&format!("{}/v1/cluster", cluster.url(1)), None).await?.body;
     let nodes = seen["nodes"].as_array().context("/v1/cluster lists nodes")?;
     let version = |node: &serde_json::Value| node["version"].as_str().unwrap_or("unknown").to_owned();
@@ -77,7 +77,7 @@ async fn versions(cluster: &Cluster, shop: &Shop) -> Result<(u64, Vec<String>)> 
 }
 
 /// Waits until the cluster activates a state version that the older program did not support.
-async fn wait_version_activated(
+pub(super) async fn wait_version_activated(
     cluster: &Cluster,
     shop: &Shop,
     report: &mut Report,

@@ -2,7 +2,9 @@
 
 use livedrop_jepsen::cluster::{Cluster, Options};
 use livedrop_jepsen::external;
-use livedrop_jepsen::scenario::{addresses, disk_corruption, full_disk, lone_survivor, restore, retention_limits};
+use livedrop_jepsen::scenario::{
+    addresses, disk_corruption, full_disk, lone_survivor, lost_entries, restore, retention_limits,
+};
 
 use crate::seed;
 
@@ -36,6 +38,15 @@ async fn full_disks_lose_nothing_and_the_cluster_recovers() {
     };
     let run = async |cluster: &mut Cluster| full_disk::run(cluster, &disks, &seed).await;
     Cluster::with(full_disk::options(&disks).allow_parallel(), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_that_lost_acknowledged_entries_stops_permanently() {
+    let seed = seed("a_node_that_lost_acknowledged_entries_stops_permanently");
+    for loss in [lost_entries::Loss::LogCutShort, lost_entries::Loss::OlderCopy] {
+        let run = async |cluster: &mut Cluster| lost_entries::run(cluster, &seed, loss).await;
+        Cluster::with(lost_entries::options(Options::three().allow_parallel()), run).await.unwrap();
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

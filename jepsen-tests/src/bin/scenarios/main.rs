@@ -72,6 +72,8 @@ enum Scenario {
     CatchUp,
     /// A wiped data directory under the old node id.
     WipedNode,
+    /// A log that was cut short, and an older copy of a data directory.
+    LostEntries,
     /// The leader killed after each step of a payment.
     CrashMatrix {
         #[arg(long, default_value_t = 5)]
@@ -290,6 +292,12 @@ enum Scenario {
         #[arg(long, value_name = "LIVEDROPD")]
         from: Option<PathBuf>,
     },
+    /// A rolling upgrade and a rollback, with payments and killed leaders. Not part of `all`.
+    Upgrade {
+        /// The livedropd of the last release.
+        #[arg(long, value_name = "LIVEDROPD")]
+        from: PathBuf,
+    },
     /// All of the above in sequence, each with its defaults.
     All,
 }
@@ -352,6 +360,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::Quorum,
         Scenario::CatchUp,
         Scenario::WipedNode,
+        Scenario::LostEntries,
         Scenario::CrashMatrix { times: 5 },
         Scenario::Payments { orders: 5_000, at_once: 32, kills: 10, outage: 30 },
         Scenario::RejectedRefunds { orders: 20_000, at_once: 32, calls_per_second: 2_000 },

@@ -15,9 +15,10 @@ use livedrop_jepsen::scenario::load_balancer::Balancer;
 use livedrop_jepsen::scenario::membership_change::Victim;
 use livedrop_jepsen::scenario::{
     Report, addresses, blackout, catch_up, closing, come_back, crash_matrix, disk_corruption, draw, draw_load,
-    failover, http_cache, interrupted_changes, load_balancer, mail, many_followers, membership, memory_plateau,
-    payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds, retention_limits, rolling_restart,
-    sale, search, search_load, sell_out, sign_in_load, sign_in_rush, slow_disk, streams, waitlist, wiped_node,
+    failover, http_cache, interrupted_changes, load_balancer, lost_entries, mail, many_followers, membership,
+    memory_plateau, payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds, retention_limits,
+    rolling_restart, sale, search, search_load, sell_out, sign_in_load, sign_in_rush, slow_disk, streams, upgrade,
+    waitlist, wiped_node,
 };
 
 use super::Scenario;
@@ -270,6 +271,19 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let options = from.iter().fold(options, |options, from| options.started_with(from));
             let run = async |cluster: &mut Cluster| rolling_restart::run(cluster, seed, rounds, newer.as_deref()).await;
             reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::Upgrade { from } => {
+            let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+            let options = payments::with_gateway(options, &gateway.url(), folder.path())?.started_with(&from);
+            let releases = upgrade::Releases { older: &from, newer: &binary::find("livedropd")? };
+            let run = async |cluster: &mut Cluster| upgrade::run(cluster, &gateway, seed, releases).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::LostEntries => {
+            for loss in [lost_entries::Loss::LogCutShort, lost_entries::Loss::OlderCopy] {
+                let run = async |cluster: &mut Cluster| lost_entries::run(cluster, seed, loss).await;
+                reports.push(Cluster::with(lost_entries::options(options.clone()), run).await?);
+            }
         }
         Scenario::DiskCorruption { times } => {
             for done in (0..times).step_by(disk_corruption::TIMES_MAX) {
