@@ -8,6 +8,7 @@ mod background;
 mod runtimes;
 pub(crate) mod secrets;
 pub(crate) mod settings;
+mod shared_settings;
 mod shutdown;
 mod wait_for_space;
 
@@ -127,6 +128,7 @@ async fn serve(
         tokio::spawn(tls.run(stop.clone()));
     }
     let peer_services = access::peer_services(config, incarnation, reader.clone(), peer_tls.clone());
+    peer_services.health().set_settings(shared_settings::meanings(config));
     let mut peers_served = consensus_runtime.spawn(raft::serve(peer_listener, peer_services.clone(), stop.clone()));
 
     let start_up = StartParams {

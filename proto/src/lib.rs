@@ -50,6 +50,12 @@ pub mod backup {
     include!("generated/livedrop.backup.v1.rs");
 }
 
+/// The comparison of options between nodes.
+pub mod settings {
+    #![allow(clippy::all)]
+    include!("generated/livedrop.settings.v1.rs");
+}
+
 pub mod backup_file;
 pub mod beacon;
 pub mod input;

@@ -10,14 +10,16 @@ use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use arc_swap::ArcSwap;
-use futures_util::future::{BoxFuture, join_all};
+use futures_util::future::{BoxFuture, join, join_all};
 use livedrop_domain::{FatalError, OperatorIdentity, Timestamp, View};
 use livedrop_proto::rest::admin::{Happened, Member, NodeStatus};
 use livedrop_proto::rest::cluster::Cluster;
+use livedrop_proto::rest::health::ClusterHealth;
 use tonic::Status;
 
 use crate::consistent_reader::ConsistentReader;
 use crate::exposition::Exposition;
+use crate::health::{Assessor, Poll};
 use crate::propose::{Propose, ProposeError, Proposer};
 use crate::raft::{
     self, Consensus, LeaseProvider, OperatorCaller, OperatorCommand, OperatorRole, PeerServices, TraceLookup, to_rest,
@@ -112,17 +114,34 @@ impl NodeBackend {
         })
     }
 
-    /// Polls the status of the other members, for the cluster view.
+    /// Polls the status of the other members, for the cluster view and their health.
     pub fn poll_peers(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             let mut interval = clock::interval(PEER_POLL_INTERVAL);
+            let mut assessor = Assessor::default();
+            let mut polled_at = tokio::time::Instant::now();
             loop {
                 interval.tick().await;
                 let members = self.consensus.members();
                 let others = members.keys().copied().filter(|id| *id != self.consensus.node_id());
-                let requests = others.map(async |id| Some((id, self.consensus.status_of(id).await.ok()?)));
-                let statuses: BTreeMap<_, _> = join_all(requests).await.into_iter().flatten().collect();
-                let voters = self.consensus.status().members.into_iter().filter(|(_, member)| member.voter);
+                let requests = others
+                    .map(async |id| (id, join(self.consensus.status_of(id), self.consensus.settings_of(id)).await));
+                let (mut statuses, mut settings) = (BTreeMap::new(), BTreeMap::new());
+                for (id, (status, digests)) in join_all(requests).await {
+                    statuses.extend(status.ok().map(|status| (id, status)));
+                    settings.extend(digests.map(|digests| (id, digests)));
+                }
+                let own = self.consensus.status();
+                let health = self.consensus.health();
+                settings.extend(health.settings().map(|digests| (own.node_id, digests.clone())));
+                health.publish(assessor.assess(&Poll {
+                    own: &own,
+                    others: &statuses,
+                    settings: settings.iter().map(|(id, digests)| (*id, digests)).collect(),
+                    elapsed: polled_at.elapsed(),
+                }));
+                polled_at = tokio::time::Instant::now();
+                let voters = own.members.into_iter().filter(|(_, member)| member.voter);
                 let disks = statuses.iter().map(|(id, status)| (*id, status.disk)).collect();
                 self.consensus.disk().update_peers(
                     self.consensus.node_id(),
@@ -205,6 +224,10 @@ impl Backend for NodeBackend {
         self.cluster_view()
     }
 
+    fn health(&self) -> ClusterHealth {
+        self.health_view()
+    }
+
     fn status(&self) -> NodeStatus {
         self.node_status()
     }
@@ -219,7 +242,10 @@ impl Backend for NodeBackend {
 
     fn collect(&self, to: &mut Exposition) {
         let has_quorum = self.consensus.knows_quorum(&self.peer_statuses.load());
-        collector::collect(&self.consensus.status(), has_quorum, &self.reads.reader().metrics(), to);
+        let status = self.consensus.status();
+        collector::collect(&status, has_quorum, &self.reads.reader().metrics(), to);
+        let leads = has_quorum && status.role == raft::Role::Leader;
+        collector::health(&self.consensus.health().latest(), leads, to);
         self.consensus.disk().collect(to);
     }
 

@@ -5,6 +5,7 @@
 use livedrop_store::StoreMetrics;
 
 use crate::exposition::Exposition;
+use crate::health::Assessment;
 use crate::raft::{NodeStatus, Role};
 
 const MICROS: f64 = 1e6;
@@ -26,7 +27,7 @@ fn consensus(status: &NodeStatus, exposition: &mut Exposition) {
     let voters = status.members.values().filter(|member| member.voter).count();
     exposition.labelled(
         "livedrop_build_info",
-        "Constant 1, with the version of the program.",
+        "Constant 1, with the version and the commit of the binary.",
         "version",
         &status.version,
     );
@@ -80,6 +81,23 @@ fn replication(status: &NodeStatus, exposition: &mut Exposition) {
     exposition.gauges("livedrop_raft_heartbeat_age_seconds", help_contact, "peer", heartbeat_age);
 }
 
+/// Adds the health of all members. `leads` is whether this node leads a quorum: one that is cut off would report all
+/// others as unhealthy.
+pub fn health(assessment: &Assessment, leads: bool, exposition: &mut Exposition) {
+    let one_if = |is: bool| f64::from(u8::from(is));
+    let members = || assessment.members.iter();
+    let healthy = members().filter(|_| leads).map(|(id, member)| (*id, one_if(member.healthy)));
+    let help =
+        "On the leader: 1 for a member that responds, has free disk space, and stores and applies entries in time.";
+    exposition.gauges("livedrop_member_healthy", help, "peer", healthy);
+    let help = "On the leader: 1 while no majority takes its entries, or it does not commit or apply them.";
+    exposition.gauge("livedrop_raft_writes_blocked", help, leads.then(|| one_if(assessment.writes_blocked)));
+    // By every node: one with default settings sends no metrics to an agent, not even when it leads.
+    let differing = members().filter_map(|(id, member)| Some((*id, member.differing_options? as f64)));
+    let help = "Options that must be the same on every node, and in which a member differs from the others.";
+    exposition.gauges("livedrop_member_differing_options", help, "peer", differing);
+}
+
 fn log(store: &StoreMetrics, exposition: &mut Exposition) {
     let log = &store.log;
     let entries = log.first_index.zip(log.last_index).map_or(0, |(first, last)| (last + 1).saturating_sub(first));
@@ -124,6 +142,7 @@ mod tests {
     use livedrop_store::{ApplyMetrics, LogMetrics};
 
     use super::*;
+    use crate::health::MemberHealth;
     use crate::raft::FollowerStatus;
     use livedrop_testing::assert_conventional;
 
@@ -224,6 +243,31 @@ mod tests {
         let text = collected(&follower);
         assert!(text.contains("\nlivedrop_raft_is_leader 0\n") && text.contains("\nlivedrop_raft_has_leader 0\n"));
         assert!(!text.contains("peer=") && !text.contains("\nlivedrop_raft_quorum_age_seconds "), "{text}");
+    }
+
+    #[test]
+    fn every_node_exports_differing_options_and_only_the_leader_health() {
+        let member = |healthy, differing_options| MemberHealth {
+            healthy,
+            takes_entries: healthy,
+            differing_options,
+            alarms: vec![],
+        };
+        let members = BTreeMap::from([(1, member(true, Some(2))), (2, member(false, None))]);
+        let assessment = Assessment { leader: Some(1), writes_blocked: true, members };
+        let samples = |leads| {
+            let mut exposition = Exposition::default();
+            health(&assessment, leads, &mut exposition);
+            exposition.text().lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect::<Vec<_>>()
+        };
+        let expected = [
+            "livedrop_member_healthy{peer=\"1\"} 1",
+            "livedrop_member_healthy{peer=\"2\"} 0",
+            "livedrop_raft_writes_blocked 1",
+            "livedrop_member_differing_options{peer=\"1\"} 2",
+        ];
+        assert_eq!(samples(true), expected);
+        assert_eq!(samples(false), expected[3..]);
     }
 
     #[test]

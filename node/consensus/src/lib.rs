@@ -14,6 +14,7 @@ pub mod disk;
 pub mod divergence;
 pub mod exposition;
 pub mod format;
+pub mod health;
 pub mod join;
 pub mod listen;
 pub mod members;

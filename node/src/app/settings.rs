@@ -256,7 +256,7 @@ pub(super) fn time_zone(config: &NodeConfig) -> Option<String> {
 }
 
 /// Name and text of each Markdown file, sorted by name.
-fn read_pages(folder: &Path) -> io::Result<Vec<(String, String)>> {
+pub(super) fn read_pages(folder: &Path) -> io::Result<Vec<(String, String)>> {
     let mut pages = Vec::new();
     for file in fs::read_dir(folder)? {
         let path = file?.path();

@@ -15,6 +15,7 @@ pub mod draws;
 pub mod drops;
 pub mod events;
 pub mod follows;
+pub mod health;
 pub mod list;
 pub mod messaging;
 pub mod money;

@@ -3,10 +3,12 @@
 use livedrop_domain::{Timestamp, state_version};
 use livedrop_proto::rest::admin::{FollowerLag, Member, MemberState, NodeStatus};
 use livedrop_proto::rest::cluster::{Cluster, ClusterNode, NodeRole};
+use livedrop_proto::rest::health::{ClusterHealth, NodeHealth};
 
 use super::NodeBackend;
 use crate::backend::Backend;
 use crate::format::time as rfc3339;
+use crate::health::MemberHealth;
 use crate::raft::{self, MemberStatus, Role};
 use crate::readiness::Check;
 use crate::{clock, resources};
@@ -49,6 +51,25 @@ impl NodeBackend {
             rules,
             nodes: status.members.iter().map(node).collect(),
         }
+    }
+
+    /// The public view of the members' health.
+    pub(super) fn health_view(&self) -> ClusterHealth {
+        let assessment = self.consensus.health().latest();
+        let node = |(id, member): (&u64, &MemberHealth)| {
+            let mut node = NodeHealth::default();
+            node.id = id.to_string();
+            node.healthy = member.healthy;
+            node.takes_entries = member.takes_entries;
+            node.alarms.clone_from(&member.alarms);
+            node
+        };
+        let mut health = ClusterHealth::default();
+        health.cluster_id.clone_from(&self.cluster_id);
+        health.leader = assessment.leader.map(|id| id.to_string());
+        health.writes_blocked = assessment.writes_blocked;
+        health.nodes = assessment.members.iter().map(node).collect();
+        health
     }
 
     /// The status of this node for operators.

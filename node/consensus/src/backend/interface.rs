@@ -6,6 +6,7 @@ use livedrop_domain::event_log::{self, EntryRecord, Meta};
 use livedrop_domain::{FatalError, OperatorIdentity, Outcome, Request, Timestamp, View};
 use livedrop_proto::rest::admin::{Happened, Member, NodeStatus};
 use livedrop_proto::rest::cluster::Cluster;
+use livedrop_proto::rest::health::ClusterHealth;
 use tonic::Status;
 
 use crate::exposition::Exposition;
@@ -56,6 +57,11 @@ pub trait Backend: Send + Sync + 'static {
 
     /// The public view of the cluster.
     fn cluster(&self) -> Cluster;
+
+    /// The health of all members, as of this node's last poll.
+    fn health(&self) -> ClusterHealth {
+        ClusterHealth::default()
+    }
 
     /// The status of this node, for operators.
     fn status(&self) -> NodeStatus;

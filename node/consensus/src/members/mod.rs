@@ -97,11 +97,16 @@ impl Members {
         self.read(|view| members::get(view, node))
     }
 
+    fn voters(&self) -> Voters {
+        let stalled = self.consensus.health().latest().stalled();
+        Voters::from_status(&self.consensus.status(), self.settings.alive_within, &stalled)
+    }
+
     /// The voters after a change. Without a quorum it waits until this node has heard from all that are up.
     async fn voters_after(&self, removed: Option<u64>, added: Option<u64>) -> Voters {
         let until = Instant::now() + NEW_LEADER_GRACE;
         loop {
-            let after = Voters::from_status(&self.consensus.status(), self.settings.alive_within).after(removed, added);
+            let after = self.voters().after(removed, added);
             if after.has_quorum() || Instant::now() >= until {
                 return after;
             }

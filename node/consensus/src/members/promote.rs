@@ -8,7 +8,7 @@ use tonic::Status;
 
 use super::commands::propose;
 use super::progress::ProgressSender;
-use super::quorum::{Voters, is_up};
+use super::quorum::is_up;
 use super::{Members, POLL_INTERVAL, not_leader, operator_name};
 use crate::raft::MemberChange;
 
@@ -73,7 +73,7 @@ async fn promote_locked(
     }
     // Also when it votes already: this completes an unfinished change.
     members.change_members(MemberChange::Promote { node }).await?;
-    let voters = Voters::from_status(&members.consensus.status(), members.settings.alive_within);
+    let voters = members.voters();
     progress.done(node, format!("node {node} is a voter; {}", voters.summary())).await;
     Ok(())
 }

@@ -16,9 +16,10 @@ pub struct Voters {
 }
 
 impl Voters {
-    pub fn from_status(status: &NodeStatus, alive_within: Duration) -> Self {
+    /// `stalled` are the members that take no entries. They are not up, even if they respond to heartbeats.
+    pub fn from_status(status: &NodeStatus, alive_within: Duration, stalled: &BTreeSet<u64>) -> Self {
         let all: BTreeSet<u64> = status.members.iter().filter(|(_, member)| member.voter).map(|(id, _)| *id).collect();
-        let up = all.iter().copied().filter(|id| is_up(status, *id, alive_within)).collect();
+        let up = all.difference(stalled).copied().filter(|id| is_up(status, *id, alive_within)).collect();
         Voters { all, up }
     }
 

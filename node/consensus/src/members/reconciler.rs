@@ -11,7 +11,7 @@ use tokio_util::sync::CancellationToken;
 use tonic::Status;
 
 use super::progress::ProgressSender;
-use super::quorum::{Voters, is_up};
+use super::quorum::is_up;
 use super::{CHANGE_TIMEOUT, Members, promote, remove};
 use crate::raft::NodeStatus;
 
@@ -85,7 +85,7 @@ impl Members {
             let age = status.followers.get(id).and_then(|follower| follower.heartbeat_age_ms);
             *id != status.node_id && age.map_or_else(|| known_since.time(*id, now), Duration::from_millis) >= after
         };
-        let voters = Voters::from_status(status, self.settings.alive_within);
+        let voters = self.voters();
         let may_go = |id: &u64| !status.members[id].voter || voters.may_reap(*id);
         status.members.keys().copied().find(|id| silent(id) && may_go(id))
     }

@@ -9,7 +9,6 @@ use tonic::Status;
 
 use super::commands::propose;
 use super::progress::ProgressSender;
-use super::quorum::Voters;
 use super::{Members, not_leader, operator_name, transfer};
 use crate::raft::MemberChange;
 
@@ -39,7 +38,7 @@ pub async fn remove(
         }
     }
     remove_locked(members, by, node, progress).await?;
-    let voters = Voters::from_status(&members.consensus.status(), members.settings.alive_within);
+    let voters = members.voters();
     let text = format!("node {node} was removed and stops by itself; its id is never used again. {}", voters.summary());
     progress.done(node, text).await;
     Ok(())

@@ -10,7 +10,6 @@ use tonic::Status;
 use super::add::{NewNode, add_learner};
 use super::commands::propose;
 use super::progress::ProgressSender;
-use super::quorum::Voters;
 use super::{Members, not_leader, operator_name, remove, transfer};
 use crate::raft::MemberChange;
 
@@ -57,7 +56,7 @@ pub async fn replace(
         remove::record_removal(members, by, old, progress).await?;
     }
     members.change_members(MemberChange::Replace { old, new }).await?;
-    let voters = Voters::from_status(&members.consensus.status(), members.settings.alive_within);
+    let voters = members.voters();
     let text = format!("node {new} has replaced node {old}, whose id is never used again; {}", voters.summary());
     progress.done(new, text).await;
     Ok(())

@@ -26,6 +26,7 @@ use super::settings::ConsensusSettings;
 use super::status::{self, NodeStatus};
 use super::transfer::{self, TransferError};
 use crate::disk::DiskHealth;
+use crate::health::Health;
 
 /// A read without a leader is retried after this pause, or when leadership changes.
 const READ_RETRY: Duration = Duration::from_millis(20);
@@ -68,6 +69,7 @@ pub(super) struct Inner {
     pub(super) settings: ConsensusSettings,
     pub(super) stopping: Arc<AtomicBool>,
     pub(super) disk: Arc<DiskHealth>,
+    pub(super) health: Arc<Health>,
     /// The reason, once this node's state was found to have diverged.
     pub(super) diverged: OnceLock<String>,
 }
@@ -228,6 +230,11 @@ impl Consensus {
     /// The disk alarms of this node and its peers.
     pub fn disk(&self) -> &Arc<DiskHealth> {
         &self.0.disk
+    }
+
+    /// This node's shared options, and the health of all members.
+    pub fn health(&self) -> &Health {
+        &self.0.health
     }
 
     /// Why this node's state has diverged; `None` if it has not.

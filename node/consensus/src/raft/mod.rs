@@ -35,6 +35,7 @@ mod read_index;
 mod server;
 mod service;
 mod settings;
+mod settings_service;
 mod snapshot;
 mod start;
 mod status;

@@ -30,6 +30,7 @@ use super::trace_service::TraceLookup;
 use super::{accept, peer_client};
 use crate::address_keys::AddressKeys;
 use crate::disk::DiskHealth;
+use crate::health::Health;
 use crate::pictures::PictureFiles;
 use crate::tls::PeerTls;
 
@@ -57,6 +58,7 @@ struct Inner {
     lone_node: Arc<LoneNode>,
     lost_entries: Arc<LostEntries>,
     disk: Arc<DiskHealth>,
+    health: Arc<Health>,
 }
 
 /// The consensus handles that the services use.
@@ -106,6 +108,7 @@ impl PeerServices {
             lone_node: Arc::default(),
             lost_entries: Arc::default(),
             disk: Arc::default(),
+            health: Arc::default(),
         }))
     }
 
@@ -180,6 +183,11 @@ impl PeerServices {
     /// The disk alarms of this node and its peers.
     pub fn disk(&self) -> &Arc<DiskHealth> {
         &self.0.disk
+    }
+
+    /// This node's shared options, and the health of all members.
+    pub fn health(&self) -> &Arc<Health> {
+        &self.0.health
     }
 
     pub(super) fn identity(&self) -> &Arc<Identity> {

@@ -14,6 +14,7 @@ use livedrop_proto::join::join_client::JoinClient;
 use livedrop_proto::limits::limits_client::LimitsClient;
 use livedrop_proto::operate::operate_client::OperateClient;
 use livedrop_proto::raft::raft_client::RaftClient;
+use livedrop_proto::settings::settings_client::SettingsClient;
 use rustls::pki_types::ServerName;
 use tokio::io::{AsyncRead, AsyncWrite, BufReader};
 use tokio::net::TcpStream;
@@ -141,6 +142,10 @@ impl Link {
 
     pub(super) fn admin(&self) -> AdminClient<PeerChannel> {
         AdminClient::new(self.with_identity(&self.urgent))
+    }
+
+    pub(super) fn settings(&self) -> SettingsClient<PeerChannel> {
+        SettingsClient::new(self.with_identity(&self.urgent))
     }
 
     /// For calls with pictures.

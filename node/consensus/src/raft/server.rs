@@ -13,6 +13,7 @@ use livedrop_proto::join::join_server::JoinServer;
 use livedrop_proto::limits::limits_server::LimitsServer;
 use livedrop_proto::operate::operate_server::OperateServer;
 use livedrop_proto::raft::raft_server::RaftServer;
+use livedrop_proto::settings::settings_server::SettingsServer;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpListener;
 use tokio::sync::oneshot;
@@ -28,6 +29,7 @@ use super::operator_service::OperateService;
 use super::peer_services::PeerServices;
 use super::peers::{CONNECTION_WINDOW, KEEPALIVE, MESSAGE_BYTES_MAX, STREAM_WINDOW, Transport};
 use super::service::{AdminService, RaftService};
+use super::settings_service::SettingsService;
 
 /// How long the shutdown waits for running calls.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(1);
@@ -67,6 +69,7 @@ async fn serve_connections<S: AsyncRead + AsyncWrite + Send + Unpin + 'static>(
     let operate = OperateServer::new(OperateService::new(services.clone()));
     let join = JoinServer::new(JoinService::new(services.clone()));
     let backup = BackupServer::new(BackupService::new(services.clone())).max_decoding_message_size(MESSAGE_BYTES_MAX);
+    let settings = SettingsServer::new(SettingsService(services.clone()));
     let (close, closing) = oneshot::channel::<()>();
     let server = Server::builder()
         .http2_keepalive_interval(Some(KEEPALIVE))
@@ -81,6 +84,7 @@ async fn serve_connections<S: AsyncRead + AsyncWrite + Send + Unpin + 'static>(
         .add_service(operate)
         .add_service(join)
         .add_service(backup)
+        .add_service(settings)
         .serve_with_incoming_shutdown(connections, async {
             let _ = closing.await;
         });

@@ -137,6 +137,7 @@ impl Consensus {
             settings,
             stopping,
             disk,
+            health: services.health().clone(),
             diverged: OnceLock::new(),
         };
         Ok(Self(Arc::new(inner)))

@@ -6,6 +6,7 @@ use std::sync::atomic::Ordering;
 use axum::extract::{RawQuery, State};
 use http::{HeaderValue, StatusCode, header};
 use livedrop_proto::rest::cluster::Cluster;
+use livedrop_proto::rest::health::ClusterHealth;
 use serde::Serialize;
 
 use super::openapi::Problems;
@@ -122,6 +123,17 @@ struct CheckStatus {
 ))]
 pub async fn cluster(State(rest): State<Rest>) -> ApiResponse {
     ApiResponse::ok(&rest.backend.cluster())
+}
+
+/// Read the health of all nodes, as seen by this node.
+///
+/// Names the nodes that take no entries, and those whose shared options differ. It shows no values of options.
+#[utoipa::path(get, path = "/v1/cluster/health", operation_id = "read_cluster_health", tag = "operations", responses(
+    (status = 200, description = "The health of the nodes.", body = ClusterHealth),
+    Problems,
+))]
+pub async fn cluster_health(State(rest): State<Rest>) -> ApiResponse {
+    ApiResponse::ok(&rest.backend.health())
 }
 
 #[cfg(test)]

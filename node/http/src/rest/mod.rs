@@ -421,6 +421,7 @@ fn routes() -> OpenApiRouter<Rest> {
         .routes(routes!(webhooks::deliveries::list))
         .routes(routes!(webhooks::deliveries::resend))
         .routes(routes!(health::cluster))
+        .routes(routes!(health::cluster_health))
         .routes(routes!(admin::status))
         .routes(routes!(admin::hash))
         .routes(routes!(admin::nodes::list))

@@ -146,6 +146,7 @@ const ROUTES: [&str; 171] = [
     "GET /v1/webhook_endpoints/{id}/deliveries",
     "POST /v1/webhook_endpoints/{id}/deliveries/{delivery}/resend",
     "GET /v1/cluster",
+    "GET /v1/cluster/health",
     "GET /v1/admin/status",
     "GET /v1/admin/hash",
     "GET /v1/admin/nodes",

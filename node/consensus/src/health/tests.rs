@@ -1,0 +1,155 @@
+//! Three voters, of which node 1 leads and polls.
+
+use super::*;
+use crate::raft::{FollowerStatus, MemberStatus};
+
+type Statuses = BTreeMap<u64, NodeStatus>;
+
+/// All nodes have stored and applied the entries up to `index`.
+fn cluster_at(index: u64) -> Statuses {
+    let member = MemberStatus { member: Default::default(), voter: true };
+    let follower = FollowerStatus { matched_index: Some(index), lag: 0, heartbeat_age_ms: Some(40) };
+    let status = |id: u64| NodeStatus {
+        node_id: id,
+        incarnation: Vec::new(),
+        version: "0.3.0".into(),
+        term: 4,
+        voted_for: Some(1),
+        leader: Some(1),
+        role: if id == 1 { Role::Leader } else { Role::Follower },
+        last_log_index: Some(index),
+        committed_index: Some(index),
+        applied_index: Some(index),
+        snapshot_index: None,
+        purged_index: None,
+        members: (1..=3).map(|id| (id, member.clone())).collect(),
+        followers: (2..=3).filter(|_| id == 1).map(|id| (id, follower.clone())).collect(),
+        quorum_age_ms: Some(20),
+        disk: Default::default(),
+        disk_free_bytes: 0,
+        state_version: 4,
+    };
+    (1..=3).map(|id| (id, status(id))).collect()
+}
+
+fn node(statuses: &mut Statuses, id: u64) -> &mut NodeStatus {
+    statuses.get_mut(&id).unwrap()
+}
+
+fn follower(statuses: &mut Statuses, id: u64) -> &mut FollowerStatus {
+    node(statuses, 1).followers.get_mut(&id).unwrap()
+}
+
+fn poll(assessor: &mut Assessor, mut others: Statuses, seconds: u64) -> Assessment {
+    let own = others.remove(&1).unwrap();
+    assessor.assess(&Poll {
+        own: &own,
+        others: &others,
+        settings: BTreeMap::new(),
+        elapsed: Duration::from_secs(seconds),
+    })
+}
+
+/// The assessment after an idle cluster has had this fault for ten seconds.
+fn with_fault(fault: impl Fn(&mut Statuses)) -> Assessment {
+    let (mut assessor, mut statuses) = (Assessor::default(), cluster_at(50));
+    fault(&mut statuses);
+    for _ in 0..10 {
+        poll(&mut assessor, statuses.clone(), 1);
+    }
+    poll(&mut assessor, statuses, 1)
+}
+
+/// Each alarm as the node's id and the alarm's name.
+fn alarms(assessment: &Assessment) -> Vec<String> {
+    let name = |id: &u64, alarm: &String| format!("{id} {}", alarm.split(':').next().unwrap());
+    assessment.members.iter().flat_map(|(id, member)| member.alarms.iter().map(move |alarm| name(id, alarm))).collect()
+}
+
+#[test]
+fn a_follower_that_takes_no_entries_is_not_healthy_whatever_the_cause() {
+    let faults: [fn(&mut Statuses); 5] = [
+        |all| node(all, 3).last_log_index = Some(38),
+        |all| follower(all, 3).matched_index = Some(49),
+        |all| follower(all, 3).matched_index = None,
+        |all| follower(all, 3).heartbeat_age_ms = Some(9_000),
+        |all| follower(all, 3).heartbeat_age_ms = None,
+    ];
+    for fault in faults {
+        let assessment = with_fault(fault);
+        assert_eq!(alarms(&assessment), ["3 replication"]);
+        assert_eq!(assessment.stalled(), BTreeSet::from([3]));
+        assert!(!assessment.members[&3].healthy && !assessment.writes_blocked);
+    }
+}
+
+#[test]
+fn a_follower_that_does_not_apply_or_has_a_full_disk_is_not_healthy_but_counts_towards_a_majority() {
+    let assessment = with_fault(|all| {
+        node(all, 2).applied_index = Some(49);
+        node(all, 3).disk.full = true;
+    });
+    assert_eq!(alarms(&assessment), ["2 apply", "3 disk"]);
+    assert!(!assessment.members[&2].healthy && !assessment.members[&3].healthy && !assessment.writes_blocked);
+}
+
+#[test]
+fn writes_are_blocked_without_a_majority_that_takes_entries_even_while_none_is_waiting() {
+    let assessment = with_fault(|all| {
+        node(all, 3).last_log_index = Some(38);
+        follower(all, 2).heartbeat_age_ms = Some(9_000);
+        all.remove(&2);
+    });
+    assert_eq!(alarms(&assessment), ["2 unreachable", "3 replication"]);
+    assert!(assessment.writes_blocked);
+}
+
+#[test]
+fn writes_are_blocked_by_a_leader_that_does_not_commit_or_apply() {
+    assert!(with_fault(|all| node(all, 1).committed_index = Some(49)).writes_blocked);
+    assert!(with_fault(|all| node(all, 1).applied_index = Some(49)).writes_blocked);
+}
+
+#[test]
+fn heavy_load_raises_no_alarm() {
+    let mut assessor = Assessor::default();
+    for second in 2..120 {
+        let mut all = cluster_at(second * 4_000);
+        node(&mut all, 1).last_log_index = Some(second * 4_000 + 30);
+        follower(&mut all, 3).matched_index = Some((second - 1) * 4_000);
+        node(&mut all, 3).applied_index = Some((second - 2) * 4_000);
+        assert_eq!(alarms(&poll(&mut assessor, all, 1)), [""; 0]);
+    }
+}
+
+#[test]
+fn neither_an_election_nor_a_pause_of_this_node_counts_against_the_others() {
+    let (mut assessor, mut all) = (Assessor::default(), cluster_at(50));
+    follower(&mut all, 3).matched_index = Some(49);
+    poll(&mut assessor, all.clone(), 1);
+    let mut election = all.clone();
+    node(&mut election, 1).role = Role::Candidate;
+    for _ in 0..30 {
+        assert_eq!(poll(&mut assessor, election.clone(), 1).leader, None);
+    }
+    assert_eq!(alarms(&poll(&mut assessor, all, 60)), [""; 0]);
+}
+
+#[test]
+fn a_node_with_other_settings_is_named_with_the_options_and_one_that_reports_none_is_not() {
+    let digests = |gateway: &str| {
+        let health = Health::default();
+        health.set_settings([("payments.gateway".into(), gateway.into()), ("shop.name".into(), "Shop".into())].into());
+        health.settings().unwrap().clone()
+    };
+    let (stripe, sandbox, mut others) = (digests("stripe"), digests("sandbox"), cluster_at(50));
+    let own = others.remove(&1).unwrap();
+    let settings = [(1, &stripe), (3, &sandbox)].into();
+    let assessment =
+        Assessor::default().assess(&Poll { own: &own, others: &others, settings, elapsed: Duration::ZERO });
+    assert_eq!(alarms(&assessment), ["3 settings"]);
+    let third = &assessment.members[&3];
+    assert_eq!(third.alarms, ["settings: differs from node 1 in payments.gateway"]);
+    assert!(third.healthy && third.differing_options == Some(1));
+    assert_eq!(assessment.members[&2].differing_options, None);
+}
