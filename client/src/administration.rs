@@ -8,13 +8,14 @@ use livedrop_proto::rest::admin::{
 };
 use livedrop_proto::rest::audit::{AuditRecord, ReadAudit};
 use livedrop_proto::rest::cluster::Cluster;
+use livedrop_proto::rest::health::ClusterHealth;
 use livedrop_proto::rest::list::Page;
 
 use crate::request::{Request, segment};
 use crate::{Answer, Client, Error, IdempotencyKey};
 
-/// All methods except [`Client::cluster`] are for operators: others are refused with `forbidden`, and unknown accounts
-/// with `not_found`.
+/// All methods except [`Client::cluster`] and [`Client::cluster_health`] are for operators: others are refused with
+/// `forbidden`, and unknown accounts with `not_found`.
 impl Client {
     /// One page of all accounts, oldest first.
     pub async fn accounts(&self, page: &Page) -> Result<List<AdminAccount>, Error> {
@@ -103,6 +104,12 @@ impl Client {
     /// The cluster, as the responding node sees it. Needs no token.
     pub async fn cluster(&self) -> Result<Cluster, Error> {
         Ok(self.cluster_answer().await?.body)
+    }
+
+    /// The health of all nodes, as the responding node sees it. Needs no token. Nodes before version 0.3.0 respond with
+    /// `not_found`.
+    pub async fn cluster_health(&self) -> Result<ClusterHealth, Error> {
+        Ok(self.execute(Request::get("/v1/cluster/health")).await?.body)
     }
 
     /// As [`Client::cluster`], with the id of the responding node.

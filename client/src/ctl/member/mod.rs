@@ -1,12 +1,14 @@
 //! `member` and `leader`: cluster membership and leadership.
 
 mod change;
+mod health;
 mod operation;
 mod start_command;
 
 use clap::{Args, Subcommand};
 use livedrop_proto::operate as pb;
 use livedrop_proto::operate::operate_client::OperateClient;
+use livedrop_proto::rest::health::ClusterHealth;
 use serde::Serialize;
 
 use crate::ctl::context::Context;
@@ -97,13 +99,17 @@ struct Row {
     http: String,
     lag: Option<String>,
     silent_ms: Option<String>,
+    /// Null when it is not known.
+    healthy: Option<bool>,
+    alarms: Vec<String>,
 }
 
 /// One row per member, as the leader sees them.
 async fn list(context: &Context, reach: &PeerArgs) -> Result<Exit, CommandError> {
     let call = async |wire| Ok(OperateClient::new(wire).members(pb::MembersRequest {}).await?.into_inner());
     let response = reach.call(context, "the members cannot be listed", call).await?;
-    let members: Vec<Row> = response.members.into_iter().map(row).collect();
+    let health = health::read(context, &response).await.unwrap_or_default();
+    let members: Vec<Row> = response.members.into_iter().map(|member| row(member, &health)).collect();
     let rows = members.iter().map(|member| columns(member, response.leader)).collect();
     let under_way = Some(response.under_way).filter(|text| !text.is_empty());
     let report = Report {
@@ -113,14 +119,21 @@ async fn list(context: &Context, reach: &PeerArgs) -> Result<Exit, CommandError>
         members,
         under_way,
     };
-    context.output.list(&report, &["NODE", "ROLE", "PEER", "HTTP", "LAG", "SILENT"], rows)?;
+    context.output.list(&report, &["NODE", "ROLE", "PEER", "HTTP", "LAG", "SILENT", "HEALTHY"], rows)?;
+    let alarms =
+        report.members.iter().flat_map(|row| row.alarms.iter().map(|alarm| format!("\n! node {}: {alarm}", row.id)));
+    let alarms: String = alarms.collect();
+    if context.output.is_table() && !alarms.is_empty() {
+        context.output.text(&alarms)?;
+    }
     if let (true, Some(under_way)) = (context.output.is_table(), &report.under_way) {
         context.output.text(&format!("\nIn progress: {under_way}"))?;
     }
     Ok(Exit::Ok)
 }
 
-fn row(member: pb::Member) -> Row {
+fn row(member: pb::Member, health: &ClusterHealth) -> Row {
+    let health = health.node(&member.id.to_string());
     Row {
         id: member.id.to_string(),
         role: member.role,
@@ -129,6 +142,8 @@ fn row(member: pb::Member) -> Row {
         http: member.http,
         lag: member.lag.map(|lag| lag.to_string()),
         silent_ms: member.silent_ms.map(|ms| ms.to_string()),
+        healthy: health.map(|health| health.healthy),
+        alarms: health.map(|health| health.alarms.clone()).unwrap_or_default(),
     }
 }
 
@@ -140,7 +155,8 @@ fn columns(row: &Row, leader: u64) -> Vec<String> {
         // A leader that was just elected does not know yet whether the node is up.
         None => "not heard yet".to_owned(),
     };
-    vec![row.id.clone(), row.role.clone(), row.peer.clone(), row.http.clone(), lag, silent]
+    let healthy = row.healthy.map_or("-", |healthy| if healthy { "yes" } else { "no" });
+    vec![row.id.clone(), row.role.clone(), row.peer.clone(), row.http.clone(), lag, silent, healthy.to_owned()]
 }
 
 #[derive(Debug, Args)]
@@ -192,7 +208,7 @@ mod tests {
             silent_ms,
             ..pb::Member::default()
         };
-        let shown = |member| columns(&row(member), 2)[4..].join(" ");
+        let shown = |member| columns(&row(member, &ClusterHealth::default()), 2)[4..6].join(" ");
         assert_eq!(shown(member(1, "follower", None)), "- not heard yet");
         assert_eq!(shown(member(3, "follower", Some(47))), "0 47 ms");
         assert_eq!(shown(member(2, "leader", None)), "- -");

@@ -6,6 +6,7 @@ use std::time::Duration;
 use futures_util::future::{join, join_all};
 use livedrop_proto::rest::admin::NodeStatus;
 use livedrop_proto::rest::cluster::{Cluster, NodeRole};
+use livedrop_proto::rest::health::ClusterHealth;
 use secrecy::SecretString;
 
 use crate::ctl::context::{Context, is_unauthenticated};
@@ -14,6 +15,9 @@ use crate::{Answer, Attempt, Client, Endpoint, Error, Policy};
 
 /// After this time the nodes know that one of them has died: they ask each other every second.
 const NOTICE_TIME: Duration = Duration::from_secs(2);
+/// The checks of `/readyz` that a node fails while it does not keep up with the cluster. One that is drained, or fetches
+/// pictures, still votes and takes entries.
+const BEHIND_CHECKS: [&str; 4] = ["recovered", "member", "applied_lag", "hash"];
 
 /// The combined view of the cluster.
 #[derive(Debug)]
@@ -22,6 +26,8 @@ pub struct ClusterView {
     /// According to the node with the highest term.
     pub leader: Option<String>,
     pub term: u64,
+    /// The nodes have seen that the leader's writes do not complete.
+    pub writes_blocked: bool,
     /// In the order of their ids.
     pub nodes: Vec<Row>,
 }
@@ -40,10 +46,16 @@ pub struct Row {
     pub term: Option<u64>,
     /// As the node reports it, else as the leader last heard.
     pub applied: Option<u64>,
+    /// With its commit, as the node reports it here or to the others.
+    pub version: Option<String>,
     /// Details for operators.
     pub status: Option<NodeStatus>,
-    /// The problems that the node reports, each as "name: why".
+    /// The problems that the node or the others report, each as "name: why".
     pub alarms: Vec<String>,
+    /// It does not keep up with the leader, by its own checks or as the others see it.
+    pub is_behind: bool,
+    /// False when the others have seen that it stopped storing the leader's entries.
+    pub takes_entries: bool,
 }
 
 impl Row {
@@ -54,18 +66,23 @@ impl Row {
 
     /// Whether its disk has too little room. While this is so on a majority of the voters, writes are refused.
     pub fn disk_is_full(&self) -> bool {
-        self.alarms.iter().any(|alarm| alarm.starts_with("disk: "))
+        self.alarms.iter().any(|alarm| name_of(alarm) == "disk")
     }
 
     /// Whether it knows no leader that a majority answers.
     pub fn lacks_quorum(&self) -> bool {
-        self.alarms.iter().any(|alarm| alarm.starts_with("quorum: "))
+        self.alarms.iter().any(|alarm| name_of(alarm) == "quorum")
     }
 
     /// How many log entries this node has applied less than the leader.
     pub fn lag(&self, leader_applied: Option<u64>) -> Option<u64> {
         Some(leader_applied?.saturating_sub(self.applied?))
     }
+}
+
+/// The name in "name: why".
+fn name_of(alarm: &str) -> &str {
+    alarm.split_once(": ").map_or(alarm, |(name, _)| name)
 }
 
 /// Asks the nodes of `--endpoints`, then those that they report.
@@ -102,8 +119,15 @@ pub async fn collect(context: &Context) -> Result<ClusterView, CommandError> {
     let nodes: Vec<Client> = replies.iter().map(|(endpoint, _)| client.at(endpoint)).collect();
     let responds = |id: &String| replies.iter().any(|(_, reply)| reply.node.as_ref() == Some(id));
     let mut later: Vec<Answer<Cluster>> = Vec::new();
-    if best.nodes.iter().any(|node| node.reachable && !responds(&node.id)) {
-        // Either only the others reach it, or it has just died and they do not know yet.
+    let mut health = best_health(&nodes, &replies, best).await;
+    // Either only the others reach it, or it has just died and they do not know yet.
+    let is_silent = best.nodes.iter().any(|node| node.reachable && !responds(&node.id));
+    // A node may be behind for a moment under load, or have caught up since the others polled it.
+    let is_behind = |alarm: &String| BEHIND_CHECKS.contains(&name_of(alarm)) || name_of(alarm) == "quorum";
+    let is_troubled = |health: &ClusterHealth| {
+        health.writes_blocked || health.nodes.iter().any(|node| !node.healthy && responds(&node.id))
+    };
+    if is_silent || failing_checks.values().flatten().any(is_behind) || health.as_ref().is_some_and(is_troubled) {
         tokio::time::sleep(NOTICE_TIME).await;
         let asked = replies.iter().map(|(endpoint, _)| query_node(&client, endpoint));
         for (answer, name, failing) in join_all(asked).await {
@@ -111,8 +135,26 @@ pub async fn collect(context: &Context) -> Result<ClusterView, CommandError> {
             failing_checks.insert(name, failing);
         }
         best = best_view(&later).unwrap_or(best);
+        health = best_health(&nodes, &replies, best).await;
     }
-    merge(&replies, best, &node_statuses(context, &nodes).await, &failing_checks)
+    merge(&replies, best, health.as_ref(), &node_statuses(context, &nodes).await, &failing_checks)
+}
+
+/// The health of all nodes according to the leader, else to the node that reaches most. `nodes` are those of `replies`.
+/// Nodes before version 0.3.0 report none.
+async fn best_health(
+    nodes: &[Client],
+    replies: &[(Endpoint, Answer<Cluster>)],
+    best: &Cluster,
+) -> Option<ClusterHealth> {
+    let reports = join_all(nodes.iter().map(Client::cluster_health)).await;
+    let reports = reports.into_iter().zip(replies).filter_map(|(report, (_, reply))| Some((report.ok()?, reply)));
+    // One that has not noticed the latest election has compared the nodes with a former leader.
+    let current = reports.filter(|(report, _)| report.leader.is_none() || report.leader == best.leader);
+    let reached = |reply: &Answer<Cluster>| reply.body.nodes.iter().filter(|node| node.reachable).count();
+    current
+        .max_by_key(|(report, reply)| (reply.node == best.leader, report.leader.is_some(), reached(reply)))
+        .map(|(report, _)| report)
 }
 
 /// The view of the node with the highest term. The leader knows best who responds.
@@ -168,6 +210,7 @@ fn why(error: &Error) -> String {
 fn merge(
     replies: &[(Endpoint, Answer<Cluster>)],
     best: &Cluster,
+    health: Option<&ClusterHealth>,
     statuses: &[NodeStatus],
     failing_checks: &HashMap<String, Vec<String>>,
 ) -> Result<ClusterView, CommandError> {
@@ -187,8 +230,11 @@ fn merge(
             reachable_by_cluster: false,
             term: None,
             applied: None,
+            version: None,
             status: None,
             alarms: Vec::new(),
+            is_behind: false,
+            takes_entries: true,
         });
         row.applied = row.applied.max(node.applied_index.map(|index| index.0));
     }
@@ -203,18 +249,33 @@ fn merge(
         // By id: a node may have been asked at another address than the one that the cluster knows.
         let own = replies.iter().find(|(_, reply)| reply.node.as_ref() == Some(&row.id));
         row.status = statuses.iter().find(|status| status.id == row.id).cloned();
+        let version = |view: &Cluster| view.nodes.iter().find(|node| node.id == row.id)?.version.clone();
+        let reported = row.status.as_ref().map(|status| status.version.clone());
+        row.version = reported.or_else(|| version(&own?.1.body)).or_else(|| version(best));
         row.up = own.is_some() || row.status.is_some();
         row.term = own.map(|(_, reply)| reply.body.term.0).or(row.status.as_ref().map(|status| status.term.0));
-        row.alarms = match &row.status {
-            // These include what does not make the node unready.
-            Some(status) => status.alarms.clone(),
-            None => failing_checks.get(&row.id).or(failing_checks.get(&row.http)).cloned().unwrap_or_default(),
-        };
+        row.alarms = failing_checks.get(&row.id).or(failing_checks.get(&row.http)).cloned().unwrap_or_default();
+        row.is_behind = row.alarms.iter().any(|alarm| BEHIND_CHECKS.contains(&name_of(alarm)));
+        let seen = health.and_then(|health| health.node(&row.id)).filter(|_| row.is_alive());
+        let seen_alarms = seen.iter().flat_map(|seen| &seen.alarms).filter(|alarm| name_of(alarm) != "unreachable");
+        // Those of its status include what does not make the node unready.
+        for alarm in row.status.iter().flat_map(|status| &status.alarms) {
+            if !row.alarms.iter().any(|known| name_of(known) == name_of(alarm)) {
+                row.alarms.push(alarm.clone());
+            }
+        }
+        let disk_is_full = row.disk_is_full();
+        for alarm in seen_alarms.filter(|alarm| !(disk_is_full && name_of(alarm) == "disk")) {
+            row.is_behind |= matches!(name_of(alarm), "replication" | "apply");
+            row.alarms.push(alarm.clone());
+        }
+        row.takes_entries = seen.is_none_or(|seen| seen.takes_entries);
     }
     Ok(ClusterView {
         cluster_id: best.cluster_id.clone(),
         leader: best.leader.clone(),
         term: best.term.0,
+        writes_blocked: health.is_some_and(|health| health.writes_blocked),
         nodes: rows.into_values().collect(),
     })
 }

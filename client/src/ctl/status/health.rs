@@ -13,12 +13,16 @@ pub struct ClusterHealth {
     pub up: usize,
     /// Voters whose disk has too little room.
     pub full: usize,
-    /// Voters that responded and have room.
+    /// Voters that responded and store the leader's entries.
+    pub taking: usize,
+    /// Voters that also keep up with the leader and have room.
     pub healthy: usize,
     pub has_leader: bool,
     /// A majority answers the leader. All may respond here and still not do so: nodes use other ports among themselves.
     pub has_quorum: bool,
-    /// Learners, and how many of them responded.
+    /// The nodes have seen that the leader's writes do not complete.
+    pub writes_blocked: bool,
+    /// Learners, and how many of them are healthy.
     pub learners: (usize, usize),
     /// Problems that nodes report.
     pub alarms: usize,
@@ -34,17 +38,19 @@ impl ClusterHealth {
             voters: voters.clone().count(),
             up: voters.clone().filter(|row| row.is_alive()).count(),
             full: voters.clone().filter(|row| row.disk_is_full()).count(),
-            healthy: voters.filter(|row| row.is_alive() && !row.disk_is_full()).count(),
+            taking: voters.clone().filter(|row| takes_entries(row, view)).count(),
+            healthy: voters.filter(|row| is_healthy(row, view)).count(),
             has_leader: view.leader.is_some(),
             has_quorum: has_quorum(view),
-            learners: (learners.clone().count(), learners.filter(|row| row.is_alive()).count()),
+            writes_blocked: view.writes_blocked,
+            learners: (learners.clone().count(), learners.filter(|row| is_healthy(row, view)).count()),
             alarms: view.nodes.iter().map(|row| row.alarms.len()).sum(),
         }
     }
 
     /// Whether writes can be committed.
     pub fn can_decide(self) -> bool {
-        self.has_leader && self.has_quorum && self.up > self.voters / 2 && self.has_room()
+        self.has_leader && self.has_quorum && self.taking > self.voters / 2 && !self.writes_blocked && self.has_room()
     }
 
     /// Whether a majority has room on its disk; else the nodes refuse writes.
@@ -54,11 +60,22 @@ impl ClusterHealth {
 
     /// How many more voters may fail before writes stop.
     pub fn survives(self) -> usize {
-        if self.has_quorum { self.healthy.saturating_sub(self.voters / 2 + 1) } else { 0 }
+        if self.can_decide() { self.healthy.saturating_sub(self.voters / 2 + 1) } else { 0 }
     }
 
     pub fn summary(self) -> String {
-        let ClusterHealth { voters, up, full, healthy, has_leader, has_quorum, learners, alarms } = self;
+        let ClusterHealth {
+            voters,
+            up,
+            full,
+            taking,
+            healthy,
+            has_leader,
+            has_quorum,
+            writes_blocked,
+            learners,
+            alarms,
+        } = self;
         let counted = match learners {
             (0, _) => format!("{healthy} of {voters} voters healthy"),
             (all, up) => format!("{healthy} of {voters} voters and {up} of {all} learners healthy"),
@@ -73,6 +90,10 @@ impl ClusterHealth {
             _ if !has_quorum => {
                 "no majority answers the leader, purchases fail: check the network between the peer ports".to_owned()
             }
+            _ if taking < majority => {
+                format!("no majority takes entries, purchases fail: {} more must take them", majority - taking)
+            }
+            _ if writes_blocked => "the leader completes no writes, purchases fail: see its log".to_owned(),
             0 => "survives no failure".to_owned(),
             1 => "survives 1 failure".to_owned(),
             more => format!("survives {more} failures"),
@@ -94,10 +115,11 @@ impl ClusterHealth {
             role: row.role,
             reachable: row.up,
             reachable_by_cluster: row.reachable_by_cluster,
+            healthy: is_healthy(row, view),
             term: row.term.map(|term| term.to_string()),
             applied_index: row.applied.map(|index| index.to_string()),
             trails_leader_by: row.lag(leader_applied).map(|entries| entries.to_string()),
-            version: row.status.as_ref().map(|status| status.version.clone()),
+            version: row.version.clone(),
             uptime_seconds: row.status.as_ref().map(|status| status.uptime_seconds),
             disk_free_bytes: row.status.as_ref().and_then(|status| status.disk_free_bytes),
             disk_bytes: row.status.as_ref().and_then(|status| status.disk_bytes),
@@ -116,6 +138,15 @@ impl ClusterHealth {
             summary: self.summary(),
         }
     }
+}
+
+/// Whether a node counts towards a majority. One that responds here may still be cut off from a working leader.
+fn takes_entries(row: &Row, view: &ClusterView) -> bool {
+    row.is_alive() && row.takes_entries && !(row.lacks_quorum() && has_quorum(view))
+}
+
+fn is_healthy(row: &Row, view: &ClusterView) -> bool {
+    takes_entries(row, view) && !row.is_behind && !row.disk_is_full()
 }
 
 /// Whether a majority answers the leader. When the leader does not respond here, the checks of the others
@@ -150,6 +181,8 @@ struct NodeReport {
     reachable: bool,
     /// It responds to the other nodes.
     reachable_by_cluster: bool,
+    /// It responds, keeps up with the leader, and has room on its disk.
+    healthy: bool,
     term: Option<String>,
     applied_index: Option<String>,
     trails_leader_by: Option<String>,
@@ -168,7 +201,18 @@ mod tests {
 
     fn verdict(healthy: usize, voters: usize, has_leader: bool) -> ClusterHealth {
         let (full, has_quorum, learners, alarms) = (0, true, (0, 0), 0);
-        ClusterHealth { voters, up: healthy, full, healthy, has_leader, has_quorum, learners, alarms }
+        ClusterHealth {
+            voters,
+            up: healthy,
+            full,
+            taking: healthy,
+            healthy,
+            has_leader,
+            has_quorum,
+            writes_blocked: false,
+            learners,
+            alarms,
+        }
     }
 
     fn sentence(healthy: usize, voters: usize, has_leader: bool) -> String {
@@ -208,11 +252,14 @@ mod tests {
             reachable_by_cluster: among_nodes.contains(&id),
             term: None,
             applied: None,
+            version: None,
             status: None,
+            is_behind: false,
+            takes_entries: true,
             alarms: if split.contains(&id) { vec!["quorum: there is none".to_owned()] } else { Vec::new() },
         };
         let (cluster_id, leader) = ("shop".to_owned(), Some("1".to_owned()));
-        ClusterView { cluster_id, leader, term: 4, nodes: ["1", "2", "3"].map(row).into() }
+        ClusterView { cluster_id, leader, term: 4, writes_blocked: false, nodes: ["1", "2", "3"].map(row).into() }
     }
 
     #[test]
@@ -230,6 +277,33 @@ mod tests {
         ] {
             assert_eq!(ClusterHealth::of(&view(up, all, split)).can_decide(), decides, "{up:?} {split:?}");
         }
+    }
+
+    #[test]
+    fn a_voter_that_is_cut_off_from_the_leader_is_not_healthy() {
+        let health = ClusterHealth::of(&view(&["1", "2", "3"], &["1", "2"], &["3"]));
+        assert_eq!(health.summary(), "2 of 3 voters healthy; survives no failure; 1 alarm");
+    }
+
+    #[test]
+    fn a_voter_that_is_behind_is_not_healthy_and_one_that_takes_no_entries_is_part_of_no_majority() {
+        let mut view = view(&["1", "3"], &["1", "3"], &[]);
+        view.nodes[2].is_behind = true;
+        let health = ClusterHealth::of(&view);
+        assert_eq!(
+            (health.summary().as_str(), health.can_decide()),
+            ("1 of 3 voters healthy; survives no failure", true)
+        );
+        view.nodes[2].takes_entries = false;
+        let health = ClusterHealth::of(&view);
+        let summary = "1 of 3 voters healthy; no majority takes entries, purchases fail: 1 more must take them";
+        assert_eq!((health.summary().as_str(), health.can_decide()), (summary, false));
+    }
+
+    #[test]
+    fn a_leader_that_completes_no_writes_sells_nothing() {
+        let blocked = ClusterHealth { writes_blocked: true, ..verdict(3, 3, true) };
+        assert!(!blocked.can_decide() && blocked.survives() == 0 && blocked.summary().contains("purchases fail"));
     }
 
     #[test]

@@ -14,7 +14,7 @@ use health::ClusterHealth;
 const HEADER: [&str; 11] =
     ["NODE", "ADDRESS", "ROLE", "TERM", "APPLIED", "LAG", "DISK FREE", "SNAPSHOT", "CERTIFICATE", "VERSION", "UP"];
 
-/// Exits with 0 while the cluster can sell: a majority of the voters is up, answers its leader and has room on its
+/// Exits with 0 while the cluster can sell: a majority of the voters takes the leader's entries and has room on its
 /// disks. Else with 1, and with 3 when no node responds.
 pub async fn run(context: &Context) -> Result<Exit, CommandError> {
     let view = collect::collect(context).await?;
@@ -56,7 +56,7 @@ fn columns(row: &Row, view: &ClusterView, leader_applied: Option<u64>) -> Vec<St
             .and_then(|status| status.snapshot_age_seconds)
             .map_or_else(unknown, |age| format!("{} ago", duration(age))),
         status.and_then(certificate).unwrap_or_else(unknown),
-        status.map_or_else(unknown, |status| status.version.clone()),
+        row.version.clone().unwrap_or_else(unknown),
         status.map_or_else(unknown, |status| duration(status.uptime_seconds)),
     ]
 }

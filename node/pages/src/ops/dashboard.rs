@@ -7,6 +7,7 @@ use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt};
 use livedrop_proto::rest::admin::{Member, MemberState, Nodes};
 use livedrop_proto::rest::cluster::NodeRole;
+use livedrop_proto::rest::health::ClusterHealth;
 
 use super::chart::Chart;
 use super::monitor::ClusterMonitor;
@@ -19,8 +20,6 @@ use crate::request_context::RequestContext;
 /// The members report once a second, but not at the same moment: a node that lags by no more than this counts as up to
 /// date.
 const SAMPLING_SKEW: u64 = 200;
-/// A node that lags by more entries than this cannot become leader at once.
-const LAG_MAX: u64 = 1_000;
 const EVENTS_SHOWN: usize = 8;
 
 #[derive(Template)]
@@ -42,6 +41,8 @@ struct NodeCard {
     host: String,
     /// Empty for a node that does not respond.
     details: Vec<(&'static str, String)>,
+    /// Each as "name: reason".
+    alarms: Vec<String>,
     action: Option<NodeAction>,
 }
 
@@ -69,12 +70,14 @@ struct Health {
 }
 
 impl Health {
-    fn assess(nodes: &[Member]) -> Self {
+    fn assess(nodes: &[Member], seen: &ClusterHealth) -> Self {
         let voters: Vec<&Member> = nodes.iter().filter(|node| node.role != NodeRole::Learner).collect();
-        let well = voters.iter().filter(|node| is_healthy(node)).count();
+        let well = voters.iter().filter(|node| is_healthy(node, seen)).count();
+        let up = voters.iter().filter(|node| node.said.is_some()).count();
+        let full = voters.iter().filter(|node| node.said.as_ref().is_some_and(|state| state.disk_full)).count();
         let (all, majority) = (voters.len(), voters.len() / 2 + 1);
         let healthy = format!("{well} of {} healthy", format::count(all as u64, "voter"));
-        if well < majority {
+        if up < majority {
             let then = "Purchases fail until a majority of the voters is back. Start the nodes that do not respond.";
             return Health { class: "bad", summary: format!("{healthy}; no majority"), advice: then };
         }
@@ -82,12 +85,24 @@ impl Health {
             let then = "An election is running. Purchases wait for about a second.";
             return Health { class: "low", summary: format!("{healthy}; no leader yet"), advice: then };
         }
-        let spare = well - majority;
+        if all - full < majority {
+            let then = "Purchases fail until a majority of the voters has free disk space.";
+            return Health { class: "bad", summary: format!("{healthy}; too many disks are full"), advice: then };
+        }
+        if seen.writes_blocked {
+            let then =
+                "Purchases fail until the leader and a majority take entries again. See the alarms of the nodes.";
+            return Health { class: "bad", summary: format!("{healthy}; writes do not complete"), advice: then };
+        }
+        let spare = well.saturating_sub(majority);
         let survives = match spare {
             0 => "survives no failure".to_owned(),
             more => format!("survives {}", format::count(more as u64, "failure")),
         };
         let (class, then) = match (well == all, spare) {
+            (true, _) if seen.nodes.iter().any(|node| !node.alarms.is_empty()) => {
+                ("low", "Purchases work, but a node needs attention. See its alarm.")
+            }
             (true, _) if all > 1 => ("good", "All systems are working."),
             (true, _) => ("good", "A single node survives no failure. Add two more."),
             (false, 0) => ("low", "Purchases still work, but the next failure stops them. Bring a node back."),
@@ -97,8 +112,9 @@ impl Health {
     }
 }
 
-fn is_healthy(node: &Member) -> bool {
-    node.said.as_ref().is_some_and(|state| !state.disk_full && state.lag.0 <= LAG_MAX)
+/// A member that has only just joined is not in `seen` yet.
+fn is_healthy(node: &Member, seen: &ClusterHealth) -> bool {
+    node.said.is_some() && seen.node(&node.id).is_none_or(|seen| seen.healthy)
 }
 
 /// `812 MB`, `41 GB`
@@ -110,11 +126,14 @@ fn format_bytes(bytes: u64) -> String {
 }
 
 impl NodeCard {
-    fn new(node: Member) -> Self {
+    fn new(node: Member, seen: &ClusterHealth) -> Self {
         let id = &node.id;
+        let alarms = seen.node(id).map(|seen| seen.alarms.clone()).unwrap_or_default();
+        let is_healthy = is_healthy(&node, seen);
         let (role, action) = match node.role {
             _ if node.said.is_none() => ("Unreachable", None),
             NodeRole::Leader => ("Leader", None),
+            NodeRole::Follower if !is_healthy => ("Follower", None),
             NodeRole::Follower => {
                 let command = format!("livedropctl leader transfer --to {id}");
                 ("Follower", Some(NodeAction { what: "lead", text: "Make leader", command }))
@@ -125,7 +144,7 @@ impl NodeCard {
             }
         };
         let host = node.http.split("://").last().unwrap_or_default().to_owned();
-        NodeCard { role, host, details: node.said.as_ref().map(node_details).unwrap_or_default(), action, node }
+        NodeCard { role, host, details: node.said.as_ref().map(node_details).unwrap_or_default(), alarms, action, node }
     }
 }
 
@@ -155,6 +174,7 @@ fn node_details(state: &MemberState) -> Vec<(&'static str, String)> {
 impl Dashboard {
     pub async fn load(context: &RequestContext, monitor: &ClusterMonitor) -> Result<Self, PageError> {
         let Nodes { nodes } = context.api().get("/v1/admin/nodes").await?;
+        let seen: ClusterHealth = context.api().get("/v1/cluster/health").await?;
         let events = monitor.recent_events(EVENTS_SHOWN).into_iter().map(|event| {
             let at = event.at.to_string();
             EventView { ago: format::ago(context.current_time(), &at), at, what: event.what }
@@ -162,8 +182,8 @@ impl Dashboard {
         Ok(Dashboard {
             frame: context.frame(),
             as_of: context.current_time().strftime("%H:%M:%S UTC").to_string(),
-            health: Health::assess(&nodes),
-            nodes: nodes.into_iter().map(NodeCard::new).collect(),
+            health: Health::assess(&nodes, &seen),
+            nodes: nodes.into_iter().map(|node| NodeCard::new(node, &seen)).collect(),
             charts: monitor.charts(),
             news: events.collect(),
         })
@@ -216,7 +236,7 @@ mod tests {
     fn the_summary_says_how_many_more_voters_may_fail() {
         use NodeRole::{Follower, Leader, Learner};
         let summary = |nodes: &[Member]| {
-            let health = Health::assess(nodes);
+            let health = Health::assess(nodes, &ClusterHealth::default());
             (health.class, health.summary)
         };
         let three = |second, third| [node(1, Leader, true), node(2, Follower, second), node(3, Follower, third)];
@@ -230,12 +250,20 @@ mod tests {
     }
 
     #[test]
-    fn a_node_with_a_full_disk_or_far_behind_is_not_healthy() {
-        let mut full = node(1, NodeRole::Leader, true);
-        full.said.as_mut().expect("the node responds").disk_full = true;
-        let mut behind = node(1, NodeRole::Leader, true);
-        behind.said.as_mut().expect("the node responds").lag = 1_001.into();
-        assert!(!is_healthy(&full) && !is_healthy(&behind));
+    fn a_voter_that_responds_but_takes_no_entries_is_not_healthy() {
+        let mut nodes =
+            [node(1, NodeRole::Leader, true), node(2, NodeRole::Follower, true), node(3, NodeRole::Follower, true)];
+        let stalled =
+            serde_json::json!({"id": "3", "healthy": false, "takes_entries": false, "alarms": ["replication: no"]});
+        let mut seen = ClusterHealth::default();
+        seen.nodes.push(serde_json::from_value(stalled).unwrap());
+        assert_eq!(Health::assess(&nodes, &seen).summary, "2 of 3 voters healthy; survives no failure");
+        let card = NodeCard::new(nodes[2].clone(), &seen);
+        assert!(card.alarms == ["replication: no"] && card.action.is_none());
+        nodes[1].said = None;
+        seen.writes_blocked = true;
+        let health = Health::assess(&nodes, &seen);
+        assert_eq!((health.class, health.summary.as_str()), ("bad", "1 of 3 voters healthy; writes do not complete"));
     }
 
     #[test]

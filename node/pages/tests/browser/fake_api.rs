@@ -574,6 +574,8 @@ async fn respond(api: FakeApi, request: Request) -> Response {
         }
         (_, ["cluster"]) => ok(json!({"cluster_id": "c", "term": "3", "leader": "1", "nodes": [
             {"id": "1", "role": "leader", "http": "http://127.0.0.1:8081", "applied_index": "9", "reachable": true}]})),
+        (_, ["cluster", "health"]) => ok(json!({"cluster_id": "c", "leader": "1", "writes_blocked": false, "nodes": [
+            {"id": "2", "healthy": true, "takes_entries": true, "alarms": ["settings: differs from node 1 in mail.from"]}]})),
         (_, ["", "metrics"]) => "livedrop_event_streams 7\n".into_response(),
         _ if user.is_none() => problem(401, "unauthenticated"),
         (_, ["admin", ..]) if user.as_deref() != Some("ops") => problem(403, "forbidden"),

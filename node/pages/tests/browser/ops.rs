@@ -15,6 +15,7 @@ async fn an_operator_sees_the_fault_tolerance_and_transfers_leadership() {
         dashboard.contains("41 GB free") && dashboard.contains("livedropctl leader transfer --to 2"),
         "{dashboard}"
     );
+    assert!(dashboard.contains("settings: differs from node 1 in mail.from"), "{dashboard}");
     assert!(!dashboard.contains("action=\"/ops/nodes/3/lead\""), "an unreachable node cannot lead");
     let response = ops.submit_form("/ops", "/ops/nodes/2/lead", &[]).await;
     assert_eq!((response.status, response.location()), (StatusCode::SEE_OTHER, "/ops"));
