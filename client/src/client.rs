@@ -312,6 +312,9 @@ impl Client {
         if let Some(key) = request.key {
             builder = builder.header(IDEMPOTENCY_KEY_HEADER, key.as_str());
         }
+        if let Some(media_type) = request.accept {
+            builder = builder.header(http::header::ACCEPT, media_type);
+        }
         if let Some(etag) = request.if_match {
             builder = builder.header(IF_MATCH, etag);
         }

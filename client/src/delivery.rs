@@ -2,10 +2,13 @@
 
 use http::Method;
 use livedrop_proto::rest::List;
-use livedrop_proto::rest::delivery::{Address, NewShipment, Parcel, ParcelsShipped, Receipt, ShipParcels, Shipment};
+use livedrop_proto::rest::delivery::{
+    Address, NewShipment, OrderNames, Parcel, ParcelsShipped, Receipt, ShipParcels, Shipment,
+};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::orders::Order;
 
+use crate::draws::{FILE_MAX, FILE_TIMEOUT};
 use crate::request::{Request, segment};
 use crate::{Client, Error};
 
@@ -40,6 +43,20 @@ impl Client {
     /// Refused with `wrong_status` before the order is paid.
     pub async fn receipt(&self, order: &str) -> Result<Receipt, Error> {
         Ok(self.execute(Request::get(path(order, "receipt"))).await?.body)
+    }
+
+    /// The names that product and seller had when these orders were placed, for at most 100. Orders that this account
+    /// may not read are left out.
+    pub async fn order_names(&self, orders: &[&str]) -> Result<List<OrderNames>, Error> {
+        Ok(self.execute(Request::get("/v1/order_names").with_query("ids", Some(orders.join(",")))).await?.body)
+    }
+
+    /// All that is to be sent for this account's drop, as CSV.
+    pub async fn parcels_csv(&self, drop: &str) -> Result<Vec<u8>, Error> {
+        // Nodes of earlier releases have no `shipments.csv`.
+        let call = Request::get(format!("/v1/drops/{}/shipments", segment(drop)));
+        let call = Request { accept: Some("text/csv"), answer_max: FILE_MAX, ..call };
+        Ok(self.with_longer_timeout(FILE_TIMEOUT).send(call).await?.0.body)
     }
 
     /// One page of what is to be sent for this account's drop, newest order first. It may have fewer entries than

@@ -16,6 +16,8 @@ pub(crate) struct Request<'a> {
     pub body: Option<Vec<u8>>,
     /// Of the body.
     pub media_type: &'static str,
+    /// The media type of the response, if it is not JSON.
+    pub accept: Option<&'static str>,
     pub key: Option<&'a IdempotencyKey>,
     pub if_match: Option<&'a str>,
     /// Safe to send twice.
@@ -35,6 +37,7 @@ impl<'a> Request<'a> {
             query: Vec::new(),
             body: None,
             media_type: "application/json",
+            accept: None,
             key: None,
             if_match: None,
             idempotent: false,

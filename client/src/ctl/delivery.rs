@@ -3,17 +3,16 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use livedrop_proto::input::file::{Entry, PARCEL_COLUMNS, excel_rows, parcels_csv};
+use livedrop_proto::input::file::{Entry, PARCEL_COLUMNS, excel_rows};
 use livedrop_proto::input::{format_timestamp, parse_timestamp};
-use livedrop_proto::rest::List;
 use livedrop_proto::rest::delivery::{
     Address, NewShipment, Parcel, ParcelError, ParcelsShipped, ShipParcels, Shipment,
 };
-use livedrop_proto::rest::list::{LIMIT_MAX, Page};
+use livedrop_proto::rest::list::Page;
 
 use super::batches::{self, EncodingArgs, place_in_file};
 use super::context::Context;
-use super::error::{CommandError, ErrorContext, Exit};
+use super::error::{CommandError, Exit};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
 use super::{catalog, money, order};
@@ -163,14 +162,10 @@ pub async fn parcels(context: &Context, args: ParcelsArgs) -> Result<Exit, Comma
     }
 }
 
-async fn read(context: &Context, drop: &str, page: &Page) -> Result<List<Parcel>, CommandError> {
-    let what = format!("the parcels of {drop} cannot be listed");
-    context.signed_in(&what, async |client| client.parcels(drop, page).await).await
-}
-
 async fn list(context: &Context, drop: &str, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
-    let list = read(context, drop, &page).await?;
+    let what = format!("the parcels of {drop} cannot be listed");
+    let list = context.signed_in(&what, async |client| client.parcels(drop, &page).await).await?;
     let row = |one: &Parcel| {
         let (to, name) = match &one.address {
             Some(address) => (address.country.clone(), address.name.clone()),
@@ -185,20 +180,11 @@ async fn list(context: &Context, drop: &str, page: PageFlags) -> Result<Exit, Co
 }
 
 async fn export(context: &Context, drop: &str, file: &Path) -> Result<Exit, CommandError> {
-    let shown = context.client.drop(drop, None).await.context(format!("the drop {drop} cannot be read"))?.body;
-    let (mut all, mut page) = (Vec::new(), Page { limit: Some(LIMIT_MAX), ..Page::default() });
-    loop {
-        let List { items, next_cursor, .. } = read(context, drop, &page).await?;
-        all.extend(items);
-        match next_cursor {
-            Some(_) => page.cursor = next_cursor,
-            None => break,
-        }
-    }
-    let table = parcels_csv(&shown.product.name, &all, true);
+    let what = format!("the parcels of {drop} cannot be exported");
+    let table = context.signed_in(&what, async |client| client.parcels_csv(drop).await).await?;
     match file.as_os_str() == "-" {
-        true => context.output.bytes(table.as_bytes())?,
-        false => catalog::write(context, file, &excel_rows(table.as_bytes(), true))?,
+        true => context.output.bytes(&table)?,
+        false => catalog::write(context, file, &excel_rows(&table, true))?,
     }
     Ok(Exit::Ok)
 }

@@ -10,6 +10,7 @@ use crate::error_page::PageError;
 use crate::form::Form;
 use crate::format;
 use crate::layout::{Frame, Page};
+use crate::orders::names::NameLookup;
 use crate::pagination::{ListPage, PageParams};
 use crate::product_lookup::{ProductLookup, ProductSummary};
 use crate::request_context::RequestContext;
@@ -40,8 +41,13 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     context.require_account()?;
     let ListPage { items, more } = from.fetch::<Notification>(&context, "/v1/me/notifications", 30, "/inbox").await?;
     let products = ProductLookup::for_drops(&context, items.iter().map(|notice| notice.drop_id.as_str())).await;
+    let order_ids: Vec<&str> = items.iter().filter_map(|notice| notice.order_id.as_deref()).collect();
+    let names = NameLookup::load(&context, &order_ids).await?;
     let view = |notification: &Notification| {
-        let product = products.get(&notification.drop_id);
+        let mut product = products.get(&notification.drop_id);
+        if let Some(order_id) = &notification.order_id {
+            product.name = names.product(order_id, &product.name);
+        }
         NotificationView {
             text: text(describe(&notification.kind)).with("product", name_of(&product)).html(),
             product,

@@ -3,9 +3,7 @@
 use bytes::Bytes;
 use livedrop_domain::orders::Order;
 use livedrop_domain::payments::{Dispute, Payment, Refund, Stage};
-use livedrop_domain::{
-    AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, accounts, drops, products,
-};
+use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::delivery::Receipt;
 use livedrop_proto::rest::orders as shape;
@@ -106,17 +104,14 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
     let drop = drops::get(view, order.drop_id)?;
     let drop = drop.ok_or_else(|| FatalError::new("reading a receipt", format!("{} has no drop", order.id)))?;
     let (_, time_zone) = wording::time_zone(&drop);
+    let seller = names::seller(view, order, &drop)?;
     let terms = drop.terms.unwrap_or_default();
-    let seller = match &terms.seller {
-        Some(seller) => seller.clone(),
-        None => accounts::get(view, drop.creator_id)?.map(|creator| creator.display_name).unwrap_or_default(),
-    };
     let rate = terms.tax_rate(order.shipping.as_ref().and_then(|shipping| shipping.country));
     let kept = money(payment.amount.amount - payment.refunded());
     Ok(Receipt {
         order_id: order.id.to_string(),
         seller,
-        product: products::get(view, order.product_id)?.map(|product| product.name).unwrap_or_default(),
+        product: names::product(view, order)?,
         sku: order.sku.clone(),
         quantity: order.quantity,
         unit_price: format::money(order.unit_price),

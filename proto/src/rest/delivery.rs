@@ -1,7 +1,7 @@
 //! Addresses, parcels and receipts.
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use utoipa::{IntoParams, ToSchema};
 
 use super::Money;
 
@@ -179,4 +179,32 @@ pub struct Receipt {
     /// The tax in what was not refunded; null if the seller has set no rate.
     #[schema(required)]
     pub tax: Option<Money>,
+}
+
+/// `GET /v1/order_names`: the orders whose names are wanted.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ReadOrderNames {
+    /// 1 to 100 order ids, separated by commas.
+    pub ids: String,
+}
+
+/// The names of product and seller when an order was placed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[non_exhaustive]
+pub struct OrderNames {
+    /// `ord_…`
+    pub order_id: String,
+    /// The name of the product.
+    pub product: String,
+    /// The `seller` of the drop, or else the name of its creator.
+    pub seller: String,
+}
+
+impl OrderNames {
+    pub fn new(order_id: String, product: String, seller: String) -> Self {
+        OrderNames { order_id, product, seller }
+    }
 }

@@ -387,8 +387,8 @@ async fn delay(State(node): State<Node>, Json(body): Json<DelayDrop>) -> Respons
     Json(drop_json(&shop)).into_response()
 }
 
-/// All orders with an address that were not sent, in pages of two.
-async fn parcels(State(node): State<Node>, Query(page): Query<Page>) -> Response {
+/// All orders with an address that were not sent, in pages of two or as CSV.
+async fn parcels(State(node): State<Node>, Query(page): Query<Page>, headers: HeaderMap) -> Response {
     let shop = node.shop.lock().unwrap();
     let begin: usize = page.cursor.map_or(0, |cursor| cursor.parse().unwrap());
     let open = shop.addresses.iter().filter(|(order, _)| !shop.shipments.contains_key(*order));
@@ -400,6 +400,9 @@ async fn parcels(State(node): State<Node>, Query(page): Query<Page>) -> Response
         address: Some(address.clone()),
     };
     let mut items: Vec<Parcel> = open.skip(begin).map(parcel).collect();
+    if headers.get(header::ACCEPT).is_some_and(|accepted| accepted == "text/csv") {
+        return livedrop_proto::input::file::parcels_csv("Lamp", &items, true).into_response();
+    }
     let has_more = items.len() > 2;
     items.truncate(2);
     Json(List { items, has_more, next_cursor: has_more.then(|| (begin + 2).to_string()) }).into_response()

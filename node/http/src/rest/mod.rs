@@ -408,6 +408,7 @@ fn routes() -> OpenApiRouter<Rest> {
         .routes(routes!(orders::pay::cancel))
         .routes(routes!(orders::pay::refund))
         .routes(routes!(orders::read::mine))
+        .routes(routes!(orders::names::read))
         .routes(routes!(statements::sold_out))
         .routes(routes!(statements::public_key))
         .routes(routes!(delivery::set_address, delivery::address))

@@ -3,6 +3,7 @@
 //! This file has the purchase, the most latency-sensitive request: its route, the command, and the response. What is done
 //! with an order afterwards is in [`read`] and [`pay`].
 
+pub mod names;
 pub mod pay;
 pub mod read;
 

@@ -24,6 +24,7 @@ const ROUTES: [(Right, &[&str]); 4] = [
             "GET /v1/orders/{id}",
             "GET /v1/orders/{id}/shipments",
             "GET /v1/orders/{id}/receipt",
+            "GET /v1/order_names",
             "GET /v1/drops/{id}/orders",
             "GET /v1/drops/{id}/orders.csv",
             "GET /v1/drops/{id}/stats",

@@ -4,6 +4,7 @@ use askama::Template;
 use axum::extract::Query;
 use livedrop_proto::rest::orders::{Order, OrderStatus};
 
+use super::names::NameLookup;
 use super::show::was_sent;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
@@ -32,8 +33,14 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     context.require_account()?;
     let ListPage { items, more } = from.fetch::<Order>(&context, "/v1/me/orders", 20, "/orders").await?;
     let products = ProductLookup::for_products(&context, items.iter().map(|order| order.product_id.as_str())).await;
+    let ids: Vec<&str> = items.iter().map(|order| order.id.as_str()).collect();
+    let names = NameLookup::load(&context, &ids).await?;
+    let as_ordered = |order: &Order| {
+        let current = products.get(&order.product_id);
+        ProductSummary { name: names.product(&order.id, &current.name), ..current }
+    };
     let line = |order: Order| OrderRow {
-        product: products.get(&order.product_id),
+        product: as_ordered(&order),
         status: match order.status {
             OrderStatus::Confirmed if was_sent(&order) => t("order-sent"),
             status => status_text(status),

@@ -3,6 +3,7 @@
 pub mod countries;
 mod delivery;
 pub mod list;
+pub mod names;
 pub mod receipt;
 pub mod show;
 #[cfg(test)]

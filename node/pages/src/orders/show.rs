@@ -12,6 +12,7 @@ use livedrop_texts::Value;
 use serde::Deserialize;
 
 use super::delivery::Delivery;
+use super::names::NameLookup;
 use super::receipt::has_receipt;
 use super::timeline::{Step, may_be_charged, steps};
 use crate::account::connect::ConnectParams;
@@ -177,11 +178,14 @@ async fn render_page(
     if account.role == Role::Creator && account.id != order.buyer_id {
         return Err(PageError::not_found());
     }
-    let (product, fragment) = tokio::join!(
+    let ids = [order.id.as_str()];
+    let (names, product, fragment) = tokio::join!(
+        NameLookup::load(context, &ids),
         context.api().get::<Product>(format!("/v1/products/{}", order.product_id)),
         OrderFragment::load(context, order.clone()),
     );
     let (product, mut fragment) = (product?, fragment?);
+    let name = names?.product(&order.id, &product.name);
     let form = fragment.delivery.as_mut().and_then(|delivery| delivery.form.as_mut());
     if let Some((form, (typed, wrong))) = form.zip(refused) {
         form.refuse(typed, wrong);
@@ -192,7 +196,7 @@ async fn render_page(
     let reloads = matches!(order.status, OrderStatus::Paying | OrderStatus::Refunding);
     let version = order_version(&order);
     let frame = context.frame();
-    let page = OrderPage { frame, version, name: product.name, picture, order, fragment, reloads, card_script };
+    let page = OrderPage { frame, version, name, picture, order, fragment, reloads, card_script };
     Page::render_with_status(status, &page)
 }
 

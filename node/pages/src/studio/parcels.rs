@@ -16,6 +16,7 @@ use crate::error_page::PageError;
 use crate::form::{Form, refusal};
 use crate::format;
 use crate::layout::{Frame, Page};
+use crate::orders::names::NameLookup;
 use crate::pagination::{ListPage, PageParams};
 use crate::request_context::RequestContext;
 
@@ -60,10 +61,15 @@ struct News {
 struct SlipsPage {
     frame: Frame,
     drop_id: String,
-    name: String,
-    seller: String,
-    rows: Vec<ParcelRow>,
+    slips: Vec<Slip>,
     more: Option<String>,
+}
+
+/// A parcel with the names that its order was placed under.
+struct Slip {
+    row: ParcelRow,
+    product: String,
+    seller: String,
 }
 
 /// What the form of a parcel calls the API's fields.
@@ -201,12 +207,14 @@ pub async fn show_slips(
         from.fetch_filtered::<Parcel>(&context, &list, SLIPS, &address),
     );
     let (drop, ListPage { items, more }) = (drop?, parcels?);
-    Page::render(&SlipsPage {
-        frame: context.frame(),
-        drop_id: drop.id,
-        name: drop.product.name,
-        seller: drop.seller.unwrap_or_else(|| account.display_name.clone()),
-        rows: items.into_iter().map(|parcel| ParcelRow::new(parcel, None)).collect(),
-        more,
-    })
+    let order_ids: Vec<&str> = items.iter().map(|parcel| parcel.order_id.as_str()).collect();
+    let names = NameLookup::load(&context, &order_ids).await?;
+    let seller = drop.seller.as_ref().unwrap_or(&account.display_name);
+    let slip = |parcel: Parcel| Slip {
+        product: names.product(&parcel.order_id, &drop.product.name),
+        seller: names.seller(&parcel.order_id, seller),
+        row: ParcelRow::new(parcel, None),
+    };
+    let slips = items.into_iter().map(slip).collect();
+    Page::render(&SlipsPage { frame: context.frame(), drop_id: drop.id, slips, more })
 }

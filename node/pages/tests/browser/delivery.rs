@@ -255,3 +255,21 @@ async fn a_receipt_names_seller_tax_and_refund() {
         assert!(page.contains(text), "{text} in\n{page}");
     }
 }
+
+#[tokio::test]
+async fn orders_and_slips_have_the_names_of_the_day_of_purchase() {
+    let api = shop_with_parcels();
+    *api.order.lock().unwrap() = Some(parcel_order(OrderStatus::Confirmed, Some("DE")));
+    *api.address.lock().unwrap() = Some(address());
+    api.replacements.lock().unwrap().extend([
+        ("\"product\":\"Ceramic Moon Lamp\"", "\"product\":\"Former Lamp\""),
+        ("\"seller\":\"Mira\"", "\"seller\":\"Former Atelier\""),
+    ]);
+    let mut ada = Browser::signed_in(&api, "ada").await;
+    for address in ["/orders", "/orders/ord_1"] {
+        let page = ada.get(address).await.text;
+        assert!(page.contains("Former Lamp") && !page.contains("Ceramic Moon Lamp"), "{page}");
+    }
+    let slips = Browser::signed_in(&api, "mira").await.get("/studio/drops/drp_live/slips").await.text;
+    assert!(slips.contains("Former Lamp") && slips.contains("Former Atelier"), "{slips}");
+}

@@ -754,6 +754,9 @@ async fn respond(api: FakeApi, request: Request) -> Response {
         }
         (_, ["orders", _, "shipments"]) => list(api.shipments.lock().unwrap().clone()),
         (_, ["orders", _, "receipt"]) => ok(receipt()),
+        (_, ["order_names"]) => {
+            list(vec![json!({"order_id": "ord_1", "product": "Ceramic Moon Lamp", "seller": "Mira"})])
+        }
         (_, ["me", "orders"]) => list(api.order.lock().unwrap().iter().cloned().collect()),
         (_, ["orders", _]) => api.order.lock().unwrap().clone().map_or_else(|| problem(404, "not_found"), ok),
         (&Method::GET, ["webhook_endpoints"]) => list(Vec::<()>::new()),

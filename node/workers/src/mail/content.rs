@@ -8,7 +8,7 @@ use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Broadcast, Channel, InvitationStatus, Kind, Mail};
 use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::shipping::{self, SealedAddress};
-use livedrop_domain::{AccountId, FatalError, InvitationId, Timestamp, View, payments, products};
+use livedrop_domain::{AccountId, FatalError, InvitationId, Timestamp, View, names, payments, products};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::Money;
 use livedrop_texts::{Language, Text, TimeStyle, decimal, t, text};
@@ -283,10 +283,8 @@ fn former_address(
 }
 
 fn about_order(view: &dyn View, kind: Kind, order: &Order, now: Timestamp) -> Result<Option<MailContent>, FatalError> {
-    let (Some(product), Some(drop)) = (products::get(view, order.product_id)?, drops::get(view, order.drop_id)?) else {
-        return Ok(None);
-    };
-    let product = name(&product.name);
+    let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
+    let product = name(&names::product(view, order)?);
     let payment = payments::get(view, order.id)?;
     let done = payment.iter().flat_map(|payment| &payment.refunds).filter(|refund| refund.done_at.is_some());
     let is_by_bank = done.max_by_key(|refund| refund.done_at).is_some_and(payments::Refund::is_by_bank);

@@ -5,7 +5,7 @@ use http::HeaderMap;
 use livedrop_domain::drops::Drop;
 use livedrop_domain::orders::{self, Order, Position, Status};
 use livedrop_domain::shipping::{self, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
-use livedrop_domain::{AccountId, DropId, FatalError, View, drops, products};
+use livedrop_domain::{AccountId, DropId, FatalError, View, drops, names};
 use livedrop_proto::input::InputError;
 use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, parcels_csv};
 use livedrop_proto::rest;
@@ -24,8 +24,8 @@ use super::super::response::ApiResponse;
 use super::super::validation::ERRORS_MAX;
 use super::super::{body, consistency};
 use super::orders::{CHUNK_ORDERS, csv_response, wants_csv};
+use super::parse_id;
 use super::status::ensure_owner;
-use super::{load_product, parse_id};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::format;
 
@@ -60,15 +60,14 @@ pub async fn list(
             true => Default::default(),
             false => to_send(view, id, paged.request.after, paged.request.limit)?,
         };
-        let product = products::get(view, drop.product_id)?.map(|product| product.name).unwrap_or_default();
-        Ok(Some((drop, product, page)))
+        Ok(Some((drop, page)))
     };
     // A parcel must not be sent twice, nor after a refund, because this node lags.
     let read = paged.read_latest(&rest, get).await?;
-    let (drop, product, (found, next)) = read.value.ok_or_else(|| Problem::not_found("drop"))?;
+    let (drop, (found, next)) = read.value.ok_or_else(|| Problem::not_found("drop"))?;
     ensure_owner(Some(drop), creator_id)?;
     if as_table {
-        return Ok(csv(&rest, id, product).at(read.index));
+        return Ok(csv(&rest, id).at(read.index));
     }
     Ok(paged.respond_until(parcel_shapes(&rest, found).await?, next).at(read.index))
 }
@@ -91,9 +90,8 @@ pub async fn export(
     rest.require_version(3)?;
     let id = parse_id(&id)?;
     let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, |view| drops::get(view, id)).await?;
-    let drop = ensure_owner(read.value, creator_id)?;
-    let product = load_product(&rest, drop.product_id).await?;
-    Ok(csv(&rest, id, product.name).at(read.index))
+    ensure_owner(read.value, creator_id)?;
+    Ok(csv(&rest, id).at(read.index))
 }
 
 type OrderToSend = (Order, Option<StoredAddress>);
@@ -159,13 +157,23 @@ async fn parcel_shapes(rest: &Rest, orders: Vec<OrderToSend>) -> Result<Vec<shap
     Ok(parcels)
 }
 
-fn csv(rest: &Rest, drop: DropId, product: String) -> ApiResponse {
+fn csv(rest: &Rest, drop: DropId) -> ApiResponse {
     let rest = rest.clone();
     csv_response(format!("{drop}-parcels.csv"), move |after| {
-        let (rest, product) = (rest.clone(), product.clone());
+        let rest = rest.clone();
         async move {
-            let (found, next) = read_state(&*rest.backend, |view| to_send(view, drop, after, CHUNK_ORDERS))?.value;
-            let rows = parcels_csv(&product, &parcel_shapes(&rest, found).await?, after.is_none());
+            let read = read_state(&*rest.backend, |view| {
+                let (found, next) = to_send(view, drop, after, CHUNK_ORDERS)?;
+                let products = found.iter().map(|(order, _)| names::product(view, order));
+                let products = products.collect::<Result<Vec<_>, FatalError>>()?;
+                Ok((found, products, next))
+            })?;
+            let (found, products, next) = read.value;
+            // The header, before the first chunk.
+            let mut rows = parcels_csv("", &[], after.is_none());
+            for (parcel, product) in parcel_shapes(&rest, found).await?.into_iter().zip(products) {
+                rows += &parcels_csv(&product, &[parcel], false);
+            }
             Ok::<_, Problem>((rows, next))
         }
     })

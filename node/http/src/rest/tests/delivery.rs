@@ -313,3 +313,35 @@ async fn parcels_wait_for_the_upgrade_of_every_node() {
     withdraw.token(&creator).send().await.expect_problem(409, "wrong_status");
     node.get("/v1/me/address").token(&creator).send().await.expect_problem(409, "wrong_status");
 }
+
+#[tokio::test]
+async fn receipts_and_tables_keep_the_names_of_the_day_of_purchase() {
+    let node = Node::new();
+    node.backend.activate_version(4);
+    let terms = json!({"stock": 9, "ships_to": [{"country": "DE", "postage": euros(490)}]});
+    let shop = Fixture::selling(node, terms).await;
+    let early = shop.paid_parcel("early").await;
+    let product = format!("/v1/products/{}", shop.order(&early).await["product_id"].as_str().expect("it has one"));
+    let rename = shop.node.call("PATCH", &product).json(json!({"name": "Banner"})).header("if-match", "*");
+    rename.token(&shop.creator).send().await.expect(200);
+    let rename = shop.node.call("PATCH", "/v1/me").json(json!({"display_name": "Lovelace"}));
+    rename.token(&shop.creator).send().await.expect(200);
+    let late = shop.paid_parcel("late").await;
+
+    let table = shop.get(&format!("/v1/drops/{}/shipments.csv", shop.drop), &shop.creator).await.expect(200).text;
+    for (order, product, seller) in [(&early, "Poster", "ada"), (&late, "Banner", "Lovelace")] {
+        let receipt = shop.get(&format!("/v1/orders/{order}/receipt"), &shop.buyer).await.expect(200).json();
+        assert_eq!((&receipt["product"], &receipt["seller"]), (&json!(product), &json!(seller)));
+        assert!(table.lines().any(|row| row.contains(order.as_str()) && row.contains(product)), "{table}");
+    }
+    let names = format!("/v1/order_names?ids={late},{early}");
+    for reader in [&shop.buyer, &shop.creator] {
+        let found = shop.get(&names, reader).await.expect(200).json();
+        assert_eq!([items(&found, "product"), items(&found, "seller")], [["Banner", "Poster"], ["Lovelace", "ada"]]);
+    }
+    let stranger = shop.node.account("mallory", "buyer").await;
+    assert_eq!(shop.get(&names, &stranger).await.expect(200).json()["items"], json!([]));
+    for wrong in ["none".to_owned(), [early.as_str(); 101].join(",")] {
+        shop.get(&format!("/v1/order_names?ids={wrong}"), &shop.buyer).await.expect_invalid_fields(&["ids"]);
+    }
+}

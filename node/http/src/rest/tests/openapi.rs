@@ -136,6 +136,7 @@ const ROUTES: [&str; 171] = [
     "POST /v1/orders/{id}/shipments",
     "GET /v1/orders/{id}/shipments",
     "GET /v1/orders/{id}/receipt",
+    "GET /v1/order_names",
     "POST /v1/webhooks/stripe",
     "POST /v1/webhook_endpoints",
     "GET /v1/webhook_endpoints",

@@ -99,6 +99,7 @@ fn request(route: &str, thing: &str, world: &Fixture) -> Request {
     let path = path.replace("{delivery}", "7-0").replace("{size}", "160");
     let path = match route {
         "GET /v1/orders" => format!("{path}?idempotency_key=first-order"),
+        "GET /v1/order_names" => format!("{path}?ids={}", world.order),
         "GET /v1/search/suggest" => format!("{path}?q=post"),
         "GET /v1/drops/{id}/line" => format!("{path}?statement=none"),
         _ => path.replace("{code}", "sold_out"),

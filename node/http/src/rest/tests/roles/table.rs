@@ -96,6 +96,7 @@ pub const TABLE: &[Row] = &[
     row("POST /v1/orders/{id}/pay", "401 202 404 404 404", "401 404 404 404 404"),
     row("POST /v1/orders/{id}/cancel", "401 200 404 404 404", "401 404 404 404 404"),
     row("POST /v1/orders/{id}/refund", "401 403 409 404 409", "401 403 404 404 404"),
+    row("GET /v1/order_names", "401 200 200 200 200", ""),
     row("GET /v1/me/orders", "401 200 200 200 200", ""),
     row("PUT /v1/orders/{id}/address", "401 200 404 404 404", "401 404 404 404 404"),
     // The order is not paid.

@@ -1,0 +1,34 @@
+//! Looks up the names that product and seller had when orders were placed.
+
+use std::collections::BTreeMap;
+
+use livedrop_proto::rest::List;
+use livedrop_proto::rest::delivery::OrderNames;
+use livedrop_proto::rest::list::LIMIT_MAX;
+
+use crate::error_page::PageError;
+use crate::request_context::RequestContext;
+
+/// The names of orders by their ids.
+pub struct NameLookup(BTreeMap<String, OrderNames>);
+
+impl NameLookup {
+    pub async fn load(context: &RequestContext, order_ids: &[&str]) -> Result<Self, PageError> {
+        let mut found = BTreeMap::new();
+        for ids in order_ids.chunks(LIMIT_MAX as usize) {
+            let names: List<OrderNames> = context.api().get(format!("/v1/order_names?ids={}", ids.join(","))).await?;
+            found.extend(names.items.into_iter().map(|names| (names.order_id.clone(), names)));
+        }
+        Ok(NameLookup(found))
+    }
+
+    /// The name of the product of an order, or `current` if the order was not found.
+    pub fn product(&self, order_id: &str, current: &str) -> String {
+        self.0.get(order_id).map_or(current, |names| names.product.as_str()).to_owned()
+    }
+
+    /// The seller of an order, or `current` if the order was not found.
+    pub fn seller(&self, order_id: &str, current: &str) -> String {
+        self.0.get(order_id).map_or(current, |names| names.seller.as_str()).to_owned()
+    }
+}
