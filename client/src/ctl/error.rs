@@ -10,6 +10,10 @@ use crate::Error;
 use crate::response::PROXY_ERROR_CODE;
 use crate::tls_failure::TlsFailure;
 
+/// The advice after an unknown outcome.
+const MAY_BE_APPLIED: &str =
+    "it may have been applied: check before you repeat it. A purchase is safe to repeat with the same --key";
+
 /// The exit codes, as documented in `--help`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Exit {
@@ -117,10 +121,7 @@ fn explain(error: &Error) -> (Exit, String, String) {
             let todo = "check that the nodes run and that --endpoints names them (`livedropctl status`)";
             (Exit::Unreachable, error.to_string(), advice(todo))
         }
-        Error::Unanswered { .. } => {
-            let todo = "it may have been applied: check before you repeat it. A purchase is safe to repeat with the same --key";
-            (Exit::Failed, error.to_string(), advice(todo))
-        }
+        Error::Unanswered { .. } => (Exit::Failed, error.to_string(), advice(MAY_BE_APPLIED)),
         Error::Unreadable { .. } => {
             (Exit::Failed, error.to_string(), advice("use a livedropctl of the same version as the nodes"))
         }
@@ -151,10 +152,11 @@ fn exit_of(status: u16, code: &str) -> Exit {
     }
 }
 
+/// No advice says that nothing was changed: a command may have made other requests before the one that failed.
 fn advice_on(code: &str, status: u16) -> &'static str {
     match (code, status) {
-        (code::NO_QUORUM, _) => "start more nodes (`livedropctl status`), then repeat; nothing was changed",
-        (code::OUTCOME_UNKNOWN, _) => "repeat it with the same --key to learn the outcome",
+        (code::NO_QUORUM, _) => "start more nodes (`livedropctl status`), then repeat",
+        (code::OUTCOME_UNKNOWN, _) => MAY_BE_APPLIED,
         (code::UNAUTHENTICATED, _) => "run `livedropctl login`, or use a valid --token-file",
         (code::BAD_CREDENTIALS, _) => "check the address, and the password or the code",
         (code::SIGN_IN_AGAIN, _) => "run `livedropctl login`, then repeat it",
@@ -173,7 +175,7 @@ fn advice_on(code: &str, status: u16) -> &'static str {
         (code::PICTURES_FULL, _) => "take pictures off products; they are removed a day later",
         (code::CHANGED_SINCE, _) => "read the current version, then repeat",
         (code::TOO_MANY_REQUESTS, _) => "wait a little, then repeat",
-        (code::OVERLOADED | code::STOPPING | code::BEHIND, _) => "wait a little, then repeat; nothing was changed",
+        (code::OVERLOADED | code::STOPPING | code::BEHIND, _) => "wait a little, then repeat",
         (PROXY_ERROR_CODE, 500..) => {
             "check the proxy in front of the nodes, or connect to the nodes directly (--endpoints); a write may have been applied"
         }

@@ -1,4 +1,6 @@
-//! Errors and their pages: what happened, whether anything was done, and what to do next.
+//! Errors and their pages: what happened, and what to do next.
+//!
+//! They say nothing about money: a request that fails cannot know what an earlier one has charged.
 
 use askama::Template;
 use axum::response::{IntoResponse, Response};
@@ -40,6 +42,9 @@ const LABELS: [(&str, &str); 4] = [
     ("ends_at", "schedule-the-end"),
 ];
 
+/// How soon the page of an order that could not be read is loaded again, in seconds.
+const ORDER_RELOAD_S: u32 = 5;
+
 #[derive(Template)]
 #[template(path = "error.html")]
 struct ErrorPage {
@@ -50,6 +55,8 @@ struct ErrorPage {
     again: bool,
     /// Whether it helps to reload the page, which sends a form as it was. A link would lead to an empty one.
     reload: bool,
+    /// After how many seconds the browser loads the page again.
+    refresh_s: Option<u32>,
     /// Where to sign in before the reload.
     sign_in: Option<&'static str>,
     /// Whether the page is one for operators, who can ask the cluster otherwise.
@@ -166,13 +173,17 @@ impl PageError {
             let request_id = context.api().request_id();
             tracing::error!(request_id, %why, "a page could not be rendered");
         }
-        let (title, detail) = self.title_and_detail();
+        let is_busy = self.is_busy();
+        let order_title = unread_order_title(context).filter(|_| is_busy);
+        let (title, detail) = match order_title {
+            Some(title) => (title.to_owned(), t("page-error-order-detail").to_owned()),
+            None => self.title_and_detail(),
+        };
         let request_id = match &self {
             PageError::Refused(problem) if problem.status >= 500 => Some(problem.request_id.clone()),
             PageError::Internal(_) => context.api().request_id(),
             _ => None,
         };
-        let is_busy = self.is_busy();
         let page = ErrorPage {
             frame: context.frame(),
             title,
@@ -180,11 +191,22 @@ impl PageError {
             again: is_busy && !context.is_form(),
             // The detail of an unknown outcome says so, and more.
             reload: is_busy && context.is_form() && self.code() != Some(code::OUTCOME_UNKNOWN),
+            refresh_s: order_title.map(|_| ORDER_RELOAD_S),
             sign_in: None,
             is_for_operators: is_busy && context.address().starts_with("/ops"),
             request_id,
         };
         page.respond(self.status())
+    }
+}
+
+/// The title of the error page if the request reads orders. Their buyer may just have paid, and must not pay again.
+fn unread_order_title(context: &RequestContext) -> Option<&'static str> {
+    match context.address().split('?').next() {
+        _ if context.is_form() => None,
+        Some("/orders") => Some(t("page-error-orders")),
+        Some(path) if path.starts_with("/orders/") => Some(t("page-error-order")),
+        _ => None,
     }
 }
 
@@ -203,6 +225,7 @@ impl ErrorPage {
             detail: t("page-error-sign-in-detail").to_owned(),
             again: false,
             reload: false,
+            refresh_s: None,
             sign_in: Some("/sign-in?next=/studio"),
             is_for_operators: false,
             request_id: None,
@@ -224,7 +247,6 @@ fn describe_problem(problem: &Problem) -> (String, String) {
             (t("page-error-busy"), t("page-error-busy-detail"))
         }
         code::OUTCOME_UNKNOWN => (t("page-error-unknown"), t("page-error-unknown-detail")),
-        code::GATEWAY_UNAVAILABLE => (t("page-error-payments"), t("page-error-payments-detail")),
         code::SOLD_OUT => (t("page-error-sold-out"), t("page-error-sold-out-detail")),
         code::LIMIT_REACHED => (t("page-error-limit"), t("page-error-limit-detail")),
         code::EMAIL_NOT_VERIFIED => (t("page-error-unconfirmed"), t("page-error-unconfirmed-detail")),

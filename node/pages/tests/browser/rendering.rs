@@ -364,8 +364,28 @@ async fn errors_are_explained_with_the_request_id() {
     *api.failure.lock().unwrap() = Some((503, "no_quorum"));
     let busy = browser.get("/").await;
     assert_eq!(busy.status, StatusCode::SERVICE_UNAVAILABLE);
-    assert!(busy.text.contains("nothing was charged") && busy.text.contains("req_test"), "{}", busy.text);
+    assert!(!busy.text.contains("charged") && busy.text.contains("req_test"), "{}", busy.text);
     assert!(busy.text.contains(">Try again</a>"), "{}", busy.text);
+}
+
+#[tokio::test]
+async fn an_order_that_cannot_be_read_denies_no_payment_and_reloads() {
+    let api = FakeApi::new();
+    *api.order.lock().unwrap() = Some(order(OrderStatus::Confirmed));
+    let mut ada = Browser::signed_in(&api, "ada").await;
+    for failure in [(503, "no_quorum"), (503, "overloaded"), (503, "behind"), (500, "internal"), (429, "rate_limited")]
+    {
+        *api.failure.lock().unwrap() = Some(failure);
+        for address in ["/orders/ord_1", "/orders/ord_1/receipt", "/orders?cursor=older"] {
+            let page = ada.get(address).await.text;
+            for text in ["We can&#39;t show your order", "Please don&#39;t pay again", "http-equiv=\"refresh\""] {
+                assert!(page.contains(text), "{failure:?}: {text} in\n{page}");
+            }
+        }
+        // An earlier try of the same form may have been charged, and a refresh would not send it again.
+        let page = ada.post("/orders/ord_1/pay", &[]).await.text;
+        assert!(!page.contains("charged") && !page.contains("http-equiv"), "{page}");
+    }
 }
 
 #[tokio::test]

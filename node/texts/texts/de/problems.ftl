@@ -153,11 +153,12 @@ detail-no-refusal = Einen solchen abgelehnten Kauf gibt es nicht.
 detail-no-request = Mit diesem Schlüssel wurde keine Anfrage verarbeitet.
 detail-nothing-here = Unter diesem Pfad gibt es nichts.
 detail-logged = Der Fehler wurde mit der ID der Anfrage protokolliert.
-detail-no-quorum = Keine Mehrheit der Server antwortet. Nichts wurde geändert.
-detail-disk-full = Die Festplatten zu vieler Server sind voll. Nichts wurde geändert.
-detail-outcome-unknown = Vielleicht wurde die Änderung gemacht. Wiederhole die Anfrage, um es herauszufinden.
-detail-overloaded = Zu viele Anfragen warten. Nichts wurde geändert.
-detail-sign-in-line = Viele andere melden sich auch gerade an. Nichts wurde geändert.
+detail-no-quorum = Keine Mehrheit der Server antwortet. Diese Anfrage hat nichts geändert.
+detail-disk-full = Die Festplatten zu vieler Server sind voll. Diese Anfrage hat nichts geändert.
+detail-outcome-unknown = Vielleicht wurde die Änderung gemacht. Prüfe das, bevor du die Anfrage wiederholst, oder wiederhole sie mit demselben Idempotency-Key, wenn sie einen annimmt.
+detail-unfinished = Die Änderung wurde ganz oder teilweise gemacht, aber dieser Server konnte die Anfrage nicht abschließen. Lies den aktuellen Stand, bevor du sie wiederholst.
+detail-overloaded = Zu viele Anfragen warten. Diese Anfrage hat nichts geändert.
+detail-sign-in-line = Viele andere melden sich auch gerade an. Diese Anfrage hat nichts geändert.
 detail-key-reused = Der Schlüssel wurde mit einem anderen Inhalt verwendet.
 
 ## Konten und Anmeldung.
@@ -246,6 +247,7 @@ detail-drop-opens = Der Drop startet am { DATETIME($at) }.
 detail-drop-paused = Der Drop ist pausiert.
 detail-drop-ended = Der Drop ist beendet.
 detail-ledger-later = Das Bestandsbuch wird veröffentlicht, sobald der Drop beendet ist.
+detail-no-ledger = Dieser Drop hat kein Bestandsbuch: Er wurde angelegt, bevor der Shop eines führte.
 
 ## Bestellungen, Warteliste und Verlosungen.
 
@@ -289,6 +291,7 @@ detail-event-rejected = Das Ereignis wurde abgelehnt: { $why }.
 detail-no-stripe = Diesen Webhook gibt es nicht: Dieser Shop rechnet nicht über Stripe ab.
 detail-order-no-parcel = Für diese Bestellung wird kein Paket verschickt.
 detail-order-sent = Die Bestellung ist schon verschickt.
+detail-address-key = Der Schlüssel, mit dem die Adresse verschlüsselt wurde, ist gerade abgelaufen. Sende die Adresse noch einmal.
 detail-address-later = Der Creator sieht die Adresse, sobald die Bestellung bezahlt ist.
 detail-parcel-refused =
     { $why ->
@@ -404,6 +407,7 @@ field-items = passt nicht: Es müssen 1 bis { $most } Varianten sein
 field-variant = muss eine Variante des Drops sein
 field-variant-needed = muss eine Variante des Drops sein, und ist nötig, wenn es mehrere gibt
 field-variant-several = ist nötig, wenn der Drop mehrere Varianten hat
+field-stock-full = ist zu groß: Eine Variante hat höchstens { $most } Stück, reservierte und verkaufte eingeschlossen
 field-ends-at = muss nach dem Start und in der Zukunft liegen
 field-future = muss in der Zukunft liegen
 field-draw-needed = ist für eine Verlosung nötig

@@ -396,7 +396,7 @@ line-stopped = Lädt diese Seite nicht mehr? <a href="/sign-in?next={ $next }">M
 line-moment = Ein paar Sekunden.
 line-seconds = Etwa { $count } Sekunden.
 line-minutes = Etwa { $count } Minuten.
-line-busy = Im Shop ist gerade viel los. Es wurde nichts geändert.
+line-busy = Der Shop kann gerade nicht antworten.
 line-go-on = Weiter
 line-try-again = Erneut versuchen
 

@@ -138,11 +138,12 @@ detail-no-refusal = There is no such refused purchase.
 detail-no-request = There is no such processed request with this key.
 detail-nothing-here = There is nothing at this path.
 detail-logged = The error was logged with the request id.
-detail-no-quorum = No majority of the nodes responds. Nothing was changed.
-detail-disk-full = The disks of too many nodes are full. Nothing was changed.
-detail-outcome-unknown = The change may have been made. Repeat the request to find out.
-detail-overloaded = Too many requests are waiting. Nothing was changed.
-detail-sign-in-line = Many others sign in, too. Nothing was changed.
+detail-no-quorum = No majority of the nodes responds. This request changed nothing.
+detail-disk-full = The disks of too many nodes are full. This request changed nothing.
+detail-outcome-unknown = The change may have been made. Check before you repeat the request, or repeat it with the same Idempotency-Key if it takes one.
+detail-unfinished = The change was made in whole or in part, but this node could not finish the request. Read the current state before you repeat it.
+detail-overloaded = Too many requests are waiting. This request changed nothing.
+detail-sign-in-line = Many others sign in, too. This request changed nothing.
 detail-key-reused = The key was used with another body.
 
 ## Accounts and signing in.
@@ -223,6 +224,7 @@ detail-drop-opens = The drop opens at { $at }.
 detail-drop-paused = The drop is paused.
 detail-drop-ended = The drop has ended.
 detail-ledger-later = The ledger is published when the drop is over.
+detail-no-ledger = This drop has no ledger: it was created before the shop kept ledgers.
 
 ## Orders, the waiting list and draws.
 
@@ -256,6 +258,7 @@ detail-event-rejected = The event was rejected: { $why }.
 detail-no-stripe = There is no such webhook: Stripe is not the gateway of this shop.
 detail-order-no-parcel = The order needs no parcel.
 detail-order-sent = The order was sent already.
+detail-address-key = The key that encrypted the address has just expired. Send the address again.
 detail-address-later = The creator can read the address once the order is paid.
 detail-parcel-refused =
     { $why ->
@@ -367,6 +370,7 @@ field-items = must be 1 to { $most } variants
 field-variant = must be a variant of the drop
 field-variant-needed = must be a variant of the drop, and is required if there are several
 field-variant-several = is required if the drop has several variants
+field-stock-full = is too large: a variant has at most { NUMBER($most, useGrouping: "false") } units, including those that are held or sold
 field-ends-at = must be later than the start and later than now
 field-future = must be later than now
 field-draw-needed = is required for a draw

@@ -395,7 +395,7 @@ line-stopped = Has this page stopped loading? <a href="/sign-in?next={ $next }">
 line-moment = A few seconds.
 line-seconds = About { $count } seconds.
 line-minutes = About { $count } minutes.
-line-busy = The shop is busy. Nothing was changed.
+line-busy = The shop can't respond right now.
 line-go-on = Go on
 line-try-again = Try again
 

@@ -153,11 +153,12 @@ detail-no-refusal = No se ha rechazado ninguna compra así.
 detail-no-request = No se ha procesado ninguna solicitud con esta clave.
 detail-nothing-here = No hay nada en esta ruta.
 detail-logged = El error se ha registrado con el número de la solicitud.
-detail-no-quorum = No responde una mayoría de los servidores. No se ha cambiado nada.
-detail-disk-full = Los discos de demasiados servidores están llenos. No se ha cambiado nada.
-detail-outcome-unknown = Puede que el cambio se haya hecho. Repite la solicitud para saberlo.
-detail-overloaded = Hay demasiadas solicitudes en espera. No se ha cambiado nada.
-detail-sign-in-line = Mucha gente está iniciando sesión ahora. No se ha cambiado nada.
+detail-no-quorum = No responde una mayoría de los servidores. Esta solicitud no ha cambiado nada.
+detail-disk-full = Los discos de demasiados servidores están llenos. Esta solicitud no ha cambiado nada.
+detail-outcome-unknown = Puede que el cambio se haya hecho. Compruébalo antes de repetir la solicitud, o repítela con la misma Idempotency-Key si la admite.
+detail-unfinished = El cambio se ha hecho del todo o en parte, pero este servidor no ha podido terminar la solicitud. Consulta el estado actual antes de repetirla.
+detail-overloaded = Hay demasiadas solicitudes en espera. Esta solicitud no ha cambiado nada.
+detail-sign-in-line = Mucha gente está iniciando sesión ahora. Esta solicitud no ha cambiado nada.
 detail-key-reused = La clave se usó con otro contenido.
 
 ## Cuentas e inicio de sesión.
@@ -246,6 +247,7 @@ detail-drop-opens = El drop empieza el { DATETIME($at) }.
 detail-drop-paused = El drop está en pausa.
 detail-drop-ended = El drop ha terminado.
 detail-ledger-later = El registro de existencias se publica cuando el drop ha terminado.
+detail-no-ledger = Este drop no tiene registro de existencias: se creó antes de que la tienda los llevara.
 
 ## Pedidos, lista de espera y sorteos.
 
@@ -289,6 +291,7 @@ detail-event-rejected = El evento se ha rechazado: { $why }.
 detail-no-stripe = Este webhook no existe: esta tienda no cobra con Stripe.
 detail-order-no-parcel = Este pedido no necesita paquete.
 detail-order-sent = El pedido ya se ha enviado.
+detail-address-key = La clave con la que se cifró la dirección acaba de caducar. Envía la dirección otra vez.
 detail-address-later = El creador podrá leer la dirección cuando el pedido esté pagado.
 detail-parcel-refused =
     { $why ->
@@ -404,6 +407,7 @@ field-items = debe tener de 1 a { $most } variantes
 field-variant = debe ser una variante del drop
 field-variant-needed = debe ser una variante del drop, y es obligatorio si hay varias
 field-variant-several = es obligatorio si el drop tiene varias variantes
+field-stock-full = supera el límite: una variante tiene como máximo { $most } unidades, incluidas las reservadas y las vendidas
 field-ends-at = debe ser posterior al inicio y estar en el futuro
 field-future = debe estar en el futuro
 field-draw-needed = es obligatorio para un sorteo

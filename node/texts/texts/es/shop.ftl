@@ -450,7 +450,7 @@ line-stopped = ¿Esta página ha dejado de cargar? <a href="/sign-in?next={ $nex
 line-moment = Unos segundos.
 line-seconds = Unos { $count } segundos.
 line-minutes = Unos { $count } minutos.
-line-busy = Hay mucha gente en la tienda. No se ha cambiado nada.
+line-busy = La tienda no puede responder ahora mismo.
 line-go-on = Continuar
 line-try-again = Reintentar
 

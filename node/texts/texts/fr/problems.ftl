@@ -154,11 +154,12 @@ detail-no-refusal = Aucun achat de ce genre n'a été refusé.
 detail-no-request = Aucune requête n'a été traitée avec cette clé.
 detail-nothing-here = Il n'y a rien à cette adresse.
 detail-logged = L'erreur a été enregistrée avec l'identifiant de la requête.
-detail-no-quorum = Trop peu de serveurs répondent. Rien n'a été modifié.
-detail-disk-full = Trop de serveurs ont leurs disques pleins. Rien n'a été modifié.
-detail-outcome-unknown = La modification a peut-être été faite. Répétez la requête pour le savoir.
-detail-overloaded = Trop de requêtes attendent. Rien n'a été modifié.
-detail-sign-in-line = Beaucoup d'autres personnes se connectent aussi. Rien n'a été modifié.
+detail-no-quorum = Trop peu de serveurs répondent. Cette requête n'a rien modifié.
+detail-disk-full = Trop de serveurs ont leurs disques pleins. Cette requête n'a rien modifié.
+detail-outcome-unknown = La modification a peut-être été faite. Vérifiez avant de répéter la requête, ou répétez-la avec la même Idempotency-Key si elle en accepte une.
+detail-unfinished = La modification a été faite en tout ou en partie, mais ce serveur n'a pas pu terminer la requête. Consultez l'état actuel avant de la répéter.
+detail-overloaded = Trop de requêtes attendent. Cette requête n'a rien modifié.
+detail-sign-in-line = Beaucoup d'autres personnes se connectent aussi. Cette requête n'a rien modifié.
 detail-key-reused = La clé a servi avec un autre contenu.
 
 ## Les comptes et la connexion.
@@ -247,6 +248,7 @@ detail-drop-opens = Le drop ouvre le { DATETIME($at) }.
 detail-drop-paused = Le drop est en pause.
 detail-drop-ended = Le drop est terminé.
 detail-ledger-later = Le registre du stock est publié une fois le drop terminé.
+detail-no-ledger = Ce drop n'a pas de registre du stock : il a été créé avant que la boutique en tienne.
 
 ## Les commandes, la liste d'attente et les tirages au sort.
 
@@ -290,6 +292,7 @@ detail-event-rejected = L'événement a été refusé : { $why }.
 detail-no-stripe = Ce webhook n'existe pas : cette boutique n'encaisse pas avec Stripe.
 detail-order-no-parcel = Cette commande n'a pas besoin de colis.
 detail-order-sent = La commande est déjà expédiée.
+detail-address-key = La clé qui a chiffré l'adresse vient d'expirer. Renvoyez l'adresse.
 detail-address-later = Le créateur peut lire l'adresse une fois la commande payée.
 detail-parcel-refused =
     { $why ->
@@ -405,6 +408,7 @@ field-items = dépasse le nombre de variantes permis : de 1 à { $most }
 field-variant = doit être une variante du drop
 field-variant-needed = doit être une variante du drop, et est obligatoire s'il y en a plusieurs
 field-variant-several = est obligatoire si le drop a plusieurs variantes
+field-stock-full = dépasse la limite : une variante compte au plus { $most } unités, y compris celles qui sont réservées ou vendues
 field-ends-at = doit être après le début et dans le futur
 field-future = doit être dans le futur
 field-draw-needed = est obligatoire pour un tirage au sort

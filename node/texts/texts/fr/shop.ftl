@@ -425,7 +425,7 @@ line-stopped = Cette page ne charge plus ? <a href="/sign-in?next={ $next }">Re
 line-moment = Quelques secondes.
 line-seconds = Environ { $count } secondes.
 line-minutes = Environ { $count } minutes.
-line-busy = La boutique est très sollicitée. Rien n'a été modifié.
+line-busy = La boutique ne peut pas répondre pour le moment.
 line-go-on = Continuer
 line-try-again = Réessayer
 
