@@ -45,7 +45,16 @@ pub async fn wait_until_fresh(
     Ok(())
 }
 
-/// Reads the state after this node has applied `index`, the index of its own proposal.
+/// Reads the result of a change that the request has made at `index`.
+pub async fn read_own_change<T>(
+    rest: &Rest,
+    index: u64,
+    f: impl FnOnce(&dyn View) -> Result<T, FatalError>,
+) -> Result<Versioned<T>, Problem> {
+    read_after(rest, index, f).await.map_err(Problem::after_change)
+}
+
+/// Reads the state after this node has applied `index`.
 pub async fn read_after<T>(
     rest: &Rest,
     index: u64,

@@ -61,7 +61,7 @@ pub async fn set_address(
     }
     match into_reply(Ok(outcome))? {
         (AnyReply::Shipping(Reply::AddressSet(order)), index) => {
-            let payment = consistency::read_after(&rest, index, |view| payments::get(view, order_id)).await?.value;
+            let payment = consistency::read_own_change(&rest, index, |view| payments::get(view, order_id)).await?.value;
             Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
         }
         (other, _) => Err(Problem::unexpected(&other)),
@@ -148,7 +148,7 @@ pub async fn ship(
             return Err(Problem::new(&error_codes::WRONG_STATUS, detail).at(index));
         }
     }
-    let sent = consistency::read_after(&rest, index, |view| shipping::shipments(view, order_id)).await?;
+    let sent = consistency::read_own_change(&rest, index, |view| shipping::shipments(view, order_id)).await?;
     Ok(shipments_response(sent.value).at(index))
 }
 

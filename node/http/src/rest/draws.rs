@@ -73,7 +73,7 @@ pub async fn enter(
     let enter = Enter { drop_id, alias, account_id, sku: body.sku, quantity, order_id, is_verified, is_returning };
     match rest.propose(&context.request_id, Command::Enter(enter)).await? {
         (Reply::Draws(draws::Reply::Entered(_)), index) => {
-            let read = consistency::read_after(&rest, index, |view| load_entry(view, drop_id, alias)).await?;
+            let read = consistency::read_own_change(&rest, index, |view| load_entry(view, drop_id, alias)).await?;
             entry_response(&rest, drop_id, alias, read).await
         }
         (other, _) => Err(Problem::unexpected(&other)),

@@ -166,7 +166,7 @@ pub async fn propose_idempotent_as(
     match outcome.result {
         Ok(reply) => Ok((reply, CommitInfo { index: outcome.index, replayed: outcome.replayed })),
         Err(rejection) => {
-            let problem = Problem::from(rejection).at(outcome.index);
+            let problem = rest.explain(Problem::from(rejection).at(outcome.index));
             Err(match outcome.replayed {
                 true => problem.with(REPLAYED, HeaderValue::from_static("true")),
                 false => problem,

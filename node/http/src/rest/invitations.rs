@@ -83,9 +83,10 @@ pub async fn invite(
     let strangers = find_strangers(&rest, creator_id, &addresses).await?;
     summary.known += (addresses.len() - strangers.len()) as u32;
     let mut index = rest.backend.applied();
-    for strangers in strangers.chunks(COMMAND_PEOPLE) {
-        let people = new_invitations(&rest, strangers).await?;
-        match rest.propose(&context.request_id, Command::Invite(Invite { creator_id, people })).await? {
+    for (part, strangers) in strangers.chunks(COMMAND_PEOPLE).enumerate() {
+        let failed = |problem: Problem| if part == 0 { problem } else { problem.after_change() };
+        let people = new_invitations(&rest, strangers).await.map_err(failed)?;
+        match rest.propose(&context.request_id, Command::Invite(Invite { creator_id, people })).await.map_err(failed)? {
             (Reply::Messaging(messaging::Reply::Invited { added, known }), applied) => {
                 summary.invited += added;
                 summary.known += known;
@@ -155,10 +156,10 @@ pub async fn answer(
         (other, _) => return Err(Problem::unexpected(&other)),
     };
     if let Some(id) = account_id
-        && !consistency::read_after(&rest, index, |view| accounts::is_email_verified(view, id)).await?.value
+        && !consistency::read_own_change(&rest, index, |view| accounts::is_email_verified(view, id)).await?.value
     {
         // A stranger may have opened the account. The page behind this link shows whose it is.
-        propose_mail(&rest, &context, id, Kind::VerifyEmail, None).await?;
+        propose_mail(&rest, &context, id, Kind::VerifyEmail, None).await.map_err(Problem::after_change)?;
     }
     Ok(ApiResponse::no_content().at(index))
 }

@@ -288,7 +288,12 @@ impl Rest {
         let (span, command) = (request_id.span, command.into());
         let request_id = request_id.as_str().to_owned();
         let request = Request { request_id, idempotency: None, command, operator: by };
-        into_reply(self.backend.proposer().propose_traced(request, span).await)
+        into_reply(self.backend.proposer().propose_traced(request, span).await).map_err(|problem| self.explain(problem))
+    }
+
+    /// Adds to a rejection what depends on the state version.
+    fn explain(&self, problem: Problem) -> Problem {
+        if self.is_upgraded() { problem } else { problem.before_upgrade() }
     }
 }
 

@@ -47,6 +47,8 @@ struct Inner {
     /// The log index of the rejection.
     index: Option<u64>,
     headers: Vec<(HeaderName, HeaderValue)>,
+    /// If the state machine rejected a field without naming it: the field that it is before state version 3.
+    bad_field: Option<&'static str>,
 }
 
 impl Problem {
@@ -62,6 +64,7 @@ impl Problem {
             retry_after: matches!(code.status, 429 | 503).then_some(1),
             index: None,
             headers: Vec::new(),
+            bad_field: None,
         }))
     }
 
@@ -106,6 +109,31 @@ impl Problem {
     pub fn add_detail(mut self, sentence: impl Into<Text>) -> Self {
         self.0.addition = Some(sentence.into());
         self
+    }
+
+    /// For a failure after the request has changed something. All other 503s promise that it has not, and clients repeat
+    /// them without a key.
+    pub fn after_change(self) -> Self {
+        match self.0.code.status {
+            503 => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-unfinished")),
+            _ => self,
+        }
+    }
+
+    /// Names the cause if the state machine rejected a field without naming it. Other problems stay as they are.
+    pub fn explain_bad_field(mut self, pointer: &str, detail: Text) -> Self {
+        if self.0.bad_field.is_some() {
+            self.0.errors = vec![InvalidField { pointer: pointer.into(), detail }];
+        }
+        self
+    }
+
+    /// Before state version 3 the state machine counts bytes, and so rejects texts that passed validation.
+    pub fn before_upgrade(self) -> Self {
+        match self.0.bad_field {
+            Some(pointer) => self.explain_bad_field(pointer, text("field-too-long-until-upgraded")),
+            None => self,
+        }
     }
 
     pub fn at(mut self, index: u64) -> Self {
@@ -336,7 +364,7 @@ fn account(rejection: accounts::Rejection) -> Problem {
         EmailTaken => Problem::new(&error_codes::EMAIL_TAKEN, text("detail-email-taken")),
         AccountNotFound => Problem::unauthenticated(text("detail-account-gone")),
         SessionEnded => Problem::unauthenticated(text("detail-session-ended")),
-        BadField => too_long_until_upgraded("/display_name"),
+        BadField => bad_field("/display_name"),
         Disabled => super::accounts::account_disabled(),
         ChangedSince => Problem::new(&error_codes::ACCOUNT_CHANGED, text("detail-account-changed")),
         KeyNotFound => Problem::not_found("key"),
@@ -364,9 +392,11 @@ pub fn day(at: Timestamp) -> Value {
     Value::Time(at.to_zoned(jiff::tz::TimeZone::UTC), TimeStyle::Day)
 }
 
-/// All other limits are validated before the command is proposed.
-fn too_long_until_upgraded(pointer: &str) -> Problem {
-    Problem::field(pointer, text("field-too-long-until-upgraded"))
+/// `pointer` is for [`Problem::before_upgrade`].
+fn bad_field(pointer: &'static str) -> Problem {
+    let mut problem = out_of_range();
+    problem.0.bad_field = Some(pointer);
+    problem
 }
 
 fn product(rejection: products::Rejection) -> Problem {
@@ -376,7 +406,7 @@ fn product(rejection: products::Rejection) -> Problem {
         NotFound => Problem::not_found("product"),
         Changed { version } => changed_since(version),
         Retired => Problem::new(&error_codes::PRODUCT_RETIRED, text("detail-product-retired")),
-        BadField => too_long_until_upgraded(""),
+        BadField => bad_field(""),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-product-unknown")),
         PictureNotFound => picture_not_found("/pictures"),
     }
@@ -409,7 +439,7 @@ fn drop(rejection: drops::Rejection) -> Problem {
         }
         UnknownSku => Problem::field("/sku", text("field-variant")),
         EndsTooEarly => Problem::field("/ends_at", text("field-ends-at")),
-        BadField => too_long_until_upgraded("/items"),
+        BadField => bad_field("/items"),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-drop-unknown")),
         ChangedSince { version } => changed_since(version),
         LimitNotRaised { limit: 0 } => Problem::field("/per_customer_limit", text("field-limit-not-now")),
@@ -545,7 +575,7 @@ fn parcel(rejection: shipping::Rejection) -> Problem {
         OtherCountry { country } => {
             Problem::field("/country", text("field-country-stays").with("country", country.to_string()))
         }
-        KeyDestroyed => Problem::from(Overloaded),
+        KeyDestroyed => Problem::new(&error_codes::OVERLOADED, text("detail-address-key")),
         BadField => out_of_range(),
     }
 }

@@ -209,15 +209,18 @@ pub async fn late_purchase(
     };
     let Statement { log_index, at, sku, .. } = statement;
     let get = |view: &dyn View| {
-        if drops::get(view, drop_id)?.is_none_or(|drop| drop.has_ledger != Some(true)) {
-            return Ok(None);
+        match drops::get(view, drop_id)? {
+            None => return Ok(Err(Problem::not_found("drop"))),
+            Some(drop) if drop.has_ledger != Some(true) => return Ok(Err(Problem::missing("detail-no-ledger"))),
+            Some(_) => {}
         }
         let item = drops::stock(view, drop_id)?.0.iter().position(|item| Some(&item.sku) == sku.as_ref());
         let item = item.and_then(|item| u16::try_from(item).ok());
-        item.map(|item| orders::late_purchase(view, drop_id, item, log_index.0)).transpose()
+        let late = item.map(|item| orders::late_purchase(view, drop_id, item, log_index.0)).transpose()?;
+        Ok(late.ok_or_else(|| Problem::field("statement", text("field-statement"))))
     };
     let read = consistency::read_after(&rest, log_index.0, get).await?;
-    let late = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
+    let late = read.value.map_err(|problem| problem.at(read.index))?;
     let late = LatePurchase {
         asked: Moment { log_index, at },
         last: late.last.map(|(index, at)| Moment { log_index: index.into(), at: Some(format::time(at)) }),

@@ -52,7 +52,8 @@ pub async fn join(
         return Err(Problem::unexpected(&reply));
     }
     // The position, or an offer that was made meanwhile, is read from the state.
-    let read = consistency::read_after(&rest, index, |view| read_place_or_order(view, drop_id, account_id)).await?;
+    let read =
+        consistency::read_own_change(&rest, index, |view| read_place_or_order(view, drop_id, account_id)).await?;
     let place = read.value.ok_or_else(|| not_waiting().at(read.index))?;
     Ok(ApiResponse::ok(&place).at(read.index))
 }

@@ -50,11 +50,14 @@ pub async fn read(
 ) -> Result<ApiResponse, Problem> {
     let id = parse_id(&id)?;
     let get = |view: &dyn View| {
-        let Some(drop) = drops::get(view, id)?.filter(|drop| drop.has_ledger == Some(true)) else { return Ok(None) };
+        let Some(drop) = drops::get(view, id)? else { return Ok(None) };
         Ok(Some((drops::stock(view, id)?, drop)))
     };
     let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
     let (stock, drop) = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
+    if drop.has_ledger != Some(true) {
+        return Err(Problem::missing("detail-no-ledger").at(read.index));
+    }
     if drop.stage() != Stage::Ended {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-ledger-later")).at(read.index));
     }

@@ -286,7 +286,8 @@ async fn record(
             parcels.push(parcel);
             places.push(place);
         }
-        let (results, applied) = propose_parcels(rest, context, creator_id, parcels).await?;
+        let failed = |problem: Problem| if summary.shipped == 0 { problem } else { problem.after_change() };
+        let (results, applied) = propose_parcels(rest, context, creator_id, parcels).await.map_err(failed)?;
         index = applied;
         for (result, (place, order_id)) in results.into_iter().zip(places) {
             match result {

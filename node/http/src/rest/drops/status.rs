@@ -39,7 +39,10 @@ pub async fn restock(
     let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
     let sku = given_or_only_sku(&rest, drop_id, body.sku).await?;
     let command = drops::Command::Restock(drops::Restock { drop_id, creator_id, sku, quantity });
-    drop_response(&rest, idempotency.propose(&rest, &context, creator_id, command).await?).await
+    // Not checked before: the repetition of a restock that has reached the limit must get its first response.
+    let too_many =
+        |problem: Problem| problem.explain_bad_field("/quantity", text("field-stock-full").with("most", STOCK_MAX));
+    drop_response(&rest, idempotency.propose(&rest, &context, creator_id, command).await.map_err(too_many)?).await
 }
 
 /// Take available units of a variant off sale.
@@ -189,7 +192,7 @@ pub async fn propose_change(
 async fn drop_response(rest: &Rest, committed: (Reply, CommitInfo)) -> Result<ApiResponse, Problem> {
     match committed {
         (Reply::Drops(drops::Reply::Changed(drop, stock)), at) => {
-            let product = load_product(rest, drop.product_id).await?;
+            let product = load_product(rest, drop.product_id).await.map_err(Problem::after_change)?;
             let draw = match drop.draw {
                 Some(_) => {
                     // The change is made. After an error it would be made again, so a node that lags answers with older

@@ -408,3 +408,43 @@ async fn the_unrouted_drop_response_equals_the_routed_one() {
         }
     }
 }
+
+#[tokio::test]
+async fn a_restock_past_the_limit_names_the_quantity_and_the_limit() {
+    for version in [2, 4] {
+        let node = Node::new();
+        node.backend.activate_version(version);
+        let creator = node.account("ada", "creator").await;
+        let drop = node.drop(&creator, json!({"stock": 999_999_999})).await;
+        let restock = |key: &str, quantity: u64| {
+            let call = node.post(&format!("/v1/drops/{drop}/restock"), json!({"quantity": quantity}));
+            call.token(&creator).header("idempotency-key", key).send()
+        };
+        let refused = restock("a", 2).await.expect_problem(422, "invalid_request");
+        let error = &refused["errors"][0];
+        assert_eq!(error["pointer"], "/quantity");
+        assert!(error["detail"].as_str().is_some_and(|detail| detail.contains("at most 1000000000 units")), "{error}");
+        restock("b", 1).await.expect(200);
+    }
+}
+
+#[tokio::test]
+async fn a_drop_from_before_ledgers_says_that_it_has_none() {
+    let node = Node::new();
+    let creator = node.account("ada", "creator").await;
+    let drop = node.drop(&creator, json!({"stock": 1})).await;
+    node.backend.activate_version(3);
+    let missing = node.get(&format!("/v1/drops/{drop}/ledger")).send().await.expect_problem(404, "not_found");
+    assert_eq!(missing["detail"], "This drop has no ledger: it was created before the shop kept ledgers.");
+}
+
+#[tokio::test]
+async fn a_change_whose_result_cannot_be_read_is_not_reported_as_failed() {
+    let node = Node::new();
+    let (creator, buyer) = (node.account("ada", "creator").await, node.account("eve", "buyer").await);
+    let drop = node.drop(&creator, json!({"stock": 1})).await;
+    node.buy(&creator, &drop, 1, "last").send().await.expect(201);
+    let late = node.falling_behind();
+    let join = late.call("PUT", &format!("/v1/drops/{drop}/waitlist")).json(json!({})).token(&buyer);
+    join.send().await.expect_problem(503, "outcome_unknown");
+}
