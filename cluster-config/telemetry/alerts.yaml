@@ -11,6 +11,13 @@ groups:
         annotations:
           summary: No node knows a leader with a majority, so no order can be decided
           action: "`livedropctl status` names the nodes that do not answer; bring a majority of the voters back"
+      - alert: LivedropWritesBlocked
+        expr: max(livedrop_raft_writes_blocked) == 1
+        for: 10s
+        labels: {severity: page}
+        annotations:
+          summary: "The leader has a quorum, but its writes do not complete, so nothing can be sold"
+          action: "`livedropctl status` names the voters that take no entries; see their logs and disks, then restart or replace them"
       - alert: LivedropNodeDown
         expr: up{job="livedrop"} == 0
         for: 1m
@@ -18,6 +25,21 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer; the cluster may survive no other failure"
           action: "`livedropctl status` says how many failures are left; start the node, or replace it"
+      - alert: LivedropNodeUnhealthy
+        expr: max by (peer) (livedrop_member_healthy) == 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Node {{ $labels.peer }} does not keep up with the leader; if it votes, the cluster survives one failure less"
+          action: "`livedropctl status` says why, and how many failures the cluster survives; restart or replace the node"
+      - alert: LivedropSettingsDiffer
+        # Nodes differ for some minutes while a change is rolled out.
+        expr: max by (peer) (livedrop_member_differing_options) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Node {{ $labels.peer }} differs from the others in options that must be the same on every node"
+          action: "`livedropctl status` names the options; correct the configuration and restart the node"
       - alert: LivedropErrors
         expr: >-
           sum(rate(livedrop_http_requests_total{status="5xx"}[1m]))

@@ -66,3 +66,49 @@ tests:
             exp_annotations:
               summary: "A payment has waited for the gateway for 20m 0s"
               action: "look at the gateway's own status; `livedropctl payments audit` tells what is open"
+  - name: a voter that takes no entries is named across a change of leader, and a second failure pages
+    interval: 10s
+    input_series:
+      - series: 'livedrop_member_healthy{instance="a",peer="2"}'
+        values: 1 0 0 1x3 stale
+      - series: 'livedrop_member_healthy{instance="a",peer="3"}'
+        values: 1 1 1 0x3 stale
+      - series: 'livedrop_member_healthy{instance="b",peer="3"}'
+        values: _x7 0x20
+      - series: 'livedrop_raft_writes_blocked{instance="b"}'
+        values: _x7 0x8 1x10
+    alert_rule_test:
+      - {eval_time: 70s, alertname: LivedropNodeUnhealthy, exp_alerts: []}
+      - eval_time: 100s
+        alertname: LivedropNodeUnhealthy
+        exp_alerts:
+          - exp_labels: {severity: ticket, peer: "3"}
+            exp_annotations:
+              summary: "Node 3 does not keep up with the leader; if it votes, the cluster survives one failure less"
+              action: "`livedropctl status` says why, and how many failures the cluster survives; restart or replace the node"
+      - {eval_time: 2m, alertname: LivedropWritesBlocked, exp_alerts: []}
+      - eval_time: 3m
+        alertname: LivedropWritesBlocked
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations:
+              summary: "The leader has a quorum, but its writes do not complete, so nothing can be sold"
+              action: "`livedropctl status` names the voters that take no entries; see their logs and disks, then restart or replace them"
+  - name: a node that keeps other settings is named, and one that differs during a rolling restart is not
+    interval: 1m
+    input_series:
+      - series: 'livedrop_member_differing_options{instance="a",peer="1"}'
+        values: 0 2x4 0x15
+      - series: 'livedrop_member_differing_options{instance="a",peer="4"}'
+        values: 3x20
+      - series: 'livedrop_member_differing_options{instance="b",peer="4"}'
+        values: 3x20
+    alert_rule_test:
+      - {eval_time: 5m, alertname: LivedropSettingsDiffer, exp_alerts: []}
+      - eval_time: 12m
+        alertname: LivedropSettingsDiffer
+        exp_alerts:
+          - exp_labels: {severity: ticket, peer: "4"}
+            exp_annotations:
+              summary: "Node 4 differs from the others in options that must be the same on every node"
+              action: "`livedropctl status` names the options; correct the configuration and restart the node"
