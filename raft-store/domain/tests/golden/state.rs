@@ -10,8 +10,8 @@ use livedrop_domain::payments::{self, Pay, PlaceAndPay, Report};
 use livedrop_domain::restore_marker::RestoreMarker;
 use livedrop_domain::scheduler::Tick;
 use livedrop_domain::{
-    Applied, Command, DropId, Idempotency, MemView, OrderId, Request, WebhookId, WriteBuffer, apply, cdn, codec,
-    event_log, follows, idempotency_record, members, notifications, products, restore_marker, sandbox, webhooks,
+    Applied, Command, DropId, Idempotency, MemView, OrderId, ProductId, Request, WebhookId, WriteBuffer, apply, cdn,
+    codec, event_log, follows, idempotency_record, members, notifications, products, restore_marker, sandbox, webhooks,
 };
 
 use crate::tests::golden::file::{check_bytes, hex};
@@ -23,8 +23,8 @@ const HOUR_MS: u64 = 60 * 60 * 1_000;
 
 /// Entries that together write every kind of row: everything else; a partial tick an hour later; payments; waitlists; a
 /// disabled account; trimming and backfill; members; parcels; messages; pictures; a draw; its closing; what people manage
-/// themselves; passkeys; a closed account.
-fn entries() -> [Vec<u8>; 15] {
+/// themselves; passkeys; a closed account; former names and a release.
+fn entries() -> [Vec<u8>; 16] {
     let buyer = accounts::Register {
         account_id: BUYER,
         email: "bo@example.com".into(),
@@ -87,7 +87,38 @@ fn entries() -> [Vec<u8>; 15] {
         golden::accounts::log_entry(),
         golden::accounts::second_factor_entry(),
         golden::accounts::closing_entry(),
+        renaming_entry(),
     ]
+}
+
+/// Under state version 4 a creator buys a product, renames it and the account, and is disabled.
+fn renaming_entry() -> Vec<u8> {
+    /// Entries are applied from index 7 on.
+    const INDEX: u64 = 22;
+    let (creator_id, product_id, drop_id) = (values::CREATOR, ProductId::from_u128(0x02b9), DropId::from_u128(0x03c9));
+    let schedule = Schedule { drop_id, product_id, starts_at: None, ends_at: None, ..values::schedule() };
+    let place = PlaceOrder { order_id: OrderId::from_u128(0x04f9), buyer_id: creator_id, drop_id, ..values::place() };
+    let rename = products::Edit {
+        product_id,
+        expected_version: INDEX,
+        name: Some("Lantern".into()),
+        pictures: None,
+        ..values::edit_with_pictures()
+    };
+    let rename_creator = accounts::Edit { account_id: creator_id, display_name: Some("Ada L.".into()), language: None };
+    let mut entry = BatchBuilder::new();
+    for command in [
+        members::Command::ActivateVersion(members::ActivateVersion { version: 4 }).into(),
+        products::Command::Create(products::Create { product_id, ..values::create() }).into(),
+        drops::Command::Schedule(schedule).into(),
+        orders::Command::Place(place).into(),
+        products::Command::Edit(rename).into(),
+        accounts::Command::Edit(rename_creator).into(),
+        accounts::Command::Disable(accounts::Disable { account_id: creator_id }).into(),
+    ] {
+        entry.push(&request(command, None));
+    }
+    entry.finish(NOW.after_ms(13 * HOUR_MS))
 }
 
 /// Trims the audit trail and backfills missing rows.
@@ -165,14 +196,14 @@ fn shop(entries_applied: usize) -> (MemView, Vec<Applied>) {
 fn entries_keep_their_bytes() {
     let first = ["everything", "an hour later", "payments", "waiting lines", "taken away", "tidied"];
     let later = ["nodes", "parcels", "messages", "pictures", "a draw", "its closing", "own accounts", "passkeys"];
-    let names = first.into_iter().chain(later).chain(["a closed account"]).map(str::to_string);
+    let names = first.into_iter().chain(later).chain(["a closed account", "former names"]).map(str::to_string);
     check_bytes("entries.txt", names.zip(entries()).collect());
 }
 
 #[test]
 fn hashes_stay_what_they_are() {
     let hash = |applied: &Applied| (format!("after entry {}", applied.index), applied.hash.to_vec());
-    check_bytes("hashes.txt", shop(15).1.iter().map(hash).collect());
+    check_bytes("hashes.txt", shop(16).1.iter().map(hash).collect());
 }
 
 #[test]
@@ -192,6 +223,8 @@ fn rows_of_a_shop_keep_their_keys_and_bytes() {
     let mut own_accounts = rows(&shop(13).0);
     let mut passkeys = rows(&shop(14).0);
     let mut closed_account = rows(&shop(15).0);
+    let mut former_names = rows(&shop(16).0);
+    former_names.retain(|row| !closed_account.contains(row));
     closed_account.retain(|row| !passkeys.contains(row));
     passkeys.retain(|row| !own_accounts.contains(row));
     own_accounts.retain(|row| !closed_draws.contains(row));
@@ -219,6 +252,7 @@ fn rows_of_a_shop_keep_their_keys_and_bytes() {
     check_bytes("rows-of-own-accounts.txt", own_accounts);
     check_bytes("rows-of-passkeys.txt", passkeys);
     check_bytes("rows-of-a-closed-account.txt", closed_account);
+    check_bytes("rows-of-former-names.txt", former_names);
 }
 
 /// No index refers to these rows: with another key, a cluster would lose its state version and its restore marker.
