@@ -101,6 +101,7 @@ drop-ends-in = endet in { $time }
 # { $time } counts down, as "04:12", or is "4 days".
 drop-opens-in = Start: noch { $time }
 drop-paused = Pausiert
+drop-paused-note = Dieser Drop ist pausiert. Was für dich reserviert ist, bleibt es auch.
 drop-resumes = es geht bald weiter
 drop-sold-out = Ausverkauft
 drop-held-by-others = { $count } noch reserviert, vielleicht wird etwas frei
@@ -140,7 +141,6 @@ drop-open-in-studio = Im Studio öffnen
 drop-wrong-code = Das ist nicht der Code dieses Drops.
 drop-why = Warum?
 drop-send-link = Neuen Link schicken
-drop-paused-by = <bdi>{ $creator }</bdi> hat diesen Drop pausiert. Was für dich reserviert ist, bleibt es auch.
 
 ## Die Warteliste
 

@@ -102,6 +102,7 @@ drop-ends-in = ends in { $time }
 # { $time } counts down, as "04:12", or is "4 days".
 drop-opens-in = Opens in { $time }
 drop-paused = Paused
+drop-paused-note = This drop is paused. Items in your checkout stay held.
 drop-resumes = sales will resume soon
 drop-sold-out = Sold out
 drop-held-by-others = { $count } in checkout may become available again
@@ -141,7 +142,6 @@ drop-open-in-studio = Open in the studio
 drop-wrong-code = This is not the code of this drop.
 drop-why = Why?
 drop-send-link = Send the link again
-drop-paused-by = <bdi>{ $creator }</bdi> has paused this drop. Items in your checkout stay held.
 
 ## The waiting list
 

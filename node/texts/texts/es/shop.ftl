@@ -104,6 +104,7 @@ drop-ends-in = termina en { $time }
 # { $time } counts down, as "04:12", or is "4 days".
 drop-opens-in = Empieza en { $time }
 drop-paused = En pausa
+drop-paused-note = Este drop está en pausa. Las unidades que estás pagando siguen reservadas.
 drop-resumes = vuelve pronto a la venta
 drop-sold-out = Agotado
 drop-held-by-others =
@@ -170,7 +171,6 @@ drop-open-in-studio = Abrir en el estudio
 drop-wrong-code = Este no es el código de este drop.
 drop-why = ¿Por qué?
 drop-send-link = Enviar el enlace otra vez
-drop-paused-by = <bdi>{ $creator }</bdi> ha puesto este drop en pausa. Las unidades que estás pagando siguen reservadas.
 
 ## La lista de espera
 

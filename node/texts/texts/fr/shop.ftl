@@ -106,6 +106,7 @@ drop-ends-in = fin dans { $time }
 # { $time } counts down, as "04:12", or is "4 days".
 drop-opens-in = Ouverture dans { $time }
 drop-paused = En pause
+drop-paused-note = Ce drop est en pause. Ce que vous êtes en train de payer reste réservé.
 drop-resumes = la vente reprend bientôt
 drop-sold-out = Épuisé
 drop-held-by-others =
@@ -157,7 +158,6 @@ drop-open-in-studio = Ouvrir dans le studio
 drop-wrong-code = Ce n'est pas le code de ce drop.
 drop-why = Pourquoi ?
 drop-send-link = Renvoyer le lien
-drop-paused-by = <bdi>{ $creator }</bdi> a mis ce drop en pause. Ce que vous êtes en train de payer reste réservé.
 
 ## La liste d'attente
 
