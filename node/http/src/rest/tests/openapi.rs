@@ -9,7 +9,7 @@ use super::super::error_codes;
 use super::Node;
 
 /// All operations.
-const ROUTES: [&str; 171] = [
+const ROUTES: [&str; 173] = [
     "POST /v1/accounts",
     "GET /v1/me",
     "PATCH /v1/me",
