@@ -61,6 +61,33 @@ pub struct NodeConfig {
     pub cdn: Cdn,
     pub log: Log,
     pub telemetry: Telemetry,
+    /// Not an option.
+    #[serde(skip)]
+    pub sources: Sources,
+}
+
+/// Where options come from, as far as that changes what a node does.
+#[derive(Clone, Copy, Debug)]
+pub struct Sources {
+    pub gateway: GatewaySource,
+}
+
+/// Configurations with the same values are equal, wherever the values come from.
+impl PartialEq for Sources {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+/// Where `payments.gateway` comes from. A shop that uses Stripe does not return to the sandbox by a forgotten setting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GatewaySource {
+    /// The default; there is no configuration file.
+    NoFile,
+    /// The default; the configuration file names no gateway.
+    OmittedInFile,
+    /// The file, the environment or a flag names it.
+    Named,
 }
 
 impl NodeConfig {
@@ -133,15 +160,24 @@ impl NodeConfig {
         environment: impl Iterator<Item = (String, String)>,
         flags: Flags,
     ) -> Result<Self, ConfigErrors> {
-        let mut layers = Layers::default();
-        if let Some((name, text)) = file {
-            layers.add_file(name, text);
-        }
-        layers.add_environment(environment);
-        layers.add_flags(flags);
+        let environment: Vec<(String, String)> = environment.collect();
+        let layers = || {
+            let mut layers = Layers::default();
+            if let Some((name, text)) = file {
+                layers.add_file(name, text);
+            }
+            layers.add_environment(environment.iter().cloned());
+            layers.add_flags(flags.clone());
+            layers
+        };
+        let gateway = match (layers().take("payments.gateway"), file) {
+            (Some(_), _) => GatewaySource::Named,
+            (None, Some(_)) => GatewaySource::OmittedInFile,
+            (None, None) => GatewaySource::NoFile,
+        };
 
-        let mut reader = Parser::new(layers);
-        let (config, complete) = Self::read(&mut reader);
+        let mut reader = Parser::new(layers());
+        let (config, complete) = Self::read(&mut reader, Sources { gateway });
         let mut conflicts = cross_checks::check(&config);
         if complete {
             conflicts.extend(cross_checks::listeners(&config));
@@ -152,7 +188,7 @@ impl NodeConfig {
 
     /// Reads every section. Returns whether the cluster and this node's entry in it are valid. If they are not, which
     /// is reported already, placeholders make it possible to validate the other sections.
-    fn read(reader: &mut Parser) -> (Self, bool) {
+    fn read(reader: &mut Parser, sources: Sources) -> (Self, bool) {
         let cluster = Cluster::read(reader);
         let own = Node::read(reader, cluster.as_ref());
         let complete = cluster.is_some() && own.is_some();
@@ -181,6 +217,7 @@ impl NodeConfig {
             cdn: Cdn::read(reader, &own),
             log: Log::read(reader, &own),
             telemetry: Telemetry::read(reader, &own),
+            sources,
         };
         config.peer.tls = config.peer.tls.resolve_for(&own);
         config.http.tls = config.http.tls.resolve_for(&own);
@@ -222,7 +259,7 @@ impl NodeConfig {
     pub fn reference() -> String {
         let mut reader = Parser::default();
         // Without members, defaults are shown for the placeholder's entry, which the examples use.
-        let _ = Self::read(&mut reader);
+        let _ = Self::read(&mut reader, Sources { gateway: GatewaySource::NoFile });
         reference::write(&reader)
     }
 }

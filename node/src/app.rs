@@ -41,7 +41,7 @@ use livedrop_http::rest::{self, Rest};
 use livedrop_workers::draws::{self, Beacon};
 use livedrop_workers::mail::{MailWorker, Mailer};
 use livedrop_workers::payments::worker::PaymentWorker;
-use livedrop_workers::payments::{self, Gateways, StripeWebhooks};
+use livedrop_workers::payments::{self, GatewaySetting, Gateways, StripeWebhooks};
 use livedrop_workers::pictures::PictureWorker;
 use livedrop_workers::push::PushWorker;
 use livedrop_workers::search::{self, Search};
@@ -212,6 +212,7 @@ async fn serve(
     });
     let gateways = Gateways::open(&config.payments, backend.clone())?;
     let stripe = StripeWebhooks::open(&config.payments, &gateways)?;
+    tokio::spawn(GatewaySetting::new(config, &gateways, backend.clone()).run(consensus.clone(), stop.clone()));
     let payment_worker = PaymentWorker::new(backend.clone(), gateways, &payments::worker_limits(&config.payments));
     tokio::spawn(payment_worker.run(consensus.leadership(), reader.clone(), stop.clone()));
     let retention = address_retention::run(address_keys.clone(), backend.clone(), consensus.leadership(), stop.clone());
@@ -259,7 +260,7 @@ async fn serve(
         telemetry,
         private_webhooks: config.webhooks.allow_private,
         demo_sign_ins: if settings::is_demo(config) { &SIGN_INS } else { &[] },
-        payments: payments::payment_config(&config.payments),
+        payments: payments::payment_config(config),
         address_keys,
         mailer,
         beacon,

@@ -14,7 +14,7 @@ pub const ALLOWED_DEPENDENCIES: [(&str, &[&str]); 19] = [
     ("profiles", &["pictures"]),
     ("drops", &["products"]),
     ("orders", &["drops", "accounts", "follows"]),
-    ("payments", &["drops", "orders"]),
+    ("payments", &["drops", "orders", "members"]),
     ("shipping", &["drops", "orders"]),
     ("sandbox", &[]),
     ("webhooks", &[]),

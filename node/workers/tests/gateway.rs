@@ -288,7 +288,8 @@ async fn a_disputed_charge_is_not_refunded_and_the_bank_decides_who_has_the_mone
         stripe.confirm("confirm", &id, &card).await.unwrap();
         gateway.open_dispute(&order).unwrap();
         assert_eq!(stripe.dispute(&id, card.amount).await.unwrap(), disputed(Dispute::Open));
-        assert_eq!(stripe.problem_intents(Timestamp(0)).await.unwrap(), [id.as_str()]);
+        let changed = gateway::ChangedIntent { id: id.clone(), order_id: None, is_only_refunded: false };
+        assert_eq!(stripe.changed_intents(Timestamp(0)).await.unwrap(), [changed]);
         assert_eq!(stripe.refund("refund-1", &id, &ask(1, 500)).await, Err(refused("charge_disputed")));
         gateway.close_dispute(&order, is_won).unwrap();
         assert_eq!(stripe.dispute(&id, card.amount).await.unwrap(), disputed(decided));

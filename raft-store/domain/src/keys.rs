@@ -92,6 +92,8 @@ pub const PAYMENT: u8 = 0x44;
 pub const PAYMENT_OPEN: u8 = 0x45;
 /// `drop`, while the orders of a cancelled drop are being cancelled → the progress.
 pub const DROP_CANCELLATION: u8 = 0x46;
+/// The payment gateway of the shop, and the setting of each node: one row.
+pub const PAYMENT_GATEWAY: u8 = 0x47;
 /// `buyer, order` → the encrypted address.
 pub const ADDRESS: u8 = 0x48;
 /// `day (4 bytes), buyer, order`: the addresses whose key ends on that day.

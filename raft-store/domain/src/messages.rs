@@ -222,14 +222,15 @@ pub enum Rejection {
 }
 
 impl Rejection {
-    /// Whether the same request may succeed later, so that its idempotency key stays undecided: HTTP 425 asks the
-    /// client to repeat the same request.
+    /// Whether the same request may succeed later or at another node, so that its idempotency key stays undecided: HTTP
+    /// 425 and 503 ask the client to repeat the same request.
     pub fn is_too_early(&self) -> bool {
         matches!(
             self,
             Rejection::Orders(orders::Rejection::NotOpen { .. })
                 | Rejection::Waitlist(waitlist::Rejection::NotOpen { .. })
                 | Rejection::Draws(draws::Rejection::NotOpen { .. })
+                | Rejection::Payments(payments::Rejection::WrongGateway)
         )
     }
 }

@@ -551,6 +551,7 @@ fn payment(rejection: payments::Rejection) -> Problem {
         BadMethod => super::orders::pay::invalid_method(),
         BadAmount { left } => Problem::field("/amount", text("field-refund-left").with("left", left)),
         RestockNeedsAll => Problem::field("/restock", text("field-restock")),
+        WrongGateway => Problem::new(&error_codes::GATEWAY_UNAVAILABLE, text("detail-wrong-gateway")),
         Disputed => Problem::new(&error_codes::WRONG_STATUS, text("detail-disputed")),
         AddressRequired => Problem::new(&error_codes::ADDRESS_REQUIRED, text("detail-address-required")),
         BadUnits { left } => Problem::field("/units", text("field-units-left").with("left", left)),

@@ -17,9 +17,11 @@ use super::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
 use livedrop_workers::payments::gateway::{GatewayError, IntentState};
 use livedrop_workers::payments::signature::StripeEvent;
-use livedrop_workers::payments::{StripeWebhooks, steps};
+use livedrop_workers::payments::{StripeWebhooks, is_supported, steps};
 
 const SIGNATURE: HeaderName = HeaderName::from_static("stripe-signature");
+/// How often a payment is read for one event, if it changes meanwhile.
+const REFRESHES_MAX: usize = 3;
 
 /// Receive a Stripe event.
 ///
@@ -56,40 +58,58 @@ async fn refresh_payment(
     event: &StripeEvent,
 ) -> Result<bool, Problem> {
     let Some(order_id) = find_order(stripe, event).await? else { return Ok(false) };
-    rest.backend.linearizable().await?;
-    let payment = read_state(&*rest.backend, |view| payments::get(view, order_id))?.value;
-    let Some(payment) = payment.filter(|payment| payment.gateway == payments::Gateway::Stripe) else {
-        return Ok(false);
-    };
-    if payment.intent_id.is_none() {
-        return Ok(false);
-    }
-    for command in missing_updates(rest, stripe, &payment, &event.kind)
-        .await
-        .map_err(|error| gateway_unavailable(event, &error))?
-    {
-        match rest.backend.propose(Request::new(context.request_id.as_str(), command)).await?.result {
-            // Another node or worker has reported the change already.
-            Ok(_) | Err(Rejection::Payments(PaymentRejection::Stale { .. })) => {}
-            Err(rejection) => return Err(rejection.into()),
+    for _ in 0..REFRESHES_MAX {
+        rest.backend.linearizable().await?;
+        let payment = read_state(&*rest.backend, |view| payments::get(view, order_id))?.value;
+        let is_at_stripe =
+            |payment: &Payment| payment.gateway == payments::Gateway::Stripe && payment.intent_id.is_some();
+        let Some(payment) = payment.filter(is_at_stripe) else { return Ok(false) };
+        let updates = missing_updates(rest, stripe, &payment, &event.kind).await;
+        let updates = updates.map_err(|error| gateway_unavailable(event, &error))?;
+        // The charge is recorded first, and then what the event is about.
+        let mut is_outdated = payment.stage != Stage::Charged && !updates.is_empty() && is_after_charge(&event.kind);
+        for command in updates {
+            if !is_supported(&*rest.backend, &command) {
+                let error = GatewayError::Unavailable("not all nodes can record this change yet".to_owned());
+                return Err(gateway_unavailable(event, &error));
+            }
+            let is_external = matches!(command, Command::ReportExternalRefunds(_));
+            match rest.backend.propose(Request::new(context.request_id.as_str(), command)).await?.result {
+                Ok(_) => {}
+                // Another node or worker has reported the change already. External refunds are also stale after any
+                // other change.
+                Err(Rejection::Payments(PaymentRejection::Stale { .. })) => is_outdated |= is_external,
+                Err(rejection) => return Err(rejection.into()),
+            }
+        }
+        if !is_outdated {
+            return Ok(true);
         }
     }
-    Ok(true)
+    Err(gateway_unavailable(event, &GatewayError::Unavailable("the payment keeps changing".to_owned())))
 }
 
 /// Events about a charge after the payment has ended.
+fn is_after_charge(kind: &str) -> bool {
+    is_dispute(kind) || is_refund(kind)
+}
+
 fn is_dispute(kind: &str) -> bool {
     kind.starts_with("charge.dispute.")
 }
 
-fn is_late_refund(kind: &str) -> bool {
-    matches!(kind, "refund.failed" | "refund.updated" | "charge.refund.updated")
+fn is_refund(kind: &str) -> bool {
+    is_new_refund(kind) || matches!(kind, "refund.failed" | "refund.updated" | "charge.refund.updated")
+}
+
+fn is_new_refund(kind: &str) -> bool {
+    matches!(kind, "refund.created" | "charge.refunded")
 }
 
 /// The order of an event. Disputes, and refunds made in Stripe's dashboard, name only the payment.
 async fn find_order(stripe: &StripeWebhooks, event: &StripeEvent) -> Result<Option<OrderId>, Problem> {
     match (event.order_id, &event.intent_id) {
-        (None, Some(intent_id)) if is_dispute(&event.kind) || is_late_refund(&event.kind) => {
+        (None, Some(intent_id)) if is_after_charge(&event.kind) => {
             stripe.gateway.order_of(intent_id).await.map_err(|error| gateway_unavailable(event, &error))
         }
         (order_id, _) => Ok(order_id),
@@ -109,7 +129,9 @@ async fn missing_updates(
             true => Ok(steps::dispute_update(gateway, payment).await?.into_iter().collect()),
             false => Err(GatewayError::Unavailable("not all nodes support disputes yet".to_owned())),
         },
-        (Stage::Charged, _) if is_late_refund(kind) => steps::refund_updates(gateway, payment).await,
+        // Saves a call for each order of a cancelled drop.
+        (Stage::Charged, _) if is_new_refund(kind) && steps::is_all_requested(payment) => Ok(Vec::new()),
+        (Stage::Charged, _) if is_refund(kind) => steps::refund_updates(gateway, payment).await,
         // The payment has ended. The payment worker takes care of its refunds.
         (Stage::Charged | Stage::Closed | Stage::Declined, _) | (_, None) => Ok(Vec::new()),
         (_, Some(intent_id)) => {

@@ -219,7 +219,12 @@ impl Node {
             node_id: 1,
             operator_token: Some(OperatorToken::of(OPERATOR_TOKEN)),
             metrics: Some(PrometheusBuilder::new().build_recorder().handle()),
-            payments: PaymentConfig { gateway, hold_ms: 300_000, give_up_ms: 900_000 },
+            payments: PaymentConfig {
+                gateway,
+                is_gateway_named: gateway == domain_payments::Gateway::Stripe,
+                hold_ms: 300_000,
+                give_up_ms: 900_000,
+            },
             stripe,
             card_payments: None,
             address_keys: ADDRESS_KEYS.clone(),

@@ -286,6 +286,7 @@ detail-hold-ended = Die Stücke sind nicht mehr reserviert.
 detail-disputed = Die Zahlung wurde angefochten, deshalb entscheidet die Bank über das Geld. Die Bestellung kann nicht erstattet werden.
 detail-address-required = Die Bestellung braucht eine Adresse, bevor sie bezahlt werden kann.
 detail-refunds-full = Eine Bestellung hat höchstens { $most } Erstattungen.
+detail-wrong-gateway = Diesem Server fehlen die Zahlungseinstellungen des Shops, deshalb hat er keine Zahlung begonnen. Versuche es gleich noch einmal.
 detail-payment-unread = Die Zahlung konnte nicht gelesen werden. Sende das Ereignis noch einmal.
 detail-event-rejected = Das Ereignis wurde abgelehnt: { $why }.
 detail-no-stripe = Diesen Webhook gibt es nicht: Dieser Shop rechnet nicht über Stripe ab.

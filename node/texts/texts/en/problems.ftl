@@ -253,6 +253,7 @@ detail-hold-ended = The units are no longer held.
 detail-disputed = The buyer has disputed the charge, so the bank decides about the money. The order cannot be refunded.
 detail-address-required = The order needs an address before it can be paid.
 detail-refunds-full = An order has at most { $most } refunds.
+detail-wrong-gateway = This server lacks the shop's payment settings, so it has not started a payment. Try again in a moment.
 detail-payment-unread = The payment could not be read. Send the event again.
 detail-event-rejected = The event was rejected: { $why }.
 detail-no-stripe = There is no such webhook: Stripe is not the gateway of this shop.

@@ -286,6 +286,7 @@ detail-hold-ended = Las unidades ya no están reservadas.
 detail-disputed = El comprador ha reclamado el cobro a su banco, así que el banco decide sobre el dinero. El pedido no se puede reembolsar.
 detail-address-required = Hace falta una dirección para poder pagar el pedido.
 detail-refunds-full = Un pedido tiene como máximo { $most } reembolsos.
+detail-wrong-gateway = A este servidor le falta la configuración de pagos de la tienda, así que no ha iniciado ningún pago. Inténtalo de nuevo en un momento.
 detail-payment-unread = No se ha podido leer el pago. Envía el evento otra vez.
 detail-event-rejected = El evento se ha rechazado: { $why }.
 detail-no-stripe = Este webhook no existe: esta tienda no cobra con Stripe.

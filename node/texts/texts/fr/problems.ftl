@@ -287,6 +287,7 @@ detail-hold-ended = Les exemplaires ne sont plus réservés.
 detail-disputed = L'acheteur a contesté le paiement : c'est la banque qui décide. La commande ne peut pas être remboursée.
 detail-address-required = Il faut une adresse avant de payer la commande.
 detail-refunds-full = Une commande a au plus { $most } remboursements.
+detail-wrong-gateway = Ce serveur n'a pas les réglages de paiement de la boutique et n'a donc lancé aucun paiement. Réessayez dans un instant.
 detail-payment-unread = Le paiement n'a pas pu être lu. Renvoyez l'événement.
 detail-event-rejected = L'événement a été refusé : { $why }.
 detail-no-stripe = Ce webhook n'existe pas : cette boutique n'encaisse pas avec Stripe.

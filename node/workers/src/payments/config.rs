@@ -9,6 +9,8 @@ use super::stripe::amounts::{self, AmountError};
 #[derive(Debug, Clone, Copy)]
 pub struct PaymentConfig {
     pub gateway: Gateway,
+    /// Whether the configuration names the gateway; otherwise it is the default.
+    pub is_gateway_named: bool,
     pub hold_ms: u64,
     pub give_up_ms: u64,
 }
@@ -16,7 +18,7 @@ pub struct PaymentConfig {
 impl PaymentConfig {
     /// The payment terms for a command with this payment method.
     pub fn terms(&self, method: String) -> PaymentTerms {
-        let PaymentConfig { gateway, hold_ms, give_up_ms } = *self;
+        let PaymentConfig { gateway, hold_ms, give_up_ms, .. } = *self;
         PaymentTerms { gateway, method, hold_ms, give_up_ms, hold_on_decline: None }
     }
 

@@ -40,7 +40,7 @@ pub trait Gateway: Send + Sync + 'static {
         refund: &'a RefundRequest,
     ) -> BoxFuture<'a, Result<Refund, GatewayError>>;
 
-    /// All refunds of a payment that charged `charged`, including pending ones.
+    /// All refunds of a payment that charged `charged`, including pending ones, newest first.
     fn refunds<'a>(&'a self, intent_id: &'a str, charged: Money) -> BoxFuture<'a, Result<Vec<Refund>, GatewayError>>;
 
     /// The latest dispute of a payment that charged `charged`, if the buyer's bank has opened one. Not every gateway
@@ -69,8 +69,8 @@ pub trait Gateway: Send + Sync + 'static {
         Box::pin(ready(Ok(None)))
     }
 
-    /// The payments that were disputed, or whose refund failed after completion, since then.
-    fn problem_intents(&self, _since: Timestamp) -> BoxFuture<'_, Result<Vec<String>, GatewayError>> {
+    /// The payments whose refunds or disputes have changed since then.
+    fn changed_intents(&self, _since: Timestamp) -> BoxFuture<'_, Result<Vec<ChangedIntent>, GatewayError>> {
         Box::pin(ready(Ok(Vec::new())))
     }
 }
@@ -105,6 +105,16 @@ pub struct Intent {
     /// The order that it belongs to, if the gateway reports it.
     pub order_id: Option<OrderId>,
     pub state: IntentState,
+}
+
+/// A payment that has changed at the gateway after it was charged.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ChangedIntent {
+    pub id: String,
+    /// The order that it belongs to, if an event names it.
+    pub order_id: Option<OrderId>,
+    /// Whether refunds were made, and nothing else happened: none has failed, and there is no dispute.
+    pub is_only_refunded: bool,
 }
 
 /// The state of a payment.

@@ -44,7 +44,12 @@ pub fn count_report(command: &Command) {
             RefundOutcome::Failed { .. } => "refund_failed",
         },
         Command::ReportDispute(_) => "disputed",
-        Command::Pay(_) | Command::PlaceAndPay(_) | Command::Cancel(_) | Command::Refund(_) => return,
+        Command::ReportExternalRefunds(_) => "refunded_at_gateway",
+        Command::ReportGateway(_)
+        | Command::Pay(_)
+        | Command::PlaceAndPay(_)
+        | Command::Cancel(_)
+        | Command::Refund(_) => return,
     };
     metrics::counter!("livedrop_payment_results_total", "result" => result).increment(1);
 }

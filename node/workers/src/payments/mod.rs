@@ -11,6 +11,7 @@
 pub mod audit;
 mod config;
 pub mod gateway;
+mod gateway_setting;
 mod metrics;
 mod queue;
 mod sandbox;
@@ -22,14 +23,15 @@ mod testing;
 pub mod worker;
 
 pub use config::PaymentConfig;
+pub use gateway_setting::GatewaySetting;
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
-use livedrop_config::{PaymentGateway, Payments};
-use livedrop_domain::payments::{self as domain, Command};
-use livedrop_domain::{OrderId, Timestamp, state_version};
+use livedrop_config::{GatewaySource, NodeConfig, PaymentGateway, Payments};
+use livedrop_domain::payments::{self as domain, Command, GatewayMode};
+use livedrop_domain::{Timestamp, state_version};
 use livedrop_proto::input::trim_invisible;
 
 use self::gateway::Gateway;
@@ -43,6 +45,8 @@ use livedrop_consensus::backend::{Backend, read_state};
 pub struct Gateways {
     sandbox: Arc<dyn Gateway>,
     stripe: Option<Arc<dyn Gateway>>,
+    /// The mode of the key for Stripe; `Sandbox` without one.
+    key_mode: GatewayMode,
 }
 
 impl Gateways {
@@ -50,7 +54,13 @@ impl Gateways {
     ///
     /// Errors: a key file cannot be read or holds no key.
     pub fn open(config: &Payments, backend: Arc<dyn Backend>) -> anyhow::Result<Self> {
-        let stripe = read_stripe_key(config)?.map(|key| {
+        let key = read_stripe_key(config)?;
+        let key_mode = match &key {
+            None => GatewayMode::Sandbox,
+            Some(key) if stripe::is_test_key(key) => GatewayMode::StripeTest,
+            Some(_) => GatewayMode::StripeLive,
+        };
+        let stripe = key.map(|key| {
             let deadline = Duration::from_millis(config.call_timeout_ms);
             let return_url = Some(config.stripe_return_url.clone()).filter(|url| !url.is_empty());
             let calls_per_second = config.calls_per_second;
@@ -59,12 +69,12 @@ impl Gateways {
             anyhow::Ok(Arc::new(Stripe::new(settings)?) as Arc<dyn Gateway>)
         });
         let stripe = stripe.transpose()?;
-        Ok(Gateways { sandbox: Arc::new(Sandbox::new(backend)), stripe })
+        Ok(Gateways { sandbox: Arc::new(Sandbox::new(backend)), stripe, key_mode })
     }
 
     /// The sandbox, and a replacement for Stripe.
     pub fn with_stripe(backend: Arc<dyn Backend>, stripe: Arc<dyn Gateway>) -> Self {
-        Gateways { sandbox: Arc::new(Sandbox::new(backend)), stripe: Some(stripe) }
+        Gateways { sandbox: Arc::new(Sandbox::new(backend)), stripe: Some(stripe), key_mode: GatewayMode::StripeLive }
     }
 
     /// Stripe, if this node has a key for it.
@@ -109,8 +119,10 @@ impl StripeWebhooks {
 }
 
 /// The configured terms of new payments.
-pub fn payment_config(config: &Payments) -> PaymentConfig {
+pub fn payment_config(node: &NodeConfig) -> PaymentConfig {
+    let config = &node.payments;
     PaymentConfig {
+        is_gateway_named: node.sources.gateway == GatewaySource::Named,
         gateway: match config.gateway {
             PaymentGateway::Sandbox => domain::Gateway::Sandbox,
             PaymentGateway::Stripe => domain::Gateway::Stripe,
@@ -142,10 +154,9 @@ pub fn read_stripe_key(config: &Payments) -> anyhow::Result<Option<String>> {
     }
     let key = read_secret(file).context("reading Stripe's key")?;
     let card_field_key = &config.stripe_publishable_key;
-    let is_test = |key: &str| key.contains("_test_");
     // Otherwise Stripe does not find the cards of the card field, and every buyer is declined.
     anyhow::ensure!(
-        card_field_key.is_empty() || is_test(card_field_key) == is_test(&key),
+        card_field_key.is_empty() || stripe::is_test_key(card_field_key) == stripe::is_test_key(&key),
         "payments.stripe_publishable_key and the key in {file} must both be for Stripe's test mode, or both for live \
          payments"
     );
@@ -173,22 +184,18 @@ fn read_secret(file: &str) -> anyhow::Result<String> {
     Ok(key.to_owned())
 }
 
-/// The order that a command is about.
-fn order_of(command: &Command) -> OrderId {
+/// Whether every member supports a command about a payment.
+pub fn is_supported(backend: &dyn Backend, command: &Command) -> bool {
     match command {
-        Command::Pay(command) => command.order_id,
-        Command::PlaceAndPay(command) => command.place.order_id,
-        Command::Cancel(command) => command.order_id,
-        Command::Report(command) => command.order_id,
-        Command::Refund(command) => command.order_id,
-        Command::ReportRefund(command) => command.order_id,
-        Command::ReportDispute(command) => command.order_id,
+        Command::ReportDispute(_) => is_version_active(backend, 3),
+        Command::ReportExternalRefunds(_) => is_version_active(backend, 4),
+        _ => true,
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use livedrop_config::{Flags, NodeConfig};
+    use livedrop_config::Flags;
     use livedrop_testing::FakeBackend;
 
     use super::*;

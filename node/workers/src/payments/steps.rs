@@ -18,7 +18,8 @@ use std::time::Duration;
 
 use livedrop_domain::fault_injection::{self, Bug};
 use livedrop_domain::payments::{
-    Command, Dispute, Outcome, Payment, Refund, RefundOutcome, Report, ReportDispute, ReportRefund, Stage,
+    Command, Dispute, ExternalRefund, Outcome, Payment, Refund, RefundOutcome, Report, ReportDispute,
+    ReportExternalRefunds, ReportRefund, Stage,
 };
 
 use super::gateway::{self, Charge, Gateway, GatewayError, Intent, IntentState, RefundRequest, RefundState};
@@ -147,8 +148,12 @@ async fn issue_refund(gateway: &dyn Gateway, payment: &Payment, refund: &Refund)
     // Idempotency keys expire, and a retry may come later than that, so the existing refunds are listed first.
     match gateway.refunds(id, payment.amount).await {
         Ok(listed) => {
-            if let Some(seen) = find_listed(&listed, refund).or_else(|| find_manual(&listed, payment, refund)) {
+            if let Some(seen) = find_counterpart(&listed, payment, refund) {
                 return report_listed_refund(payment, refund, seen.clone());
+            }
+            // The gateway has listed it before, so it must not be made again.
+            if refund.refund_id.is_some() {
+                return Step::Retry;
             }
         }
         Err(error) => return after_error(payment, "list refunds", &error),
@@ -185,7 +190,7 @@ async fn issue_refund(gateway: &dyn Gateway, payment: &Payment, refund: &Refund)
         // The call under this key is over. If the refund is not listed it was not made, and continues under the next
         // key.
         Err(GatewayError::KeySpent(_)) => match gateway.refunds(id, payment.amount).await {
-            Ok(listed) => match find_listed(&listed, refund) {
+            Ok(listed) => match find_listed(&listed, payment, refund) {
                 Some(seen) => report_listed_refund(payment, refund, seen.clone()),
                 None => report_failed_refund(payment, refund, "gateway_error".to_owned()),
             },
@@ -236,8 +241,7 @@ pub async fn dispute_update(gateway: &dyn Gateway, payment: &Payment) -> Result<
     {
         // With what was refunded manually before, it may have been all that was left.
         let listed = gateway.refunds(id, payment.amount).await?;
-        let manual = listed.iter().filter(|seen| is_live(seen) && is_manual(seen, payment)).map(|seen| seen.amount);
-        amount = amount.filter(|_| is_part(payment, disputed + manual.sum::<u64>()));
+        amount = amount.filter(|_| is_part(payment, disputed + uncounted_manual(&listed, payment)));
     }
     Ok(Some(Command::ReportDispute(ReportDispute { order_id, from, to, amount })))
 }
@@ -249,22 +253,63 @@ fn is_part(payment: &Payment, disputed: u64) -> bool {
     disputed < left - left / 10
 }
 
-/// Completed refunds that have failed since: the buyer's bank may reject one later.
+/// Whether the log has refunds for the whole charge, so that no other one can be recorded.
+pub fn is_all_requested(payment: &Payment) -> bool {
+    payment.refund_requested() == payment.charged()
+}
+
+/// What the log does not know about the refunds of a charge: those that were made at the gateway, and completed ones that
+/// have failed since, as the buyer's bank may reject one later.
 pub async fn refund_updates(gateway: &dyn Gateway, payment: &Payment) -> Result<Vec<Command>, GatewayError> {
-    let Some(id) = intent_id(payment).filter(|_| payment.refunded() > 0) else { return Ok(Vec::new()) };
+    let Some(id) = intent_id(payment).filter(|_| payment.stage == Stage::Charged) else { return Ok(Vec::new()) };
     let listed = gateway.refunds(id, payment.amount).await?;
-    let updates = payment.refunds.iter().filter(|refund| refund.done_at.is_some()).filter_map(|refund| {
+    let failed = payment.refunds.iter().filter(|refund| refund.done_at.is_some()).filter_map(|refund| {
         let seen = listed.iter().find(|seen| refund.refund_id.as_ref() == Some(&seen.id))?;
         let RefundState::Failed { code } = &seen.state else { return None };
         Some(report_refund(payment, refund, RefundOutcome::Failed { code: code.clone() }))
     });
-    Ok(updates.collect())
+    // External refunds come first, since their report needs the unchanged payment.
+    Ok(report_external_refunds(&listed, payment).into_iter().chain(failed).collect())
 }
 
-/// Finds a refund in the gateway's list: one that is done or pending, else the latest attempt. A lost dispute may have
-/// made it smaller since.
-fn find_listed<'a>(listed: &'a [gateway::Refund], refund: &Refund) -> Option<&'a gateway::Refund> {
-    let of_number = || listed.iter().filter(|seen| seen.number == Some(refund.number) && seen.amount >= refund.amount);
+/// Reports the refunds that the log neither knows nor waits for. They include those that the shop made after the backup
+/// from which it was restored.
+fn report_external_refunds(listed: &[gateway::Refund], payment: &Payment) -> Option<Command> {
+    let is_awaited = |seen: &gateway::Refund| {
+        payment.open_refunds().any(|refund| find_counterpart(listed, payment, refund) == Some(seen))
+    };
+    let external = listed.iter().rev().filter(|seen| is_live(seen) && !is_known(seen, payment) && !is_awaited(seen));
+    let refunds: Vec<_> = external
+        .map(|seen| ExternalRefund {
+            refund_id: seen.id.clone(),
+            amount: seen.amount,
+            is_done: seen.state == RefundState::Done,
+        })
+        .collect();
+    let (order_id, version, known) = (payment.order_id, payment.version, payment.refunds.len() as u32);
+    (!refunds.is_empty() && !is_all_requested(payment))
+        .then_some(Command::ReportExternalRefunds(ReportExternalRefunds { order_id, version, known, refunds }))
+}
+
+/// Finds what the gateway lists for an open refund.
+fn find_counterpart<'a>(
+    listed: &'a [gateway::Refund],
+    payment: &Payment,
+    refund: &Refund,
+) -> Option<&'a gateway::Refund> {
+    match &refund.refund_id {
+        Some(id) => listed.iter().find(|seen| seen.id == *id),
+        None => find_listed(listed, payment, refund).or_else(|| find_manual(listed, payment, refund)),
+    }
+}
+
+/// Finds a requested refund in the gateway's list: one that is done or pending, else the latest attempt. A lost dispute
+/// may have made it smaller since.
+fn find_listed<'a>(listed: &'a [gateway::Refund], payment: &Payment, refund: &Refund) -> Option<&'a gateway::Refund> {
+    let fits = |seen: &&gateway::Refund| {
+        seen.number == Some(refund.number) && seen.amount >= refund.amount && !is_known(seen, payment)
+    };
+    let of_number = || listed.iter().filter(fits);
     let live = of_number().find(|seen| is_live(seen));
     live.or_else(|| of_number().find(|seen| seen.attempt == Some(refund.attempt)))
 }
@@ -290,16 +335,26 @@ fn is_charge_returned(listed: &[gateway::Refund], payment: &Payment) -> bool {
 
 /// What is left of the charge for this refund, if that is less than its amount: a part was refunded manually.
 fn rest_after_manual_refunds(listed: &[gateway::Refund], payment: &Payment, refund: &Refund) -> Option<u64> {
-    let manual = listed.iter().filter(|seen| is_live(seen) && is_manual(seen, payment));
-    let back = payment.refunded() + manual.map(|seen| seen.amount).sum::<u64>();
+    let back = payment.refunded() + uncounted_manual(listed, payment);
     let left = payment.amount.amount.saturating_sub(back);
     (1..refund.amount).contains(&left).then_some(left)
 }
 
-/// A completed refund that the log does not know. Failed ones do not count: with such an id this refund would be
+/// The sum of the manual refunds, without what the log counts as refunded. It may count only a part of one: open refunds
+/// had claimed the rest of the charge.
+fn uncounted_manual(listed: &[gateway::Refund], payment: &Payment) -> u64 {
+    listed.iter().filter(|seen| is_live(seen) && seen.number.is_none()).map(|seen| uncounted(seen, payment)).sum()
+}
+
+fn uncounted(seen: &gateway::Refund, payment: &Payment) -> u64 {
+    let is_counted = |refund: &&Refund| refund.done_at.is_some() && refund.refund_id.as_ref() == Some(&seen.id);
+    seen.amount.saturating_sub(payment.refunds.iter().filter(is_counted).map(|refund| refund.amount).sum())
+}
+
+/// A completed refund that the log does not count in full. Failed ones are left out: with such an id this refund would be
 /// reported as failed again.
 fn external_refund<'a>(listed: &'a [gateway::Refund], payment: &Payment) -> Option<&'a gateway::Refund> {
-    listed.iter().find(|seen| seen.state == RefundState::Done && !is_known(seen, payment))
+    listed.iter().find(|seen| seen.state == RefundState::Done && uncounted(seen, payment) > 0)
 }
 
 /// Whether a refund was made at the gateway and not by the shop. The log knows those that took the place of others.

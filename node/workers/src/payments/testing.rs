@@ -9,7 +9,7 @@ use livedrop_domain::payments::Dispute;
 use livedrop_domain::{Money, OrderId, Timestamp};
 
 use livedrop_workers::payments::gateway::{
-    self, Charge, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest, RefundState,
+    self, ChangedIntent, Charge, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest, RefundState,
 };
 
 /// Charges immediately; refunds and disputes are configurable.
@@ -30,7 +30,7 @@ pub struct FakeGateway {
     pub disputed: Option<u64>,
     /// The order of every payment but `pi_unreadable`.
     pub order: Mutex<Option<OrderId>>,
-    /// The payments that were disputed, or whose refund has failed.
+    /// The payments whose refunds or disputes have changed.
     pub problems: Vec<&'static str>,
 }
 
@@ -90,7 +90,8 @@ impl Gateway for FakeGateway {
         ready(order).boxed()
     }
 
-    fn problem_intents(&self, _: Timestamp) -> BoxFuture<'_, Result<Vec<String>, GatewayError>> {
-        ready(Ok(self.problems.iter().map(|id| (*id).to_owned()).collect())).boxed()
+    fn changed_intents(&self, _: Timestamp) -> BoxFuture<'_, Result<Vec<ChangedIntent>, GatewayError>> {
+        let changed = |id: &&str| ChangedIntent { id: (*id).to_owned(), order_id: None, is_only_refunded: false };
+        ready(Ok(self.problems.iter().map(changed).collect())).boxed()
     }
 }

@@ -18,7 +18,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::payments::{self, Command, Event as PaymentEvent, Payment, Stage};
+use livedrop_domain::payments::{self, Command, Event as PaymentEvent, GatewayMode, Payment, Stage};
 use livedrop_domain::{Event, OrderId, Rejection, Reply, Request, Timestamp};
 use livedrop_store::{EventGroup, EventReceiver, Reader};
 use tokio::sync::broadcast::error::RecvError;
@@ -44,6 +44,8 @@ const SCAN_REST_FACTOR: u32 = 20;
 const SCAN_PAGE: usize = 500;
 /// How often a payment is retried whose gateway is not configured here.
 const UNCONFIGURED_RETRY: Duration = Duration::from_secs(60);
+/// How often a payment is retried while this node has a test key in a shop that takes real money.
+const TEST_KEY_RETRY: Duration = Duration::from_secs(1);
 /// Waiting payments and refunds may each use one in this many of the concurrent calls; charges may use all.
 const OTHER_CALLS_SHARE: usize = 4;
 /// While webhooks report what buyers have done, polling delays are multiplied by this.
@@ -269,6 +271,9 @@ impl PaymentWorker {
                     continue;
                 }
             }
+            if payment.gateway == payments::Gateway::Stripe && self.has_test_key_in_live_shop() {
+                return Some(Retry { kind, delay: TEST_KEY_RETRY, backoff: pause });
+            }
             let step = steps::next_step(gateway, &payment, just_reported).await;
             self.note_found(&payment, !matches!(step, Step::NotFound(_)));
             let mut at_least = Duration::ZERO;
@@ -279,11 +284,11 @@ impl PaymentWorker {
                         // Polling has found it, not a webhook.
                         self.webhooks_arrive.store(false, Ordering::Relaxed);
                     }
-                    latest = self.report(command).await;
+                    latest = self.report(order_id, command).await;
                 }
                 Step::ReportAndWait(command, time) => {
                     at_least = time;
-                    drop(self.report(command).await);
+                    drop(self.report(order_id, command).await);
                 }
                 Step::Retry => {}
                 Step::RetryAfter(time) | Step::NotFound(time) => at_least = time,
@@ -299,6 +304,13 @@ impl PaymentWorker {
             }
             pause.reset();
         }
+    }
+
+    /// Whether a charge by this node would accept test cards for real goods. True if the state cannot be read.
+    fn has_test_key_in_live_shop(&self) -> bool {
+        self.gateways.key_mode == GatewayMode::StripeTest
+            && !read_state(&*self.backend, payments::shop_gateway)
+                .is_ok_and(|seen| seen.value.is_none_or(|shop| shop.mode != GatewayMode::StripeLive))
     }
 
     /// Waits until Stripe may be called for such a payment, and as long as the result is held.
@@ -322,12 +334,12 @@ impl PaymentWorker {
     }
 
     /// Proposes the result and returns the updated payment; `None` when the proposal failed or was stale.
-    async fn report(&self, command: Command) -> Option<Payment> {
-        if matches!(command, Command::ReportDispute(_)) && !super::is_version_active(&*self.backend, 3) {
+    async fn report(&self, order_id: OrderId, command: Command) -> Option<Payment> {
+        if !super::is_supported(&*self.backend, &command) {
             return None;
         }
         metrics::count_report(&command);
-        let request = Request::new(format!("pay-{}", super::order_of(&command)), command);
+        let request = Request::new(format!("pay-{order_id}"), command);
         match self.backend.propose(request).await.map(|seen| seen.result) {
             Ok(Ok(Reply::Payments(payments::Reply::Changed(_, payment)))) => Some(*payment),
             Ok(Err(Rejection::Payments(payments::Rejection::Stale { .. }))) => None,

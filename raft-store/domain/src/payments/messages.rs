@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::types::{Dispute, Gateway, Payment};
+use super::types::{Dispute, Gateway, GatewayMode, Payment, SettingSource};
 use crate::orders::{Order, PlaceOrder, Status};
 use crate::{AccountId, OrderId};
 
@@ -23,6 +23,12 @@ pub enum Command {
     /// Since state version 3.
     #[n(6)]
     ReportDispute(#[n(0)] ReportDispute),
+    /// Since state version 4.
+    #[n(7)]
+    ReportExternalRefunds(#[n(0)] ReportExternalRefunds),
+    /// Since state version 4.
+    #[n(8)]
+    ReportGateway(#[n(0)] ReportGateway),
 }
 
 /// How an order is paid.
@@ -193,6 +199,46 @@ pub struct ReportDispute {
     pub amount: Option<u64>,
 }
 
+/// Reports refunds that the gateway lists and the payment lacks.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ReportExternalRefunds {
+    #[n(0)]
+    pub order_id: OrderId,
+    /// The version of the payment before the gateway was asked.
+    #[n(1)]
+    pub version: u64,
+    /// The number of refunds that the payment had then.
+    #[n(2)]
+    pub known: u32,
+    /// Oldest first.
+    #[n(3)]
+    pub refunds: Vec<ExternalRefund>,
+}
+
+/// A refund that was made at the gateway.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ExternalRefund {
+    #[n(0)]
+    pub refund_id: String,
+    /// In minor units.
+    #[n(1)]
+    pub amount: u64,
+    /// Otherwise it is pending.
+    #[n(2)]
+    pub is_done: bool,
+}
+
+/// Reports which gateway a node is configured for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct ReportGateway {
+    #[n(0)]
+    pub node_id: u64,
+    #[n(1)]
+    pub mode: GatewayMode,
+    #[n(2)]
+    pub source: SettingSource,
+}
+
 /// The order and its payment after the command. The payment is boxed to keep the replies of purchases without one
 /// small.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -207,6 +253,9 @@ pub enum Reply {
     /// With the number of the refund.
     #[n(3)]
     Refunding(#[n(0)] Order, #[n(1)] Box<Payment>, #[n(2)] u32),
+    /// The gateway of the shop, after a node has reported its own. Since state version 4.
+    #[n(4)]
+    Gateway(#[n(0)] GatewayMode),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -226,7 +275,7 @@ pub enum Rejection {
     /// Empty, too long, or with other characters than letters, digits, `_` and `-`.
     #[n(3)]
     BadMethod,
-    /// The result is not of the current attempt.
+    /// The result is not of the current attempt, or the payment has changed since the gateway was asked.
     #[n(4)]
     Stale {
         /// The current attempt.
@@ -256,6 +305,9 @@ pub enum Rejection {
         #[n(0)]
         left: u32,
     },
+    /// The node uses the sandbox, and the shop uses Stripe. Since state version 4.
+    #[n(11)]
+    WrongGateway,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -21,7 +21,8 @@
 //! The first final result counts; later ones change nothing. Units are released when the gateway can no longer charge,
 //! or when it did not answer in time: a later charge is refunded.
 //!
-//! A completed refund may fail days later, when the buyer's bank returns the money: then it is retried.
+//! A completed refund may fail days later, when the buyer's bank returns the money: then it is retried. A refund that
+//! was made at the gateway is recorded, and is then like any other.
 //!
 //! While a charge is disputed, nothing is refunded. What the buyer's bank has returned after a lost dispute is a refund
 //! that is done, and the gateway is not asked for it. If that was only a part, the order goes on.
@@ -30,10 +31,12 @@ mod cancel;
 mod cancel_drop_orders;
 mod dispute;
 mod expire_hold;
+mod external_refund;
 mod messages;
 mod pay;
 mod refund;
 mod report;
+mod shop_gateway;
 mod table;
 mod types;
 
@@ -41,13 +44,17 @@ pub(crate) use cancel::cancel_unpaid;
 pub(crate) use cancel_drop_orders::cancel_drop_order;
 pub(crate) use expire_hold::expire_hold;
 pub use messages::{
-    Cancel, Command, Event, Outcome, Pay, PaymentTerms, PlaceAndPay, RefundOutcome, Rejection, Reply, Report,
-    ReportDispute, ReportRefund, RequestRefund,
+    Cancel, Command, Event, ExternalRefund, Outcome, Pay, PaymentTerms, PlaceAndPay, RefundOutcome, Rejection, Reply,
+    Report, ReportDispute, ReportExternalRefunds, ReportGateway, ReportRefund, RequestRefund,
 };
 pub(crate) use pay::confirm_free;
+pub use shop_gateway::{NodeGateway, ShopGateway, presumed_mode, shop_gateway, shop_gateway_after};
 pub(crate) use table::all;
 pub use table::{get, list, open};
-pub use types::{CancelReason, Dispute, FREE_METHOD, Gateway, METHOD_MAX, Payment, REFUNDS_MAX, Refund, Stage};
+pub use types::{
+    CancelReason, Dispute, FREE_METHOD, Gateway, GatewayMode, METHOD_MAX, Payment, REFUNDS_MAX, Refund, SettingSource,
+    Stage,
+};
 
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry};
@@ -61,5 +68,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::Refund(command) => refund::refund(tx, entry, command),
         Command::ReportRefund(command) => refund::report_refund(tx, entry, command),
         Command::ReportDispute(command) => dispute::report_dispute(tx, entry, command),
+        Command::ReportExternalRefunds(command) => external_refund::report_external_refunds(tx, entry, command),
+        Command::ReportGateway(command) => shop_gateway::report_gateway(tx, command),
     }
 }

@@ -1,5 +1,6 @@
 //! Starting payments, alone or together with the order.
 
+use super::shop_gateway::ensure_accepted;
 use super::types::{FREE_METHOD, METHOD_MAX};
 use super::{Event, Gateway, Pay, Payment, PaymentTerms, PlaceAndPay, Rejection, Reply, Stage, report, table};
 use crate::error::ensure;
@@ -11,7 +12,7 @@ use crate::{ApplyError, Entry, FatalError, orders, state_version};
 /// again returns it.
 ///
 /// Rejects, in this order: `BadMethod`, `NotFound` (also for other buyers), `WrongStatus`, `HoldOver`,
-/// `AddressRequired`. Emits `Paying`, then `Due`; for a free order `Confirmed`.
+/// `AddressRequired`, `WrongGateway`. Emits `Paying`, then `Due`; for a free order `Confirmed`.
 pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay) -> Result<Reply, ApplyError> {
     let Pay { order_id, buyer_id, terms } = command;
     ensure(is_valid_method(&terms.method), Rejection::BadMethod)?;
@@ -26,6 +27,7 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay) -> Result<Reply, App
     ensure(order.status == Status::Reserved, Rejection::WrongStatus { status: order.status })?;
     ensure(order.held_until() > entry.now, Rejection::HoldOver)?;
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
+    ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     // No rejections from here on.
     let (order, payment) = begin_payment(tx, entry, order, terms)?;
     Ok(Reply::Changed(order, payment.into()))
@@ -90,14 +92,15 @@ pub(super) fn begin_payment(
 
 /// Places an order and starts its payment, atomically.
 ///
-/// Rejects `BadMethod`, then with the rejections of placing an order, then `AddressRequired`. Emits the events of
-/// placing, then those of paying.
+/// Rejects `BadMethod`, then with the rejections of placing an order, then `AddressRequired` and `WrongGateway`. Emits
+/// the events of placing, then those of paying.
 pub(super) fn place_and_pay(tx: &mut Tx, entry: &Entry, command: PlaceAndPay) -> Result<Reply, ApplyError> {
     let PlaceAndPay { place, terms } = command;
     ensure(is_valid_method(&terms.method), Rejection::BadMethod)?;
     let order = orders::place(tx, entry, place)?;
     // The rejection rolls back the hold.
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
+    ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     // No rejections from here on.
     let (order, payment) = begin_payment(tx, entry, order, terms)?;
     Ok(Reply::Placed(order, payment.into()))

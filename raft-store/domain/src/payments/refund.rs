@@ -154,7 +154,7 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
     match command.result {
         RefundOutcome::Done { refund_id } => (refund.refund_id, refund.done_at) = (Some(refund_id), Some(entry.now)),
         // With the same idempotency key the gateway would return the same result.
-        RefundOutcome::Failed { .. } => refund.attempt += 1,
+        RefundOutcome::Failed { .. } => (refund.refund_id, refund.attempt) = (None, refund.attempt + 1),
     }
     let done = refund.done_at.map(|_| refund.clone());
     let mut order = order;

@@ -10,7 +10,7 @@ pub const METHOD_MAX: usize = 255;
 /// The payment method of free orders.
 pub const FREE_METHOD: &str = "free";
 /// The maximum number of requested refunds of a payment. Cancelling the drop adds one more, of the remainder, and so
-/// does each lost dispute.
+/// does each lost dispute and each refund that was made at the gateway.
 pub const REFUNDS_MAX: usize = 100;
 /// Stands for the gateway's id of a refund when the buyer's bank has returned the money.
 pub(super) const BY_BANK: &str = "dispute";
@@ -19,7 +19,7 @@ pub(super) const BY_BANK: &str = "dispute";
 macro_rules! numbered {
     ($(#[$doc:meta])* $name:ident { $($(#[$variant_doc:meta])* $variant:ident = $number:literal),+ $(,)? }) => {
         $(#[$doc])*
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum $name {
             $($(#[$variant_doc])* $variant = $number),+
         }
@@ -48,6 +48,23 @@ macro_rules! numbered {
 numbered! {
     /// The payment gateway.
     Gateway { Sandbox = 0, Stripe = 1 }
+}
+
+numbered! {
+    /// A gateway and the kind of money that it takes, from the least real to the most.
+    GatewayMode { Sandbox = 0, StripeTest = 1, StripeLive = 2 }
+}
+
+numbered! {
+    /// Where the gateway setting of a node comes from.
+    SettingSource {
+        /// The default; the node has no configuration file.
+        NoFile = 0,
+        /// The default; its configuration file names no gateway.
+        OmittedInFile = 1,
+        /// Its file, environment or flags name the gateway.
+        Named = 2,
+    }
 }
 
 numbered! {
@@ -171,7 +188,8 @@ pub struct Refund {
     pub attempt: u32,
     #[n(4)]
     pub requested_at: Timestamp,
-    /// The gateway's id of the refund, once it is done; `dispute` if it was the buyer's bank that returned the money.
+    /// The gateway's id of the refund, once it is done, or from the start if it was made at the gateway; `dispute` if it
+    /// was the buyer's bank that returned the money.
     #[n(5)]
     pub refund_id: Option<String>,
     #[n(6)]

@@ -261,7 +261,13 @@ fn payment_event(
 ) -> Result<Option<AuditEvent>, FatalError> {
     use payments::Command::*;
     Ok(match command {
-        Pay(_) | PlaceAndPay(_) | Report(_) | ReportRefund(_) | ReportDispute(_) => None,
+        Pay(_)
+        | PlaceAndPay(_)
+        | Report(_)
+        | ReportRefund(_)
+        | ReportDispute(_)
+        | ReportExternalRefunds(_)
+        | ReportGateway(_) => None,
         Cancel(it) => Some(event(Actor::Account(it.buyer_id), Action::OrderCancelled, it.order_id, "")),
         Refund(it) => {
             let what = match (it.units, it.amount) {

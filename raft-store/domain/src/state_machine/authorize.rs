@@ -91,7 +91,7 @@ fn payment_actor(command: &payments::Command) -> Option<AccountId> {
         PlaceAndPay(it) => Some(it.place.buyer_id),
         Cancel(it) => Some(it.buyer_id),
         Refund(it) => Some(it.requested_by),
-        Report(_) | ReportRefund(_) | ReportDispute(_) => None,
+        Report(_) | ReportRefund(_) | ReportDispute(_) | ReportExternalRefunds(_) | ReportGateway(_) => None,
     }
 }
 

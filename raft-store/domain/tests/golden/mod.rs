@@ -137,6 +137,7 @@ fn audit_actions_keep_their_numbers_and_names() {
 #[test]
 fn payment_outcomes_keep_their_bytes() {
     check("payment-outcomes.txt", variants::payment_outcomes(money::outcomes()));
+    check("shop-gateways.txt", vec![("with a node that lacks the settings", money::shop_gateway())]);
     check("refund-outcomes.txt", variants::refund_outcomes(money::refund_outcomes()));
 }
 

@@ -2,8 +2,9 @@
 
 use livedrop_domain::orders::{self, DropStats, MinuteBucket, Order};
 use livedrop_domain::payments::{
-    Cancel, CancelReason, Command, Dispute, Gateway, Outcome, Pay, Payment, PaymentTerms, PlaceAndPay, Refund,
-    RefundOutcome, Rejection, Reply, Report, ReportDispute, ReportRefund, RequestRefund, Stage,
+    Cancel, CancelReason, Command, Dispute, ExternalRefund, Gateway, GatewayMode, NodeGateway, Outcome, Pay, Payment,
+    PaymentTerms, PlaceAndPay, Refund, RefundOutcome, Rejection, Reply, Report, ReportDispute, ReportExternalRefunds,
+    ReportGateway, ReportRefund, RequestRefund, SettingSource, ShopGateway, Stage,
 };
 
 use crate::tests::golden::values::{BUYER, CREATOR, NOW, ORDER, VERSION, order, place};
@@ -23,6 +24,17 @@ pub fn commands() -> Vec<Command> {
             to: Dispute::Lost,
             amount: Some(499),
         }),
+        Command::ReportExternalRefunds(ReportExternalRefunds {
+            order_id: ORDER,
+            version: VERSION,
+            known: 1,
+            refunds: vec![ExternalRefund { refund_id: "re_2".into(), amount: 499, is_done: true }],
+        }),
+        Command::ReportGateway(ReportGateway {
+            node_id: 3,
+            mode: GatewayMode::StripeTest,
+            source: SettingSource::Named,
+        }),
     ]
 }
 
@@ -32,6 +44,7 @@ pub fn replies() -> Vec<Reply> {
         Reply::Placed(paying(), payment().into()),
         Reply::Cancelled(paying(), Some(cancelled_payment().into())),
         Reply::Refunding(Order { status: orders::Status::Refunding, ..paying() }, refunded_payment().into(), 2),
+        Reply::Gateway(GatewayMode::StripeLive),
     ]
 }
 
@@ -48,6 +61,7 @@ pub fn rejections() -> Vec<Rejection> {
         Rejection::Disputed,
         Rejection::AddressRequired,
         Rejection::BadUnits { left: 2 },
+        Rejection::WrongGateway,
     ]
 }
 
@@ -71,6 +85,11 @@ pub fn refund_outcomes() -> Vec<RefundOutcome> {
 
 pub fn gateways() -> Vec<Gateway> {
     vec![Gateway::Sandbox, Gateway::Stripe]
+}
+
+pub fn shop_gateway() -> ShopGateway {
+    let node = NodeGateway { node_id: 3, registered_index: VERSION, mode: GatewayMode::Sandbox, is_chosen: false };
+    ShopGateway { mode: GatewayMode::StripeLive, nodes: vec![node] }
 }
 
 pub fn stages() -> Vec<Stage> {

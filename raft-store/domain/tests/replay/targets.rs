@@ -65,7 +65,13 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
             resolve_order(replica, &mut report.order_id, charged);
             report.from = payment(replica, report.order_id).and_then(|payment| payment.dispute);
         }
-        Command::PlaceAndPay(_) => {}
+        Command::ReportExternalRefunds(report) => {
+            resolve_order(replica, &mut report.order_id, |order, _| order.status == Status::Confirmed);
+            if let Some(payment) = payment(replica, report.order_id) {
+                (report.version, report.known) = (payment.version, payment.refunds.len() as u32);
+            }
+        }
+        Command::PlaceAndPay(_) | Command::ReportGateway(_) => {}
     }
 }
 

@@ -4,7 +4,7 @@ use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::accounts::Role;
 use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
-use livedrop_domain::{AccountId, Money, OrderId, Reply, drops, orders};
+use livedrop_domain::{AccountId, Money, OrderId, Rejection, Reply, drops, orders};
 use livedrop_proto::rest;
 use livedrop_proto::rest::orders as shape;
 use livedrop_texts::text;
@@ -32,7 +32,22 @@ pub fn payment_terms(rest: &Rest, method: String) -> Result<PaymentTerms, Proble
     if is_card_token(&method) {
         rest.require_version(3)?;
     }
+    if method != payments::FREE_METHOD && lacks_shop_settings(rest)? {
+        return Err(Rejection::from(payments::Rejection::WrongGateway).into());
+    }
     Ok(rest.payments.terms(method))
+}
+
+/// Whether this node uses the sandbox only by default, in a shop that seems to use Stripe. Once the shop's gateway is
+/// recorded, which needs state version 4, the state machine decides.
+fn lacks_shop_settings(rest: &Rest) -> Result<bool, Problem> {
+    if rest.payments.is_gateway_named {
+        return Ok(false);
+    }
+    let seen = read_state(&*rest.backend, |view| {
+        Ok(payments::shop_gateway(view)?.is_none() && payments::presumed_mode(view)? != payments::GatewayMode::Sandbox)
+    });
+    Ok(seen?.value)
 }
 
 pub fn invalid_method() -> Problem {

@@ -66,7 +66,7 @@ impl HttpClient {
             .connect_timeout(CONNECT_TIMEOUT.min(settings.deadline))
             .build()
             .map_err(StripeConfigError::Client)?;
-        let test_mode = settings.key.contains("_test_");
+        let test_mode = super::is_test_key(&settings.key);
         let rate_limiter = RateLimiter::new(settings.calls_per_second, test_mode, settings.deadline);
         let (origin, is_refused) = (url.origin().ascii_serialization(), Default::default());
         Ok(HttpClient { client, origin, rate_limiter, is_refused })

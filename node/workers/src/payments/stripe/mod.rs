@@ -14,7 +14,6 @@ mod types;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
@@ -22,7 +21,9 @@ use livedrop_domain::{Money, OrderId, Timestamp};
 use serde::de::DeserializeOwned;
 
 use super::audit::ChargePage;
-use super::gateway::{Charge, Dispute, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest};
+use super::gateway::{
+    ChangedIntent, Charge, Dispute, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest,
+};
 use amounts::Scale;
 use client::{ApiResponse, HttpClient};
 use rate_limit::Endpoint;
@@ -33,9 +34,18 @@ const PAGE_SIZE: usize = 100;
 /// Most pages of a list, in case it never ends. A refund that fails for months has thousands of entries, and a drop
 /// whose refunds fail has as many events.
 const PAGES_MAX: usize = 1_000;
-/// Events that concern payments after they were charged.
-const PROBLEM_EVENTS: &str =
-    "types%5B%5D=refund.failed&types%5B%5D=charge.dispute.created&types%5B%5D=charge.dispute.closed";
+/// Events that concern payments after they were charged. Stripe documents `refund.*` for refunds of charges only since
+/// API version 2024-10-28, which is newer than the one in use; `charge.refund*` are the older events.
+const LATE_EVENTS: [&str; 8] = [
+    "charge.refunded",
+    "charge.refund.updated",
+    "refund.created",
+    "refund.updated",
+    "refund.failed",
+    "charge.dispute.created",
+    "charge.dispute.updated",
+    "charge.dispute.closed",
+];
 
 /// Connection settings. No `Debug`: they hold the secret key.
 pub struct Settings {
@@ -81,6 +91,11 @@ pub enum StripeConfigError {
 /// used once.
 pub fn is_card_token(method: &str) -> bool {
     method.starts_with("ctoken_")
+}
+
+/// Whether a secret, restricted or publishable key is for Stripe's test mode.
+pub(super) fn is_test_key(key: &str) -> bool {
+    key.contains("_test_")
 }
 
 impl Stripe {
@@ -243,12 +258,12 @@ impl Stripe {
         }
     }
 
-    async fn payments_with_problems(&self, since: Timestamp) -> Result<Vec<String>, GatewayError> {
-        let path = format!("/v1/events?{PROBLEM_EVENTS}&created%5Bgte%5D={}&limit={PAGE_SIZE}", since.0 / 1_000);
+    async fn changed_intents(&self, since: Timestamp) -> Result<Vec<ChangedIntent>, GatewayError> {
+        let kinds = LATE_EVENTS.map(|kind| format!("types%5B%5D={kind}")).join("&");
+        let path = format!("/v1/events?{kinds}&created%5Bgte%5D={}&limit={PAGE_SIZE}", since.0 / 1_000);
         let to_error = parse::to_gateway_error;
         let events = self.list_all(Endpoint::Events, &path, |event: &types::Event| &event.id, to_error).await?;
-        let ids: BTreeSet<String> = events.into_iter().filter_map(|event| event.data.object.payment_intent).collect();
-        Ok(ids.into_iter().collect())
+        Ok(parse::to_changed_intents(events))
     }
 }
 
@@ -313,7 +328,7 @@ impl Gateway for Stripe {
         Box::pin(self.order_of(intent_id))
     }
 
-    fn problem_intents(&self, since: Timestamp) -> BoxFuture<'_, Result<Vec<String>, GatewayError>> {
-        Box::pin(self.payments_with_problems(since))
+    fn changed_intents(&self, since: Timestamp) -> BoxFuture<'_, Result<Vec<ChangedIntent>, GatewayError>> {
+        Box::pin(self.changed_intents(since))
     }
 }

@@ -1,6 +1,8 @@
 //! Parses and verifies Stripe's responses. A response about another payment, order or amount is logged as an error and
 //! treated as an unknown outcome.
 
+use std::collections::BTreeMap;
+
 use livedrop_domain::payments::Dispute;
 use livedrop_domain::{Money, OrderId, Timestamp};
 use reqwest::Url;
@@ -8,7 +10,9 @@ use reqwest::Url;
 use super::amounts::Scale;
 use super::is_card_token;
 use super::types::{self, DeclineReason, ErrorBody, Metadata, NextAction, PaymentIntent, Refund, parse};
-use crate::payments::gateway::{self, Charge, GatewayError, Intent, IntentState, RefundRequest, RefundState};
+use crate::payments::gateway::{
+    self, ChangedIntent, Charge, GatewayError, Intent, IntentState, RefundRequest, RefundState,
+};
 
 /// Decline codes that buyers must not see, because they would warn the user of a stolen card. Stripe recommends the
 /// same (<https://docs.stripe.com/declines/codes>).
@@ -100,9 +104,39 @@ pub(super) fn to_dispute(seen: &types::Dispute, scale: Scale) -> Option<gateway:
         "needs_response" | "under_review" => Dispute::Open,
         "won" => Dispute::Won,
         "lost" => Dispute::Lost,
+        "prevented" => prevented_outcome(seen),
         _ => return None,
     };
     Some(gateway::Dispute { state, amount: seen.amount.map(|amount| scale.to_shop(amount)) })
+}
+
+/// Stripe prevents a chargeback either by blocking the dispute, or by resolving it, which returns the money
+/// (<https://docs.stripe.com/changelog/basil/2025-08-27/add-preventions-to-dispute>). Those case types are newer than the
+/// API version in use; without one the balance decides, and without that the goods are not sent.
+fn prevented_outcome(seen: &types::Dispute) -> Dispute {
+    let card = seen.payment_method_details.as_ref().and_then(|details| details.card.as_ref());
+    let balance =
+        seen.balance_transactions.as_ref().map(|all| all.iter().map(|it| i128::from(it.amount)).sum::<i128>());
+    match card.and_then(|card| card.case_type.as_deref()) {
+        Some("block") => Dispute::Won,
+        Some("resolution") => Dispute::Lost,
+        _ if balance.is_some_and(|change| change >= 0) => Dispute::Won,
+        _ => Dispute::Lost,
+    }
+}
+
+/// The payments that events are about, each once.
+pub(super) fn to_changed_intents(events: Vec<types::Event>) -> Vec<ChangedIntent> {
+    let mut changed = BTreeMap::new();
+    for event in events {
+        let types::EventObject { payment_intent: Some(id), status, metadata } = event.data.object else { continue };
+        let intent = changed.entry(id.clone()).or_insert(ChangedIntent { id, order_id: None, is_only_refunded: true });
+        let order_id = metadata_text(metadata.as_ref(), "order_id").and_then(|text| text.parse().ok());
+        intent.order_id = intent.order_id.or(order_id);
+        let is_in_order = event.kind != "refund.failed" && matches!(status.as_deref(), Some("succeeded" | "pending"));
+        intent.is_only_refunded &= event.kind.contains("refund") && is_in_order;
+    }
+    changed.into_values().collect()
 }
 
 /// The unit of a payment's amount. Older versions used ISO 4217 units for every currency, and such payments are

@@ -55,11 +55,32 @@ pub(super) struct Dispute {
     /// In the unit of the payment. Missing in responses of some compatible servers.
     pub amount: Option<u64>,
     pub status: String,
+    pub payment_method_details: Option<DisputeDetails>,
+    /// What the dispute took from the shop's balance, and gave back.
+    pub balance_transactions: Option<Vec<BalanceTransaction>>,
+}
+
+#[derive(Debug, Deserialize)]
+pub(super) struct DisputeDetails {
+    pub card: Option<CardDispute>,
+}
+
+#[derive(Debug, Deserialize)]
+pub(super) struct CardDispute {
+    pub case_type: Option<String>,
+}
+
+#[derive(Debug, Deserialize)]
+pub(super) struct BalanceTransaction {
+    /// Negative for a withdrawal; without fees.
+    pub amount: i64,
 }
 
 #[derive(Debug, Deserialize)]
 pub(super) struct Event {
     pub id: String,
+    #[serde(rename = "type", default)]
+    pub kind: String,
     pub data: EventData,
 }
 
@@ -72,6 +93,8 @@ pub(super) struct EventData {
 #[derive(Debug, Deserialize)]
 pub(super) struct EventObject {
     pub payment_intent: Option<String>,
+    pub status: Option<String>,
+    pub metadata: Option<Metadata>,
 }
 
 #[derive(Debug, Deserialize)]

@@ -1,44 +1,64 @@
-//! Finds disputes and failed refunds of settled orders for which no webhook arrived.
+//! Finds disputes, failed refunds and refunds that were made at the gateway, for which no webhook arrived.
 
 use std::time::Duration;
 
+use livedrop_domain::payments::Stage;
 use livedrop_domain::{Timestamp, payments};
 
 use super::PaymentWorker;
-use crate::payments::gateway::{Gateway, GatewayError};
-use crate::payments::{is_version_active, steps};
+use crate::payments::gateway::{ChangedIntent, Gateway, GatewayError};
+use crate::payments::{is_supported, is_version_active, steps};
 
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(600);
-/// How far back a new leader searches, in milliseconds: three days, as long as Stripe retries a webhook.
-const FIRST_LOOKBACK_MS: u64 = 3 * 24 * 60 * 60 * 1_000;
+/// How often the state version is read during an upgrade.
+const UPGRADE_POLL_INTERVAL: Duration = Duration::from_secs(1);
+const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
+/// How far back a new leader searches, in milliseconds: as long as Stripe retries a webhook.
+const FIRST_LOOKBACK_MS: u64 = 3 * DAY_MS;
+/// How far back it searches once refunds at the gateway can be recorded, in milliseconds: as long as Stripe keeps events.
+const UPGRADE_LOOKBACK_MS: u64 = 30 * DAY_MS;
 /// Overlap of consecutive searches, in milliseconds: an event may be listed a little later than it happened.
 const OVERLAP_MS: u64 = 300_000;
 
 impl PaymentWorker {
-    /// Polls the gateway for disputed charges, and for refunds that failed after they had succeeded.
+    /// Polls the gateway for what has happened to payments after they were charged.
     pub(super) async fn run_reconciler(&self) {
         let Some(gateway) = self.gateways.get(payments::Gateway::Stripe) else { return std::future::pending().await };
-        let mut since = Timestamp(self.backend.now().0.saturating_sub(FIRST_LOOKBACK_MS));
+        let ago = |ms| Timestamp(self.backend.now().0.saturating_sub(ms));
+        let mut since = ago(FIRST_LOOKBACK_MS);
         loop {
+            let was_upgraded = is_version_active(&*self.backend, 4);
             // Until then a member does not know disputes, as during an upgrade.
             if is_version_active(&*self.backend, 3) {
-                let now = self.backend.now();
+                let next = ago(OVERLAP_MS);
                 match self.reconcile_since(gateway, since).await {
-                    Ok(()) => since = Timestamp(now.0.saturating_sub(OVERLAP_MS)),
-                    Err(error) => tracing::warn!(%error, "disputes and failed refunds will be checked again"),
+                    Ok(()) => since = next,
+                    Err(error) => tracing::warn!(%error, "disputes and refunds will be checked again"),
                 }
             }
-            tokio::time::sleep(RECONCILE_INTERVAL).await;
+            tokio::select! {
+                () = tokio::time::sleep(RECONCILE_INTERVAL) => {}
+                () = self.wait_for_version(4), if !was_upgraded => since = ago(UPGRADE_LOOKBACK_MS),
+            }
+        }
+    }
+
+    async fn wait_for_version(&self, version: u32) {
+        while !is_version_active(&*self.backend, version) {
+            tokio::time::sleep(UPGRADE_POLL_INTERVAL).await;
         }
     }
 
     async fn reconcile_since(&self, gateway: &dyn Gateway, since: Timestamp) -> Result<(), GatewayError> {
-        self.backend.linearizable().await.map_err(|why| GatewayError::Unavailable(why.to_string()))?;
+        // A new leader needs a moment, and the next search is minutes away.
+        while self.backend.linearizable().await.is_err() {
+            tokio::time::sleep(self.backoff_max.min(UPGRADE_POLL_INTERVAL)).await;
+        }
         let mut result = Ok(());
-        for intent_id in gateway.problem_intents(since).await? {
+        for changed in gateway.changed_intents(since).await? {
             // What is wrong with one payment must not hide the others.
-            if let Err(error) = self.reconcile_payment(gateway, &intent_id).await {
-                tracing::debug!(%error, intent_id, "a payment could not be checked");
+            if let Err(error) = self.reconcile_payment(gateway, &changed).await {
+                tracing::debug!(%error, intent_id = changed.id, "a payment could not be checked");
                 result = Err(error);
             }
         }
@@ -46,13 +66,29 @@ impl PaymentWorker {
     }
 
     /// Reports what the log does not know about a payment. Errors: also when that was not committed.
-    async fn reconcile_payment(&self, gateway: &dyn Gateway, intent_id: &str) -> Result<(), GatewayError> {
-        let Some(order_id) = gateway.order_of(intent_id).await? else { return Ok(()) };
-        let payment = self.read_payment(order_id).filter(|payment| payment.intent_id.as_deref() == Some(intent_id));
+    async fn reconcile_payment(&self, gateway: &dyn Gateway, changed: &ChangedIntent) -> Result<(), GatewayError> {
+        let read = |order_id| {
+            self.read_payment(order_id).filter(|payment| payment.intent_id.as_deref() == Some(changed.id.as_str()))
+        };
+        let payment = match changed.order_id.and_then(read) {
+            Some(payment) => Some(payment),
+            None => gateway.order_of(&changed.id).await?.and_then(read),
+        };
         let Some(payment) = payment else { return Ok(()) };
-        let updates = steps::refund_updates(gateway, &payment).await?;
-        for command in updates.into_iter().chain(steps::dispute_update(gateway, &payment).await?) {
-            if self.report(command).await.is_none() {
+        if payment.stage != Stage::Charged && payment.needs_gateway() {
+            return Err(GatewayError::Unavailable("the charge is not recorded yet".to_owned()));
+        }
+        // Saves the calls for each order of a cancelled drop.
+        if changed.is_only_refunded && steps::is_all_requested(&payment) {
+            return Ok(());
+        }
+        let mut updates = steps::refund_updates(gateway, &payment).await?;
+        if !changed.is_only_refunded {
+            updates.extend(steps::dispute_update(gateway, &payment).await?);
+        }
+        updates.retain(|command| is_supported(&*self.backend, command));
+        for command in updates {
+            if self.report(payment.order_id, command).await.is_none() {
                 return Err(GatewayError::Unavailable("a change was not committed".to_owned()));
             }
         }

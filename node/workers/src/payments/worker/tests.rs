@@ -139,6 +139,7 @@ async fn a_dispute_is_found_beside_a_payment_that_cannot_be_read() {
         order: Some(order_id).into(),
         dispute: Some(payments::Dispute::Open).into(),
         problems: vec!["pi_unreadable", "pi_1"],
+        answers_refunds: true,
         ..FakeGateway::default()
     });
     let worker = worker(&backend, &gateway);
