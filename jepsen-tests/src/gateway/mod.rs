@@ -122,6 +122,20 @@ impl Gateway {
         answer.body["id"].as_str().map(str::to_owned).with_context(|| format!("{card}: {}", answer.body))
     }
 
+    /// Refunds `amount` of an order, or all that is left, without the shop. Fails if so much is not left.
+    pub fn refund_in_dashboard(&self, order_id: &str, amount: Option<u64>) -> Result<()> {
+        let events = self.inner.state().intents.refund_in_dashboard(order_id, amount)?;
+        self.inner.webhooks.send(events);
+        Ok(())
+    }
+
+    /// Resolves a dispute by returning the money, or blocks it. Fails when the order was not charged.
+    pub fn prevent_dispute(&self, order_id: &str, is_resolved: bool) -> Result<()> {
+        let events = self.inner.state().intents.prevent_dispute(order_id, is_resolved)?;
+        self.inner.webhooks.send(events);
+        Ok(())
+    }
+
     /// Makes the buyer's bank return a completed refund. Fails if there is none.
     pub fn fail_refund(&self, refund_id: &str) -> Result<()> {
         let events = self.inner.state().intents.fail_refund(refund_id)?;

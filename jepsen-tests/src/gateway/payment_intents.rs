@@ -18,7 +18,7 @@ mod tokens;
 use std::collections::BTreeMap;
 use std::time::Instant;
 
-use anyhow::{Result, bail};
+use anyhow::{Result, bail, ensure};
 use serde_json::{Value, json};
 
 use super::clock;
@@ -210,9 +210,23 @@ impl PaymentIntents {
         self.ledger.movements.push(movement);
         let (id, metadata) = (self.fresh_id("re_double"), metadata(parameters));
         let refund = Refund { id, intent_id, amount, metadata, created: clock::now_s(), has_failed: false };
-        let shown = refund.to_json();
+        let (shown, intent_id) = (refund.to_json(), refund.intent_id.clone());
         self.refunds.push(refund);
-        (GatewayResponse::ok(shown.clone()), vec![("refund.created", shown)])
+        let intent = &self.all[&intent_id];
+        let charge = json!({
+            "id": intent_id.replacen("pi_", "ch_", 1), "object": "charge", "status": "succeeded", "amount": intent.amount,
+            "amount_refunded": self.given_back(&intent_id), "payment_intent": intent_id, "metadata": intent.metadata,
+        });
+        (GatewayResponse::ok(shown), self.store("charge.refunded", charge))
+    }
+
+    /// Refunds `amount` of an order's charge, or all that is left, as the dashboard does: without metadata.
+    pub fn refund_in_dashboard(&mut self, order_id: &str, amount: Option<u64>) -> Result<Vec<WebhookEvent>> {
+        let mut parameters = vec![("payment_intent".to_owned(), self.charged(order_id)?.id.clone())];
+        parameters.extend(amount.map(|amount| ("amount".to_owned(), amount.to_string())));
+        let (response, events) = self.refund(&parameters);
+        ensure!(response.status == 200, "{}", response.body);
+        Ok(events)
     }
 
     /// The buyer's bank returns a completed refund.
@@ -224,7 +238,7 @@ impl PaymentIntents {
         let (shown, amount, intent_id) = (refund.to_json(), refund.amount, refund.intent_id.clone());
         let movement = self.movement(&self.all[&intent_id], MovementKind::RefundFailed, amount);
         self.ledger.movements.push(movement);
-        Ok(self.store("refund.failed", shown))
+        Ok(self.store("charge.refund.updated", shown))
     }
 
     pub fn list_refunds(&self, parameters: &Parameters) -> GatewayResponse {
@@ -232,7 +246,8 @@ impl PaymentIntents {
         page("/v1/refunds", self.refunds_of(id).map(Refund::to_json).collect(), parameters)
     }
 
-    /// Later events of charges: failed refunds and disputes.
+    /// Later events of charges: refunds and disputes. They are those of API version 2024-06-20, which has no `refund.*`
+    /// for refunds of charges (<https://docs.stripe.com/changelog/acacia/2024-10-28/refund-webhook-update>).
     pub fn list_events(&self, parameters: &Parameters) -> GatewayResponse {
         let since = number(parameters, "created[gte]").unwrap_or_default();
         let is_asked_for = |event: &&Value| {

@@ -18,7 +18,9 @@
       throw misuse("elements() needs a mode, an amount in the smallest unit, and a currency in lower case.");
     }
     let field;
-    const create = (type) => {
+    const create = (type, { wallets } = {}) => {
+      // Stripe offers Link in card fields unless it is turned off.
+      if (wallets?.link !== "never") throw misuse("Link needs hosts that the shop's content security policy lacks.");
       if (type !== "payment" || field) throw misuse(`An Element of type ${type} cannot be created here.`);
       field = frame("/v3/card", "Secure payment input frame", "width: 100%; height: 5rem");
       const loaded = new Promise((resolve) => field.addEventListener("load", resolve, { once: true }));

@@ -13,6 +13,7 @@ mod pictures;
 mod purchases;
 mod recovery;
 mod shutdown;
+mod stripe;
 mod telemetry;
 
 use livedrop_jepsen::rng::SeededRng;

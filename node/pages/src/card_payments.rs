@@ -10,7 +10,7 @@ use livedrop_proto::rest::Money;
 use crate::assets;
 
 const STRIPE: &str = "https://api.stripe.com";
-/// Where Stripe's script and its frames come from.
+/// Where Stripe's script and its frames come from. Link has other hosts, and `pay.js` turns it off.
 const SCRIPTS: &str = "https://js.stripe.com https://*.js.stripe.com";
 
 /// Shows Stripe's card field to buyers.

@@ -16,7 +16,8 @@
     const theme = matchMedia("(prefers-color-scheme: dark)").matches ? "night" : "stripe";
     const { amount, currency } = form.dataset;
     elements = stripe.elements({ mode: "payment", amount: Number(amount), currency, paymentMethodTypes: ["card"], appearance: { theme } });
-    elements.create("payment").mount("#card-field");
+    // Link would need its own hosts in the content security policy, and also takes other means than cards.
+    elements.create("payment", { wallets: { link: "never" } }).mount("#card-field");
     form.querySelector("button").hidden = false;
   };
 

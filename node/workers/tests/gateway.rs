@@ -299,6 +299,35 @@ async fn a_disputed_charge_is_not_refunded_and_the_bank_decides_who_has_the_mone
 }
 
 #[tokio::test]
+async fn a_prevented_dispute_is_lost_if_it_was_resolved_and_won_if_it_was_blocked() {
+    for (is_resolved, state) in [(true, Dispute::Lost), (false, Dispute::Won)] {
+        let (gateway, stripe) = both().await;
+        let card = charge("pm_card_visa");
+        let id = create(&stripe, &card).await;
+        stripe.confirm("confirm", &id, &card).await.unwrap();
+        gateway.prevent_dispute(&ORDER.to_string(), is_resolved).unwrap();
+        assert_eq!(
+            stripe.dispute(&id, card.amount).await.unwrap(),
+            Some(gateway::Dispute { state, amount: Some(4_999) })
+        );
+    }
+}
+
+#[tokio::test]
+async fn refunds_and_their_failures_are_found_by_the_events_of_the_pinned_version() {
+    let (gateway, stripe) = both().await;
+    let (card, order) = (charge("pm_card_visa"), ORDER.to_string());
+    let id = create(&stripe, &card).await;
+    stripe.confirm("confirm", &id, &card).await.unwrap();
+    let changed =
+        |is_only_refunded| [gateway::ChangedIntent { id: id.clone(), order_id: Some(ORDER), is_only_refunded }];
+    gateway.refund_in_dashboard(&order, Some(500)).unwrap();
+    assert_eq!(stripe.changed_intents(Timestamp(0)).await.unwrap(), changed(true));
+    gateway.fail_refund(&gateway.refunds_of(&order)[0]).unwrap();
+    assert_eq!(stripe.changed_intents(Timestamp(0)).await.unwrap(), changed(false));
+}
+
+#[tokio::test]
 async fn calls_beyond_the_limit_are_throttled_before_they_are_looked_at() {
     let (gateway, stripe) = both().await;
     gateway.limit(0);

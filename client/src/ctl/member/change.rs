@@ -5,7 +5,7 @@ use livedrop_proto::operate as pb;
 use livedrop_proto::operate::operate_client::OperateClient;
 
 use super::operation::run_operation;
-use super::start_command::NodeAddresses;
+use super::start_command::{NewNode, NodeConfigArg};
 use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, Exit};
 use crate::ctl::peers::PeerArgs;
@@ -21,6 +21,8 @@ pub struct AddArgs {
     /// Keep the node as a learner: it serves reads but does not vote
     #[arg(long)]
     learner: bool,
+    #[command(flatten)]
+    config: NodeConfigArg,
 }
 
 #[derive(Debug, Args)]
@@ -47,16 +49,19 @@ pub struct ReplaceArgs {
     /// The address of the new node for clients, http://host:port
     #[arg(long, value_name = "URL")]
     http: String,
+    #[command(flatten)]
+    config: NodeConfigArg,
 }
 
 /// Invites a node, waits until it has joined and caught up, and makes it a voter.
 pub async fn add(context: &Context, reach: &PeerArgs, args: AddArgs) -> Result<Exit, CommandError> {
-    let AddArgs { peer_address: peer, http, learner } = args;
+    let AddArgs { peer_address: peer, http, learner, config } = args;
     let call = async |wire, node_id| {
         let request = pb::AddRequest { peer: peer.clone(), http: http.clone(), learner, node_id };
         Ok(OperateClient::new(wire).add(request).await?.into_inner())
     };
-    run_operation(context, reach, "the node cannot be added", NodeAddresses { peer: &peer, http: &http }, call).await
+    let node = NewNode { peer: &peer, http: &http, config: config.node_config.as_deref() };
+    run_operation(context, reach, "the node cannot be added", node, call).await
 }
 
 pub async fn promote(
@@ -67,7 +72,7 @@ pub async fn promote(
     let what = format!("node {id} cannot be promoted");
     let call =
         async |wire, _| Ok(OperateClient::new(wire).promote(pb::PromoteRequest { node_id: id }).await?.into_inner());
-    run_operation(context, reach, &what, NodeAddresses::default(), call).await
+    run_operation(context, reach, &what, NewNode::default(), call).await
 }
 
 pub async fn remove(
@@ -80,18 +85,19 @@ pub async fn remove(
     let call = async |wire, _| {
         Ok(OperateClient::new(wire).remove(pb::RemoveRequest { node_id: id, force }).await?.into_inner())
     };
-    run_operation(context, reach, &what, NodeAddresses::default(), call).await
+    run_operation(context, reach, &what, NewNode::default(), call).await
 }
 
 pub async fn replace(context: &Context, reach: &PeerArgs, args: ReplaceArgs) -> Result<Exit, CommandError> {
-    let ReplaceArgs { old, peer_address: peer, http } = args;
+    let ReplaceArgs { old, peer_address: peer, http, config } = args;
     prompt::confirm(context, &format!("Replace node {old} for good? Its id is never used again."))?;
     let what = format!("node {old} cannot be replaced");
     let call = async |wire, node_id| {
         let request = pb::ReplaceRequest { old, peer: peer.clone(), http: http.clone(), node_id };
         Ok(OperateClient::new(wire).replace(request).await?.into_inner())
     };
-    run_operation(context, reach, &what, NodeAddresses { peer: &peer, http: &http }, call).await
+    let node = NewNode { peer: &peer, http: &http, config: config.node_config.as_deref() };
+    run_operation(context, reach, &what, node, call).await
 }
 
 /// Transfers leadership to a node, or to the most up-to-date follower.
@@ -100,5 +106,5 @@ pub async fn transfer(context: &Context, reach: &PeerArgs, to: Option<u64>) -> R
         let request = pb::TransferLeaderRequest { to: to.unwrap_or(0) };
         Ok(OperateClient::new(wire).transfer_leader(request).await?.into_inner())
     };
-    run_operation(context, reach, "leadership cannot be transferred", NodeAddresses::default(), call).await
+    run_operation(context, reach, "leadership cannot be transferred", NewNode::default(), call).await
 }

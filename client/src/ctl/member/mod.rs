@@ -14,9 +14,10 @@ use serde::Serialize;
 use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, Exit};
 use crate::ctl::options::seconds;
+use crate::ctl::output::print_note;
 use crate::ctl::peers::PeerArgs;
 
-use start_command::{NodeAddresses, start_instructions};
+use start_command::{NewNode, NodeConfigArg, start_instructions};
 
 #[derive(Debug, Args)]
 pub struct MemberArgs {
@@ -171,6 +172,8 @@ pub struct TokenArgs {
     /// Create another token for a node that was invited but has not joined
     #[arg(long, value_name = "ID")]
     node: Option<u64>,
+    #[command(flatten)]
+    config: NodeConfigArg,
 }
 
 /// Shows the token and how to start a node with it. The node reports its own addresses when it joins.
@@ -184,7 +187,8 @@ async fn create_token(context: &Context, reach: &PeerArgs, args: TokenArgs) -> R
     };
     let call = async |wire| Ok(OperateClient::new(wire).invite(request.clone()).await?.into_inner());
     let invitation = reach.call(context, "the token cannot be created", call).await?;
-    let start = start_instructions(context.certificates_folder.as_deref(), &invitation, NodeAddresses::default());
+    let node = NewNode { config: args.config.node_config.as_deref(), ..NewNode::default() };
+    let start = start_instructions(context.certificates_folder.as_deref(), &invitation, node);
     let fields = vec![
         ("node", start.node.clone()),
         ("token", start.token.clone()),
@@ -192,6 +196,9 @@ async fn create_token(context: &Context, reach: &PeerArgs, args: TokenArgs) -> R
         ("start", format!("{} --peer-listen IP:PORT --http-listen IP:PORT", start.command)),
     ];
     context.output.record(&start, fields)?;
+    if let Some(advice) = start.advice.filter(|_| context.output.is_table()) {
+        print_note(advice);
+    }
     Ok(Exit::Ok)
 }
 

@@ -7,7 +7,7 @@ use livedrop_proto::operate as pb;
 use serde::Serialize;
 use tonic::{Code, Status, Streaming};
 
-use super::start_command::{NodeAddresses, StartInstructions, start_instructions};
+use super::start_command::{NewNode, StartInstructions, start_instructions};
 use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, Exit};
 use crate::ctl::output::print_note;
@@ -35,7 +35,7 @@ pub async fn run_operation(
     context: &Context,
     reach: &PeerArgs,
     what: &str,
-    addresses: NodeAddresses<'_>,
+    new_node: NewNode<'_>,
     call: impl AsyncFn(Wire, u64) -> Result<Streaming<pb::Progress>, Status>,
 ) -> Result<Exit, CommandError> {
     let (began, mut last_progress, mut node) = (Instant::now(), Instant::now(), 0);
@@ -47,7 +47,7 @@ pub async fn run_operation(
                 match steps.message().await {
                     Ok(Some(step)) => {
                         (last_progress, node) = (Instant::now(), step.node_id);
-                        show(context, &step, began, addresses)?;
+                        show(context, &step, began, new_node)?;
                         if step.done {
                             return Ok(Exit::Ok);
                         }
@@ -73,14 +73,9 @@ fn stream_error(status: Status) -> OperateError {
 }
 
 /// Progress goes to standard error; the start command and the result go to standard output.
-fn show(
-    context: &Context,
-    step: &pb::Progress,
-    began: Instant,
-    addresses: NodeAddresses<'_>,
-) -> Result<(), CommandError> {
+fn show(context: &Context, step: &pb::Progress, began: Instant, new_node: NewNode<'_>) -> Result<(), CommandError> {
     let folder = context.certificates_folder.as_deref();
-    let start = step.invitation.as_ref().map(|invitation| start_instructions(folder, invitation, addresses));
+    let start = step.invitation.as_ref().map(|invitation| start_instructions(folder, invitation, new_node));
     if !context.output.is_table() {
         let elapsed_ms = began.elapsed().as_millis() as u64;
         let line = Step { text: &step.text, node: step.node_id.to_string(), elapsed_ms, done: step.done, start };
@@ -96,6 +91,9 @@ fn show(
     if let Some(start) = start {
         let lines: String = start.lines().map(|line| format!("\n    {line}")).collect();
         context.output.text(&(lines + "\n"))?;
+        if let Some(advice) = start.advice {
+            print_note(advice);
+        }
         print_note("");
     }
     Ok(())

@@ -2,8 +2,17 @@
 
 use std::path::Path;
 
+use clap::Args;
 use livedrop_proto::operate as pb;
 use serde::Serialize;
+
+/// The option of all commands that print how to start a node.
+#[derive(Debug, Args)]
+pub struct NodeConfigArg {
+    /// The shop's configuration file on the new node's machine, for the printed command
+    #[arg(long, value_name = "FILE")]
+    pub node_config: Option<String>,
+}
 
 /// What is needed to start a new node; 64-bit numbers are strings.
 #[derive(Serialize)]
@@ -16,7 +25,13 @@ pub struct StartInstructions {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate_command: Option<String>,
     pub command: String,
+    /// What the command lacks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub advice: Option<&'static str>,
 }
+
+const CONFIG_ADVICE: &str = "Add `--config FILE` with the shop's settings to the livedropd command, unless the node gets \
+    them from its environment. Without them it sends no mail, and takes no payments in a shop that uses Stripe.";
 
 impl StartInstructions {
     /// The commands, in the order in which to run them.
@@ -25,11 +40,12 @@ impl StartInstructions {
     }
 }
 
-/// The addresses of a new node; empty when they are not known yet.
+/// The addresses of a new node, empty when they are not known yet, and its configuration file.
 #[derive(Clone, Copy, Default)]
-pub struct NodeAddresses<'a> {
+pub struct NewNode<'a> {
     pub peer: &'a str,
     pub http: &'a str,
+    pub config: Option<&'a str>,
 }
 
 /// The commands that start an invited node. If the cluster uses TLS, the node gets its own certificate, in the folder
@@ -37,7 +53,7 @@ pub struct NodeAddresses<'a> {
 pub fn start_instructions(
     certificates: Option<&Path>,
     invitation: &pb::Invitation,
-    addresses: NodeAddresses<'_>,
+    new_node: NewNode<'_>,
 ) -> StartInstructions {
     let pb::Invitation { node_id, token, expires_ms, peers, cluster_id } = invitation;
     let folder = certificates.map(|folder| folder.display().to_string());
@@ -48,10 +64,13 @@ pub fn start_instructions(
         command.push(' ');
         command.push_str(&words);
     };
+    if let Some(file) = new_node.config {
+        add(format!("--config {}", shell_word(file)));
+    }
     if let Some(folder) = &folder {
         add(format!("--certificates {folder}"));
     }
-    let (peer, http) = (listen_address(addresses.peer), listen_address(addresses.http));
+    let (peer, http) = (listen_address(new_node.peer), listen_address(new_node.http));
     if let Some(listen) = &peer {
         add(format!("--peer-listen {listen}"));
     }
@@ -63,7 +82,7 @@ pub fn start_instructions(
     if folder.is_none() && is_open(&peer) {
         add("--set peer.insecure_beyond_loopback=true".to_owned());
     }
-    match (addresses.http.starts_with("https://"), &folder) {
+    match (new_node.http.starts_with("https://"), &folder) {
         (true, Some(folder)) => {
             add(format!("--set http.tls.certificate={folder}/node-{node_id}.pem"));
             add(format!("--set http.tls.key={folder}/node-{node_id}.key"));
@@ -72,7 +91,7 @@ pub fn start_instructions(
         _ => {}
     }
     let certificate_command = folder.map(|folder| {
-        let mut hosts: Vec<&str> = [addresses.peer, addresses.http].into_iter().filter_map(host).collect();
+        let mut hosts: Vec<&str> = [new_node.peer, new_node.http].into_iter().filter_map(host).collect();
         hosts.dedup();
         let hosts = if hosts.is_empty() { "HOST".to_owned() } else { hosts.join(",") };
         format!("livedropctl cert node --id {node_id} --host {hosts} --dir {folder}")
@@ -84,7 +103,14 @@ pub fn start_instructions(
         expires_at_ms: expires_ms.to_string(),
         certificate_command,
         command,
+        advice: new_node.config.is_none().then_some(CONFIG_ADVICE),
     }
+}
+
+/// Quotes a word if a shell would split or expand it.
+fn shell_word(word: &str) -> String {
+    let is_plain = !word.is_empty() && word.chars().all(|letter| letter.is_alphanumeric() || "/._-".contains(letter));
+    if is_plain { word.to_owned() } else { format!("'{}'", word.replace('\'', r"'\''")) }
 }
 
 /// `host:port`, without the scheme.
@@ -119,7 +145,7 @@ mod tests {
 
     fn lines(certificates: Option<&str>, peer: &str, http: &str) -> String {
         let invitation = invitation("shop");
-        let start = start_instructions(certificates.map(Path::new), &invitation, NodeAddresses { peer, http });
+        let start = start_instructions(certificates.map(Path::new), &invitation, NewNode { peer, http, config: None });
         start.lines().map(|line| format!("{line}\n")).collect()
     }
 
@@ -137,8 +163,23 @@ mod tests {
         for (cluster, folder) in
             [("shop", "livedrop-data/shop/4"), ("test", "livedrop-data/test/4"), ("", "livedrop-data/4")]
         {
-            let start = start_instructions(None, &invitation(cluster), NodeAddresses::default());
+            let start = start_instructions(None, &invitation(cluster), NewNode::default());
             assert!(start.command.ends_with(&format!(" --data-dir {folder}")), "{}", start.command);
+        }
+    }
+
+    #[test]
+    fn the_command_names_the_configuration_or_comes_with_advice() {
+        let start = |config| start_instructions(None, &invitation("shop"), NewNode { config, ..NewNode::default() });
+        assert_eq!(start(None).advice, Some(CONFIG_ADVICE));
+        for (file, word) in [("/etc/livedrop/shop.toml", "/etc/livedrop/shop.toml"), ("my shop.toml", "'my shop.toml'")]
+        {
+            let start = start(Some(file));
+            assert!(
+                start.command.ends_with(&format!(" --config {word}")) && start.advice.is_none(),
+                "{}",
+                start.command
+            );
         }
     }
 

@@ -15,6 +15,7 @@ pub(super) struct Dispute {
     intent_id: String,
     amount: u64,
     status: &'static str,
+    case_type: &'static str,
 }
 
 impl Dispute {
@@ -22,6 +23,7 @@ impl Dispute {
         json!({
             "id": self.id, "object": "dispute", "amount": self.amount, "payment_intent": self.intent_id,
             "status": self.status, "reason": "product_not_received", "metadata": {},
+            "payment_method_details": { "type": "card", "card": { "case_type": self.case_type } },
         })
     }
 }
@@ -32,7 +34,29 @@ impl PaymentIntents {
         let intent = self.charged(order_id)?;
         let (intent_id, amount) = (intent.id.clone(), intent.amount);
         ensure!(self.given_back(&intent_id) == 0, "some of {order_id} was refunded");
-        let dispute = Dispute { id: self.fresh_id("dp_double"), intent_id, amount, status: "needs_response" };
+        let dispute = Dispute {
+            id: self.fresh_id("dp_double"),
+            intent_id,
+            amount,
+            status: "needs_response",
+            case_type: "chargeback",
+        };
+        let shown = dispute.show();
+        self.disputes.push(dispute);
+        Ok(self.store("charge.dispute.created", shown))
+    }
+
+    /// A dispute that never becomes a chargeback: it is resolved, which returns the money, or blocked
+    /// (<https://docs.stripe.com/changelog/basil/2025-08-27/add-preventions-to-dispute>).
+    pub fn prevent_dispute(&mut self, order_id: &str, is_resolved: bool) -> Result<Vec<WebhookEvent>> {
+        let intent = self.charged(order_id)?;
+        let (intent_id, amount) = (intent.id.clone(), intent.amount - self.given_back(&intent.id));
+        if is_resolved {
+            let movement = self.movement(intent, MovementKind::Refund, amount);
+            self.ledger.movements.push(movement);
+        }
+        let case_type = if is_resolved { "resolution" } else { "block" };
+        let dispute = Dispute { id: self.fresh_id("dp_double"), intent_id, amount, status: "prevented", case_type };
         let shown = dispute.show();
         self.disputes.push(dispute);
         Ok(self.store("charge.dispute.created", shown))
@@ -60,11 +84,13 @@ impl PaymentIntents {
 
     /// Whether the money of a payment is held by a bank, or was returned to the buyer by a dispute.
     pub(super) fn is_disputed(&self, intent_id: &str) -> bool {
-        self.disputes.iter().any(|dispute| dispute.intent_id == intent_id && dispute.status != "won")
+        self.disputes
+            .iter()
+            .any(|dispute| dispute.intent_id == intent_id && dispute.status != "won" && dispute.case_type != "block")
     }
 
     /// The successful payment of an order.
-    fn charged(&self, order_id: &str) -> Result<&PaymentIntent> {
+    pub(super) fn charged(&self, order_id: &str) -> Result<&PaymentIntent> {
         let mut charged = self.all.values().filter(|intent| intent.status == "succeeded");
         charged.find(|intent| intent.order_id() == order_id).with_context(|| format!("{order_id} was not charged"))
     }

@@ -2,8 +2,8 @@
 
 use livedrop_domain::OrderId;
 use livedrop_domain::payments::{
-    Cancel, Command, Dispute, Gateway, Outcome, Pay, PaymentTerms, PlaceAndPay, RefundOutcome, Report, ReportDispute,
-    ReportRefund, RequestRefund,
+    Cancel, Command, Dispute, ExternalRefund, Gateway, Outcome, Pay, PaymentTerms, PlaceAndPay, RefundOutcome, Report,
+    ReportDispute, ReportExternalRefunds, ReportRefund, RequestRefund,
 };
 use proptest::option;
 use proptest::prelude::*;
@@ -26,6 +26,10 @@ pub fn command() -> BoxedStrategy<Command> {
         }),
         2 => (order_id(), dispute(), option::weighted(0.5, 1..9_000_u64)).prop_map(|(order_id, to, amount)| {
             Command::ReportDispute(ReportDispute { order_id, from: None, to, amount })
+        }),
+        2 => (order_id(), 1..9_000_u64, any::<bool>()).prop_map(|(order_id, amount, is_done)| {
+            let refunds = vec![ExternalRefund { refund_id: format!("re_of_{amount}"), amount, is_done }];
+            Command::ReportExternalRefunds(ReportExternalRefunds { order_id, version: 0, known: 0, refunds })
         }),
     ]
     .boxed()

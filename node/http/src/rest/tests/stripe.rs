@@ -68,6 +68,20 @@ async fn disputes_and_late_refunds_appear_on_the_order() {
 }
 
 #[tokio::test]
+async fn a_node_with_default_settings_starts_no_payment_in_a_stripe_shop_before_the_gateway_is_recorded() {
+    let backend = Arc::new(FakeBackend::at(NOW));
+    let (default, node) = (Node::with_backend(backend.clone()), Node::with_stripe(backend, None));
+    let (creator, buyer) = (node.account("ada", "creator").await, default.account("eve", "buyer").await);
+    let drop = node.drop(&creator, json!({"stock": 2})).await;
+    let buy = async |node: &Node, key: &str| {
+        let body = json!({"drop_id": drop, "quantity": 1, "payment_method": "pm_card_ok"});
+        node.post("/v1/orders", body).token(&buyer).header("idempotency-key", key).send().await
+    };
+    buy(&node, "a").await.expect(201);
+    buy(&default, "b").await.expect_problem(503, "gateway_unavailable");
+}
+
+#[tokio::test]
 async fn prices_that_stripe_cannot_charge_are_rejected_on_creation() {
     let backend = Arc::new(FakeBackend::at(NOW));
     let (before, node) = (Node::with_backend(backend.clone()), Node::with_stripe(backend, None));

@@ -406,3 +406,61 @@ async fn the_rest_is_refunded_after_a_part_was_refunded_manually() {
         RefundOutcome::Done { refund_id }
     );
 }
+
+fn in_dashboard(id: &str, amount: u64, state: RefundState) -> GatewayRefund {
+    let created_at = Some(Timestamp(9));
+    GatewayRefund { id: id.to_owned(), number: None, attempt: None, amount, created_at, state }
+}
+
+/// The ids of the refunds that are reported as external, and whether they are done.
+async fn external(payment: &Payment, listed: Vec<GatewayRefund>) -> Vec<(String, bool)> {
+    let updates = refund_updates(&ScriptedGateway::new([ScriptedReply::Refunds(listed)]), payment).await.unwrap();
+    let refunds = updates.into_iter().flat_map(|command| match command {
+        Command::ReportExternalRefunds(report) => report.refunds,
+        other => panic!("not external: {other:?}"),
+    });
+    refunds.map(|refund| (refund.refund_id, refund.is_done)).collect()
+}
+
+#[tokio::test]
+async fn refunds_that_the_log_neither_knows_nor_waits_for_are_external() {
+    let failed = RefundState::Failed { code: "canceled".into() };
+    let after_backup = || listed(1, 1, 100, RefundState::Done);
+    let all = vec![in_dashboard("re_b", 50, RefundState::Pending), in_dashboard("re_a", 50, failed), after_backup()];
+    let expected = [("re_1_1".to_owned(), true), ("re_b".to_owned(), false)];
+    assert_eq!(external(&payment(Stage::Charged), all).await, expected);
+
+    let mut waiting = payment_with_refund(1);
+    waiting.refunds[0].amount = 100;
+    let same_amount = || in_dashboard("re_c", 100, RefundState::Done);
+    assert_eq!(external(&waiting, vec![after_backup()]).await, [], "it is the requested one");
+    assert_eq!(external(&waiting, vec![same_amount()]).await, [], "it takes the place of the requested one");
+    assert_eq!(external(&waiting, vec![same_amount(), after_backup()]).await, [("re_c".to_owned(), true)]);
+}
+
+#[tokio::test]
+async fn a_pending_external_refund_is_followed_and_never_made_again() {
+    let mut payment = payment_with_refund(1);
+    payment.refunds[0].refund_id = Some("re_a".to_owned());
+    for listed in [vec![], vec![in_dashboard("re_a", 500, RefundState::Pending)]] {
+        let gateway = ScriptedGateway::new([ScriptedReply::Refunds(listed)]);
+        assert!(matches!(next_step(&gateway, &payment, false).await, Step::Retry));
+    }
+    let done = ScriptedGateway::new([ScriptedReply::Refunds(vec![in_dashboard("re_a", 500, RefundState::Done)])]);
+    let refund_id = "re_a".to_owned();
+    assert_eq!(reported_refund_outcome(next_step(&done, &payment, false).await), RefundOutcome::Done { refund_id });
+}
+
+#[tokio::test]
+async fn a_requested_refund_returns_what_an_overlapping_external_one_has_left() {
+    // Of 500, the seller has requested 100, and 450 were refunded in the dashboard.
+    let mut payment = payment_with_refund(1);
+    payment.refunds[0].amount = 100;
+    let (refund_id, done_at) = (Some("re_a".to_owned()), Some(Timestamp(9)));
+    payment.refunds.push(Refund { number: 2, amount: 400, refund_id, done_at, ..payment.refunds[0].clone() });
+    let refunds = || ScriptedReply::Refunds(vec![in_dashboard("re_a", 450, RefundState::Done)]);
+    let refused = ScriptedReply::Error(GatewayError::Refused { code: "invalid_request_error".into() });
+    let gateway = ScriptedGateway::new([refunds(), refused, refunds(), ScriptedReply::Refund(RefundState::Done)]);
+    assert!(matches!(reported_refund_outcome(next_step(&gateway, &payment, false).await), RefundOutcome::Done { .. }));
+    assert_eq!(*gateway.amounts.lock().unwrap(), [100, 50]);
+}

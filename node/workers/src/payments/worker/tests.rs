@@ -6,7 +6,7 @@ use futures_util::FutureExt;
 use futures_util::future::join;
 use livedrop_domain::orders::PlaceOrder;
 use livedrop_domain::payments::{Cancel, Outcome, PaymentTerms, PlaceAndPay, Report, ReportDispute, RequestRefund};
-use livedrop_domain::{AccountId, DropId};
+use livedrop_domain::{AccountId, DropId, members};
 
 use super::*;
 use crate::payments::testing::FakeGateway;
@@ -215,4 +215,23 @@ async fn the_gateway_refunds_what_a_bank_has_left_of_the_charge() {
     let refunds: Vec<_> = payment.refunds.iter().map(|refund| (refund.amount, refund.is_by_bank())).collect();
     assert_eq!(refunds, [(payment.charged() - 1_000, false), (1_000, true)]);
     assert_eq!(payment.refunded(), payment.charged());
+}
+
+#[tokio::test]
+async fn a_test_key_charges_nothing_in_a_shop_that_takes_real_money() {
+    let (backend, gateway) = (shop_with_refunds(0), Arc::new(FakeGateway::default()));
+    backend.activate_version(4);
+    backend.execute(members::Command::Register(members::Register { node_id: 1, incarnation: [1; 16], secret: None }));
+    let gateways = Gateways::with_stripe(backend.clone(), gateway.clone());
+    let limits = WorkerLimits { concurrent_calls: 1, backoff_max: Duration::from_millis(10) };
+    let worker =
+        PaymentWorker::new(backend.clone(), Gateways { key_mode: GatewayMode::StripeTest, ..gateways }, &limits);
+    buy(&backend, 1);
+    for (mode, calls) in [(GatewayMode::StripeLive, 0), (GatewayMode::StripeTest, 2)] {
+        let source = payments::SettingSource::Named;
+        backend.execute(Command::ReportGateway(payments::ReportGateway { node_id: 1, mode, source }));
+        let due = Retry { kind: WorkKind::Charge, delay: Duration::ZERO, backoff: Backoff::new(worker.backoff_max) };
+        worker.process(OrderId::from_u128(1), due).await;
+        assert_eq!(gateway.charge_keys.lock().unwrap().len(), calls, "{mode:?}");
+    }
 }
