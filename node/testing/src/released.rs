@@ -9,37 +9,56 @@ pub const NEEDS: &str = " needs ";
 /// One line per item.
 pub type Lines = BTreeSet<String>;
 
-/// The path of a file in `node/tests/released`. Tests run in the folder of their package, which is `node` or one below
-/// it.
-pub fn path(file: &str) -> PathBuf {
-    let folder = ["tests/released", "../tests/released"].into_iter().find(|folder| Path::new(folder).is_dir());
-    PathBuf::from(folder.expect("the files of the release are in node/tests/released")).join(file)
+/// `node/tests/released`. Tests run in the folder of their package, which is `node` or one below it.
+fn folder() -> &'static Path {
+    let candidates = ["tests/released", "../tests/released"].map(Path::new);
+    candidates.into_iter().find(|folder| folder.is_dir()).expect("the releases are in node/tests/released")
 }
 
-/// Whether to update the files.
-pub fn is_updated() -> bool {
-    std::env::var_os("UPDATE_RELEASED").is_some_and(|value| !value.is_empty())
+/// This file of every release that has it. Fails if none has.
+#[track_caller]
+pub fn paths(file: &str) -> Vec<PathBuf> {
+    let releases = std::fs::read_dir(folder()).unwrap().map(|release| release.unwrap().path().join(file));
+    let mut paths: Vec<PathBuf> = releases.filter(|path| path.is_file()).collect();
+    assert!(!paths.is_empty(), "no release has {file}: UPDATE_RELEASED=VERSION writes it");
+    paths.sort();
+    paths
 }
 
-/// Fails if an item in the file is no longer offered.
+/// Writes a file of the release that `UPDATE_RELEASED` names, unless that release has it already.
+pub fn record(file: &str, text: &str) {
+    let Some(version) = std::env::var("UPDATE_RELEASED").ok().filter(|version| !version.is_empty()) else { return };
+    assert!(version.split('.').count() == 3, "UPDATE_RELEASED names a version, such as 0.3.0");
+    let release = folder().join(version);
+    std::fs::create_dir_all(&release).unwrap();
+    if !release.join(file).exists() {
+        std::fs::write(release.join(file), text).unwrap();
+    }
+}
+
+/// Fails if an item in this file of any release is no longer offered.
 #[track_caller]
 pub fn keeps(file: &str, offered: &Lines) {
-    let path = path(file);
-    let released: Lines = std::fs::read_to_string(&path).unwrap_or_default().lines().map(str::to_owned).collect();
-    hold(file, &broken(&released, offered));
-    if is_updated() {
-        let text: String = offered.iter().flat_map(|line| [line.as_str(), "\n"]).collect();
-        std::fs::write(&path, text).unwrap();
+    record(file, &offered.iter().flat_map(|line| [line.as_str(), "\n"]).collect::<String>());
+    for path in paths(file) {
+        let released: Lines = std::fs::read_to_string(&path).unwrap().lines().map(str::to_owned).collect();
+        hold(&path, &broken(&released, offered));
     }
-    assert!(path.is_file(), "there is no {file}: UPDATE_RELEASED=1 writes it");
+}
+
+/// One item for each column in the first line of a CSV file, with its position.
+pub fn columns(export: &str, table: &str) -> Lines {
+    let names = table.trim_start_matches('\u{feff}').lines().next().expect("the first line has the names").split(',');
+    names.enumerate().map(|(index, name)| format!("{export}, {:02}: {name}", index + 1)).collect()
 }
 
 /// Fails if `broken` is not empty.
 #[track_caller]
-pub fn hold(file: &str, broken: &[String]) {
+pub fn hold(file: &Path, broken: &[String]) {
     assert!(
         broken.is_empty(),
-        "a release has offered what {file} holds, and programs rely on it:\n{}",
+        "a release has offered what {} holds, and programs rely on it:\n{}",
+        file.display(),
         broken.join("\n")
     );
 }

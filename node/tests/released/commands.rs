@@ -1,8 +1,10 @@
 //! Commands, their abbreviations, flags, their values, environment variables and exit codes.
 
+use std::path::Path;
+
 use clap::{Arg, ArgAction, Command};
 
-use livedrop_testing::released::{Lines, NEEDS, hold, keeps, path};
+use livedrop_testing::released::{Lines, NEEDS, hold, keeps, paths};
 
 #[test]
 fn every_command_and_flag_of_the_server_is_there() {
@@ -12,16 +14,17 @@ fn every_command_and_flag_of_the_server_is_there() {
 #[test]
 fn every_command_abbreviation_and_flag_of_livedropctl_is_there() {
     let tree = livedrop_client::ctl::tree();
-    // Before `keeps`, which may update the file.
-    hold("livedropctl.txt", &lost_abbreviations("livedropctl.txt", tree.clone()));
     keeps("livedropctl.txt", &lines(&tree));
+    for path in paths("livedropctl.txt") {
+        hold(&path, &lost_abbreviations(&path, tree.clone()));
+    }
 }
 
 /// The beginnings of names that meant one command in the release, and do not mean it now.
-fn lost_abbreviations(file: &str, tree: Command) -> Vec<String> {
+fn lost_abbreviations(file: &Path, tree: Command) -> Vec<String> {
     // So that arguments may be missing.
     let mut tree = tree.ignore_errors(true);
-    let released = std::fs::read_to_string(path(file)).unwrap_or_default();
+    let released = std::fs::read_to_string(file).unwrap();
     // All other lines have a word that begins with something else.
     let named = released.lines().filter(|line| line.split(' ').all(|word| word.starts_with(char::is_lowercase)));
     let mut commands = Vec::new();

@@ -1,24 +1,28 @@
-//! Checks that released interfaces stay compatible.
+//! Checks that released interfaces stay compatible. Each release has a folder, and all of them are checked.
 //!
 //! | file | content | source |
 //! |---|---|---|
 //! | `openapi.json` | routes, parameters, fields | the OpenAPI document |
-//! | `problems.txt`, `exports.txt`, `events.txt` | error codes, CSV columns, events with their fields | API responses |
+//! | `problems.txt`, `events.txt` | error codes, events with their fields | API responses |
+//! | `exports.txt` | CSV columns | API responses |
 //! | `livedropd.txt`, `livedropctl.txt` | commands, flags, variables, exit codes | the command definitions |
 //! | `configuration.toml` | every option with a valid value | the list of options |
 //! | `metrics.txt` | metrics with their labels | the source code |
-//! | `requests.txt` | the requests in `program.rs`, with every field | the client's types |
+//! | `requests.txt` | the requests in `0.1.0/program.rs`, with every field | the client's types |
+//! | `*.rs` | a program that uses the Rust crates, and must still compile | `write-program` |
 //!
-//! `program.rs`, `calls.rs` and `answers.rs` are a program of the first release, which must still compile.
-//!
-//! Additions pass. Removed items and new required inputs fail the tests. After a release, `UPDATE_RELEASED=1 make check
-//! ONLY="livedrop-node released"` adds the new items to the files. To remove something on purpose, delete its file and
-//! mention it in the changelog.
+//! Additions pass. Removed items and new required inputs fail the tests. At a release, `make check ONLY="CRATE
+//! released"` with `UPDATE_RELEASED=VERSION` writes its folder, for `livedrop-node` and for `livedrop-http`; add its
+//! program below. The files of a release never change, except to remove a line on purpose, which the changelog must
+//! mention.
 
+#[path = "0.1.0/answers.rs"]
 mod answers;
+#[path = "0.1.0/calls.rs"]
 mod calls;
 mod commands;
 mod configuration;
 pub mod events;
 pub mod metrics;
+#[path = "0.1.0/program.rs"]
 mod program;

@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 
 use super::super::error_codes;
 use super::Node;
-use livedrop_testing::released::{Lines, NEEDS, broken, hold, is_updated, keeps, path};
+use super::delivery::lanterns;
+use livedrop_testing::released::{Lines, NEEDS, broken, columns, hold, keeps, paths, record};
 
 const FILE: &str = "openapi.json";
 
@@ -12,13 +13,10 @@ const FILE: &str = "openapi.json";
 async fn the_api_stays_compatible_with_released_versions() {
     let text = Node::new().get("/openapi.json").send().await.expect(200).text;
     let lines = |text: &str| ApiDocument(serde_json::from_str(text).expect("it is JSON")).lines();
-    if let Ok(released) = std::fs::read_to_string(path(FILE)) {
-        hold(FILE, &broken(&lines(&released), &lines(&text)));
+    record(FILE, &format!("{text}\n"));
+    for path in paths(FILE) {
+        hold(&path, &broken(&lines(&std::fs::read_to_string(&path).unwrap()), &lines(&text)));
     }
-    if is_updated() {
-        std::fs::write(path(FILE), text + "\n").unwrap();
-    }
-    assert!(path(FILE).is_file(), "there is no {FILE}: UPDATE_RELEASED=1 writes it");
 }
 
 #[test]
@@ -27,13 +25,14 @@ fn released_problem_codes_keep_their_status() {
 }
 
 #[tokio::test]
-async fn export_columns_keep_their_position() {
-    let node = Node::new();
-    let creator = node.account("ada", "creator").await;
-    let orders = format!("/v1/drops/{}/orders", node.drop(&creator, json!({"stock": 1})).await);
-    let export = node.get(&orders).token(&creator).header("accept", "text/csv").send().await.expect(200);
-    let columns = export.text.lines().next().expect("the first line has the names").split(',').enumerate();
-    keeps("exports.txt", &columns.map(|(place, name)| format!("orders of a drop, {:02}: {name}", place + 1)).collect());
+async fn released_export_columns_keep_their_position() {
+    let shop = lanterns().await;
+    let mut lines = Lines::new();
+    for (name, list) in [("orders of a drop", "orders"), ("shipments of a drop", "shipments")] {
+        let request = shop.node.get(&format!("/v1/drops/{}/{list}", shop.drop)).token(&shop.creator);
+        lines.extend(columns(name, &request.header("accept", "text/csv").send().await.expect(200).text));
+    }
+    keeps("exports.txt", &lines);
 }
 
 /// An OpenAPI document. Only what clients rely on is compared, not the names of operations and schemas, descriptions or
