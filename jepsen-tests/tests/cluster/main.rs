@@ -5,6 +5,7 @@ mod alone;
 mod certificates;
 mod demo;
 mod draws;
+mod health;
 mod jepsen;
 mod load;
 mod membership;
