@@ -284,6 +284,11 @@ mod tests {
     }
 
     #[test]
+    fn released_export_columns_keep_their_position() {
+        assert!(table(&[]).starts_with("id,name,description,price,currency,tags,image_url"));
+    }
+
+    #[test]
     fn exported_products_are_imported_unchanged() {
         let products = [product("prd_1", "=1+1", 18_600), product("prd_2", "Mug; \"glazed\"", 5)];
         let text = table(&products);
