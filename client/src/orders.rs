@@ -5,7 +5,7 @@ use std::time::Duration;
 use http::Method;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::orders::{Order, PayOrder, PlaceOrder, RefundOrder, RefundRequest};
-use livedrop_proto::rest::payments::{Movement, PaymentLine};
+use livedrop_proto::rest::payments::{GatewayCharge, ListCharges, Movement, PaymentLine};
 use livedrop_proto::rest::{Consistency, List};
 
 use crate::request::{Request, consistency_word, segment};
@@ -13,6 +13,8 @@ use crate::{Answer, Client, Error, IdempotencyKey};
 
 /// How long a node may take to answer, beyond the time that it was asked to wait.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
+/// How long a node may take to respond when it calls the payment gateway first.
+const GATEWAY_TIMEOUT: Duration = Duration::from_secs(25);
 
 impl Client {
     /// Places an order, exactly once for each key.
@@ -108,6 +110,14 @@ impl Client {
     pub async fn payments(&self, page: &Page) -> Result<List<PaymentLine>, Error> {
         let call = Request::get("/v1/admin/payments").with_page(page.limit, page.cursor.as_ref(), page.consistency);
         Ok(self.execute(call).await?.body)
+    }
+
+    /// One page of the charges at Stripe, newest first, each compared with the shop's payments. A page can be empty
+    /// although more follow. `None` if the node has no key for Stripe, or an older version.
+    pub async fn gateway_charges(&self, query: &ListCharges) -> Result<Option<List<GatewayCharge>>, Error> {
+        let call = Request::get("/v1/admin/payments/charges").with_page(query.limit, query.cursor.as_ref(), None);
+        let call = call.with_query("since", query.since.as_ref());
+        Ok(self.with_longer_timeout(GATEWAY_TIMEOUT).find(call).await?.map(|answer| answer.body))
     }
 
     /// One page of the test gateway's ledger, oldest entry first.

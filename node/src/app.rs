@@ -213,6 +213,7 @@ async fn serve(
     let gateways = Gateways::open(&config.payments, backend.clone())?;
     let stripe = StripeWebhooks::open(&config.payments, &gateways)?;
     tokio::spawn(GatewaySetting::new(config, &gateways, backend.clone()).run(consensus.clone(), stop.clone()));
+    let stripe_gateway = gateways.stripe();
     let payment_worker = PaymentWorker::new(backend.clone(), gateways, &payments::worker_limits(&config.payments));
     tokio::spawn(payment_worker.run(consensus.leadership(), reader.clone(), stop.clone()));
     let retention = address_retention::run(address_keys.clone(), backend.clone(), consensus.leadership(), stop.clone());
@@ -272,6 +273,7 @@ async fn serve(
         public_url,
         card_payments: settings::card_payments(config),
         stripe,
+        stripe_gateway,
         search,
         draining: AtomicBool::new(false),
     });

@@ -97,6 +97,7 @@ use livedrop_consensus::propose::ProposeError;
 use livedrop_consensus::telemetry::Telemetry;
 use livedrop_workers::draws::Beacon;
 use livedrop_workers::mail::Mailer;
+use livedrop_workers::payments::gateway::Gateway;
 use livedrop_workers::payments::{StripeWebhooks, is_version_active};
 use livedrop_workers::pictures::Pictures;
 use livedrop_workers::push::PushSender;
@@ -144,6 +145,8 @@ pub struct Parts {
     pub payments: PaymentConfig,
     /// Handles Stripe's webhooks if Stripe is the gateway.
     pub stripe: Option<StripeWebhooks>,
+    /// Lists the charges at Stripe for audits, if this node has a key for it.
+    pub stripe_gateway: Option<Arc<dyn Gateway>>,
     /// Stripe's card field on the pages.
     pub card_payments: Option<&'static CardPayments>,
     /// Encrypts and decrypts delivery addresses.
@@ -454,6 +457,7 @@ fn routes() -> OpenApiRouter<Rest> {
         .routes(routes!(admin::import::followers))
         .routes(routes!(payments::list))
         .routes(routes!(payments::ledger))
+        .routes(routes!(payments::charges))
         .routes(routes!(health::livez))
         .routes(routes!(health::readyz))
         .routes(routes!(health::metrics))

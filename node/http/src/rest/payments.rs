@@ -1,6 +1,6 @@
-//! Payments for operators: every payment with its order, and the ledger of the sandbox gateway.
+//! Payments for operators: every payment with its order, the ledger of the sandbox gateway, and the charges at Stripe.
 
-use axum::extract::State;
+use axum::extract::{OriginalUri, State};
 use livedrop_domain::orders::Order;
 use livedrop_domain::payments::{self, Payment, Stage};
 use livedrop_domain::sandbox::{self, IntentId, Kind};
@@ -8,14 +8,19 @@ use livedrop_domain::{FatalError, Money, OrderId, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::payments as shape;
+use livedrop_texts::text;
 
-use super::Rest;
+use super::body::Params;
 use super::identity::Operator;
 use super::openapi::Problems;
-use super::pagination::Paged;
+use super::pagination::{Cursor, PageRequest, Paged};
 use super::problem::Problem;
 use super::response::ApiResponse;
+use super::validation::Validator;
+use super::{Rest, error_codes};
+use livedrop_consensus::backend::read_state;
 use livedrop_consensus::format;
+use livedrop_workers::payments::audit::{self, ListedCharge};
 use livedrop_workers::payments::worker::waits_since;
 
 /// List all payments, oldest order first.
@@ -61,6 +66,68 @@ pub async fn ledger(
     };
     let found = read.value.iter().map(|(position, line)| (*position, movement(line))).collect();
     Ok(paged.respond(found).at(read.index))
+}
+
+/// The gateway's id of the last payment of a page.
+struct IntentCursor(String);
+
+impl Cursor for IntentCursor {
+    const KIND: u8 = b'$';
+
+    fn to_bytes(&self) -> Vec<u8> {
+        self.0.clone().into_bytes()
+    }
+
+    fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        let is_id = !bytes.is_empty() && bytes.iter().all(|byte| byte.is_ascii_alphanumeric() || *byte == b'_');
+        is_id.then(|| IntentCursor(String::from_utf8_lossy(bytes).into_owned()))
+    }
+}
+
+/// List the charges at Stripe, newest first, each compared with the shop's payments.
+///
+/// Each page is one request to Stripe, and leaves out the payments that were not charged. So a page can be short or empty
+/// although more follow.
+#[utoipa::path(get, path = "/v1/admin/payments/charges", operation_id = "list_gateway_charges", tag = "operations", security(("bearer" = [])), params(shape::ListCharges), responses(
+    (status = 200, description = "A page.", body = rest::List<shape::GatewayCharge>),
+    (status = 404, description = "`not_found`: this node has no key for Stripe.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 503, description = "`no_quorum`, `gateway_unavailable`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn charges(
+    State(rest): State<Rest>,
+    _: Operator,
+    Params(query): Params<shape::ListCharges>,
+    OriginalUri(uri): OriginalUri,
+) -> Result<ApiResponse, Problem> {
+    let request = PageRequest::<IntentCursor>::new(query.limit, query.cursor.as_deref())?;
+    let mut validator = Validator::default();
+    let since = validator.time(query.since.as_deref(), "since").unwrap_or_default();
+    validator.finish()?;
+    let gateway = rest.stripe_gateway.as_ref().ok_or_else(|| Problem::missing("detail-no-stripe-key"))?;
+    let after = request.after.as_ref().map(|IntentCursor(id)| id.as_str());
+    let page = gateway.charges(since, after, request.limit).await.map_err(|error| {
+        tracing::warn!(%error, "the charges at Stripe could not be listed");
+        Problem::new(&error_codes::GATEWAY_UNAVAILABLE, text("detail-charges-unread"))
+    })?;
+    // After the gateway's response, so that this node has every payment that was charged by then.
+    rest.backend.linearizable().await?;
+    let compare = |view: &dyn View| {
+        page.charges.iter().map(|charge| gateway_charge(view, charge)).collect::<Result<Vec<_>, FatalError>>()
+    };
+    let read = read_state(&*rest.backend, compare)?;
+    Ok(request.respond_until(&uri, read.value, page.next.map(IntentCursor)).at(read.index))
+}
+
+fn gateway_charge(view: &dyn View, charge: &ListedCharge) -> Result<shape::GatewayCharge, FatalError> {
+    Ok(shape::GatewayCharge::new(
+        charge.intent_id.clone(),
+        format::time(charge.created_at),
+        charge.order_id.map(|id| id.to_string()),
+        format::money(charge.charged),
+        format::money(Money { amount: charge.refunded, ..charge.charged }),
+        audit::compare(view, charge)?,
+    ))
 }
 
 fn payment_line(

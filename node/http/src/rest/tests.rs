@@ -226,6 +226,7 @@ impl Node {
                 give_up_ms: 900_000,
             },
             stripe,
+            stripe_gateway: None,
             card_payments: None,
             address_keys: ADDRESS_KEYS.clone(),
             pictures: pictures.expect("pictures on the nodes need nothing else"),

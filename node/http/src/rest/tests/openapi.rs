@@ -175,6 +175,7 @@ const ROUTES: [&str; 173] = [
     "POST /v1/admin/mail/test",
     "GET /v1/admin/payments",
     "GET /v1/admin/payments/ledger",
+    "GET /v1/admin/payments/charges",
     "GET /livez",
     "GET /readyz",
     "GET /metrics",

@@ -142,6 +142,7 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/admin/audit", "401 403 403 403 200", ""),
     row("GET /v1/admin/payments", "401 403 403 403 200", ""),
     row("GET /v1/admin/payments/ledger", "401 403 403 403 200", ""),
+    row("GET /v1/admin/payments/charges", "401 403 403 403 404", ""),
     row("GET /livez", "200 200 200 200 200", ""),
     row("GET /readyz", "200 200 200 200 200", ""),
     row("GET /metrics", "200 200 200 200 200", ""),
