@@ -10,7 +10,8 @@ use crate::tests::common::{
     options, snapshot, vote,
 };
 use bytes::Bytes;
-use livedrop_domain::{Timestamp, drops, members, restore_marker};
+use livedrop_domain::view::ScanOrder;
+use livedrop_domain::{Timestamp, View, drops, members, restore_marker};
 use livedrop_store::types::{EntryPayload, LeaderId, LogId, Member};
 use livedrop_store::{
     Hooks, INDEX_JUMP, Identity, Options, RestoreRequest, RestoreSummary, StoreError, SurvivingNode, TERM_JUMP, restore,
@@ -57,7 +58,7 @@ fn open_new(place: &Path, node_id: u64) -> livedrop_store::Store {
 #[tokio::test]
 async fn directories_restored_from_one_backup_have_the_same_state() {
     let (frames, of) = backup(40).await;
-    let mut incarnations = Vec::new();
+    let (mut incarnations, mut rows) = (Vec::new(), Vec::new());
     for node_id in 1..=3 {
         let place = directory();
         let made =
@@ -78,6 +79,11 @@ async fn directories_restored_from_one_backup_have_the_same_state() {
         assert_eq!(moved, Some(restore_marker::RestoreMarker { from: 39, to: made.to.index }));
         let stock = store.reader.read(|view| drops::stock(view, common::shop::DROP)).expect("no fault");
         assert_eq!(stock.expect("it is there").0[0].held, 39 * 3);
+        let restored = store.reader.read(|view| drops::get(view, common::shop::DROP)).expect("no fault");
+        assert_eq!(restored.expect("no fault").map(|drop| drop.phase), Some(drops::Phase::Paused));
+        rows.push(
+            store.reader.try_read(|view| view.scan(&[1], &[0xff], ScanOrder::Forward, usize::MAX)).expect("no fault"),
+        );
         // From here on it is an ordinary node.
         let next =
             LogId { leader_id: LeaderId { term: made.to.leader_id.term + 1, node_id }, index: made.to.index + 1 };
@@ -89,6 +95,7 @@ async fn directories_restored_from_one_backup_have_the_same_state() {
         assert_eq!(hash(&open_new(place.path(), node_id)).0, next.index);
     }
     assert_ne!(incarnations[0], incarnations[1]);
+    assert!(rows.iter().all(|of_node| *of_node == rows[0]), "the rows differ");
 }
 
 #[tokio::test]

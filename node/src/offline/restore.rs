@@ -5,19 +5,22 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::sync::mpsc;
 
-use anyhow::{Context, bail, ensure};
+use anyhow::{Context, bail};
 use bytes::Bytes;
 use livedrop_config::NodeConfig;
-use livedrop_consensus::address_keys::{ADDRESS_KEYS_FILE, count_keys, write_keys};
+use livedrop_consensus::address_keys::{ADDRESS_KEYS_FILE, write_keys};
 use livedrop_consensus::format::{hex, unhex};
 use livedrop_consensus::pictures::{PICTURES_FOLDER, copy_pictures};
-use livedrop_proto::backup_file::{self, BackupFileError, Manifest, Part};
+use livedrop_proto::backup_file::{self, BackupFileError, KeyFile, Manifest, Needs, Part};
 use livedrop_store::{INDEX_JUMP, RestoreRequest, RestoreSummary, StoreError};
 
 use crate::app;
 
 /// Frames that wait to be written.
 const FRAMES_BUFFERED: usize = 4;
+
+/// How long before the backup the suggested audit begins: the node that made it may have lagged, and clocks differ.
+const AUDIT_MARGIN: jiff::SignedDuration = jiff::SignedDuration::from_hours(24);
 
 /// What is restored.
 #[derive(Debug, Clone, clap::Args)]
@@ -53,10 +56,11 @@ pub fn restore(config: &NodeConfig, args: &RestoreArgs, to: &mut impl Write) -> 
     let plan = plan(config, &manifest)?;
     let keys = read_keys(args, &manifest.cluster_id)?;
     let pictures = find_pictures(args, &manifest.cluster_id)?;
+    let manifest = &manifest;
     let restored = std::thread::scope(|scope| {
         let (frames, received) = mpsc::sync_channel(FRAMES_BUFFERED);
         let file = open()?;
-        let reading = scope.spawn(move || read(file, &manifest, &frames));
+        let reading = scope.spawn(move || read(file, manifest, &frames));
         let options = app::settings::store(config);
         let restored = livedrop_store::restore(&config.node.data_dir, &plan, &options, received);
         // A reader whose channel was closed has no error of its own.
@@ -67,31 +71,42 @@ pub fn restore(config: &NodeConfig, args: &RestoreArgs, to: &mut impl Write) -> 
     })?;
     if let Some((file, keys)) = &keys {
         let directory = &config.node.data_dir;
-        write_keys(directory, keys).with_context(|| {
+        write_keys(directory, &keys.to_node_text()).with_context(|| {
             let (from, to) = (file.display(), directory.join(ADDRESS_KEYS_FILE));
             format!("all but the address keys was restored; copy {from} to {} before you start the node", to.display())
         })?;
     }
-    let mut copied = None;
     if let Some(folder) = &pictures {
         let directory = &config.node.data_dir;
-        let count = copy_pictures(folder, directory).with_context(|| {
+        copy_pictures(folder, directory).with_context(|| {
             let (from, to) = (folder.display(), directory.join(PICTURES_FOLDER));
             format!("all but the pictures was restored; copy {from} to {} before you start the node", to.display())
         })?;
-        copied = Some((folder, count));
     }
-    print_summary(config, &plan, &restored, (keys.as_ref(), copied), to).context("writing to standard output")
+    let listed = restored.needs.pictures.iter().map(|(id, hash)| (id.to_string(), *hash));
+    let needs = Needs::new(restored.needs.address_keys.clone(), listed);
+    let own_pictures = config.node.data_dir.join(PICTURES_FOLDER);
+    let missing_pictures = needs.missing_pictures(&own_pictures);
+    for name in &missing_pictures {
+        // The node would serve a damaged file, while it fetches an absent one from the other nodes.
+        let file = own_pictures.join(name);
+        if file.exists() {
+            std::fs::remove_file(&file).with_context(|| format!("removing the damaged picture {}", file.display()))?;
+        }
+    }
+    print_summary(config, &plan, &restored, to)
+        .and_then(|()| print_contents(&needs, keys.as_ref(), (pictures.as_ref(), missing_pictures.len()), to))
+        .and_then(|()| print_next_steps(manifest, to))
+        .context("writing to standard output")
 }
 
 /// The file with the address keys, and its content.
-fn read_keys(args: &RestoreArgs, backup_cluster_id: &str) -> anyhow::Result<Option<(PathBuf, String)>> {
+fn read_keys(args: &RestoreArgs, backup_cluster_id: &str) -> anyhow::Result<Option<(PathBuf, KeyFile)>> {
     let beside_backup = args.from.with_file_name(format!("{backup_cluster_id}.{ADDRESS_KEYS_FILE}"));
     let Some(file) = args.keys.clone().or(Some(beside_backup).filter(|file| file.exists())) else { return Ok(None) };
     let keys = std::fs::read(&file).with_context(|| format!("reading {}", file.display()))?;
-    // The node leaves out damaged lines.
-    let keys = String::from_utf8_lossy(&keys).into_owned();
-    ensure!(keys.is_empty() || count_keys(&keys) > 0, "{} has no address keys", file.display());
+    let keys = KeyFile::parse(&String::from_utf8_lossy(&keys));
+    let keys = keys.with_context(|| format!("{} has no address keys", file.display()))?;
     Ok(Some((file, keys)))
 }
 
@@ -136,17 +151,13 @@ fn read(
     read.map(drop)
 }
 
-/// Address keys, with the file that has them.
-type KeyFile = (PathBuf, String);
-
 fn print_summary(
     config: &NodeConfig,
     plan: &RestoreRequest,
     restored: &RestoreSummary,
-    (keys, pictures): (Option<&KeyFile>, Option<(&PathBuf, usize)>),
     to: &mut impl Write,
 ) -> std::io::Result<()> {
-    let RestoreSummary { from, to: begins, hash, members_removed: members_forgotten } = restored;
+    let RestoreSummary { from, to: begins, hash, members_removed, paused, .. } = restored;
     let ids: Vec<String> = plan.members.keys().map(u64::to_string).collect();
     writeln!(
         to,
@@ -163,22 +174,47 @@ fn print_summary(
     writeln!(to, "  state hash   {}, as in the backup", hex(hash))?;
     writeln!(to, "  log          continues after entry {} of term {}", begins.index, begins.leader_id.term)?;
     writeln!(to, "               ({INDEX_JUMP} further, so that no event id is used twice)")?;
-    writeln!(to, "  removed      {members_forgotten} nodes of the old cluster")?;
+    writeln!(to, "  removed      {members_removed} nodes of the old cluster")?;
     writeln!(to, "  members      {}", ids.join(", "))?;
-    match keys {
-        Some((file, keys)) => writeln!(to, "  address keys {}, from {}", count_keys(keys), file.display())?,
-        None => writeln!(to, "  address keys none; without them, delivery addresses cannot be read")?,
+    writeln!(to, "  drops paused {} live, {} scheduled", paused.live, paused.scheduled)
+}
+
+/// Prints how many keys and pictures are needed and missing.
+fn print_contents(
+    needs: &Needs,
+    keys: Option<&(PathBuf, KeyFile)>,
+    (folder, missing_pictures): (Option<&PathBuf>, usize),
+    to: &mut impl Write,
+) -> std::io::Result<()> {
+    let source = |path: Option<&PathBuf>| path.map_or(String::new(), |path| format!(", from {}", path.display()));
+    let missing_keys = needs.missing_keys(keys.map_or(&KeyFile::default(), |(_, keys)| keys));
+    writeln!(to, "  address keys {}{}", needs.count_keys(missing_keys.len()), source(keys.map(|(file, _)| file)))?;
+    writeln!(to, "  pictures     {}{}", needs.count_pictures(missing_pictures), source(folder))?;
+    if !missing_keys.is_empty() {
+        let addresses: u64 = missing_keys.iter().map(|key| key.addresses).sum();
+        writeln!(to, "Warning: addresses that cannot be read unless another member has their keys: {addresses}.")?;
+        writeln!(to, "If you have the keys, empty the directory and restore again with --keys FILE.")?;
     }
-    if let Some((folder, copied)) = pictures {
-        writeln!(to, "  pictures     {copied}, from {}", folder.display())?;
+    if missing_pictures > 0 {
+        writeln!(to, "Warning: pictures that cannot be shown unless another member has them: {missing_pictures}.")?;
+        writeln!(to, "If you have them, empty the directory and restore again with --pictures DIR.")?;
     }
+    Ok(())
+}
+
+fn print_next_steps(manifest: &Manifest, to: &mut impl Write) -> std::io::Result<()> {
+    let since = manifest.taken_at.parse::<jiff::Timestamp>().and_then(|at| at.checked_sub(AUDIT_MARGIN));
+    let since = since.map_or(String::new(), |since| format!(" --since {since:.0}"));
     writeln!(to, "Accounts, sessions, signing keys, idempotency keys, orders and payments are unchanged.")?;
-    writeln!(to, "Restore the other members from the same file with the same cluster.members, then start them all.")
+    writeln!(to, "Restore the other members from the same file, with this binary and the same cluster.members.")?;
+    writeln!(to, "Then start them all. Drops that are not due by then are scheduled again; the others stay paused,")?;
+    writeln!(to, "because their units may have been sold after the backup. Before they are resumed, run")?;
+    writeln!(to, "  livedropctl payments audit{since}")
 }
 
 #[cfg(test)]
 mod tests {
-    use livedrop_consensus::address_keys::AddressKeys;
+    use livedrop_consensus::address_keys::{AddressKeys, count_keys};
 
     use super::*;
 
@@ -187,7 +223,10 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let file = |name: &str| dir.path().join(name);
         let args = |keys| RestoreArgs { from: file("monday.backup"), of: None, keys, pictures: None };
-        let found = |keys| read_keys(&args(keys), "shop").map_err(|error| error.to_string());
+        let found = |keys| {
+            let found = read_keys(&args(keys), "shop").map_err(|error| error.to_string());
+            found.map(|found| found.map(|(file, keys)| (file, keys.to_node_text())))
+        };
         assert_eq!(found(None), Ok(None));
         assert!(found(Some(file("keys"))).is_err(), "a file that is named must exist");
 

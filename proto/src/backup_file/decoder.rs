@@ -2,8 +2,10 @@
 
 use std::io::Read;
 
+use serde::Deserialize;
+
 use super::{
-    BackupFileError, CONTENT, END, FORMAT, HEADER_BYTES, MAGIC, MANIFEST, Manifest, RECORD_BYTES_MAX,
+    BackupFileError, CONTENT, END, FORMAT, HEADER_BYTES, MAGIC, MANIFEST, Manifest, Needs, RECORD_BYTES_MAX,
     RECORD_HEADER_BYTES, damaged, hasher,
 };
 
@@ -16,12 +18,19 @@ pub enum Part<'a> {
     Content(&'a [u8]),
 }
 
+/// The fields of a manifest that older backups lack.
+#[derive(Deserialize)]
+struct Additions {
+    needs: Option<Needs>,
+}
+
 /// Decodes a file from chunks of any size.
 #[derive(Debug, Default)]
 pub struct Decoder {
     buffer: Vec<u8>,
     header_read: bool,
     manifest: Option<(Manifest, blake3::Hasher)>,
+    needs: Option<Needs>,
     content_bytes: u64,
     /// Number of verified bytes.
     bytes_read: u64,
@@ -70,6 +79,12 @@ impl Decoder {
         }
     }
 
+    /// As [`Decoder::finish`], with what the backup needs; `None` if it was written by a version that does not list it.
+    pub fn finish_with_needs(mut self) -> Result<(Manifest, Option<Needs>), BackupFileError> {
+        let needs = self.needs.take();
+        Ok((self.finish()?, needs))
+    }
+
     /// The length of the header; none if it is incomplete.
     fn parse_header(&mut self, bytes: &[u8]) -> Result<usize, BackupFileError> {
         let length = bytes.len().min(MAGIC.len());
@@ -107,8 +122,9 @@ impl Decoder {
         let (whole, content) = (&bytes[..RECORD_HEADER_BYTES + length], &body[1..]);
         match (body[0], &mut self.manifest) {
             (MANIFEST, None) => {
-                let manifest: Manifest =
-                    serde_json::from_slice(content).map_err(|error| damaged(format!("its manifest: {error}")))?;
+                let invalid = |error: serde_json::Error| damaged(format!("its manifest: {error}"));
+                let manifest: Manifest = serde_json::from_slice(content).map_err(invalid)?;
+                self.needs = serde_json::from_slice::<Additions>(content).map_err(invalid)?.needs;
                 let mut hasher = hasher(&manifest.cluster_id);
                 hasher.update(MAGIC).update(&FORMAT.to_be_bytes()).update(whole);
                 with(Part::Manifest(&manifest))?;
@@ -136,15 +152,24 @@ impl Decoder {
 /// Reads a whole file and calls `with` for each part. Blocks. Returns the manifest if the file is intact and, where
 /// `expected` is given, of that cluster.
 pub fn read(
+    file: impl Read,
+    expected: Option<&str>,
+    with: impl FnMut(Part<'_>) -> Result<(), BackupFileError>,
+) -> Result<Manifest, BackupFileError> {
+    Ok(read_with_needs(file, expected, with)?.0)
+}
+
+/// As [`read`], with what the backup needs: see [`Decoder::finish_with_needs`].
+pub fn read_with_needs(
     mut file: impl Read,
     expected: Option<&str>,
     mut with: impl FnMut(Part<'_>) -> Result<(), BackupFileError>,
-) -> Result<Manifest, BackupFileError> {
+) -> Result<(Manifest, Option<Needs>), BackupFileError> {
     let mut checker = Decoder::new();
     let mut block = vec![0; RECORD_BYTES_MAX];
     loop {
         let bytes = match file.read(&mut block) {
-            Ok(0) => return checker.finish(),
+            Ok(0) => return checker.finish_with_needs(),
             Ok(bytes) => &block[..bytes],
             Err(error) if error.kind() == std::io::ErrorKind::Interrupted => continue,
             Err(error) => return Err(error.into()),

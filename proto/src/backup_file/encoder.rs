@@ -1,6 +1,6 @@
 use bytes::Bytes;
 
-use super::{CONTENT, END, FORMAT, MAGIC, MANIFEST, Manifest, RECORD_BYTES_MAX, RECORD_HEADER_BYTES, hasher};
+use super::{CONTENT, END, FORMAT, MAGIC, MANIFEST, Manifest, Needs, RECORD_BYTES_MAX, RECORD_HEADER_BYTES, hasher};
 
 /// Encodes a backup file: [`Encoder::begin`], [`Encoder::part`] for each part, [`Encoder::finish`].
 #[derive(Debug)]
@@ -13,9 +13,22 @@ impl Encoder {
     /// Returns the first bytes of the file.
     pub fn begin(manifest: &Manifest) -> (Self, Bytes) {
         let json = serde_json::to_vec_pretty(manifest).expect("text and numbers are JSON");
+        Encoder::begin_with_json(manifest, &json)
+    }
+
+    /// As [`Encoder::begin`], and the manifest lists what the backup needs, as far as that fits.
+    pub fn begin_with_needs(manifest: &Manifest, needs: &Needs) -> (Self, Bytes) {
+        // The manifest stays indented for people; the lists would not fit that way.
+        let fields = serde_json::to_string_pretty(manifest).expect("text and numbers are JSON");
+        let fields = fields.strip_suffix("\n}").expect("a manifest is an object with fields");
+        let needs = serde_json::to_string(&needs.truncated()).expect("text and numbers are JSON");
+        Encoder::begin_with_json(manifest, format!("{fields},\n  \"needs\": {needs}\n}}").as_bytes())
+    }
+
+    fn begin_with_json(manifest: &Manifest, json: &[u8]) -> (Self, Bytes) {
         let mut bytes = MAGIC.to_vec();
         bytes.extend_from_slice(&FORMAT.to_be_bytes());
-        bytes.extend_from_slice(&record(MANIFEST, &json));
+        bytes.extend_from_slice(&record(MANIFEST, json));
         let mut maker = Encoder { hasher: hasher(&manifest.cluster_id), content_bytes: 0 };
         maker.hasher.update(&bytes);
         (maker, bytes.into())

@@ -3,7 +3,7 @@
 //! ```text
 //!  "LDBACKUP" | format (4)                                          numbers are big-endian
 //!  record     length of the rest without the checksum (4) | CRC32C of the rest (4) | kind (1) | content
-//!    kind 1   the manifest, JSON: the first record
+//!    kind 1   the manifest, JSON: the first record. Its field `needs` lists address keys and pictures
 //!    kind 2   a part of the state, as the store sends snapshots: any number of records
 //!    kind 3   total length of all parts (8) | BLAKE3 of the file before this record (32): the last record
 //! ```
@@ -14,11 +14,15 @@
 
 mod decoder;
 mod encoder;
+mod key_file;
 mod manifest;
+mod needs;
 
-pub use self::decoder::{Decoder, Part, read};
+pub use self::decoder::{Decoder, Part, read, read_with_needs};
 pub use self::encoder::Encoder;
+pub use self::key_file::{FIRST_KEY_DAY_HEADER, KeyFile};
 pub use self::manifest::Manifest;
+pub use self::needs::{Count, NeededKey, Needs};
 
 /// The newest format that this program reads, and the one that it writes.
 pub const FORMAT: u32 = 1;

@@ -167,3 +167,17 @@ fn random_corruption_is_rejected() {
         assert!(bad == good || decode(&bad, None).is_err(), "seed {seed}, round {round}, at {at}, {length} bytes");
     }
 }
+
+#[test]
+fn a_manifest_lists_as_many_keys_and_pictures_as_fit() {
+    let keys = (0..5_000).map(|day| ((99_999 - day, [7; 8]), 999_999_999));
+    let needs = Needs::new(keys, (0..20_000).map(|number| (format!("pic_{number:026}"), [9; 32])));
+    let (maker, begin) = Encoder::begin_with_needs(&manifest(), &needs);
+    let listing = [begin, maker.finish()].concat();
+    let (read, listed) = read_with_needs(&listing[..], None, |_| Ok(())).expect("it is whole");
+    let listed = listed.expect("it lists them");
+    assert_eq!(read, manifest());
+    assert_eq!(listed.count_keys(0).to_string(), "5000 needed, 0 missing, 1000 not checked");
+    assert_eq!(listed.count_pictures(3).to_string(), "20000 needed, 3 missing, 5000 not checked");
+    assert_eq!(read_with_needs(&file()[..], None, |_| Ok(())).expect("it is whole").1, None, "an older backup");
+}

@@ -11,6 +11,7 @@
 
 pub mod accounts;
 pub mod audit;
+pub mod backup_needs;
 pub mod batch;
 pub mod cdn;
 pub mod codec;

@@ -1,9 +1,13 @@
-//! Restoring a backup as a new cluster: the members of the old cluster are deleted, and log indices are moved forward.
-//! All other rows stay unchanged: accounts, sessions, signing keys, idempotency keys, orders, payments, webhooks.
+//! Restoring a backup as a new cluster: the members of the old cluster are deleted, log indices are moved forward, and
+//! drops are paused. All other rows stay unchanged: accounts, sessions, signing keys, idempotency keys, orders, payments,
+//! webhooks.
 
 use minicbor::{Decode, Encode};
 
+use crate::drops::{self, PausedDrops};
 use crate::keys::{self, key};
+use crate::orders::NewestOrderIds;
+use crate::transaction::Tx;
 use crate::view::ScanOrder;
 use crate::write_buffer::{RowKey, WriteBuffer};
 use crate::{FatalError, View, codec, event_log, transaction};
@@ -51,11 +55,94 @@ pub fn reset_membership(view: &dyn View, writes: &mut WriteBuffer, marker: Resto
     Ok(members.iter().filter(|(row, _)| row.starts_with(&[keys::MEMBER])).count())
 }
 
+/// Pauses the drops that are live or scheduled, because the old cluster may have sold their units after the backup.
+pub fn pause_drops(
+    view: &dyn View,
+    writes: &mut WriteBuffer,
+    marker: RestoreMarker,
+) -> Result<PausedDrops, FatalError> {
+    let newest = event_log::meta(view)?.newest_order;
+    let mut tx = Tx::new(view, writes, 0, NewestOrderIds { stored: newest, applied: newest });
+    drops::pause_for_restore(&mut tx, marker.to)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::drops::{ChangeStatus, Phase, Schedule};
     use crate::members::{self, Command, Register};
-    use crate::state_machine::testing::Machine;
+    use crate::state_machine::testing::{self, Machine, change_status};
+    use crate::{DropId, OrderId, invariants, orders, scheduler, state_version, waitlist};
+
+    fn restore(machine: &mut Machine) -> PausedDrops {
+        let marker = RestoreMarker { from: machine.index, to: machine.index + 1_000 };
+        let mut writes = WriteBuffer::default();
+        reset_membership(&machine.view, &mut writes, marker).expect("in-memory reads do not fail");
+        let paused = pause_drops(&machine.view, &mut writes, marker).expect("in-memory reads do not fail");
+        machine.view.apply_writes(&mut writes);
+        (machine.index, machine.events) = (marker.to, Vec::new());
+        invariants::check(&machine.view).expect("a restore keeps every invariant");
+        paused
+    }
+
+    fn phase(machine: &Machine, id: DropId) -> Phase {
+        drops::get(&machine.view, id).expect("in-memory reads do not fail").expect("it exists").phase
+    }
+
+    #[test]
+    fn a_live_drop_sells_nothing_after_a_restore_in_any_state_version() {
+        for version in 1..=state_version::LATEST {
+            let mut machine = Machine::with_drop(5);
+            machine.run(Command::ActivateVersion(members::ActivateVersion { version })).expect("it is supported");
+            assert_eq!(restore(&mut machine), PausedDrops { live: 1, scheduled: 0 });
+            machine.tick();
+            assert_eq!(machine.event_count("Paused"), usize::from(version >= 4));
+            assert_eq!(machine.place(1, 1, 1), Err(orders::Rejection::Paused.into()));
+            machine.run(drops::Command::Resume(change_status())).expect("it is paused");
+            machine.activate_latest_version();
+            machine.tick();
+            machine.place(2, 1, 1).expect("it is live");
+        }
+    }
+
+    #[test]
+    fn a_drop_that_was_due_after_the_backup_stays_paused_and_a_later_one_opens_on_time() {
+        let mut machine = Machine::with_product();
+        let ([missed, later, resumed], now) = ([1, 2, 3].map(DropId::from_u128), machine.now);
+        for (drop_id, after_ms) in [(missed, 1_000), (later, 9_000), (resumed, 9_000)] {
+            let schedule = Schedule { drop_id, starts_at: Some(now.after_ms(after_ms)), ..testing::drop(1) };
+            machine.run(drops::Command::Schedule(schedule)).expect("the creator is allowed");
+        }
+        assert_eq!(restore(&mut machine), PausedDrops { live: 0, scheduled: 3 });
+        machine.now = now.after_ms(5_000);
+        let change = ChangeStatus { drop_id: resumed, ..change_status() };
+        machine.run(drops::Command::Resume(change)).expect("it is paused");
+        machine.activate_latest_version();
+        while scheduler::is_due(&machine.view, machine.now).expect("in-memory reads do not fail") {
+            machine.tick_with(1);
+        }
+        let phases = |machine: &Machine| [missed, later, resumed].map(|id| phase(machine, id));
+        assert_eq!(phases(&machine), [Phase::Paused, Phase::Scheduled, Phase::Live]);
+        machine.now = now.after_ms(9_000);
+        machine.tick();
+        assert_eq!(phases(&machine), [Phase::Paused, Phase::Live, Phase::Live]);
+    }
+
+    #[test]
+    fn a_waitlist_gets_no_offers_until_the_restored_drop_is_resumed() {
+        let mut machine = Machine::with_drop(1);
+        machine.activate_latest_version();
+        machine.place(1, 1, 1).expect("there is one");
+        let (drop_id, account_id, order_id) = (change_status().drop_id, machine.buyer(2), OrderId::from_u128(2));
+        let join = waitlist::Join { drop_id, account_id, sku: None, quantity: 1, order_id };
+        machine.run(waitlist::Command::Join(join)).expect("it is sold out");
+        restore(&mut machine);
+        machine.cancel(1, 1).expect("it is reserved");
+        machine.tick();
+        assert_eq!(machine.event_count("Offered"), 0);
+        machine.run(drops::Command::Resume(change_status())).expect("it is paused");
+        assert_eq!(machine.event_count("Offered"), 1);
+    }
 
     #[test]
     fn restore_changes_only_the_members_and_the_marker() {

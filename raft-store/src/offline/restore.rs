@@ -13,6 +13,8 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use bytes::Bytes;
+use livedrop_domain::backup_needs::{self, BackupNeeds};
+use livedrop_domain::drops::PausedDrops;
 use livedrop_domain::{WriteBuffer, restore_marker};
 
 use crate::directory::RestoreInProgress;
@@ -54,6 +56,9 @@ pub struct RestoreSummary {
     pub hash: [u8; 32],
     /// Number of removed nodes of the old cluster.
     pub members_removed: usize,
+    pub paused: PausedDrops,
+    /// What the state refers to and the backup does not contain.
+    pub needs: BackupNeeds,
 }
 
 /// Creates the data directory at `path` from the frames of a snapshot. Blocks. If it is interrupted, the directory is
@@ -111,7 +116,7 @@ fn receive_snapshot(
     sync_directory(restoring.directory().path())
 }
 
-/// Advances the log id of the state and sets the members of the new cluster.
+/// Advances the log id of the state, sets the members of the new cluster, and pauses the drops.
 fn rewrite_metadata(
     path: &Path,
     request: &RestoreRequest,
@@ -132,12 +137,14 @@ fn rewrite_metadata(
     let membership = StoredMembership::new(Some(to), membership);
     let mut writes = WriteBuffer::default();
     let moved = restore_marker::RestoreMarker { from: from.index, to: to.index };
-    let members_forgotten = restore_marker::reset_membership(&state.rows(), &mut writes, moved)?;
+    let members_removed = restore_marker::reset_membership(&state.rows(), &mut writes, moved)?;
+    let paused = restore_marker::pause_drops(&state.rows(), &mut writes, moved)?;
+    let needs = backup_needs::read(&state.rows())?;
     state.write(StateChanges { writes: &writes, applied: &to, membership: Some(&membership) })?;
     state.flush()?;
     let expected = StateMetadata { applied: Some(to), membership, hash: label.hash };
     match state.metadata()? == expected {
-        true => Ok(RestoreSummary { from, to, hash: label.hash, members_removed: members_forgotten }),
+        true => Ok(RestoreSummary { from, to, hash: label.hash, members_removed, paused, needs }),
         false => Err(StoreError::corrupt(path.display().to_string(), "it differs from what was written")),
     }
 }

@@ -18,6 +18,7 @@ mod memtable;
 mod merged_view;
 mod metrics;
 mod row_cache;
+mod snapshot_rows;
 
 use std::hash::BuildHasher;
 use std::io;

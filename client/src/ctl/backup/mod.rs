@@ -1,15 +1,19 @@
 //! `backup`: the whole state of the cluster in one file.
 
+mod contents;
 mod keys;
 mod pictures;
 mod take;
 
+use std::collections::BTreeSet;
 use std::fs::File;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 use livedrop_proto::backup_file::{self, Manifest};
+use serde::Serialize;
 
+use self::contents::Contents;
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::output::print_note;
@@ -24,8 +28,8 @@ pub struct BackupArgs {
     /// able to read it
     #[arg(value_name = "FILE")]
     file: Option<PathBuf>,
-    /// The file for the keys of delivery addresses, which the backup does not contain; it is replaced [default:
-    /// CLUSTER.address.keys beside the backup]
+    /// The file for the keys of delivery addresses, which the backup does not contain; keys that the cluster has
+    /// destroyed are removed from it [default: CLUSTER.address.keys beside the backup]
     #[arg(long, value_name = "FILE")]
     keys: Option<PathBuf>,
     /// The folder for uploaded pictures, which the backup does not contain; what is missing there is added [default:
@@ -38,7 +42,7 @@ pub struct BackupArgs {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Verify a backup without contacting a node, and show its details
+    /// Verify a backup without contacting a node, and count the address keys and pictures that it needs and lacks
     Verify(VerifyArgs),
 }
 
@@ -50,6 +54,15 @@ struct VerifyArgs {
     /// Fail unless the backup is of this cluster
     #[arg(long = "of", value_name = "CLUSTER")]
     cluster: Option<String>,
+    /// The file with the address keys [default: CLUSTER.address.keys beside the backup]
+    #[arg(long, value_name = "FILE")]
+    keys: Option<PathBuf>,
+    /// The folder with the pictures [default: CLUSTER.pictures beside the backup]
+    #[arg(long, value_name = "DIR")]
+    pictures: Option<PathBuf>,
+    /// Fail unless every address key and picture that the backup needs is found
+    #[arg(long)]
+    complete: bool,
 }
 
 impl BackupArgs {
@@ -62,16 +75,7 @@ impl BackupArgs {
 pub async fn run(context: &Context, args: BackupArgs) -> Result<Exit, CommandError> {
     match (args.command, args.file) {
         (Some(Command::Verify(args)), _) => verify(context, &args),
-        (None, Some(file)) => {
-            let manifest = take::run(context, &file, &args.reach).await?;
-            // The rest is saved also when the reader of standard output has left, as in a pipe.
-            let shown = show(context, &manifest);
-            let keys = args.keys.unwrap_or_else(|| keys::default_path(&file, &manifest.cluster_id));
-            keys::save(context, &keys, &args.reach).await?;
-            let pictures = args.pictures.unwrap_or_else(|| pictures::default_path(&file, &manifest.cluster_id));
-            pictures::save(context, &pictures, &args.reach).await?;
-            shown.map(|()| Exit::Ok)
-        }
+        (None, Some(file)) => take(context, &file, (args.keys, args.pictures), &args.reach).await,
         (None, None) => {
             let advice = "`livedropctl backup FILE`, or `livedropctl backup verify FILE`";
             Err(CommandError::new(Exit::Usage, "no backup was taken", "no file was given", advice))
@@ -79,21 +83,79 @@ pub async fn run(context: &Context, args: BackupArgs) -> Result<Exit, CommandErr
     }
 }
 
-/// Reads the whole file; contacts no node.
+/// Takes a backup, and saves its keys and pictures.
+async fn take(
+    context: &Context,
+    file: &Path,
+    (keys_path, folder): (Option<PathBuf>, Option<PathBuf>),
+    reach: &PeerArgs,
+) -> Result<Exit, CommandError> {
+    let (manifest, needs) = take::run(context, file, reach).await?;
+    let keys_path = keys_path.unwrap_or_else(|| keys::default_path(file, &manifest.cluster_id));
+    let folder = folder.unwrap_or_else(|| pictures::default_path(file, &manifest.cluster_id));
+    // Each part is saved also when another one fails.
+    let keys_saved = keys::save(context, &keys_path, reach).await;
+    let lacking = needs.as_ref().map_or_else(Vec::new, |needs| needs.missing_pictures(&folder));
+    let pictures_saved = pictures::save(context, &folder, &lacking, reach).await;
+    let contents = needs.as_ref().map(|needs| {
+        // Only those that were copied are read again.
+        let mut copied = needs.clone();
+        let lacking = BTreeSet::from_iter(&lacking);
+        copied.pictures.retain(|(name, _)| lacking.contains(&name.as_str()));
+        let keys = keys::read(&keys_path).ok().flatten().unwrap_or_default();
+        Contents::new(needs, (&keys_path, &keys), (&folder, copied.missing_pictures(&folder).len()))
+    });
+    let shown = show(context, &manifest, contents.as_ref());
+    if let (Err(_), Err(CommandError::Report(report))) = (&keys_saved, &pictures_saved) {
+        report.print();
+    }
+    keys_saved.and(pictures_saved).and(shown).map(|()| Exit::Ok)
+}
+
+/// Reads the whole file, and the keys and pictures that it needs; contacts no node.
 fn verify(context: &Context, args: &VerifyArgs) -> Result<Exit, CommandError> {
     let what = format!("{} is not a valid backup", args.file.display());
     let opened = File::open(&args.file);
     let file = opened.map_err(|error| CommandError::new(Exit::NotFound, &what, error.to_string(), ""))?;
-    let manifest = backup_file::read(file, args.cluster.as_deref(), |_| Ok(()))
+    let (manifest, needs) = backup_file::read_with_needs(file, args.cluster.as_deref(), |_| Ok(()))
         .map_err(|error| CommandError::new(Exit::Failed, &what, error.to_string(), ""))?;
-    show(context, &manifest)?;
-    print_note("the backup is complete and unmodified");
-    Ok(Exit::Ok)
+    let keys_path = args.keys.clone().unwrap_or_else(|| keys::default_path(&args.file, &manifest.cluster_id));
+    let folder = args.pictures.clone().unwrap_or_else(|| pictures::default_path(&args.file, &manifest.cluster_id));
+    let contents = needs.map(|needs| {
+        let keys = keys::read(&keys_path).unwrap_or_else(|error| {
+            print_note(&format!("warning: {}: {error}", keys_path.display()));
+            None
+        });
+        Contents::new(&needs, (&keys_path, &keys.unwrap_or_default()), (&folder, needs.missing_pictures(&folder).len()))
+    });
+    show(context, &manifest, contents.as_ref())?;
+    print_note(match &contents {
+        Some(contents) if contents.is_complete() => "the backup is complete and unmodified",
+        Some(contents) if !contents.warnings.is_empty() => {
+            "the backup file is unmodified, but keys or pictures are missing; --keys and --pictures name other places"
+        }
+        Some(_) => "the backup file is unmodified; it needs more than it can list, and `livedropd restore` checks all",
+        None => {
+            "the backup file is unmodified; it is from an older version and does not list the address keys and pictures \
+             that it needs; `livedropd restore` counts them"
+        }
+    });
+    let is_accepted = !args.complete || contents.is_some_and(|contents| contents.is_complete());
+    Ok(if is_accepted { Exit::Ok } else { Exit::Failed })
 }
 
-/// Shows the manifest of a backup.
-fn show(context: &Context, manifest: &Manifest) -> Result<(), CommandError> {
-    let fields = vec![
+/// The JSON output.
+#[derive(Serialize)]
+struct Shown<'a> {
+    #[serde(flatten)]
+    manifest: &'a Manifest,
+    #[serde(flatten)]
+    contents: Option<&'a Contents>,
+}
+
+/// Shows the manifest of a backup, and what is needed and missing beside it.
+fn show(context: &Context, manifest: &Manifest, contents: Option<&Contents>) -> Result<(), CommandError> {
+    let mut fields = vec![
         ("cluster", manifest.cluster_id.clone()),
         ("node", manifest.node_id.to_string()),
         ("index", manifest.index.to_string()),
@@ -105,5 +167,12 @@ fn show(context: &Context, manifest: &Manifest) -> Result<(), CommandError> {
         ("program", manifest.version.clone()),
         ("format", manifest.format.to_string()),
     ];
-    Ok(context.output.record(manifest, fields)?)
+    if let Some(Contents { address_keys, pictures, .. }) = contents {
+        fields.extend([("address keys", address_keys.to_string()), ("pictures", pictures.to_string())]);
+    }
+    let shown = context.output.record(&Shown { manifest, contents }, fields);
+    for warning in contents.iter().flat_map(|contents| &contents.warnings) {
+        print_note(warning);
+    }
+    Ok(shown?)
 }

@@ -1,7 +1,9 @@
 //! Saves uploaded pictures. Backups contain their rows, and not their files.
 //!
 //! One folder serves all backups, and each adds what is missing there. So a backup every night copies new pictures only.
+//! Nothing is deleted from it, and only a damaged file is replaced.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -29,12 +31,13 @@ pub fn default_path(backup: &Path, cluster: &str) -> PathBuf {
     backup.with_file_name(format!("{cluster}.pictures"))
 }
 
-pub async fn save(context: &Context, folder: &Path, reach: &PeerArgs) -> Result<(), CommandError> {
+/// Adds the pictures that the folder lacks. Those named in `damaged` are copied again.
+pub async fn save(context: &Context, folder: &Path, damaged: &[&str], reach: &PeerArgs) -> Result<(), CommandError> {
     let failed = |error: io::Error| {
         let why = format!("{}: {error}", folder.display());
         CommandError::new(Exit::Failed, FAILURE, why, "name another folder with --pictures")
     };
-    let request = pb::PicturesRequest { known: known_ids(folder).map_err(failed)?.into() };
+    let request = pb::PicturesRequest { known: known_ids(folder, damaged).map_err(failed)?.into() };
     let call = async |wire| {
         let mut client = BackupClient::new(wire).max_decoding_message_size(MESSAGE_BYTES_MAX);
         match client.pictures(request.clone()).await {
@@ -82,17 +85,18 @@ fn count(pictures: u64) -> String {
     format!("{pictures} {}", if pictures == 1 { "picture" } else { "pictures" })
 }
 
-/// The ids of the pictures in a folder, concatenated.
-fn known_ids(folder: &Path) -> io::Result<Vec<u8>> {
+/// The ids of the pictures in a folder, concatenated, without those named in `damaged`.
+fn known_ids(folder: &Path, damaged: &[&str]) -> io::Result<Vec<u8>> {
     let entries = match fs::read_dir(folder) {
         Ok(entries) => entries,
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
         Err(error) => return Err(error),
     };
-    let mut ids = Vec::new();
+    let (mut ids, damaged) = (Vec::new(), BTreeSet::from_iter(damaged));
     for entry in entries {
         let name = entry?.file_name();
-        let id = name.to_str().and_then(|name| Ulid::from_string(name.strip_prefix(ID_PREFIX)?).ok());
+        let name = name.to_str().filter(|name| !damaged.contains(name));
+        let id = name.and_then(|name| Ulid::from_string(name.strip_prefix(ID_PREFIX)?).ok());
         ids.extend(id.iter().flat_map(Ulid::to_bytes));
     }
     Ok(ids)
@@ -105,21 +109,35 @@ fn write(folder: &Path, id: [u8; 16], content: &[u8]) -> io::Result<()> {
 
 #[cfg(test)]
 mod tests {
+    use livedrop_proto::backup_file::Needs;
+
     use super::*;
+
+    #[test]
+    fn a_damaged_picture_is_missing_and_is_asked_for_again() {
+        let folder = tempfile::tempdir().unwrap();
+        let name = |id| format!("{ID_PREFIX}{}", Ulid::from_bytes([id; 16]));
+        let needs = Needs::new([], [1, 2, 3].map(|id| (name(id), *blake3::hash(b"LDP1 whole").as_bytes())));
+        write(folder.path(), [1; 16], b"LDP1 whole").unwrap();
+        write(folder.path(), [2; 16], b"LDP1").unwrap();
+        let missing = needs.missing_pictures(folder.path());
+        assert_eq!(missing, [name(2), name(3)]);
+        assert_eq!(known_ids(folder.path(), &missing).unwrap(), [1; 16]);
+    }
 
     #[test]
     fn pictures_in_the_folder_are_known() {
         let parent = tempfile::tempdir().unwrap();
         let folder = default_path(&parent.path().join("monday.backup"), "shop");
         assert_eq!(folder, parent.path().join("shop.pictures"));
-        assert!(known_ids(&folder).unwrap().is_empty(), "there is no folder yet");
+        assert!(known_ids(&folder, &[]).unwrap().is_empty(), "there is no folder yet");
         write(&folder, [7; 16], b"LDP1").unwrap();
         assert_eq!(fs::read(folder.join("pic_070W3GE1R70W3GE1R70W3GE1R7")).unwrap(), b"LDP1");
         // What an interrupted backup and a person have left.
         for other in ["pic_070W3GE1R70W3GE1R70W3GE1R7.7.new", "notes.txt"] {
             fs::write(folder.join(other), "").unwrap();
         }
-        assert_eq!(known_ids(&folder).unwrap(), [7; 16]);
-        assert!(known_ids(&folder.join("notes.txt")).is_err(), "it is no folder");
+        assert_eq!(known_ids(&folder, &[]).unwrap(), [7; 16]);
+        assert!(known_ids(&folder.join("notes.txt"), &[]).is_err(), "it is no folder");
     }
 }

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use indicatif::{ProgressBar, ProgressStyle};
 use livedrop_proto::backup as pb;
 use livedrop_proto::backup::backup_client::BackupClient;
-use livedrop_proto::backup_file::{Decoder, Manifest, Part};
+use livedrop_proto::backup_file::{Decoder, Manifest, Needs, Part};
 use tonic::Streaming;
 
 use crate::ctl::context::Context;
@@ -20,7 +20,7 @@ use crate::ctl::text_file;
 const FAILURE: &str = "no backup was taken";
 
 /// Writes the backup to `file`, through a temporary file next to it. Nothing is left behind on failure.
-pub async fn run(context: &Context, file: &Path, reach: &PeerArgs) -> Result<Manifest, CommandError> {
+pub async fn run(context: &Context, file: &Path, reach: &PeerArgs) -> Result<(Manifest, Option<Needs>), CommandError> {
     if file.exists() {
         let why = format!("{} already exists", file.display());
         return Err(CommandError::new(
@@ -33,12 +33,15 @@ pub async fn run(context: &Context, file: &Path, reach: &PeerArgs) -> Result<Man
     let partial = PartialFile::create(file)?;
     let call = async |wire| Ok(BackupClient::new(wire).take(pb::TakeRequest {}).await?.into_inner());
     let parts = reach.call_follower(context, FAILURE, call).await?;
-    let manifest = receive(parts, &partial).await?;
+    let received = receive(parts, &partial).await?;
     partial.finish(file)?;
-    Ok(manifest)
+    Ok(received)
 }
 
-async fn receive(mut parts: Streaming<pb::FilePart>, into: &PartialFile) -> Result<Manifest, CommandError> {
+async fn receive(
+    mut parts: Streaming<pb::FilePart>,
+    into: &PartialFile,
+) -> Result<(Manifest, Option<Needs>), CommandError> {
     let advice = "repeat it; no partial file was left";
     let style = ProgressStyle::with_template("{bar:40} {bytes}/{total_bytes} {bytes_per_sec} {msg}");
     let bar = ProgressBar::new(0).with_style(style.expect("the template is valid"));
@@ -65,7 +68,7 @@ async fn receive(mut parts: Streaming<pb::FilePart>, into: &PartialFile) -> Resu
         into.write(&part)?;
     }
     bar.finish_and_clear();
-    checker.finish().map_err(|error| CommandError::new(Exit::Failed, FAILURE, error.to_string(), advice))
+    checker.finish_with_needs().map_err(|error| CommandError::new(Exit::Failed, FAILURE, error.to_string(), advice))
 }
 
 /// The temporary file; removed unless it is finished.

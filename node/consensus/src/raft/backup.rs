@@ -5,9 +5,9 @@
 
 use std::time::Duration;
 
-use livedrop_domain::state_version;
+use livedrop_domain::{backup_needs, shipping, state_version};
 use livedrop_proto::backup as pb;
-use livedrop_proto::backup_file::{Encoder, FORMAT, Manifest};
+use livedrop_proto::backup_file::{Encoder, FIRST_KEY_DAY_HEADER, FORMAT, Manifest, Needs};
 use livedrop_store::types::{Raft, Snapshot};
 use openraft::LogIdOptionExt;
 use openraft::async_runtime::watch::WatchReceiver;
@@ -91,7 +91,12 @@ impl pb::backup_server::Backup for BackupService {
             Err(error @ KeyError::Io(_)) => return Err(Status::internal(error.to_string())),
         };
         tracing::info!(who = ?caller.operator, "the address keys were copied for a backup");
-        Ok(Response::new(pb::AddressKeysResponse { text }))
+        // Read after the keys, so that it covers every key that this node has destroyed.
+        let first_day = reader.try_read(|view| shipping::first_key_day(view));
+        let first_day = first_day.map_err(|error| Status::internal(error.to_string()))?;
+        let mut response = Response::new(pb::AddressKeysResponse { text });
+        response.metadata_mut().insert(FIRST_KEY_DAY_HEADER, first_day.into());
+        Ok(response)
     }
 
     async fn pictures(&self, request: Request<pb::PicturesRequest>) -> Result<Response<Self::PicturesStream>, Status> {
@@ -160,7 +165,18 @@ fn send(
     parts: &mpsc::Sender<Result<pb::FilePart, Status>>,
     _taking: OwnedMutexGuard<()>,
 ) {
-    let (mut maker, begin) = Encoder::begin(manifest);
+    let unreadable = |error: &dyn std::fmt::Display| {
+        tracing::error!(%error, "a backup cannot be read");
+        Status::data_loss(format!("node {}: {error}", manifest.node_id))
+    };
+    let needs = match snapshot.snapshot.read(backup_needs::read) {
+        Ok(needs) => Needs::new(needs.address_keys, needs.pictures.iter().map(|(id, hash)| (id.to_string(), *hash))),
+        Err(error) => {
+            let _closed = parts.blocking_send(Err(unreadable(&error)));
+            return;
+        }
+    };
+    let (mut maker, begin) = Encoder::begin_with_needs(manifest, &needs);
     let mut is_closed = parts.blocking_send(Ok(pb::FilePart { bytes: begin })).is_err();
     for frame in snapshot.snapshot.stream() {
         if is_closed {
@@ -168,10 +184,7 @@ fn send(
         }
         let part = match frame {
             Ok(frame) => Ok(pb::FilePart { bytes: maker.part(&frame) }),
-            Err(error) => {
-                tracing::error!(%error, "a backup cannot be read");
-                Err(Status::data_loss(format!("node {}: {error}", manifest.node_id)))
-            }
+            Err(error) => Err(unreadable(&error)),
         };
         let failed = part.is_err();
         is_closed = parts.blocking_send(part).is_err() || failed;

@@ -32,6 +32,7 @@ mod edit;
 mod hold;
 mod ledger;
 mod messages;
+mod restore;
 mod schedule;
 mod table;
 mod transitions;
@@ -46,6 +47,8 @@ pub use ledger::{ChangeKind, StockChange, stock_changes};
 pub use messages::{
     ChangeStatus, Command, Delay, Edit, Event, NewItem, NewTerms, Rejection, Reply, Restock, Schedule, Withdraw,
 };
+pub use restore::PausedDrops;
+pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
 pub use table::{Filter, get, list, of_product, starting, stock, units_of};
 pub(crate) use table::{all, due, ensure_product_index, list_after, was_in_drop};
 pub(crate) use transitions::apply_schedule;

@@ -159,6 +159,7 @@ pub fn is_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
 pub fn is_due_besides_draws(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
     let progress = sweep_progress(view)?;
     Ok(!drops::due(view, now, 1)?.is_empty()
+        || drops::is_restore_unfinished(view)?
         || orders::first_due_hold(view, progress.holds, now)?.is_some()
         || !drops::pending_cancellations(view, 1)?.is_empty()
         || !accounts::pending_releases(view, 1)?.is_empty()

@@ -75,6 +75,8 @@ struct Sweep<'s, 't> {
 
 impl Sweep<'_, '_> {
     fn drops(&mut self) -> Result<(), FatalError> {
+        let restored = drops::finish_restore(self.tx, self.entry, self.budget)?;
+        self.spend(restored);
         for id in drops::due(self.tx, self.entry.now, self.budget)? {
             drops::apply_schedule(self.tx, self.entry, id)?;
             draws::close(self.tx, self.entry, id)?;
