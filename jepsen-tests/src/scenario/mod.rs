@@ -39,6 +39,7 @@ pub mod rate_limits;
 pub mod reach;
 pub mod rejected_refunds;
 pub mod restore;
+pub mod restore_mid_sale;
 pub mod retention_limits;
 pub mod rolling_restart;
 pub mod sale;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Instant;
 
 use anyhow::{Context, Result, ensure};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::{Report, sale};
 use crate::checker::event_order::Position;
@@ -66,6 +66,8 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, purchases: usize) -> R
     shop.sign_in_again().await?;
     check_resumed_stream(cluster, &drop_id, newest).await?;
     report.add_line(format!("a stream resumed after {}-{} has no older events", newest.0, newest.1));
+    let resume = format!("/v1/drops/{drop_id}/resume");
+    shop.post_until_decided(&resume, &shop.creator, "resume", json!({})).await?.expect_status(200, "resuming")?;
     check_orders_kept(&shop, &drop_id, index, &mut report).await?;
     Ok(report)
 }

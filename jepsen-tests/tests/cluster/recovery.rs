@@ -2,8 +2,9 @@
 
 use livedrop_jepsen::cluster::{Cluster, Options};
 use livedrop_jepsen::external;
+use livedrop_jepsen::gateway::Gateway;
 use livedrop_jepsen::scenario::{
-    addresses, disk_corruption, full_disk, lone_survivor, lost_entries, restore, retention_limits,
+    addresses, disk_corruption, full_disk, lone_survivor, lost_entries, restore, restore_mid_sale, retention_limits,
 };
 
 use crate::seed;
@@ -13,6 +14,16 @@ async fn a_backup_under_load_restores_the_same_state() {
     let seed = seed("a_backup_under_load_restores_the_same_state");
     let run = async |cluster: &mut Cluster| restore::run(cluster, &seed, 600).await;
     Cluster::with(Options::three().allow_parallel(), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_restore_from_mid_sale_sells_no_unit_twice_and_the_audit_names_lost_charges() {
+    let seed = seed("a_restore_from_mid_sale_sells_no_unit_twice_and_the_audit_names_lost_charges");
+    let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
+    let options = restore_mid_sale::options(Options::three().allow_parallel(), &gateway, folder.path()).unwrap();
+    // More payments than one page of the gateway's list has.
+    let run = async |cluster: &mut Cluster| restore_mid_sale::run(cluster, &gateway, seed.seed(), 60).await;
+    Cluster::with(options, run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

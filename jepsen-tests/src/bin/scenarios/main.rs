@@ -113,6 +113,11 @@ enum Scenario {
     },
     /// Delivery addresses after their retention, also in backups and on a node that was away.
     Addresses,
+    /// A backup in the middle of a sale is restored: no unit is sold twice, and the audit names the lost charges.
+    RestoreMidSale {
+        #[arg(long, default_value_t = 3_000)]
+        units: usize,
+    },
     /// A creator with many followers and half of the buyers close their accounts while the leader is killed: what is left
     /// of them.
     Closing {
@@ -366,6 +371,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::RejectedRefunds { orders: 20_000, at_once: 32, calls_per_second: 2_000 },
         Scenario::Sale { orders: 5_000, at_once: 32, kills: 5 },
         Scenario::Addresses,
+        Scenario::RestoreMidSale { units: 3_000 },
         Scenario::Closing { followers: 100_000, buyers: 200 },
         Scenario::Mail { receipts: 10_000, kills: 24 },
         Scenario::Push { devices: 100_000, rounds: 5 },

@@ -16,9 +16,9 @@ use livedrop_jepsen::scenario::membership_change::Victim;
 use livedrop_jepsen::scenario::{
     Report, addresses, blackout, catch_up, closing, come_back, crash_matrix, disk_corruption, draw, draw_load,
     failover, http_cache, interrupted_changes, load_balancer, lost_entries, mail, many_followers, membership,
-    memory_plateau, payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds, retention_limits,
-    rolling_restart, sale, search, search_load, sell_out, sign_in_load, sign_in_rush, slow_disk, streams, upgrade,
-    waitlist, wiped_node,
+    memory_plateau, payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds, restore_mid_sale,
+    retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load, sign_in_rush, slow_disk,
+    streams, upgrade, waitlist, wiped_node,
 };
 
 use super::Scenario;
@@ -99,6 +99,12 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let options = payments::with_gateway(options, &gateway.url(), folder.path())?;
             let size = sale::Parameters { orders, concurrency: at_once, leader_kills: kills };
             let run = async |cluster: &mut Cluster| sale::run(cluster, &gateway, seed, size).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::RestoreMidSale { units } => {
+            let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+            let options = restore_mid_sale::options(options, &gateway, folder.path())?;
+            let run = async |cluster: &mut Cluster| restore_mid_sale::run(cluster, &gateway, seed.seed(), units).await;
             reports.push(Cluster::with(options, run).await?);
         }
         Scenario::Addresses => {
