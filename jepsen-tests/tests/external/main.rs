@@ -3,6 +3,7 @@
 //! They have their own test runner, because tests whose program is not installed must be reported as ignored at run
 //! time, and because the browser tests depend on each other.
 
+mod autoscale;
 mod browser;
 mod clients;
 mod draws;
@@ -25,6 +26,7 @@ use livedrop_jepsen::rng::SeededRng;
 
 fn main() -> ExitCode {
     let tests = [
+        autoscale::tests(),
         browser::tests(),
         clients::tests(),
         draws::tests(),
