@@ -79,6 +79,12 @@ sub vcl_recv {
         return (synth(400, "No keys"));
     }
 
+    # Metrics show sales and the state of the nodes; Prometheus reads them from each node directly. req.url is as the
+    # client sent it, which may be with a scheme and a host, or with escapes.
+    if (req.url ~ "(?i)^([^/?]*://[^/?]*)?([^?]*/[.][.]?)?(/|%2f)+(m|%6d)(e|%65)(t|%74)(r|%72)(i|%69)(c|%63)(s|%73)([/;?#]|$)") {
+        return (synth(404, "Not found"));
+    }
+
     # Event streams are endless, so they are not cached.
     if (req.url ~ "^/(v1/(drops/[^/?]+/)?events|live)(\?|$)") {
         return (pipe);

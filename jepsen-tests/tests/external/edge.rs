@@ -1,10 +1,10 @@
 //! The proxies in front of a cluster, with the configuration files of this repository.
 
 use livedrop_jepsen::cluster::{Cluster, Options};
-use livedrop_jepsen::edge::{Haproxy, Nginx, NotInstalled, Varnish};
+use livedrop_jepsen::edge::{Haproxy, Nginx, NotInstalled, StubBackends, StubResponse, Varnish};
 use livedrop_jepsen::external::{Trial, external_test};
 use livedrop_jepsen::scenario::load_balancer::Balancer;
-use livedrop_jepsen::scenario::{http_cache, load_balancer, proxy_retries, streams_through_cache};
+use livedrop_jepsen::scenario::{http_cache, load_balancer, private_metrics, proxy_retries, streams_through_cache};
 
 use super::seed;
 
@@ -36,6 +36,9 @@ pub fn tests() -> Vec<Trial> {
             missing_requirement(Nginx::require()),
             nginx_retries_reads_and_never_writes,
         ),
+        external_test("haproxy_keeps_metrics_inside", missing_requirement(Haproxy::require()), haproxy_hides_metrics),
+        external_test("nginx_keeps_metrics_inside", missing_requirement(Nginx::require()), nginx_hides_metrics),
+        external_test("varnish_keeps_metrics_inside", missing_requirement(Varnish::require()), varnish_hides_metrics),
     ]
 }
 
@@ -63,6 +66,25 @@ async fn no_read_through_haproxy_fails_while_nodes_fail() {
     let seed = seed("no_read_through_haproxy_fails_while_nodes_are_killed_and_one_freezes");
     let run = async |cluster: &mut Cluster| load_balancer::run(cluster, &seed, Balancer::Haproxy, 1).await;
     Cluster::with(Options::three(), run).await.unwrap();
+}
+
+async fn haproxy_hides_metrics() {
+    let nodes = StubBackends::start(|_| StubResponse::Respond).await.unwrap();
+    let haproxy = Haproxy::start(&nodes.urls).await.unwrap();
+    private_metrics::run(&haproxy.url(), &nodes).await.unwrap();
+}
+
+async fn nginx_hides_metrics() {
+    let nodes = StubBackends::start(|_| StubResponse::Respond).await.unwrap();
+    let nginx = Nginx::start(&nodes.urls).await.unwrap();
+    private_metrics::run(&nginx.url(), &nodes).await.unwrap();
+}
+
+async fn varnish_hides_metrics() {
+    let nodes = StubBackends::start(|_| StubResponse::Respond).await.unwrap();
+    let mut varnish = Varnish::prepare().unwrap();
+    varnish.start(&nodes.urls).await.unwrap();
+    private_metrics::run(&varnish.url(), &nodes).await.unwrap();
 }
 
 async fn nginx_retries_reads_and_never_writes() {
