@@ -26,11 +26,11 @@ spec:
           command: [/bin/sh, /etc/livedrop/invite]
           env:
             - { name: LIVEDROPCTL_PEER, value: "livedrop-1.livedrop-peers:9090,livedrop-2.livedrop-peers:9090,livedrop-3.livedrop-peers:9090" }
-            - { name: LIVEDROPCTL_AUTHORITY, value: /authority/authority.pem }
-            - { name: LIVEDROPCTL_CERTIFICATE, value: /authority/operator-kubernetes.pem }
             - name: POD_IP
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
-          resources: &little
+            - { name: ADDRESS, value: "$(POD_IP):9090" }
+            - { name: LEARNER_DATA, value: /var/lib/livedrop }
+          resources:
             requests: { cpu: 50m, memory: 64Mi }
             limits: { memory: 64Mi }
           securityContext: &confined
@@ -41,6 +41,7 @@ spec:
             - { name: config, mountPath: /etc/livedrop, readOnly: true }
             - { name: authority, mountPath: /authority, readOnly: true }
             - { name: invitation, mountPath: /invitation }
+            - { name: data, mountPath: /var/lib/livedrop }
       containers:
         - name: livedropd
           image: livedrop
@@ -76,7 +77,7 @@ spec:
             - { name: config, mountPath: /etc/livedrop, readOnly: true }
             - { name: invitation, mountPath: /invitation, readOnly: true }
       volumes:
-        # A lost learner is replaced by a new one, which copies the data from the others.
+        # A lost or rebooted learner is replaced by a new one, which copies the data from the others.
         - name: data
           emptyDir: { sizeLimit: 20Gi }
         - name: invitation

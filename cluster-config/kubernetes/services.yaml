@@ -5,7 +5,7 @@ metadata:
   name: livedrop
   labels: { app.kubernetes.io/name: livedrop }
 spec:
-  # For clients: any ready node. An ingress with TLS goes in front.
+  # For clients: any ready node. An ingress with TLS goes in front; it must not pass /metrics on.
   selector: { app.kubernetes.io/name: livedrop }
   ports:
     - { name: http, port: 80, targetPort: http }

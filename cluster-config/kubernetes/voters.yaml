@@ -50,8 +50,6 @@ spec:
           env:
             - name: LIVEDROPCTL_PEER
               value: livedrop-1.livedrop-peers:9090,livedrop-2.livedrop-peers:9090,livedrop-3.livedrop-peers:9090
-            - { name: LIVEDROPCTL_AUTHORITY, value: /authority/authority.pem }
-            - { name: LIVEDROPCTL_CERTIFICATE, value: /authority/operator-kubernetes.pem }
             - name: POD_NAME
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             - name: POD_IP

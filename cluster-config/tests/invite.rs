@@ -9,6 +9,7 @@ use super::autoscale::write_program;
 const LIVEDROPCTL: &str = r#"set -eC
 case "$*" in
 *"member token"*) echo '  "token": "7.secret",' ;;
+*"cert client"*) mkdir operator; echo new >operator/operator-kubernetes.key ;;
 *"cert node --id 7"*) echo new >node-7.key; echo new >node-7.pem ;;
 esac"#;
 
@@ -35,4 +36,5 @@ fn an_interrupted_invitation_is_completed_by_the_next_attempt() {
     let made = ["token", "node.key", "node.pem", "authority.pem"];
     let made = made.map(|name| fs::read_to_string(here("invitation").join(name)).expect("it was made"));
     assert_eq!(made, ["7.secret\n", "new\n", "new\n", "authority"]);
+    assert!(!here("invitation/operator").exists(), "the node must not see the operator's key");
 }

@@ -39,18 +39,25 @@ fn the_files_of_packages_and_containers_load_for_every_node() {
         let configs = NodeConfig::load_all(Path::new(file), no_environment(), &Flags::default());
         let configs = configs.unwrap_or_else(|errors| panic!("{file}: {errors}"));
         assert_eq!(configs.len(), nodes, "{file}");
+        assert!(configs.iter().all(|config| config.warnings().is_empty()), "{file}");
     }
     let settings = [
         ("--join", "cluster.join_token", "4.secret"),
         ("env", "node.peer_address", "10.0.0.4:9090"),
         ("env", "node.http_address", "http://10.0.0.4:8080"),
     ];
-    for file in ["kubernetes/voter.toml", "kubernetes/learner.toml"] {
+    let [voter, learner] = ["kubernetes/voter.toml", "kubernetes/learner.toml"].map(|file| {
         let flags = settings.iter().fold(Flags::default(), |flags, (name, path, value)| flags.set(name, path, *value));
         let invited = NodeConfig::load(Some(Path::new(file)), no_environment(), flags);
         let invited = invited.unwrap_or_else(|errors| panic!("{file}: {errors}"));
         assert!(invited.cluster.is_joining());
-    }
+        assert_eq!(invited.warnings(), [], "{file}");
+        invited
+    });
+    assert!(voter.http.public_url.starts_with("https://"), "passkeys belong to its host");
+    let ingress = "10.244.1.7".parse().expect("it is an address");
+    assert!(voter.http.trusted_proxies.iter().any(|network| network.contains(ingress)));
+    assert_eq!(NodeConfig { cluster: voter.cluster.clone(), ..learner }, voter, "both serve the same shop");
 }
 
 #[test]

@@ -25,6 +25,7 @@ pub mod external;
 pub mod gateway;
 pub mod history;
 mod ioctl;
+pub mod kubernetes;
 pub mod ledger;
 pub mod nemesis;
 pub mod network;

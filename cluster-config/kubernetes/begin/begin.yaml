@@ -15,6 +15,8 @@ metadata:
   name: livedrop-begin
   labels: { app.kubernetes.io/name: livedrop, app.kubernetes.io/component: begin }
 spec:
+  # A finished pod still counts as a user of its volume, which could then never be deleted to replace the first voter.
+  ttlSecondsAfterFinished: 60
   template:
     metadata:
       labels: { app.kubernetes.io/name: livedrop, app.kubernetes.io/component: begin }

@@ -1,5 +1,6 @@
 //! Installation: the Debian package with a real systemd, and the scripts for containers.
 
+use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
 
@@ -20,7 +21,11 @@ pub fn tests() -> Vec<Trial> {
             a_package_is_installed_run_upgraded_and_removed,
         ),
         external_test("the_nodes_of_compose_take_the_certificates_made_for_them", None, compose_creates_certificates),
-        external_test("a_learners_pod_is_invited_and_its_node_joins", None, a_learner_pod_is_invited_and_joins),
+        external_test(
+            "a_learners_pod_joins_and_does_so_again_after_a_reboot",
+            None,
+            a_learner_pod_is_invited_and_joins,
+        ),
     ]
 }
 
@@ -86,33 +91,39 @@ async fn a_learner_pod_is_invited_and_joins() {
         let peers: Vec<&str> =
             seen["nodes"].as_array().unwrap().iter().filter_map(|one| one["peer"].as_str()).collect();
         let peers = peers.join(",");
-        for _once_more in 0..2 {
-            let mut invite = script("kubernetes/invite");
-            invite.env("LIVEDROPCTL_PEER", &peers).env("POD_IP", "127.0.0.1");
-            invite.env("LIVEDROPCTL_AUTHORITY", certificates.join("authority.pem"));
-            invite.env("LIVEDROPCTL_CERTIFICATE", certificates.join("operator.pem"));
-            invite.env("AUTHORITY", &certificates).env("INVITATION", pod.path());
-            successful_output(invite.output());
+        let (invitation, data) = (pod.path().join("invitation"), pod.path().join("data"));
+        fs::create_dir(&data)?;
+        for id in ["4", "5"] {
+            fs::create_dir(&invitation)?;
+            for _once_more in 0..2 {
+                let mut invite = script("kubernetes/invite");
+                invite.env("LIVEDROPCTL_PEER", &peers).env("POD_IP", "127.0.0.1").env("LEARNER_DATA", &data);
+                successful_output(invite.env("AUTHORITY", &certificates).env("INVITATION", &invitation).output());
+            }
+            let token = fs::read_to_string(invitation.join("token"))?;
+            let mut node = Command::new(binary::find("livedropd")?);
+            node.args(["--join", token.trim(), "--peers", &peers, "--peer-listen", &peer, "--data-dir"]).arg(&data);
+            node.args(["--http-listen", http.trim_start_matches("http://")]);
+            node.args(["--set", "cluster.id=test", "--set", "storage.ballast_bytes=0"]);
+            for (key, file) in [("authority", "authority.pem"), ("certificate", "node.pem"), ("key", "node.key")] {
+                node.args(["--set", &format!("peer.tls.{key}={}", invitation.join(file).display())]);
+            }
+            let mut learner = KilledOnDrop(node.spawn()?);
+            wait::until("the learner to be ready", STATE_TIMEOUT, async || {
+                anyhow::ensure!(learner.0.try_wait()?.is_none(), "it has ended");
+                let ready = Api::new()?.get(&format!("{http}/readyz"), None).await?;
+                anyhow::ensure!(ready.status == 200, "{}", ready.body);
+                let seen = Api::new()?.get(&format!("{http}/v1/cluster"), None).await?.body;
+                let learners = seen["nodes"].as_array().unwrap().iter().filter(|one| one["role"] == "learner");
+                anyhow::ensure!(learners.map(|one| one["id"].as_str()).eq([Some(id)]), "{seen}");
+                Ok(())
+            })
+            .await?;
+            // A reboot empties the volume in memory and keeps the one on the disk.
+            drop(learner);
+            fs::remove_dir_all(&invitation)?;
         }
-        let token = std::fs::read_to_string(pod.path().join("token"))?;
-        let mut node = Command::new(binary::find("livedropd")?);
-        node.args(["--join", token.trim(), "--peers", &peers, "--peer-listen", &peer, "--data-dir"]);
-        node.arg(pod.path().join("data")).args(["--http-listen", http.trim_start_matches("http://")]);
-        node.args(["--set", "cluster.id=test", "--set", "storage.ballast_bytes=0"]);
-        for (key, file) in [("authority", "authority.pem"), ("certificate", "node.pem"), ("key", "node.key")] {
-            node.args(["--set", &format!("peer.tls.{key}={}", pod.path().join(file).display())]);
-        }
-        let mut learner = KilledOnDrop(node.spawn()?);
-        wait::until("the learner to be ready", STATE_TIMEOUT, async || {
-            anyhow::ensure!(learner.0.try_wait()?.is_none(), "it has ended");
-            let ready = Api::new()?.get(&format!("{http}/readyz"), None).await?;
-            anyhow::ensure!(ready.status == 200, "{}", ready.body);
-            let seen = Api::new()?.get(&format!("{http}/v1/cluster"), None).await?.body;
-            let roles = seen["nodes"].as_array().unwrap().iter().filter_map(|one| one["role"].as_str());
-            anyhow::ensure!(roles.filter(|role| *role == "learner").count() == 1, "{seen}");
-            Ok(())
-        })
-        .await
+        Ok(())
     };
     Cluster::with(Options::three().allow_parallel().with_extra_nodes(1), run).await.unwrap();
 }

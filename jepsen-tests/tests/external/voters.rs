@@ -117,7 +117,7 @@ impl Pods {
     fn start(&self, pod: u16) -> Result<KilledOnDrop> {
         let invitation = tempfile::tempdir_in(&self.folder)?.keep();
         let mut invite = script("kubernetes/invite");
-        invite.envs(self.operator()).env("AUTHORITY", self.authority()).env("INVITATION", &invitation);
+        invite.env("LIVEDROPCTL_PEER", self.peers()).env("AUTHORITY", self.authority()).env("INVITATION", &invitation);
         invite.env("ADDRESS", self.peer(pod)).env("HOSTS", "127.0.0.1").env("DATA", self.volume(pod));
         successful_output(invite.output());
         let token = std::fs::read_to_string(invitation.join("token"))?;

@@ -15,10 +15,10 @@ use livedrop_jepsen::scenario::load_balancer::Balancer;
 use livedrop_jepsen::scenario::membership_change::Victim;
 use livedrop_jepsen::scenario::{
     Report, addresses, blackout, catch_up, closing, come_back, crash_matrix, disk_corruption, draw, draw_load,
-    failover, http_cache, interrupted_changes, load_balancer, lost_entries, mail, many_followers, membership,
-    memory_plateau, payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds, restore_mid_sale,
-    retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load, sign_in_rush, slow_disk,
-    streams, upgrade, waitlist, wiped_node,
+    failover, http_cache, interrupted_changes, kubernetes, load_balancer, lost_entries, mail, many_followers,
+    membership, memory_plateau, payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds,
+    restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load,
+    sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
 };
 
 use super::Scenario;
@@ -298,6 +298,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 reports.push(Cluster::with(disk_corruption::options(options.clone(), times), run).await?);
             }
         }
+        Scenario::Kubernetes { repository } => reports.push(kubernetes::run(&repository).await?),
         Scenario::All => unreachable!("`all` is expanded before"),
     }
     Ok(reports)
