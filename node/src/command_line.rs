@@ -164,9 +164,29 @@ impl NodeArguments {
     }
 
     fn load(&self) -> Result<NodeConfig, ConfigErrors> {
-        let config = NodeConfig::load(self.config.as_deref(), environment(), self.flags())?;
+        self.load_with(self.flags())
+    }
+
+    fn load_with(&self, flags: Flags) -> Result<NodeConfig, ConfigErrors> {
+        let config = NodeConfig::load(self.config.as_deref(), environment(), flags)?;
         check_values(&config)?;
         Ok(config)
+    }
+
+    /// As `load`, for a node that has its identity in its data directory. It may have joined later, so it need not be
+    /// among `cluster.members`, and an offline command needs no peers.
+    fn load_existing(&self) -> Result<NodeConfig, ConfigErrors> {
+        // Only marks the node as one that joined; no connection is made.
+        let joined = self.load_with(self.flags().set("--peers", "cluster.join", "unused.invalid:1"));
+        let has_identity =
+            |config: &NodeConfig| matches!(livedrop_store::read_identity(&config.node.data_dir), Ok(Some(_)));
+        match (joined, self.load()) {
+            (Ok(joined), _) if has_identity(&joined) => Ok(joined),
+            (_, Ok(config)) | (Ok(config), Err(_)) => Ok(config),
+            // Without a node id the directory is unknown, and the other errors say how to give one.
+            (Err(joined), Err(errors)) if joined.0.iter().any(|error| error.path == "node.data_dir") => Err(errors),
+            (Err(joined), Err(_)) => Err(joined),
+        }
     }
 
     /// As `load`. Without the id of a node, a file that several nodes share is loaded for each of them.
@@ -201,10 +221,10 @@ pub fn main() -> ExitCode {
         None => serve(&arguments.node),
         Some(Command::Check(node)) => check(&node),
         Some(Command::Restore { restore, node }) => {
-            run_offline(&node, |config| offline::restore(config, &restore, &mut std::io::stdout()).map(|()| true))
+            run_offline(node.load(), |config| offline::restore(config, &restore, &mut std::io::stdout()).map(|()| true))
         }
         Some(Command::Recover { yes, node }) => {
-            run_offline(&node, |config| offline::recover(config, yes, &mut std::io::stdout()))
+            run_offline(node.load_existing(), |config| offline::recover(config, yes, &mut std::io::stdout()))
         }
         Some(Command::Demo(options)) => exit_code(demo::run(options)),
         Some(Command::ConvertPicture) => run_converter(),
@@ -251,8 +271,11 @@ fn serve(arguments: &NodeArguments) -> ExitCode {
 }
 
 /// Runs an offline command on the data directory; `false` when the user declined.
-fn run_offline(arguments: &NodeArguments, work: impl FnOnce(&NodeConfig) -> anyhow::Result<bool>) -> ExitCode {
-    let config = match arguments.load() {
+fn run_offline(
+    config: Result<NodeConfig, ConfigErrors>,
+    work: impl FnOnce(&NodeConfig) -> anyhow::Result<bool>,
+) -> ExitCode {
+    let config = match config {
         Ok(config) => config,
         Err(errors) => return exit_with_config_errors(&errors),
     };
@@ -370,5 +393,31 @@ mod tests {
         assert_eq!(check(&["--node-id", "2"]), Ok(1));
         assert_eq!(check(&["--set", "http.port=1"]), Err(vec!["http.port".to_owned()]));
         assert_eq!(check(&["--log-filter", "a=b=c"]), Err(vec!["log.filter".to_owned()]));
+    }
+
+    #[test]
+    fn recover_finds_a_node_that_is_not_among_the_initial_members() {
+        let folder = tempfile::tempdir().unwrap();
+        let (file, data) = (folder.path().join("shop.toml"), folder.path().join("4"));
+        let member = r#"{ id = 1, peer = "127.0.0.1:9090", http = "http://127.0.0.1:8080" }"#;
+        let own = folder.path().join("{id}");
+        let text = format!("[node]\ndata_dir = {own:?}\n[cluster]\nid = \"shop\"\nmembers = [{member}]\n");
+        std::fs::write(&file, text).unwrap();
+        let identity = livedrop_store::Identity { cluster_id: "shop".into(), node_id: 4 };
+        let options = livedrop_store::Options { ballast_bytes: 0, ..Default::default() };
+        drop(livedrop_store::open(&data, &identity, options).unwrap());
+        let refusal = |flags: &[&str]| {
+            let arguments = Arguments::parse_from(["livedropd"].iter().chain(flags));
+            let config = arguments.node.load_existing().unwrap_or_else(|errors| panic!("{errors}"));
+            offline::recover(&config, true, &mut std::io::sink()).unwrap_err().to_string()
+        };
+        let (file, data) = (file.to_str().unwrap(), data.to_str().unwrap());
+        for flags in
+            [&["--config", file, "--node-id", "4"][..], &["--config", file, "--data-dir", data], &["--data-dir", data]]
+        {
+            // Its directory was opened, and has received no log yet.
+            assert!(refusal(flags).contains("node 4 is not a member of its cluster"), "{}", refusal(flags));
+        }
+        assert!(refusal(&["--config", file, "--node-id", "5"]).contains("--data-dir"));
     }
 }

@@ -5,7 +5,7 @@ use std::io::{BufRead, IsTerminal, Write};
 use anyhow::Context;
 use livedrop_config::NodeConfig;
 use livedrop_store::types::LogId;
-use livedrop_store::{RaftStatus, SurvivingNode};
+use livedrop_store::{RaftStatus, StoreError, SurvivingNode};
 
 use crate::app;
 use livedrop_consensus::clock;
@@ -13,6 +13,14 @@ use livedrop_consensus::clock;
 /// Prints what the directory holds and what may be lost, asks for confirmation unless `yes`, then makes the node the
 /// only member of its cluster. Blocks. Returns whether it was done.
 pub fn recover(config: &NodeConfig, yes: bool, to: &mut impl Write) -> anyhow::Result<bool> {
+    if livedrop_store::read_identity(&config.node.data_dir)?.is_none() {
+        let why = format!(
+            "{} is not the data directory of a node, so there is nothing to recover; name the directory with --data-dir. A \
+             node that joined later uses the one in the command that `livedropctl member add` printed",
+            config.node.data_dir.display()
+        );
+        return Err(StoreError::CannotRecover(why).into());
+    }
     let config = &super::of_existing_node(config)?;
     let survivor = SurvivingNode::open(&config.node.data_dir, &super::identity(config), &app::settings::store(config))?;
     let status = survivor.status().clone();
