@@ -136,7 +136,7 @@ fn charged_orders(gateway: &Gateway) -> Vec<String> {
 
 /// All orders, once the payments that were under way in the backup are confirmed.
 async fn settled_orders(cluster: &Cluster) -> Result<BTreeSet<String>> {
-    let (api, url) = (crate::api::Api::new()?, format!("{}/v1/admin/payments?limit=100", cluster.url(1)));
+    let (api, url) = (crate::api::Api::new()?, format!("{}/v1/admin/payments", cluster.url(1)));
     let operator = cluster.operator(1)?;
     wait::until("the restored payments to be confirmed", SETTLE_TIMEOUT, async || {
         let lines = api.list(&url, Some(&operator)).await?;
