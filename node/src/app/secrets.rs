@@ -31,6 +31,16 @@ pub(crate) fn problems(config: &NodeConfig) -> Problems {
     let mut found = Problems { unreadable: Vec::new(), wrong: Vec::new() };
     for (path, checked) in files {
         let Err(error) = checked else { continue };
+        // The mail relay's check also parses the senders, and names the option of a wrong one.
+        if let path @ ("mail.from" | "mail.news_from") = error.to_string().as_str() {
+            found.wrong.push(ConfigError {
+                path: path.to_owned(),
+                origin: Origin::Unspecified,
+                problem: error.chain().nth(1).map(ToString::to_string).unwrap_or_default(),
+                advice: "Write an email address, or a name followed by one in angle brackets.".to_owned(),
+            });
+            continue;
+        }
         let kind =
             if error.chain().any(|cause| cause.is::<io::Error>()) { &mut found.unreadable } else { &mut found.wrong };
         let advice = "Name a file that this user may read, with what the option asks for.".to_owned();
@@ -118,6 +128,18 @@ mod tests {
         let compatible = "stripe_url = \"http://127.0.0.1:8420\"";
         assert_eq!(warned("hidden", "hidden", compatible), [""; 0]);
         assert_eq!(warned("pk_test_hidden", "hidden", compatible), [key]);
+    }
+
+    #[test]
+    fn a_wrong_sender_is_not_blamed_on_the_password_file() {
+        let text = r#"
+            node.data_dir = "/data"
+            cluster.join = ["10.0.0.1:9090"]
+            mail = { server = "smtp://127.0.0.1:25", from = "Shop <orders@shop.example" }
+        "#;
+        let config = NodeConfig::parse(Some(("shop.toml", text)), std::iter::empty(), Flags::default()).unwrap();
+        let errors = check(&config).unwrap_err().0;
+        assert_eq!(errors.iter().map(|error| &error.path).collect::<Vec<_>>(), ["mail.from"]);
     }
 
     #[test]
