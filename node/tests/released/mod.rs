@@ -26,3 +26,5 @@ pub mod events;
 pub mod metrics;
 #[path = "0.1.0/program.rs"]
 mod program;
+#[path = "0.2.0/program.rs"]
+mod program_0_2_0;
