@@ -114,6 +114,42 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
     Ok(report)
 }
 
+/// A cluster starts empty under its old id, and the next backup is made before anybody restores: the addresses of the
+/// earlier backup stay readable.
+pub async fn run_with_lost_data(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
+    let mut report = Report::new("a backup of a cluster that has lost its data");
+    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
+    let shop = Shop::open(cluster, seed.seed(), 1).await?;
+    let orders = sell(&shop, "Ada", "Olga").await?;
+    let sold_at = cluster.hashes().await?[0].index;
+    cluster.wait_applied(sold_at, STATE_TIMEOUT).await?;
+    let [good, empty, no_keys] = ["monday", "tuesday", "no.keys"].map(|name| cluster.folder().join(name));
+    operate(cluster, &["backup", text(&good)?])?;
+    for id in cluster.ids() {
+        cluster.stop(id).await?;
+        std::fs::remove_dir_all(cluster.data_directory(id))?;
+    }
+    for id in cluster.ids() {
+        cluster.start(id)?;
+    }
+    cluster.wait_ready(STATE_TIMEOUT).await?;
+    let error = operate(cluster, &["backup", text(&empty)?]).err().context("the backup reports nothing")?;
+    ensure!(format!("{error:#}").contains("may have lost its data"), "{error:#}");
+
+    let verify = ["backup", "verify", text(&good)?, "--complete"];
+    operate(cluster, &verify)?;
+    let error = operate(cluster, &[&verify[..], &["--keys", text(&no_keys)?]].concat()).err();
+    let error = format!("{:#}", error.context("it is complete without keys")?);
+    ensure!(error.contains(&format!("cannot be read without them: {ORDERS}")), "{error}");
+    cluster.rename("restored")?;
+    restore(cluster, &["restore", "--from", text(&good)?]).await?;
+    let creator = sign_in(cluster, &shop).await?;
+    let readable = count_readable(cluster, &shop, &creator, &orders, "Ada").await?;
+    ensure!(readable == ORDERS, "{readable} addresses can be read");
+    report.add_line("the keys were kept, and all addresses of the earlier backup can be read");
+    Ok(report)
+}
+
 /// Sells units of a drop that is sent, each to an address with the text `deleted`. The seller has the text `kept`, twice:
 /// a file may be written in blocks, and one of them end in the middle of a text.
 async fn sell(shop: &Shop, deleted: &str, kept: &str) -> Result<Vec<String>> {

@@ -34,6 +34,13 @@ async fn addresses_cannot_be_read_after_their_retention_also_from_old_backups() 
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_backup_of_a_cluster_that_started_empty_keeps_the_earlier_keys() {
+    let seed = seed("a_backup_of_a_cluster_that_started_empty_keeps_the_earlier_keys");
+    let run = async |cluster: &mut Cluster| addresses::run_with_lost_data(cluster, &seed).await;
+    Cluster::with(Options::three().allow_parallel(), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_lone_survivor_recovers_and_rejects_evicted_nodes() {
     let seed = seed("a_lone_survivor_recovers_and_rejects_evicted_nodes");
     let run = async |cluster: &mut Cluster| lone_survivor::run(cluster, &seed).await;

@@ -3,6 +3,7 @@
 mod accounts;
 mod audit;
 mod cache_purging;
+mod charges;
 mod common_behavior;
 mod compatibility;
 mod connections;
