@@ -1,6 +1,6 @@
 //! Explains why a TLS connection to a node failed. Repeating the request does not help in any of these cases.
 //!
-//! They are recognized by the messages of rustls, because HTTP/2 passes its errors on as text only.
+//! They are recognized by the messages of rustls and hyper, because HTTP/2 passes its errors on as text only.
 
 /// A cause of failed TLS connections.
 #[derive(Debug, PartialEq, Eq)]
@@ -14,8 +14,11 @@ pub struct TlsFailure {
 pub const NEW_CERTIFICATE: &str =
     "create a certificate with the cluster's current CA (`livedropctl cert client`), and pass it with --certificate";
 
+/// The message for a response that is not HTTP.
+pub const NOT_HTTP: &str = "invalid HTTP version parsed";
+
 /// More specific messages come first.
-static FAILURES: [TlsFailure; 9] = [
+static FAILURES: [TlsFailure; 11] = [
     // A former CA has the name of the current one, so its signature is what fails.
     TlsFailure {
         messages: &["fatal alert: DecryptError", "fatal alert: UnknownCA"],
@@ -29,9 +32,20 @@ static FAILURES: [TlsFailure; 9] = [
                  correct the clock",
     },
     TlsFailure {
-        messages: &["fatal alert: CertificateRequired"],
-        cause: "the server requires a client certificate",
+        messages: &["fatal alert: CertificateRequired", "fatal alert: NoApplicationProtocol"],
+        cause: "the port is for another protocol, or requires a client certificate",
         advice: "--endpoints takes the nodes' HTTP addresses, --peer their peer addresses, which need --certificate",
+    },
+    // The next two are a TLS alert, read as HTTP/2 and as HTTP/1.
+    TlsFailure {
+        messages: &["frame with invalid size"],
+        cause: "the port does not respond with plain HTTP/2, so it probably uses TLS",
+        advice: "pass --authority and --certificate, and check that --peer names peer ports",
+    },
+    TlsFailure {
+        messages: &[NOT_HTTP],
+        cause: "the port does not respond with plain HTTP, so it probably uses TLS or is a peer port",
+        advice: "check the port in --endpoints, and write https:// if it uses TLS",
     },
     TlsFailure {
         messages: &[

@@ -8,7 +8,7 @@ use livedrop_proto::rest::problem::{FieldError, code};
 use super::output::printable;
 use crate::Error;
 use crate::response::PROXY_ERROR_CODE;
-use crate::tls_failure::TlsFailure;
+use crate::tls_failure::{NOT_HTTP, TlsFailure};
 
 /// The advice after an unknown outcome.
 const MAY_BE_APPLIED: &str =
@@ -109,8 +109,10 @@ fn explain(error: &Error) -> (Exit, String, String) {
     let advice = |text: &str| text.to_owned();
     let tls_failure = match error {
         Error::Unreachable { tried, .. } => tried.iter().find_map(|attempt| TlsFailure::of(&attempt.why)),
-        // A certificate is refused after the request was sent, and before it is read.
-        Error::Unanswered { why, .. } if why.contains("fatal alert: Certificate") => TlsFailure::of(why),
+        // In these cases the request was sent, but not read.
+        Error::Unanswered { why, .. } if why.contains("fatal alert: Certificate") || why == NOT_HTTP => {
+            TlsFailure::of(why)
+        }
         _ => None,
     };
     if let Some(failure) = tls_failure {

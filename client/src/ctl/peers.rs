@@ -64,12 +64,7 @@ impl PeerArgs {
     ) -> Result<Result<T, OperateError>, CommandError> {
         if let Some(certificates) = &context.certificates {
             let peers = Peers::secured(&addresses, certificates).map_err(|error| command_error(&error, what))?;
-            let result = peers.ask(&call).await;
-            // Returned as the outer error, which callers do not retry.
-            return match result.as_ref().err().and_then(|error| tls_error(error, certificates, what)) {
-                Some(error) => Err(error),
-                None => Ok(result),
-            };
+            return fail_on_tls(peers.ask(&call).await, Some(certificates), what);
         }
         let peers =
             |tokens: &[SecretString]| Peers::new(&addresses, tokens).map_err(|error| command_error(&error, what));
@@ -79,7 +74,7 @@ impl PeerArgs {
                 let fresh = context.refresh_token(&context.client, what).await?;
                 Ok(peers(&[fresh])?.ask(&call).await)
             }
-            answer => Ok(answer),
+            result => fail_on_tls(result, None, what),
         }
     }
 
@@ -97,14 +92,26 @@ impl PeerArgs {
     }
 }
 
+/// Makes a failure of TLS the outer error, which callers do not retry.
+fn fail_on_tls<T>(
+    result: Result<T, OperateError>,
+    own: Option<&Certificates>,
+    what: &str,
+) -> Result<Result<T, OperateError>, CommandError> {
+    match result.as_ref().err().and_then(|error| tls_error(error, own, what)) {
+        Some(error) => Err(error),
+        None => Ok(result),
+    }
+}
+
 /// Explains a failure of TLS at a peer port. `None` for other errors.
-fn tls_error(error: &OperateError, own: &Certificates, what: &str) -> Option<CommandError> {
+fn tls_error(error: &OperateError, own: Option<&Certificates>, what: &str) -> Option<CommandError> {
     let OperateError::Refused { address, .. } = error else { return None };
     let (cause, advice) = match error.tls_failure() {
         Some(failure) => (failure.cause.to_owned(), failure.advice),
         // In TLS 1.3 a node refuses a certificate after the client has begun to send, so the client may see the closed
         // connection before the alert.
-        None if error.is_of_connection() && error.code() != Code::Unavailable => (defect(own)?, NEW_CERTIFICATE),
+        None if error.is_of_connection() && error.code() != Code::Unavailable => (defect(own?)?, NEW_CERTIFICATE),
         None => return None,
     };
     Some(CommandError::new(Exit::Unreachable, what, format!("{address}: {cause} ({error})"), advice))
@@ -116,7 +123,13 @@ fn defect(own: &Certificates) -> Option<String> {
     if !is_signed_by(&own.certificate, &own.authority) {
         return Some("your certificate is not signed by the CA in --authority".to_owned());
     }
-    (info.not_after < clock::now()).then(|| format!("your certificate expired at {}", info.not_after_text()))
+    match clock::now() {
+        now if now < info.not_before => {
+            Some(format!("your certificate is not valid before {}", info.not_before_text()))
+        }
+        now if now > info.not_after => Some(format!("your certificate expired at {}", info.not_after_text())),
+        _ => None,
+    }
 }
 
 /// Explains an error of the peer ports.
@@ -136,6 +149,11 @@ pub fn command_error(error: &OperateError, what: &str) -> CommandError {
             (Exit::Unreachable, advice)
         }
         Code::Unimplemented => (Exit::Failed, "use a livedropctl of the same version as the nodes"),
+        _ if error.is_of_connection() => {
+            let advice = "the node has stopped, or it refuses the connection and logs why: nodes with certificates need \
+                          --authority and a --certificate of their cluster. Then repeat it; completed steps are not repeated";
+            (Exit::Failed, advice)
+        }
         _ => (Exit::Failed, "repeat it; completed steps are not repeated"),
     };
     let why = match error {
