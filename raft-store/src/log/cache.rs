@@ -20,7 +20,7 @@ pub(super) struct InMemoryLog {
 
 impl InMemoryLog {
     pub(super) fn new(found: &RecoveredLog) -> Self {
-        let RecoveredLog { vote, purged, committed, first, last } = *found;
+        let RecoveredLog { vote, purged, committed, first, last, .. } = *found;
         InMemoryLog { vote, committed, purged, first, last, cache: EntryCache::default() }
     }
 
