@@ -8,26 +8,41 @@ use crate::accounts::{self, Release};
 use crate::transaction::Tx;
 use crate::{AccountId, Entry, FatalError, orders, payments, waitlist};
 
-/// Does one step for an account: one order, or the waitlists of one drop.
-pub(super) fn advance(tx: &mut Tx, entry: &Entry, account: AccountId, step: Release) -> Result<(), FatalError> {
+/// Does the next step for an account: at most `limit` orders, or the waitlists of one drop. Returns the number of
+/// operations, at least 1.
+pub(super) fn advance(
+    tx: &mut Tx,
+    entry: &Entry,
+    (account, step): (AccountId, Release),
+    limit: usize,
+) -> Result<usize, FatalError> {
+    let mut done = 0;
     let next = match step {
         // It was enabled again.
         _ if !accounts::is_marked_disabled(tx, account)? => None,
-        Release::Orders { before } => match orders::of_buyer(tx, account, before, 1)?.pop() {
-            Some(order) => {
-                let before = Some(order.id);
+        Release::Orders { before } => {
+            // One scan for many, since each one sorts the buyer's recent orders.
+            let orders = orders::of_buyer(tx, account, before, limit)?;
+            let before = orders.last().map(|order| order.id);
+            done = orders.len();
+            for order in orders {
                 payments::cancel_unpaid(tx, entry, order)?;
-                Some(Release::Orders { before })
+                tx.flush();
             }
-            None if accounts::is_open(tx, account)? => None,
-            None => Some(Release::Waitlists { after: None }),
-        },
+            if done == limit {
+                Some(Release::Orders { before })
+            } else if accounts::is_open(tx, account)? {
+                None
+            } else {
+                Some(Release::Waitlists { after: None })
+            }
+        }
         Release::Waitlists { after } => {
             waitlist::leave_next(tx, entry, account, after)?.map(|drop| Release::Waitlists { after: Some(drop) })
         }
     };
     accounts::put_release(tx, account, next);
-    Ok(())
+    Ok(done.max(1))
 }
 
 #[cfg(test)]

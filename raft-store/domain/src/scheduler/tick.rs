@@ -172,12 +172,14 @@ impl Sweep<'_, '_> {
             if pending.is_empty() {
                 break;
             }
-            for (account, next) in pending {
-                if self.budget == 0 {
+            let each = self.budget.div_ceil(pending.len());
+            for next in pending {
+                let limit = each.min(self.budget);
+                if limit == 0 {
                     break;
                 }
-                release::advance(self.tx, self.entry, account, next)?;
-                self.spend(1);
+                let done = release::advance(self.tx, self.entry, next, limit)?;
+                self.spend(done);
                 self.offer_freed_units()?;
             }
         }
