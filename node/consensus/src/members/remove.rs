@@ -9,6 +9,7 @@ use tonic::Status;
 
 use super::commands::propose;
 use super::progress::ProgressSender;
+use super::quorum::Voters;
 use super::{Members, not_leader, operator_name, transfer};
 use crate::raft::MemberChange;
 
