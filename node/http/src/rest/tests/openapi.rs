@@ -9,7 +9,7 @@ use super::super::error_codes;
 use super::Node;
 
 /// All operations.
-const ROUTES: [&str; 173] = [
+const ROUTES: &[&str] = &[
     "POST /v1/accounts",
     "GET /v1/me",
     "PATCH /v1/me",
@@ -210,7 +210,7 @@ async fn every_route_is_described() {
     let document = document(&node).await;
     let mut described: Vec<_> =
         operations(&document).iter().map(|(method, path, _)| format!("{method} {path}")).collect();
-    let mut expected = ROUTES.map(String::from).to_vec();
+    let mut expected = ROUTES.iter().map(ToString::to_string).collect::<Vec<_>>();
     described.sort();
     expected.sort();
     assert_eq!(described, expected);
