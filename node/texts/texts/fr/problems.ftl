@@ -248,7 +248,7 @@ detail-drop-opens = Le drop ouvre le { DATETIME($at) }.
 detail-drop-paused = Le drop est en pause.
 detail-drop-ended = Le drop est terminé.
 detail-ledger-later = Le registre du stock est publié une fois le drop terminé.
-detail-no-ledger = Ce drop n'a pas de registre du stock : il a été créé avant que la boutique en tienne.
+detail-no-ledger = Ce drop n'a pas de registre du stock : il a été créé avant que la boutique en tienne.
 
 ## Les commandes, la liste d'attente et les tirages au sort.
 
@@ -411,7 +411,7 @@ field-items = dépasse le nombre de variantes permis : de 1 à { $most }
 field-variant = doit être une variante du drop
 field-variant-needed = doit être une variante du drop, et est obligatoire s'il y en a plusieurs
 field-variant-several = est obligatoire si le drop a plusieurs variantes
-field-stock-full = dépasse la limite : une variante compte au plus { $most } unités, y compris celles qui sont réservées ou vendues
+field-stock-full = dépasse la limite : une variante compte au plus { $most } unités, y compris celles qui sont réservées ou vendues
 field-ends-at = doit être après le début et dans le futur
 field-future = doit être dans le futur
 field-draw-needed = est obligatoire pour un tirage au sort

@@ -127,6 +127,7 @@ mod tests {
         for order in 2..=7 {
             machine.place(order, 1, 1).expect("there are enough");
         }
+        machine.now.0 += 1;
         close(&mut machine);
         machine.tick_with(2);
         assert!(machine.counts().1 >= 4, "{:?}", machine.counts());
