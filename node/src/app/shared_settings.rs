@@ -138,7 +138,7 @@ mod tests {
     fn every_section_that_must_be_the_same_is_compared() {
         for section in config_sections(&NodeConfig::reference()) {
             let is_shared = section.description.contains("must be the same on every node");
-            assert_eq!(SHARED.iter().any(|name| *name == section.name), is_shared, "{}", section.name);
+            assert_eq!(SHARED.contains(&section.name), is_shared, "{}", section.name);
         }
         let known = node("", &[]);
         assert!(SHARED.iter().filter(|path| path.contains('.')).all(|path| known.contains_key(*path)));
