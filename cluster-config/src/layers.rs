@@ -164,22 +164,23 @@ impl Layers {
     }
 }
 
-/// The options that an unknown path may stand for: one with a typo, those whose key was abbreviated or extended, or
-/// those with the same key in another section.
+/// The options that an unknown path may stand for, by the first guess that fits: its key is abbreviated, it has a typo,
+/// it is in the wrong section, or its key is extended.
 pub(crate) fn probably_meant<'a>(path: &str, known: &'a [String]) -> Vec<&'a String> {
     fn split(path: &str) -> (&str, &str) {
         path.rsplit_once('.').unwrap_or(("", path))
     }
-    if let Some(near) = closest(path, known) {
-        return vec![near];
-    }
     let (section, key) = split(path);
-    let is_similar = |candidate: &&String| {
-        let (its_section, its_key) = split(candidate);
-        its_section == section && (its_key.starts_with(key) || key.starts_with(its_key))
+    let matching = |fits: &dyn Fn((&str, &str)) -> bool| -> Vec<&'a String> {
+        known.iter().filter(|candidate| fits(split(candidate))).collect()
     };
-    let similar: Vec<&String> = known.iter().filter(is_similar).collect();
-    if similar.is_empty() { known.iter().filter(|candidate| split(candidate).1 == key).collect() } else { similar }
+    let guesses = [
+        matching(&|(its_section, its_key)| its_section == section && its_key.starts_with(key)),
+        closest(path, known).into_iter().collect(),
+        matching(&|(_, its_key)| its_key == key),
+        matching(&|(its_section, its_key)| its_section == section && key.starts_with(its_key)),
+    ];
+    guesses.into_iter().find(|options| !options.is_empty()).unwrap_or_default()
 }
 
 /// The environment variable of an option: `raft.heartbeat_ms` → `LIVEDROP_RAFT__HEARTBEAT_MS`.
