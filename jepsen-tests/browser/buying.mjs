@@ -131,7 +131,7 @@ export async function an_order_ends_right_though_the_leader_is_killed_during_che
   // While the shop is busy the buyer tries again, and is charged only once.
   await until("the order to be paid", async () => {
     if (await page.locator("#order.good").isVisible()) return true;
-    if (await page.getByRole("heading", { name: /The shop is busy|We don't know whether/ }).isVisible()) await page.goto(order);
+    if (await page.getByRole("heading", { name: /can't respond|can't show|We don't know whether/ }).isVisible()) await page.goto(order);
     const pay = page.getByRole("button", { name: /^Pay / });
     if (await pay.isVisible()) await pay.click({ timeout: 1_000 });
     return false;

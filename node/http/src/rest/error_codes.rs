@@ -133,7 +133,7 @@ pub static LINE_FULL: ErrorCode = code(
     "The waitlist of the variant has reached its maximum length. Try again later.",
 );
 pub static DROP_PAUSED: ErrorCode =
-    code(409, named::DROP_PAUSED, "problem-drop_paused", "The creator has paused the drop and may resume it later.");
+    code(409, named::DROP_PAUSED, "problem-drop_paused", "The drop is paused. Its creator may resume it later.");
 pub static DROP_ENDED: ErrorCode =
     code(409, named::DROP_ENDED, "problem-drop_ended", "The drop has ended or was cancelled. Sales are closed.");
 pub static WRONG_STATUS: ErrorCode =
