@@ -104,7 +104,7 @@ async fn an_installed_snapshot_restores_the_state_it_was_built_from() {
     assert_eq!(follower.reader.applied_index(), 149);
     may_end.0.send(()).expect("it waits");
     assert_eq!(old.join().expect("no panic"), (2, 2));
-    assert_eq!(file_names(to.path()), ["CURRENT", "IDENTITY", "LOCK", "log", "snapshots", "state-2"]);
+    assert_eq!(file_names(to.path()), ["CURRENT", "IDENTITY", "LOCK", "SYNCED", "log", "snapshots", "state-2"]);
 
     let received = events.recv().await.expect("the message arrived");
     assert!(received.resync && received.index == 149);
@@ -284,7 +284,7 @@ async fn a_snapshot_with_wrong_metadata_is_not_installed() {
     let mut meta = sent.meta.clone();
     meta.last_log_id = Some(log_id(1, 20));
     assert!(follower.state_machine.install_snapshot(&meta, sent.snapshot).await.is_err());
-    assert_eq!(file_names(to.path()), ["CURRENT", "IDENTITY", "LOCK", "log", "snapshots", "state-1"]);
+    assert_eq!(file_names(to.path()), ["CURRENT", "IDENTITY", "LOCK", "SYNCED", "log", "snapshots", "state-1"]);
 }
 
 /// A file of a published snapshot.
