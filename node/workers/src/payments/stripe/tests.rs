@@ -300,6 +300,20 @@ async fn inquiries_are_no_disputes() {
 }
 
 #[tokio::test]
+async fn the_balance_decides_a_prevented_dispute_without_a_case_type() {
+    for (transactions, state) in [
+        (json!([{"amount": -500}]), DisputeState::Lost),
+        (json!([]), DisputeState::Won),
+        (Value::Null, DisputeState::Lost),
+    ] {
+        let dispute = json!({"id": "dp_1", "status": "prevented", "balance_transactions": transactions});
+        let stub = StubServer::with_json([(200, json!({"data": [dispute]}))]).await;
+        let seen = stub.stripe().dispute("pi_1", charge().amount).await.unwrap();
+        assert_eq!(seen, Some(Dispute { state, amount: None }), "{transactions}");
+    }
+}
+
+#[tokio::test]
 async fn the_disputed_amount_is_converted_from_stripes_unit() {
     let disputes = |amount: u64| (200, json!({"data": [{"id": "dp_1", "amount": amount, "status": "lost"}]}));
     let lost = |amount| Some(Dispute { state: DisputeState::Lost, amount: Some(amount) });
@@ -324,7 +338,8 @@ async fn problem_payments_are_found_with_their_orders() {
     let events = [event("evt_3", json!("pi_2")), event("evt_2", json!("pi_1")), event("evt_1", json!("pi_2"))];
     let list = json!({"data": [events[0], events[1], events[2], event("evt_0", Value::Null)], "has_more": false});
     let stub = StubServer::with_json([(200, list), (200, intent("succeeded"))]).await;
-    assert_eq!(stub.stripe().payments_with_problems(Timestamp(5_000)).await.unwrap(), ["pi_1", "pi_2"]);
+    let changed = stub.stripe().changed_intents(Timestamp(5_000)).await.unwrap();
+    assert_eq!(Vec::from_iter(changed.into_iter().map(|intent| intent.id)), ["pi_1", "pi_2"]);
     assert!(stub.requests()[0].line.ends_with("&created%5Bgte%5D=5&limit=100"), "{}", stub.requests()[0].line);
     assert_eq!(stub.stripe().order_of("pi_1").await.unwrap(), Some(ORDER));
 }
@@ -349,5 +364,5 @@ async fn long_lists_are_read_to_their_end() {
     let event = |n: usize| json!({"id": format!("evt_{n}"), "data": {"object": {"payment_intent": format!("pi_{n}")}}});
     let stub = StubServer::with_json((1..=50).map(|n| (200, json!({"data": [event(n)], "has_more": n < 50})))).await;
     let stripe = Stripe::new(Settings { calls_per_second: 10_000, ..stub.settings() }).unwrap();
-    assert_eq!(stripe.payments_with_problems(Timestamp(0)).await.unwrap().len(), 50);
+    assert_eq!(stripe.changed_intents(Timestamp(0)).await.unwrap().len(), 50);
 }
