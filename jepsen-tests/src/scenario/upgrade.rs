@@ -16,6 +16,8 @@ use crate::workload::payments::Payers;
 use crate::workload::probe::Probe;
 use crate::workload::shop::Shop;
 
+/// The state version of the last release. A new cluster activates it shortly after its start.
+const OLDER_STATE_VERSION: u64 = 3;
 const BUYERS: usize = 30;
 const PAYERS: usize = 8;
 const PAYMENT_INTERVAL: Duration = Duration::from_millis(200);
@@ -33,6 +35,7 @@ pub struct Releases<'a> {
 /// Needs a cluster that was started with the older release, and with [`payments::with_gateway`].
 pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, releases: Releases<'_>) -> Result<Report> {
     let mut report = Report::new("upgrade, rollback and upgrade, with payments and a killed leader after each step");
+    cluster.wait_state_version(OLDER_STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let (held, paid) = (shop.open_drop(1_000_000, 0).await?, shop.open_short_drop(1_000_000, 5).await?);
     payments::send_webhooks(gateway, &shop, seed, true);
