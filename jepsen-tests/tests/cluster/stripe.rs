@@ -43,7 +43,8 @@ async fn wait_sandbox(shop: &Shop, node: usize, drop_id: &str, step: &str, is_ac
     wait::until(&format!("the response to a sandbox card: {step}"), STATE_TIMEOUT, async || {
         attempt += 1;
         let body = json!({ "drop_id": drop_id, "quantity": 1, "payment_method": "pm_card_ok" });
-        let response = shop.api.post_keyed(&url, &shop.buyers[0], &format!("{step}-{attempt}"), body).await?;
+        let key = format!("{step} {attempt}").replace(' ', "-");
+        let response = shop.api.post_keyed(&url, &shop.buyers[0], &key, body).await?;
         let is_expected =
             if is_accepted { response.status == 201 } else { response.body["code"] == "gateway_unavailable" };
         ensure!(is_expected, "{}", response.body);

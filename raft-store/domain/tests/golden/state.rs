@@ -23,8 +23,8 @@ const HOUR_MS: u64 = 60 * 60 * 1_000;
 
 /// Entries that together write every kind of row: everything else; a partial tick an hour later; payments; waitlists; a
 /// disabled account; trimming and backfill; members; parcels; messages; pictures; a draw; its closing; what people manage
-/// themselves; passkeys; a closed account; former names and a release.
-fn entries() -> [Vec<u8>; 16] {
+/// themselves; passkeys; a closed account; former names and a release; the gateway.
+fn entries() -> [Vec<u8>; 17] {
     let buyer = accounts::Register {
         account_id: BUYER,
         email: "bo@example.com".into(),
@@ -88,7 +88,19 @@ fn entries() -> [Vec<u8>; 16] {
         golden::accounts::second_factor_entry(),
         golden::accounts::closing_entry(),
         renaming_entry(),
+        gateway_entry(),
     ]
+}
+
+/// A node reports that it takes real money.
+fn gateway_entry() -> Vec<u8> {
+    let (mode, source) = (payments::GatewayMode::StripeLive, payments::SettingSource::Named);
+    let mut entry = BatchBuilder::new();
+    entry.push(&request(
+        payments::Command::ReportGateway(payments::ReportGateway { node_id: 3, mode, source }).into(),
+        None,
+    ));
+    entry.finish(NOW.after_ms(14 * HOUR_MS))
 }
 
 /// Under state version 4 a creator buys a product, renames it and the account, and is disabled.
@@ -196,14 +208,15 @@ fn shop(entries_applied: usize) -> (MemView, Vec<Applied>) {
 fn entries_keep_their_bytes() {
     let first = ["everything", "an hour later", "payments", "waiting lines", "taken away", "tidied"];
     let later = ["nodes", "parcels", "messages", "pictures", "a draw", "its closing", "own accounts", "passkeys"];
-    let names = first.into_iter().chain(later).chain(["a closed account", "former names"]).map(str::to_string);
+    let names =
+        first.into_iter().chain(later).chain(["a closed account", "former names", "the gateway"]).map(str::to_string);
     check_bytes("entries.txt", names.zip(entries()).collect());
 }
 
 #[test]
 fn hashes_stay_what_they_are() {
     let hash = |applied: &Applied| (format!("after entry {}", applied.index), applied.hash.to_vec());
-    check_bytes("hashes.txt", shop(16).1.iter().map(hash).collect());
+    check_bytes("hashes.txt", shop(17).1.iter().map(hash).collect());
 }
 
 #[test]
@@ -224,6 +237,8 @@ fn rows_of_a_shop_keep_their_keys_and_bytes() {
     let mut passkeys = rows(&shop(14).0);
     let mut closed_account = rows(&shop(15).0);
     let mut former_names = rows(&shop(16).0);
+    let mut gateway = rows(&shop(17).0);
+    gateway.retain(|row| !former_names.contains(row));
     former_names.retain(|row| !closed_account.contains(row));
     closed_account.retain(|row| !passkeys.contains(row));
     passkeys.retain(|row| !own_accounts.contains(row));
@@ -253,6 +268,7 @@ fn rows_of_a_shop_keep_their_keys_and_bytes() {
     check_bytes("rows-of-passkeys.txt", passkeys);
     check_bytes("rows-of-a-closed-account.txt", closed_account);
     check_bytes("rows-of-former-names.txt", former_names);
+    check_bytes("rows-of-the-gateway.txt", gateway);
 }
 
 /// No index refers to these rows: with another key, a cluster would lose its state version and its restore marker.
