@@ -46,8 +46,12 @@ async fn scale() -> Result<()> {
     shop.wait_healthy(1).await?;
 
     // These reasons also show that the learner in the background does not hold the lock.
-    let said = shop.scale(&[IDLE[0], IDLE[1], ("METRIC", "livedrop_misspelled")])?;
-    ensure!(said.contains("has no value of livedrop_misspelled"), "{said}");
+    wait::until_every(wait::PROGRAM_INTERVAL, "the script to read the nodes", STATE_TIMEOUT, async || {
+        let said = shop.scale(&[IDLE[0], IDLE[1], ("METRIC", "livedrop_misspelled")])?;
+        ensure!(said.contains("has no value of livedrop_misspelled"), "{said}");
+        Ok(())
+    })
+    .await?;
     drop(voters.pop());
     for load in [IDLE, BUSY] {
         let said = shop.scale(&load)?;
