@@ -25,8 +25,15 @@ pub fn run(
 ) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let mut interval = crate::clock::interval(POLL_INTERVAL);
-        let leadership = consensus.leadership();
-        while stop.run_until_cancelled(interval.tick()).await.is_some() {
+        let mut leadership = consensus.leadership();
+        loop {
+            // A new cluster is ready as soon as it has a leader, and refuses much until the version is active.
+            tokio::select! {
+                biased;
+                () = stop.cancelled() => return,
+                Ok(()) = leadership.changed() => {}
+                _ = interval.tick() => {}
+            }
             let adopted = reader.try_read(|view| state_version::current(view)).ok();
             // Another task stops the node when the state cannot be read.
             let Some(adopted) =
