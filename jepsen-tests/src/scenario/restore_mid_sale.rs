@@ -42,7 +42,9 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, mark: u64, stock: usi
     let file = file.to_str().context("the path is text")?;
     let selling = {
         let (shop, drop_id) = (shop.clone(), drop_id.clone());
-        tokio::spawn(async move { buy(&shop, &drop_id, "second", third).await })
+        // On a thread of its own, because the future is not `Send`.
+        let runtime = tokio::runtime::Handle::current();
+        tokio::task::spawn_blocking(move || runtime.block_on(buy(&shop, &drop_id, "second", third)))
     };
     // The backup is made by a follower, which must have the scheduled drops.
     let scheduled_at = cluster.applied_index(1).await?;

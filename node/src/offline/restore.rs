@@ -207,7 +207,7 @@ fn print_next_steps(manifest: &Manifest, to: &mut impl Write) -> std::io::Result
     let since = since.map_or(String::new(), |since| format!(" --since {since:.0}"));
     writeln!(to, "Accounts, sessions, signing keys, idempotency keys, orders and payments are unchanged.")?;
     writeln!(to, "Restore the other members from the same file, with this binary and the same cluster.members.")?;
-    writeln!(to, "Then start them all. Drops that are not due by then are scheduled again; the others stay paused,")?;
+    writeln!(to, "Then start them all. Drops whose start is still ahead then open on time; the others stay paused,")?;
     writeln!(to, "because their units may have been sold after the backup. Before they are resumed, run")?;
     writeln!(to, "  livedropctl payments audit{since}")
 }
