@@ -37,7 +37,7 @@ use livedrop_consensus::telemetry::{Telemetry, otlp, statsd};
 use livedrop_http::auth::RelyingParty;
 use livedrop_http::event_streams::{self, Hub};
 use livedrop_http::limits::ClusterLimiter;
-use livedrop_http::rest::{self, Rest};
+use livedrop_http::rest::{self, AppState};
 use livedrop_workers::draws::{self, Beacon};
 use livedrop_workers::mail::{MailWorker, Mailer};
 use livedrop_workers::payments::worker::PaymentWorker;
@@ -247,7 +247,7 @@ async fn serve(
         search::spawn(settings::search(config, incarnation), source, search, stop.clone())
     });
     let indexer = indexer.transpose().context("starting search")?;
-    let rest = Rest::new(rest::Parts {
+    let state = AppState::new(rest::Parts {
         event_hub: feed.clone(),
         backend,
         auth,
@@ -277,14 +277,14 @@ async fn serve(
         search,
         draining: AtomicBool::new(false),
     });
-    peer_services.set_operator_auth(Arc::new(rest.clone()));
+    peer_services.set_operator_auth(Arc::new(state.clone()));
     if let Some(settings) = settings::statsd(config) {
-        let (counts, leads) = (rest.clone(), consensus.clone());
+        let (counts, leads) = (state.clone(), consensus.clone());
         let text = move || counts.exposition().unwrap_or_default();
         tokio::spawn(statsd::run(settings, text, move || leads.status().role.name(), stop.clone()));
     }
     let http_stop = CancellationToken::new();
-    let http_service = Arc::new(rest.service(settings::http_limits(config)));
+    let http_service = Arc::new(state.service(settings::http_limits(config)));
     let mut http_served = tokio::spawn(rest::server::serve(
         http_listener,
         http_tls,
@@ -294,7 +294,7 @@ async fn serve(
     ));
     tracing::info!(node = config.node.id, http = %config.http.listen, peer = %config.peer.listen, "serving");
     tokio::spawn(systemd::run_watchdog([Handle::current(), consensus_runtime.handle().clone()]));
-    let ready = rest.clone();
+    let ready = state.clone();
     tokio::spawn(systemd::notify_when_ready(move || {
         ready.backend.checks().into_iter().find_map(Check::describe_problem)
     }));
@@ -316,7 +316,7 @@ async fn serve(
         None => tracing::info!("stopping"),
     }
     let running =
-        shutdown::RunningNode { rest, consensus, feed, http_served, http_stop, peers_served, stop, reader, indexer };
+        shutdown::RunningNode { state, consensus, feed, http_served, http_stop, peers_served, stop, reader, indexer };
     running.shut_down(Duration::from_millis(config.http.drain_ms)).await?;
     removed.map_or(Ok(()), |gone| Err(gone.into()))
 }

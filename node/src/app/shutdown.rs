@@ -12,12 +12,12 @@ use tokio_util::sync::CancellationToken;
 use crate::systemd;
 use livedrop_consensus::raft::Consensus;
 use livedrop_http::event_streams::Hub;
-use livedrop_http::rest::Rest;
+use livedrop_http::rest::AppState;
 use livedrop_workers::search::IndexerThread;
 
 /// Everything that has to be shut down on a serving node.
 pub(super) struct RunningNode {
-    pub rest: Rest,
+    pub state: AppState,
     pub consensus: Consensus,
     pub feed: Arc<Hub>,
     pub http_served: JoinHandle<()>,
@@ -33,7 +33,7 @@ impl RunningNode {
     /// finishes requests in flight → stops. Returns an error when data could not be flushed.
     pub async fn shut_down(self, drain: Duration) -> anyhow::Result<()> {
         systemd::notify_stopping();
-        self.rest.drain(true);
+        self.state.drain(true);
         match self.consensus.hand_over().await {
             Ok(leader) => tracing::info!(?leader, "leadership was transferred"),
             Err(error) => tracing::warn!(%error, "leadership was not transferred; the others will elect a leader"),

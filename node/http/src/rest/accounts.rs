@@ -21,7 +21,7 @@ use super::passkeys::{ensure_way_in, load_methods};
 use super::problem::{Problem, language_of};
 use super::response::ApiResponse;
 use super::validation::Validator;
-use super::{Rest, consistency, error_codes, ids};
+use super::{AppState, consistency, error_codes, ids};
 use crate::auth::{PASSWORD_LENGTH, PasswordError, WaitLimit};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::format;
@@ -34,7 +34,7 @@ use livedrop_consensus::format;
     Problems,
 ))]
 pub async fn create(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     idempotency: OptionalIdempotencyKey,
     wait_limit: WaitLimit,
     context: Context,
@@ -49,7 +49,7 @@ pub async fn create(
     };
     let shape::CreateAccount { email, password, display_name, .. } = body;
     let new = NewAccount { email, password, display_name, role, language };
-    register(&rest, &context, wait_limit, None, idempotency, new).await
+    register(&state, &context, wait_limit, None, idempotency, new).await
 }
 
 /// Read the caller's account.
@@ -57,13 +57,13 @@ pub async fn create(
     (status = 200, description = "The account.", body = shape::Account),
     Problems,
 ))]
-pub async fn me(State(rest): State<Rest>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
+pub async fn me(State(state): State<AppState>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
     let id = caller.account_id();
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, |view| accounts::get(view, id)).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, |view| accounts::get(view, id)).await?;
     let account = match read.value {
         Some(account) => account,
         // The token is valid, so the account exists and this node has not applied it yet.
-        None => load_account(&rest, id).await?,
+        None => load_account(&state, id).await?,
     };
     Ok(ApiResponse::ok(&account_shape(&account)).at(read.index))
 }
@@ -79,7 +79,7 @@ pub struct NewAccount {
 
 /// Validates the fields, hashes the password and creates the account. `by` is the operator who creates it, if any.
 pub async fn register(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     wait_limit: WaitLimit,
     by: Option<OperatorIdentity>,
@@ -96,28 +96,28 @@ pub async fn register(
     validator.length(&password, PASSWORD_LENGTH, "/password");
     validator.finish()?;
     let email = email.expect("invalid addresses were rejected");
-    ensure_no_legacy_spelling(rest, &email).await?;
-    let password_hash = hash_password(rest, wait_limit, password, &email, &display_name).await?;
-    let account_id = ids::account(rest.now());
+    ensure_no_legacy_spelling(state, &email).await?;
+    let password_hash = hash_password(state, wait_limit, password, &email, &display_name).await?;
+    let account_id = ids::account(state.now());
     // Older nodes do not know it.
-    let language = language.filter(|_| rest.is_upgraded()).map(|language| language.code().to_owned());
+    let language = language.filter(|_| state.is_upgraded()).map(|language| language.code().to_owned());
     let register = Register { account_id, email, display_name, role, password_hash, language };
     let command = accounts::Command::Register(register);
     let committed = match by {
-        Some(by) => idempotency.propose_as(rest, context, by, command).await?,
-        None => idempotency.propose(rest, context, scope, command).await?,
+        Some(by) => idempotency.propose_as(state, context, by, command).await?,
+        None => idempotency.propose(state, context, scope, command).await?,
     };
     let (Reply::Accounts(accounts::Reply::Registered(account)), commit) = committed else {
         return Err(Problem::unexpected(&committed.0));
     };
     if commit.replayed {
         // The password is not part of the stored fingerprint, so it is compared here.
-        let (passwords, hash) = (&rest.auth.passwords, Some(account.password_hash.clone()));
+        let (passwords, hash) = (&state.auth.passwords, Some(account.password_hash.clone()));
         if !passwords.verify(passwords.acquire(wait_limit).await?, plain_password, hash).await? {
             return Err(Problem::from(Rejection::KeyReused).at(commit.index));
         }
     } else {
-        rest.auth.passwords.remember_new(&plain_password, &account.password_hash);
+        state.auth.passwords.remember_new(&plain_password, &account.password_hash);
     }
     Ok(ApiResponse::json(StatusCode::CREATED, &account_shape(&account)).at(commit))
 }
@@ -146,8 +146,8 @@ pub fn validate_display_name(validator: &mut Validator, name: &str, pointer: &st
 }
 
 /// Loads the account of an authenticated request.
-pub async fn load_account(rest: &Rest, id: AccountId) -> Result<Account, Problem> {
-    let account = consistency::read_existing(rest, |view| accounts::get(view, id)).await?;
+pub async fn load_account(state: &AppState, id: AccountId) -> Result<Account, Problem> {
+    let account = consistency::read_existing(state, |view| accounts::get(view, id)).await?;
     account.ok_or_else(|| Problem::unauthenticated(text("detail-account-gone")))
 }
 
@@ -192,12 +192,12 @@ pub fn may_have_legacy_spelling(email: &str) -> bool {
 }
 
 /// Rejects with `email_taken` if an account is stored under an older spelling of this address.
-pub async fn ensure_no_legacy_spelling(rest: &Rest, email: &str) -> Result<(), Problem> {
+pub async fn ensure_no_legacy_spelling(state: &AppState, email: &str) -> Result<(), Problem> {
     if !may_have_legacy_spelling(email) {
         return Ok(());
     }
-    rest.backend.linearizable().await?;
-    match read_state(&*rest.backend, |view| has_legacy_spelling(view, email))?.value {
+    state.backend.linearizable().await?;
+    match read_state(&*state.backend, |view| has_legacy_spelling(view, email))?.value {
         true => Err(Rejection::Accounts(accounts::Rejection::EmailTaken).into()),
         false => Ok(()),
     }
@@ -214,7 +214,7 @@ pub async fn ensure_no_legacy_spelling(rest: &Rest, email: &str) -> Result<(), P
     Problems,
 ))]
 pub async fn change_password(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<shape::ChangePassword>,
@@ -222,18 +222,18 @@ pub async fn change_password(
     let mut validator = Validator::default();
     validator.length(&body.new_password, PASSWORD_LENGTH, "/new_password");
     validator.finish()?;
-    let email = load_account(&rest, caller.account_id()).await?.email;
+    let email = load_account(&state, caller.account_id()).await?.email;
     let wait_limit = context.wait_limit();
-    let owner = check_credentials(&rest, &context, wait_limit, &email, body.current_password).await?;
+    let owner = check_credentials(&state, &context, wait_limit, &email, body.current_password).await?;
     let command = accounts::Command::ChangePassword(ChangePassword {
         account_id: owner.id,
-        password_hash: hash_password(&rest, wait_limit, body.new_password, &owner.email, &owner.display_name).await?,
+        password_hash: hash_password(&state, wait_limit, body.new_password, &owner.email, &owner.display_name).await?,
         keep: Some(caller.0.session_id),
         password_check: Some(PasswordCheck { session_epoch: owner.session_epoch }),
         by_mail: None,
     });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
-    rest.auth.invalidate_account(owner.id);
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    state.auth.invalidate_account(owner.id);
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -247,15 +247,15 @@ pub async fn change_password(
     Problems,
 ))]
 pub async fn remove_password(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    caller.ensure_recent(&rest).await?;
-    rest.backend.linearizable().await?;
-    let (account, methods) = load_methods(&rest, caller.account_id()).await?;
-    ensure_way_in(&rest, &account, !methods.passkeys.is_empty())?;
+    state.require_version(3)?;
+    caller.ensure_recent(&state).await?;
+    state.backend.linearizable().await?;
+    let (account, methods) = load_methods(&state, caller.account_id()).await?;
+    ensure_way_in(&state, &account, !methods.passkeys.is_empty())?;
     let command = accounts::Command::ChangePassword(ChangePassword {
         account_id: account.id,
         password_hash: String::new(),
@@ -263,8 +263,8 @@ pub async fn remove_password(
         password_check: Some(PasswordCheck { session_epoch: account.session_epoch }),
         by_mail: None,
     });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
-    rest.auth.invalidate_account(account.id);
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    state.auth.invalidate_account(account.id);
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -273,14 +273,14 @@ pub async fn remove_password(
 /// Rejects, in this order: `too_many_requests`, `overloaded`, `bad_credentials` (which counts as a failed attempt),
 /// `account_disabled`.
 pub async fn check_credentials(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     wait_limit: WaitLimit,
     email: &str,
     password: String,
 ) -> Result<Account, Problem> {
-    let mut attempt = rest.begin_login_attempt(email, context.client).await?;
-    let account = match verify_password(rest, &mut attempt, wait_limit, email, password).await {
+    let mut attempt = state.begin_login_attempt(email, context.client).await?;
+    let account = match verify_password(state, &mut attempt, wait_limit, email, password).await {
         Ok(Some(account)) => {
             attempt.succeeded().await;
             account
@@ -303,25 +303,25 @@ pub async fn check_credentials(
 
 /// The account with this e-mail address, if the password matches.
 async fn verify_password(
-    rest: &Rest,
+    state: &AppState,
     attempt: &mut LoginAttempt,
     wait_limit: WaitLimit,
     email: &str,
     password: String,
 ) -> Result<Option<Account>, Problem> {
     // Makes accounts created on another node available here, and changed passwords effective.
-    rest.backend.linearizable().await?;
-    let account = read_state(&*rest.backend, |view| find_account(view, email))?.value;
-    if account.as_ref().is_some_and(|account| rest.auth.passwords.take_new(&password, &account.password_hash)) {
+    state.backend.linearizable().await?;
+    let account = read_state(&*state.backend, |view| find_account(view, email))?.value;
+    if account.as_ref().is_some_and(|account| state.auth.passwords.take_new(&password, &account.password_hash)) {
         return Ok(account);
     }
-    let permit = rest.auth.passwords.acquire(wait_limit).await?;
+    let permit = state.auth.passwords.acquire(wait_limit).await?;
     attempt.check_begins();
     // Read again, because the line may have been long.
-    let account = read_state(&*rest.backend, |view| find_account(view, email))?.value;
+    let account = read_state(&*state.backend, |view| find_account(view, email))?.value;
     // Without an account the same work is done, so that neither the response nor its timing reveals whether one exists.
     let hash = account.as_ref().map(|account| account.password_hash.clone()).filter(|hash| !hash.is_empty());
-    let right = rest.auth.passwords.verify(permit, password, hash).await?;
+    let right = state.auth.passwords.verify(permit, password, hash).await?;
     Ok(account.filter(|_| right))
 }
 
@@ -329,15 +329,15 @@ async fn verify_password(
 ///
 /// Rejects: `weak_password`.
 pub async fn hash_password(
-    rest: &Rest,
+    state: &AppState,
     wait_limit: WaitLimit,
     password: String,
     email: &str,
     display_name: &str,
 ) -> Result<String, Problem> {
     let hints = vec![email.to_owned(), display_name.to_owned(), "livedrop".into()];
-    let permit = rest.auth.passwords.acquire(wait_limit).await?;
-    rest.auth.passwords.hash(permit, password, hints).await.map_err(|error| match error {
+    let permit = state.auth.passwords.acquire(wait_limit).await?;
+    state.auth.passwords.hash(permit, password, hints).await.map_err(|error| match error {
         PasswordError::QueueTooLong(why) => Problem::from(why),
         PasswordError::Weak(why) => Problem::new(&error_codes::WEAK_PASSWORD, why),
     })

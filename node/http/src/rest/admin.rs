@@ -10,7 +10,7 @@ use super::identity::Operator;
 use super::openapi::Problems;
 use super::problem::Problem;
 use super::response::ApiResponse;
-use super::{Rest, error_codes};
+use super::{AppState, error_codes};
 use livedrop_consensus::backend::read_state;
 
 pub mod accounts;
@@ -25,9 +25,9 @@ pub mod nodes;
     (status = 200, description = "The node.", body = shape::NodeStatus),
     Problems,
 ))]
-pub async fn status(State(rest): State<Rest>, _: Operator) -> ApiResponse {
-    let mut status = rest.backend.status();
-    status.alarms.extend(not_draining(&rest).describe_problem());
+pub async fn status(State(state): State<AppState>, _: Operator) -> ApiResponse {
+    let mut status = state.backend.status();
+    status.alarms.extend(not_draining(&state).describe_problem());
     ApiResponse::ok(&status)
 }
 
@@ -40,19 +40,19 @@ pub async fn status(State(rest): State<Rest>, _: Operator) -> ApiResponse {
     Problems,
 ))]
 pub async fn hash(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     _: Operator,
     Params(query): Params<shape::ReadHash>,
 ) -> Result<ApiResponse, Problem> {
-    let index = query.index.unwrap_or_else(|| rest.backend.applied());
-    if rest.backend.applied() < index && rest.backend.wait_applied(index).await.is_err() {
-        let applied = rest.backend.applied();
+    let index = query.index.unwrap_or_else(|| state.backend.applied());
+    if state.backend.applied() < index && state.backend.wait_applied(index).await.is_err() {
+        let applied = state.backend.applied();
         return Err(Problem::new(
             &error_codes::BEHIND,
             format!("This node has applied index {applied}, but not {index} yet."),
         ));
     }
-    let hash = read_state(&*rest.backend, |view| event_log::hash_at(view, index))?;
+    let hash = read_state(&*state.backend, |view| event_log::hash_at(view, index))?;
     let hash = hash.value.ok_or_else(|| Problem::not_found("stored hash"))?;
     Ok(ApiResponse::ok(&shape::StateHash { index: index.into(), hash: blake3::Hash::from(hash).to_hex().to_string() }))
 }
@@ -65,10 +65,10 @@ pub async fn hash(
     (status = 204, description = "The node reports that it is not ready."),
     Problems,
 ))]
-pub async fn begin_drain(State(rest): State<Rest>, _: Operator) -> ApiResponse {
+pub async fn begin_drain(State(state): State<AppState>, _: Operator) -> ApiResponse {
     tracing::info!("an operator has drained this node");
-    rest.drain(true);
-    rest.backend.transfer_leadership().await;
+    state.drain(true);
+    state.backend.transfer_leadership().await;
     ApiResponse::no_content()
 }
 
@@ -77,9 +77,9 @@ pub async fn begin_drain(State(rest): State<Rest>, _: Operator) -> ApiResponse {
     (status = 204, description = "The node is ready again."),
     Problems,
 ))]
-pub async fn end_drain(State(rest): State<Rest>, _: Operator) -> ApiResponse {
+pub async fn end_drain(State(state): State<AppState>, _: Operator) -> ApiResponse {
     tracing::info!("an operator has ended the drain of this node");
-    rest.drain(false);
+    state.drain(false);
     ApiResponse::no_content()
 }
 
@@ -94,11 +94,11 @@ pub async fn end_drain(State(rest): State<Rest>, _: Operator) -> ApiResponse {
     Problems,
 ))]
 pub async fn trace_request(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     _: Operator,
     Path(request_id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    let happened = rest.backend.trace_request(&request_id).await;
+    let happened = state.backend.trace_request(&request_id).await;
     match happened.moments.is_empty() && happened.silent.is_empty() {
         true => Err(Problem::not_found("recorded request")),
         false => Ok(ApiResponse::ok(&happened)),

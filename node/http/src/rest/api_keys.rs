@@ -19,7 +19,7 @@ use super::openapi::Problems;
 use super::problem::{Problem, from_to, list_of};
 use super::response::ApiResponse;
 use super::validation::Validator;
-use super::{Rest, consistency, ids};
+use super::{AppState, consistency, ids};
 use crate::auth::ApiKeyToken;
 use crate::limits::Policy;
 use livedrop_consensus::format;
@@ -41,9 +41,9 @@ const RIGHTS: [(Right, shape::Right); 4] = [
     (status = 200, description = "All keys, without their secrets.", body = rest::List<shape::ApiKey>),
     Problems,
 ))]
-pub async fn list(State(rest): State<Rest>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
+pub async fn list(State(state): State<AppState>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| accounts::api_keys(view, caller.account_id());
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let items: Vec<_> = read.value.iter().map(key_shape).collect();
     Ok(ApiResponse::ok(&rest::List { items, has_more: false, next_cursor: None }).at(read.index))
 }
@@ -60,19 +60,19 @@ pub async fn list(State(rest): State<Rest>, caller: Caller, headers: HeaderMap) 
     Problems,
 ))]
 pub async fn create(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<shape::NewApiKey>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     if body.site.is_none() {
-        caller.ensure_recent(&rest).await?;
+        caller.ensure_recent(&state).await?;
     }
     let account_id = caller.account_id();
-    let token = ApiKeyToken::generate(account_id, ids::api_key(rest.now()));
-    let command = accounts::Command::AddApiKey(validate(&rest, body, &token).await?);
-    match rest.propose(&context.request_id, command).await? {
+    let token = ApiKeyToken::generate(account_id, ids::api_key(state.now()));
+    let command = accounts::Command::AddApiKey(validate(&state, body, &token).await?);
+    match state.propose(&context.request_id, command).await? {
         (Reply::Accounts(accounts::Reply::ApiKey(key)), index) => {
             let created = shape::ApiKey { key: Some(token.encode()), ..key_shape(&key) };
             Ok(ApiResponse::json(StatusCode::CREATED, &created).at(index))
@@ -91,16 +91,16 @@ pub async fn create(
     Problems,
 ))]
 pub async fn revoke(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let key_id: ApiKeyId = id.parse().map_err(|_| Problem::not_found("key"))?;
     let command = accounts::Command::RevokeApiKey(RevokeApiKey { account_id: caller.account_id(), key_id });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
-    rest.auth.invalidate_session(key_id.session());
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    state.auth.invalidate_session(key_id.session());
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -110,12 +110,12 @@ pub async fn revoke(
     Problems,
 ))]
 pub async fn sites(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| accounts::get(view, creator_id);
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let origins = read.value.and_then(|account| account.sites).unwrap_or_default();
     Ok(ApiResponse::ok(&shape::Sites { origins }).at(read.index))
 }
@@ -130,12 +130,12 @@ pub async fn sites(
     Problems,
 ))]
 pub async fn set_sites(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
     Json(body): Json<shape::Sites>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let (mut validator, mut origins) = (Validator::default(), Vec::<String>::new());
     validator.ensure(body.origins.len() <= SITES_MAX, "/origins", list_of(SITES_MAX));
     for (place, typed) in body.origins.iter().enumerate().take(SITES_MAX) {
@@ -143,7 +143,7 @@ pub async fn set_sites(
         origins.extend(validator.require(origin, &format!("/origins/{place}"), text("field-origin")));
     }
     validator.finish()?;
-    match rest.propose(&context.request_id, accounts::Command::SetSites(SetSites { creator_id, origins })).await? {
+    match state.propose(&context.request_id, accounts::Command::SetSites(SetSites { creator_id, origins })).await? {
         (Reply::Accounts(accounts::Reply::Changed(creator)), index) => {
             Ok(ApiResponse::ok(&shape::Sites { origins: creator.sites.unwrap_or_default() }).at(index))
         }
@@ -152,13 +152,13 @@ pub async fn set_sites(
 }
 
 /// Checks all fields of a new key. `token` is what its owner will get.
-async fn validate(rest: &Rest, body: shape::NewApiKey, token: &ApiKeyToken) -> Result<AddApiKey, Problem> {
+async fn validate(state: &AppState, body: shape::NewApiKey, token: &ApiKeyToken) -> Result<AddApiKey, Problem> {
     let shape::NewApiKey { name, rights, expires_in_days, per_minute, site } = body;
     let mut validator = Validator::default();
     let creator_id = match &site {
         Some(site) => {
             validator.ensure(rights == [shape::Right::Buy], "/rights", text("field-rights-of-site"));
-            let owner = site_owner(rest, site).await?;
+            let owner = site_owner(state, site).await?;
             validator.require(owner, "/site", text("field-site"))
         }
         None => {
@@ -171,7 +171,7 @@ async fn validate(rest: &Rest, body: shape::NewApiKey, token: &ApiKeyToken) -> R
     validator.line(&name, 1..=KEY_NAME_MAX, "/name");
     let is_life = expires_in_days.is_none_or(|days| (1..=DAYS_MAX).contains(&days));
     validator.ensure(is_life, "/expires_in_days", from_to(1, DAYS_MAX));
-    let most = rest.limits.as_ref().map_or(PER_MINUTE_MAX, |limits| limits.rate(Policy::Account).per_minute);
+    let most = state.limits.as_ref().map_or(PER_MINUTE_MAX, |limits| limits.rate(Policy::Account).per_minute);
     let per_minute = per_minute.unwrap_or(most);
     validator.ensure((1..=most).contains(&per_minute), "/per_minute", from_to(1, most));
     validator.finish()?;
@@ -189,9 +189,9 @@ async fn validate(rest: &Rest, body: shape::NewApiKey, token: &ApiKeyToken) -> R
 }
 
 /// The creator of a site, if they sell there.
-async fn site_owner(rest: &Rest, site: &shape::KeySite) -> Result<Option<AccountId>, Problem> {
+async fn site_owner(state: &AppState, site: &shape::KeySite) -> Result<Option<AccountId>, Problem> {
     let Ok(creator_id) = site.creator_id.parse::<AccountId>() else { return Ok(None) };
-    consistency::read_existing(rest, |view| {
+    consistency::read_existing(state, |view| {
         let sites = accounts::get(view, creator_id)?.and_then(|creator| creator.sites).unwrap_or_default();
         Ok(sites.contains(&site.origin).then_some(creator_id))
     })

@@ -5,7 +5,7 @@ use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_texts::text;
 
-use super::Rest;
+use super::AppState;
 use super::error_codes;
 use super::problem::Problem;
 use super::response::MIN_INDEX;
@@ -18,76 +18,76 @@ pub const LAG_MAX: u64 = 10_000;
 /// Reads the state with the requested consistency, or `default` if none was requested, and not before
 /// `Livedrop-Min-Index` was applied.
 pub async fn read<T>(
-    rest: &Rest,
+    state: &AppState,
     headers: &HeaderMap,
     requested: Option<Consistency>,
     default: Consistency,
     f: impl FnOnce(&dyn View) -> Result<T, FatalError>,
 ) -> Result<Versioned<T>, Problem> {
-    wait_until_fresh(rest, headers, requested, default).await?;
-    Ok(read_state(&*rest.backend, f)?)
+    wait_until_fresh(state, headers, requested, default).await?;
+    Ok(read_state(&*state.backend, f)?)
 }
 
 /// Waits until this node's state is fresh enough for [`read`].
 pub async fn wait_until_fresh(
-    rest: &Rest,
+    state: &AppState,
     headers: &HeaderMap,
     requested: Option<Consistency>,
     default: Consistency,
 ) -> Result<(), Problem> {
     let min_index = min_index(headers)?;
     if requested.unwrap_or(default) == Consistency::Linearizable {
-        rest.backend.linearizable().await?;
+        state.backend.linearizable().await?;
     }
-    if let Some(index) = min_index.filter(|index| rest.backend.applied() < *index) {
-        catch_up(rest, index).await?;
+    if let Some(index) = min_index.filter(|index| state.backend.applied() < *index) {
+        catch_up(state, index).await?;
     }
     Ok(())
 }
 
 /// Reads the result of a change that the request has made at `index`.
 pub async fn read_own_change<T>(
-    rest: &Rest,
+    state: &AppState,
     index: u64,
     f: impl FnOnce(&dyn View) -> Result<T, FatalError>,
 ) -> Result<Versioned<T>, Problem> {
-    read_after(rest, index, f).await.map_err(Problem::after_change)
+    read_after(state, index, f).await.map_err(Problem::after_change)
 }
 
 /// Reads the state after this node has applied `index`.
 pub async fn read_after<T>(
-    rest: &Rest,
+    state: &AppState,
     index: u64,
     f: impl FnOnce(&dyn View) -> Result<T, FatalError>,
 ) -> Result<Versioned<T>, Problem> {
-    if rest.backend.applied() < index {
-        catch_up(rest, index).await?;
+    if state.backend.applied() < index {
+        catch_up(state, index).await?;
     }
-    Ok(read_state(&*rest.backend, f)?)
+    Ok(read_state(&*state.backend, f)?)
 }
 
 /// Reads something that should exist. If it is missing, this node may lag: it catches up and reads again.
 pub async fn read_existing<T>(
-    rest: &Rest,
+    state: &AppState,
     f: impl Fn(&dyn View) -> Result<Option<T>, FatalError>,
 ) -> Result<Option<T>, Problem> {
-    if let Some(found) = read_state(&*rest.backend, &f)?.value {
+    if let Some(found) = read_state(&*state.backend, &f)?.value {
         return Ok(Some(found));
     }
-    rest.backend.linearizable().await?;
-    Ok(read_state(&*rest.backend, &f)?.value)
+    state.backend.linearizable().await?;
+    Ok(read_state(&*state.backend, &f)?.value)
 }
 
 /// Waits until this node has applied `index`. Asks the leader if that takes too long.
-async fn catch_up(rest: &Rest, index: u64) -> Result<(), Problem> {
-    if index - rest.backend.applied().min(index) > LAG_MAX {
-        ensure_index_exists(rest, index).await?;
+async fn catch_up(state: &AppState, index: u64) -> Result<(), Problem> {
+    if index - state.backend.applied().min(index) > LAG_MAX {
+        ensure_index_exists(state, index).await?;
     }
-    if rest.backend.wait_applied(index).await.is_ok() {
+    if state.backend.wait_applied(index).await.is_ok() {
         return Ok(());
     }
-    ensure_index_exists(rest, index).await?;
-    match rest.backend.applied() {
+    ensure_index_exists(state, index).await?;
+    match state.backend.applied() {
         applied if applied >= index => Ok(()),
         applied => {
             let detail = text("detail-behind").with("applied", applied.to_string()).with("index", index.to_string());
@@ -98,9 +98,9 @@ async fn catch_up(rest: &Rest, index: u64) -> Result<(), Problem> {
 
 /// Rejects an index beyond the end of the log: no client can have seen it. Without a reachable leader, the index is
 /// assumed to exist.
-pub async fn ensure_index_exists(rest: &Rest, index: u64) -> Result<(), Problem> {
-    match rest.backend.linearizable().await {
-        Ok(end) if end.max(rest.backend.applied()) < index => {
+pub async fn ensure_index_exists(state: &AppState, index: u64) -> Result<(), Problem> {
+    match state.backend.linearizable().await {
+        Ok(end) if end.max(state.backend.applied()) < index => {
             let detail = text("detail-no-index-yet").with("index", index.to_string()).with("end", end.to_string());
             Err(Problem::new(&error_codes::BAD_REQUEST, detail))
         }

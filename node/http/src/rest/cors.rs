@@ -15,7 +15,7 @@ use http::header::{
 use http::{HeaderMap, HeaderValue, Method};
 use livedrop_domain::accounts;
 
-use super::Rest;
+use super::AppState;
 use super::response::ApiResponse;
 use crate::auth::ApiKeyToken;
 use livedrop_consensus::backend::read_state;
@@ -54,14 +54,14 @@ impl CrossOrigin {
     }
 
     /// Sets the headers that let a page of another site read `answer`, if it may.
-    pub fn allow(&self, rest: &Rest, method: &Method, path: &str, answer: &mut HeaderMap) {
+    pub fn allow(&self, state: &AppState, method: &Method, path: &str, answer: &mut HeaderMap) {
         let is_read = [Method::GET, Method::HEAD].contains(method);
         // Caches keep one answer for all who ask, with and without a token.
         let is_shared = || answer.get(CACHE_CONTROL).is_some_and(|policy| policy.as_bytes().starts_with(b"public"));
         if is_read && is_public(path) && (!self.has_token || is_shared()) {
             answer.insert(ACCESS_CONTROL_ALLOW_ORIGIN, ALL);
             answer.insert(ACCESS_CONTROL_EXPOSE_HEADERS, READ);
-        } else if let Some(origin) = self.origin.as_ref().filter(|origin| self.has_key && is_site(rest, origin)) {
+        } else if let Some(origin) = self.origin.as_ref().filter(|origin| self.has_key && is_site(state, origin)) {
             answer.insert(ACCESS_CONTROL_ALLOW_ORIGIN, origin.clone());
             answer.insert(ACCESS_CONTROL_EXPOSE_HEADERS, READ);
             answer.append(VARY, BY_ORIGIN);
@@ -70,9 +70,9 @@ impl CrossOrigin {
 }
 
 /// The answer to a browser that asks what a page of another site may send.
-pub fn preflight(rest: &Rest, headers: &HeaderMap) -> ApiResponse {
+pub fn preflight(state: &AppState, headers: &HeaderMap) -> ApiResponse {
     let answer = ApiResponse::no_content().with(VARY, BY_ORIGIN);
-    match headers.get(ORIGIN).filter(|origin| is_site(rest, origin)) {
+    match headers.get(ORIGIN).filter(|origin| is_site(state, origin)) {
         None => answer,
         Some(origin) => answer
             .with(ACCESS_CONTROL_ALLOW_ORIGIN, origin.clone())
@@ -88,9 +88,9 @@ fn is_public(path: &str) -> bool {
 }
 
 /// Whether a creator sells on a site.
-fn is_site(rest: &Rest, origin: &HeaderValue) -> bool {
+fn is_site(state: &AppState, origin: &HeaderValue) -> bool {
     let Ok(origin) = origin.to_str() else { return false };
-    match read_state(&*rest.backend, |view| accounts::is_site(view, origin)) {
+    match read_state(&*state.backend, |view| accounts::is_site(view, origin)) {
         Ok(known) => known.value,
         Err(fault) => {
             tracing::error!(%fault, "could not read the sites of creators");

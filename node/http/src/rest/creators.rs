@@ -7,7 +7,7 @@ use livedrop_domain::{AccountId, follows, profiles};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::creators::Creator;
 
-use super::Rest;
+use super::AppState;
 use super::caching::{CACHE_MINUTE, Tags, cacheable, weak_etag};
 use super::consistency;
 use super::openapi::Problems;
@@ -23,12 +23,12 @@ use livedrop_consensus::format;
     Problems,
 ))]
 pub async fn read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let id: AccountId = id.parse().map_err(|_| Problem::not_found("creator"))?;
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, |view| {
+    let read = consistency::read(&state, &headers, None, Consistency::Local, |view| {
         let account = accounts::get(view, id)?.filter(|account| account.role == Role::Creator);
         let Some(account) = account else { return Ok(None) };
         Ok(Some((account, follows::counts(view, id)?.followers, profiles::get(view, id)?)))
@@ -50,7 +50,7 @@ pub async fn read(
         ApiResponse::from_bytes(
             StatusCode::OK,
             JSON,
-            rest.body_cache.get_or_render(u128::from_be_bytes(id.bytes()), &etag, shape),
+            state.body_cache.get_or_render(u128::from_be_bytes(id.bytes()), &etag, shape),
         )
     });
     Ok(response.at(read.index))

@@ -26,7 +26,7 @@ use super::orders::read::may_see;
 use super::problem::Problem;
 use super::response::ApiResponse;
 use super::validation::Validator;
-use super::{Rest, error_codes, into_reply};
+use super::{AppState, error_codes, into_reply};
 use crate::auth::Identity;
 use livedrop_consensus::format;
 use livedrop_workers::order_json::receipt_shape;
@@ -45,23 +45,24 @@ use livedrop_workers::order_json::receipt_shape;
     Problems,
 ))]
 pub async fn set_address(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<shape::Address>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
     let (address, country) = checked_address(body)?;
     let plain = serde_json::to_vec(&address).expect("API types serialize to JSON");
-    let mut outcome = propose_address(&rest, &context, (order_id, buyer_id), country, &plain).await?;
+    let mut outcome = propose_address(&state, &context, (order_id, buyer_id), country, &plain).await?;
     if outcome.result == Err(Rejection::Shipping(shipping::Rejection::KeyDestroyed)) {
-        outcome = propose_address(&rest, &context, (order_id, buyer_id), country, &plain).await?;
+        outcome = propose_address(&state, &context, (order_id, buyer_id), country, &plain).await?;
     }
     match into_reply(Ok(outcome))? {
         (AnyReply::Shipping(Reply::AddressSet(order)), index) => {
-            let payment = consistency::read_own_change(&rest, index, |view| payments::get(view, order_id)).await?.value;
+            let payment =
+                consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
             Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
         }
         (other, _) => Err(Problem::unexpected(&other)),
@@ -79,18 +80,18 @@ pub async fn set_address(
     Problems,
 ))]
 pub async fn address(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View, order: &Order| shipping::address(view, order);
-    let (order, stored, index) = read_order(&rest, &caller.0, &id, &headers, get).await?;
+    let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
     // Creators need no addresses of orders that are given up.
     if !is_paid(&order) && !may_see(&caller.0, &order) {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-address-later")).at(index));
     }
-    let address = decrypt(&rest, order.id, stored).await?.ok_or_else(|| Problem::not_found("address").at(index))?;
+    let address = decrypt(&state, order.id, stored).await?.ok_or_else(|| Problem::not_found("address").at(index))?;
     Ok(ApiResponse::ok(&address).at(index))
 }
 
@@ -101,15 +102,15 @@ pub async fn address(
     Problems,
 ))]
 pub async fn latest_address(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let get = |view: &dyn View| shipping::latest_address(view, caller.account_id());
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let address = match read.value {
-        Some((order, stored)) => decrypt(&rest, order, Some(stored)).await?,
+        Some((order, stored)) => decrypt(&state, order, Some(stored)).await?,
         None => None,
     };
     let address = address.ok_or_else(|| Problem::not_found("address").at(read.index))?;
@@ -129,17 +130,17 @@ pub async fn latest_address(
     Problems,
 ))]
 pub async fn ship(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<shape::NewShipment>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let order_id = parse_id(&id)?;
     let shape::NewShipment { carrier, number, link } = body;
     let parcel = checked_parcel(shape::NewParcel { order_id: id, carrier, number, link })?;
-    let (results, index) = propose_parcels(&rest, &context, creator_id, vec![parcel]).await?;
+    let (results, index) = propose_parcels(&state, &context, creator_id, vec![parcel]).await?;
     match results[..] {
         [ShipResult::Recorded | ShipResult::Known] => {}
         [] | [ShipResult::NotFound] => return Err(Problem::not_found("order").at(index)),
@@ -148,7 +149,7 @@ pub async fn ship(
             return Err(Problem::new(&error_codes::WRONG_STATUS, detail).at(index));
         }
     }
-    let sent = consistency::read_own_change(&rest, index, |view| shipping::shipments(view, order_id)).await?;
+    let sent = consistency::read_own_change(&state, index, |view| shipping::shipments(view, order_id)).await?;
     Ok(shipments_response(sent.value).at(index))
 }
 
@@ -162,13 +163,13 @@ pub async fn ship(
     Problems,
 ))]
 pub async fn shipments(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View, order: &Order| shipping::shipments(view, order.id);
-    let (_, sent, index) = read_order(&rest, &caller.0, &id, &headers, get).await?;
+    let (_, sent, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
     Ok(shipments_response(sent).at(index))
 }
 
@@ -183,7 +184,7 @@ pub async fn shipments(
     Problems,
 ))]
 pub async fn receipt(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
@@ -192,7 +193,7 @@ pub async fn receipt(
         Some(payment) if is_paid(order) => receipt_shape(view, order, &payment).map(Some),
         _ => Ok(None),
     };
-    let (order, receipt, index) = read_order(&rest, &caller.0, &id, &headers, get).await?;
+    let (order, receipt, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
     let not_paid = || {
         let detail = text("detail-no-receipt").with("status", format::order_status(order.status));
         Problem::new(&error_codes::WRONG_STATUS, detail).at(index)
@@ -202,17 +203,17 @@ pub async fn receipt(
 
 /// Encrypts an address with a key that exists until the order may have been sent for long enough, and proposes it.
 async fn propose_address(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     (order_id, buyer_id): (OrderId, AccountId),
     country: Country,
     plain: &[u8],
 ) -> Result<Outcome, Problem> {
-    let day = rest.now().day() + rest.address_keys.keep_days();
-    let address = rest.address_keys.seal(order_id.bytes(), day, plain).await?;
+    let day = state.now().day() + state.address_keys.keep_days();
+    let address = state.address_keys.seal(order_id.bytes(), day, plain).await?;
     let command = shipping::Command::SetAddress(SetAddress { order_id, buyer_id, country, address });
     let request = Request::new(context.request_id.as_str(), command);
-    Ok(rest.backend.proposer().propose_traced(request, context.request_id.span).await?)
+    Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
 }
 
 /// Whether an order was paid, even if the money went back since.
@@ -227,13 +228,13 @@ fn parse_id(id: &str) -> Result<OrderId, Problem> {
 /// Reads an order and something of it, if the caller is its buyer, the creator of its drop or an operator. Returns both
 /// with the log index of the read.
 async fn read_order<T>(
-    rest: &Rest,
+    state: &AppState,
     caller: &Identity,
     id: &str,
     headers: &HeaderMap,
     get: impl FnOnce(&dyn View, &Order) -> Result<T, FatalError>,
 ) -> Result<(Order, T, u64), Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let id = parse_id(id)?;
     let get = |view: &dyn View| {
         let Some(order) = orders::get(view, id)? else { return Ok(None) };
@@ -244,19 +245,19 @@ async fn read_order<T>(
         let value = get(view, &order)?;
         Ok(Some((order, value)))
     };
-    let read = consistency::read(rest, headers, None, Consistency::Linearizable, get).await?;
+    let read = consistency::read(state, headers, None, Consistency::Linearizable, get).await?;
     let (order, value) = read.value.ok_or_else(|| Problem::not_found("order").at(read.index))?;
     Ok((order, value, read.index))
 }
 
 /// Decrypts an address. `None` if there is none, or if its key was destroyed.
 pub async fn decrypt(
-    rest: &Rest,
+    state: &AppState,
     order: OrderId,
     stored: Option<StoredAddress>,
 ) -> Result<Option<shape::Address>, Problem> {
     let Some(stored) = stored else { return Ok(None) };
-    let Some(plain) = rest.address_keys.unseal(order.bytes(), &stored.address).await? else { return Ok(None) };
+    let Some(plain) = state.address_keys.unseal(order.bytes(), &stored.address).await? else { return Ok(None) };
     let address = serde_json::from_slice(&plain).map_err(|error| FatalError::new("reading an address", error))?;
     Ok(Some(address))
 }
@@ -316,12 +317,12 @@ pub fn checked_parcel(parcel: shape::NewParcel) -> Result<NewParcel, Problem> {
 
 /// Records parcels. Returns a result for each, and the log index.
 pub async fn propose_parcels(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     creator_id: AccountId,
     parcels: Vec<NewParcel>,
 ) -> Result<(Vec<ShipResult>, u64), Problem> {
-    match rest.propose(&context.request_id, shipping::Command::Ship(Ship { creator_id, parcels })).await? {
+    match state.propose(&context.request_id, shipping::Command::Ship(Ship { creator_id, parcels })).await? {
         (AnyReply::Shipping(Reply::Shipped(results)), index) => Ok((results, index)),
         (other, _) => Err(Problem::unexpected(&other)),
     }

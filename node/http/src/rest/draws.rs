@@ -18,7 +18,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::draws as shape;
 use livedrop_texts::text;
 
-use super::Rest;
+use super::AppState;
 use super::body::Json;
 use super::consistency;
 use super::context::Context;
@@ -52,29 +52,29 @@ const ORDERS_SEARCHED: usize = 20;
     Problems,
 ))]
 pub async fn enter(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
     Json(body): Json<shape::EnterDraw>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let quantity = body.quantity.unwrap_or(1);
     if !(1..=QUANTITY_MAX).contains(&quantity) {
         return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
     }
-    let alias = rest.statement_key()?.alias(drop_id, account_id);
+    let alias = state.statement_key()?.alias(drop_id, account_id);
     let get = |view: &dyn View| Ok((accounts::is_email_verified(view, account_id)?, has_bought(view, account_id)?));
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let (is_verified, is_returning) = read.value;
-    let order_id = ids::order(rest.now());
+    let order_id = ids::order(state.now());
     let enter = Enter { drop_id, alias, account_id, sku: body.sku, quantity, order_id, is_verified, is_returning };
-    match rest.propose(&context.request_id, Command::Enter(enter)).await? {
+    match state.propose(&context.request_id, Command::Enter(enter)).await? {
         (Reply::Draws(draws::Reply::Entered(_)), index) => {
-            let read = consistency::read_own_change(&rest, index, |view| load_entry(view, drop_id, alias)).await?;
-            entry_response(&rest, drop_id, alias, read).await
+            let read = consistency::read_own_change(&state, index, |view| load_entry(view, drop_id, alias)).await?;
+            entry_response(&state, drop_id, alias, read).await
         }
         (other, _) => Err(Problem::unexpected(&other)),
     }
@@ -90,16 +90,16 @@ pub async fn enter(
     Problems,
 ))]
 pub async fn read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let drop_id = parse_id(&id)?;
-    let alias = rest.statement_key()?.alias(drop_id, caller.account_id());
+    let alias = state.statement_key()?.alias(drop_id, caller.account_id());
     let get = |view: &dyn View| load_entry(view, drop_id, alias);
-    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;
-    entry_response(&rest, drop_id, alias, read).await
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
+    entry_response(&state, drop_id, alias, read).await
 }
 
 /// Leave the draw of a drop, before entries close.
@@ -113,16 +113,16 @@ pub async fn read(
     Problems,
 ))]
 pub async fn leave(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
-    let alias = rest.statement_key()?.alias(drop_id, account_id);
+    let alias = state.statement_key()?.alias(drop_id, account_id);
     let command = Command::Leave(draws::Leave { drop_id, alias, account_id });
-    match rest.propose(&context.request_id, command).await? {
+    match state.propose(&context.request_id, command).await? {
         (Reply::Draws(draws::Reply::Left), index) => Ok(ApiResponse::no_content().at(index)),
         (other, _) => Err(Problem::unexpected(&other)),
     }
@@ -139,7 +139,7 @@ pub async fn leave(
     Problems,
 ))]
 pub async fn proof(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
@@ -149,15 +149,15 @@ pub async fn proof(
         let Some(terms) = drops::get(view, id)?.and_then(|drop| drop.draw) else { return Ok(None) };
         Ok(Some((terms, draws::get(view, id)?, drops::stock(view, id)?)))
     };
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let (terms, draw, stock) = read.value.ok_or_else(no_draw)?;
     let Some((root, draw)) = draw.and_then(|draw| Some((format::hex(&draw.root?), draw))) else {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-draw-open")).at(read.index));
     };
-    let key = rest.statement_key()?;
+    let key = state.statement_key()?;
     let closed_at = terms.closed_at.unwrap_or(terms.closes_at);
     let statement = shape::Statement {
-        iss: rest.public_url.clone(),
+        iss: state.public_url.clone(),
         kind: shape::StatementKind::Draw,
         drop_id: id.to_string(),
         log_index: draw.sealed_index.unwrap_or_default().into(),
@@ -182,17 +182,21 @@ pub async fn proof(
     let file = serde_json::to_string(&file).expect("API types serialize to JSON");
     // The entries are last, and there may be a million.
     let start = file.strip_suffix("]}").expect("the last field is a list").to_owned();
-    let reader = rest.clone();
+    let reader = state.clone();
     let next = move |progress| ready(read_entries(&reader, id, progress));
-    Ok(rest.public_file(&format!("{id}-draw.json"), (start, None), next).at(read.index))
+    Ok(state.public_file(&format!("{id}-draw.json"), (start, None), next).at(read.index))
 }
 
 /// The next part of a file so far, and the entrant up to whom it was written.
 type Progress = (String, Option<AliasId>);
 
 /// Appends the next entries, or the last ones with the end of the file. They need no escaping.
-fn read_entries(rest: &Rest, drop: DropId, (mut text, after): Progress) -> Result<(String, Option<Progress>), Problem> {
-    let entrants = read_state(&*rest.backend, |view| draws::entrants(view, drop, after, ENTRANTS_PER_READ))?.value;
+fn read_entries(
+    state: &AppState,
+    drop: DropId,
+    (mut text, after): Progress,
+) -> Result<(String, Option<Progress>), Problem> {
+    let entrants = read_state(&*state.backend, |view| draws::entrants(view, drop, after, ENTRANTS_PER_READ))?.value;
     for (at, (alias, entrant)) in entrants.iter().enumerate() {
         let comma = if at > 0 || after.is_some() { "," } else { "" };
         write!(text, "{comma}\"{}\"", entrant.line(*alias)).expect("writing to memory cannot fail");
@@ -216,16 +220,16 @@ fn read_entries(rest: &Rest, drop: DropId, (mut text, after): Progress) -> Resul
     Problems,
 ))]
 pub async fn hand_in(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
     Json(body): Json<shape::HandIn>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let drop_id = parse_id(&id)?;
     let get = |view: &dyn View| Ok((drops::get(view, drop_id)?, draws::get(view, drop_id)?));
-    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let (drop, draw) = read.value;
     let drop = drop.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
     // Checked first, because a node computes for some milliseconds below.
@@ -242,7 +246,7 @@ pub async fn hand_in(
         return Err(wrong());
     }
     let command = Command::HandIn(draws::HandIn { drop_id, round, signature });
-    match rest.propose(&context.request_id, command).await? {
+    match state.propose(&context.request_id, command).await? {
         (Reply::Draws(draws::Reply::HandedIn(_)), index) => Ok(ApiResponse::no_content().at(index)),
         (other, _) => Err(Problem::unexpected(&other)),
     }
@@ -266,7 +270,7 @@ fn load_entry(view: &dyn View, drop: DropId, alias: AliasId) -> Result<Option<Fo
 }
 
 async fn entry_response(
-    rest: &Rest,
+    state: &AppState,
     drop_id: DropId,
     alias: AliasId,
     read: Versioned<Option<FoundEntry>>,
@@ -274,11 +278,11 @@ async fn entry_response(
     let found = read.value.ok_or_else(|| Problem::missing("detail-no-draw-entry").at(read.index))?;
     let FoundEntry { entrant, sku, seed } = found;
     let place = match seed.filter(|_| entrant.status == EntrantStatus::In) {
-        Some(seed) => Some(rest.places().number(rest, drop_id, &seed, (alias, entrant.item)).await?),
+        Some(seed) => Some(state.places().number(state, drop_id, &seed, (alias, entrant.item)).await?),
         None => None,
     };
     let statement = || shape::Statement {
-        iss: rest.public_url.clone(),
+        iss: state.public_url.clone(),
         kind: shape::StatementKind::Entry,
         drop_id: drop_id.to_string(),
         log_index: entrant.index.into(),
@@ -288,7 +292,7 @@ async fn entry_response(
         alias: Some(alias.to_string()),
         root: None,
     };
-    let key = rest.statement_key()?;
+    let key = state.statement_key()?;
     let statement = (entrant.status == EntrantStatus::In).then(|| key.sign(&statement()));
     let entry = shape::DrawEntry {
         drop_id: drop_id.to_string(),

@@ -24,7 +24,7 @@ use livedrop_texts::text;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use super::Rest;
+use super::AppState;
 use super::body::{Params, split_params};
 use super::caching::{CACHE_SECOND, NO_STORE, cacheable_list, weak_etag};
 use super::consistency;
@@ -66,15 +66,15 @@ pub struct ReadDrop {
     Problems,
 ))]
 pub async fn read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(id): Path<String>,
     uri: Uri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     // The router cannot match a suffix.
     match id.strip_suffix(".ics") {
-        Some(id) => calendar::read(&rest, id).await,
-        None => read_unrouted(&rest, &id, &uri, &headers).await,
+        Some(id) => calendar::read(&state, id).await,
+        None => read_unrouted(&state, &id, &uri, &headers).await,
     }
 }
 
@@ -85,22 +85,22 @@ pub fn id_in_path(path: &str) -> Option<&str> {
 }
 
 /// Reads a drop without the router.
-pub async fn read_unrouted(rest: &Rest, id: &str, uri: &Uri, headers: &HeaderMap) -> Result<ApiResponse, Problem> {
+pub async fn read_unrouted(state: &AppState, id: &str, uri: &Uri, headers: &HeaderMap) -> Result<ApiResponse, Problem> {
     let Params(query) = Params::<ReadDrop>::from_uri(uri)?;
     let id = parse_id(id)?;
-    consistency::wait_until_fresh(rest, headers, query.consistency, Consistency::Linearizable).await?;
-    let cached = match rest.drop_cache().get(id, rest.backend.applied()) {
+    consistency::wait_until_fresh(state, headers, query.consistency, Consistency::Linearizable).await?;
+    let cached = match state.drop_cache().get(id, state.backend.applied()) {
         Some(cached) => cached,
         None => {
-            let read = read_state(&*rest.backend, |view| {
+            let read = read_state(&*state.backend, |view| {
                 drops::get(view, id)?.map(|drop| load_details(view, drop)).transpose()
             })?;
             let details = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
-            rest.drop_cache().insert(id, CachedDrop::new(&details, &rest.body_cache, read.index))
+            state.drop_cache().insert(id, CachedDrop::new(&details, &state.body_cache, read.index))
         }
     };
     let policy = if query.consistency == Some(Consistency::Linearizable) { NO_STORE } else { CACHE_SECOND };
-    Ok(cached.respond(headers, policy, rest.now()))
+    Ok(cached.respond(headers, policy, state.now()))
 }
 
 /// Another query parameter of lists of drops.
@@ -118,7 +118,7 @@ pub struct OfProduct {
     Problems,
 ))]
 pub async fn list(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
@@ -143,8 +143,8 @@ pub async fn list(
         let drops = drops::list(view, filter, page_request.after, page_request.fetch_limit())?;
         drops.into_iter().map(|drop| load_details(view, drop)).collect::<Result<Vec<_>, _>>()
     };
-    let read = consistency::read(&rest, &headers, query.consistency, Consistency::Local, get).await?;
-    let now = rest.now();
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
+    let now = state.now();
     let found = read.value.iter().map(|details| (details.drop.id, details.shape(now))).collect();
     Ok(cacheable_list(page_request.respond(&uri, found), query.consistency, "drops", creator).at(read.index))
 }
@@ -162,8 +162,8 @@ fn load_details(view: &dyn View, drop: Drop) -> Result<DropDetails, FatalError> 
     Ok(DropDetails { stock: drops::stock(view, drop.id)?, drop, product, draw })
 }
 
-async fn load_product(rest: &Rest, id: ProductId) -> Result<Product, Problem> {
-    let product = consistency::read_existing(rest, |view| products::get(view, id)).await?;
+async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Problem> {
+    let product = consistency::read_existing(state, |view| products::get(view, id)).await?;
     product.ok_or_else(|| Problem::not_found("product"))
 }
 

@@ -15,7 +15,7 @@ use livedrop_proto::rest::events as shape;
 use livedrop_texts::text;
 use tokio::time::Instant;
 
-use super::Rest;
+use super::AppState;
 use super::body::Params;
 use super::client_address::subnet;
 use super::consistency;
@@ -56,7 +56,7 @@ const RETRY_S: u64 = 5;
     Problems,
 ))]
 pub async fn of_drop(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(id): Path<String>,
     Params(query): Params<shape::FollowEvents>,
     Extension(connection): Extension<Connection>,
@@ -64,15 +64,15 @@ pub async fn of_drop(
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let drop = parse_id(&id)?;
-    let after = resume_position(&rest, &headers, &query).await?;
-    if consistency::read_existing(&rest, |view| drops::get(view, drop)).await?.is_none() {
+    let after = resume_position(&state, &headers, &query).await?;
+    if consistency::read_existing(&state, |view| drops::get(view, drop)).await?.is_none() {
         return Err(Problem::not_found("drop"));
     }
     // The node's own streams, which feed its live pages, do not count towards an address.
     let address = (context.client != INTERNAL_CLIENT).then(|| subnet(context.client));
     let origin = Origin { session: None, address };
     open_stream(
-        &rest,
+        &state,
         SubscribeRequest { topic: Topic::Drop(drop), origin, after, connection: Some(connection.0) },
         None,
         &headers,
@@ -92,38 +92,38 @@ pub async fn of_drop(
     Problems,
 ))]
 pub async fn own(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Params(query): Params<shape::FollowEvents>,
     Extension(connection): Extension<Connection>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let Caller(identity) = caller;
-    let after = resume_position(&rest, &headers, &query).await?;
+    let after = resume_position(&state, &headers, &query).await?;
     let origin = Origin { session: Some(identity.session_id), address: None };
-    let left = Duration::from_millis(identity.expires_at.0.saturating_sub(rest.now().0));
+    let left = Duration::from_millis(identity.expires_at.0.saturating_sub(state.now().0));
     let topic = Topic::Account(identity.account_id);
     let answer = open_stream(
-        &rest,
+        &state,
         SubscribeRequest { topic, origin, after, connection: Some(connection.0) },
         Some(Instant::now() + left),
         &headers,
     )?;
     // The session may have ended after it was checked and before the stream was registered. Nothing would end the
     // stream then.
-    match is_session_valid(&rest, &identity).await? {
+    match is_session_valid(&state, &identity).await? {
         true => Ok(answer),
         false => Err(Problem::unauthenticated(text("detail-session-ended"))),
     }
 }
 
 fn open_stream(
-    rest: &Rest,
+    state: &AppState,
     request: SubscribeRequest,
     ends_at: Option<Instant>,
     headers: &HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    let subscription = rest.event_hub.subscribe(request)?;
+    let subscription = state.event_hub.subscribe(request)?;
     let index = subscription.start_index;
     let mut response =
         Response::new(Body::from_stream(streams::SseBody::new(subscription, ends_at, asks_for_stream(headers))));
@@ -163,7 +163,7 @@ pub fn render_closed_stream(refused: &mut Response, code: Option<&str>) {
 
 /// The position to resume after. Waits if this node has not applied it yet.
 async fn resume_position(
-    rest: &Rest,
+    state: &AppState,
     headers: &HeaderMap,
     query: &shape::FollowEvents,
 ) -> Result<Option<Position>, Problem> {
@@ -173,8 +173,8 @@ async fn resume_position(
         return Ok(None);
     };
     let position = event_schema::parse_id(id).ok_or_else(unreadable)?;
-    if rest.backend.applied() < position.0 && rest.backend.wait_applied(position.0).await.is_err() {
-        let index = rest.backend.linearizable().await?.max(rest.backend.applied());
+    if state.backend.applied() < position.0 && state.backend.wait_applied(position.0).await.is_err() {
+        let index = state.backend.linearizable().await?.max(state.backend.applied());
         if index < position.0 {
             let detail = text("detail-no-event-yet").with("id", id).with("end", index.to_string());
             return Err(Problem::new(&error_codes::BAD_REQUEST, detail));

@@ -10,7 +10,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::follows as shape;
 use livedrop_proto::rest::list::Page;
 
-use super::Rest;
+use super::AppState;
 use super::body::Params;
 use super::consistency;
 use super::context::Context;
@@ -29,7 +29,7 @@ use livedrop_consensus::format;
     Problems,
 ))]
 pub async fn followers(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(id): Path<String>,
     paged: Paged<AccountId>,
 ) -> Result<ApiResponse, Problem> {
@@ -43,7 +43,7 @@ pub async fn followers(
         let found: Vec<_> = ids.filter_map(|id| of(id).transpose()).collect::<Result<_, FatalError>>()?;
         open_accounts(view, found, paged.request.limit).map(Some)
     };
-    let read = paged.read(&rest, get).await?;
+    let read = paged.read(&state, get).await?;
     let (found, next) = read.value.ok_or_else(|| not_found().at(read.index))?;
     Ok(paged.respond_until(found, next).at(read.index))
 }
@@ -54,7 +54,7 @@ pub async fn followers(
     Problems,
 ))]
 pub async fn following(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     paged: Paged<AccountId>,
 ) -> Result<ApiResponse, Problem> {
@@ -63,7 +63,7 @@ pub async fn following(
         let found = follows::following(view, follower, paged.request.after, paged.request.fetch_limit())?;
         open_accounts(view, found, paged.request.limit)
     };
-    let read = paged.read(&rest, get).await?;
+    let read = paged.read(&state, get).await?;
     let (found, next) = read.value;
     Ok(paged.respond_until(found, next).at(read.index))
 }
@@ -76,7 +76,7 @@ pub async fn following(
     Problems,
 ))]
 pub async fn follows(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(creator_id): Path<String>,
     Params(query): Params<shape::ReadFollowing>,
@@ -86,7 +86,7 @@ pub async fn follows(
     let get = |view: &dyn View| {
         Ok(follows::edge(view, caller.account_id(), creator)?.is_some() && accounts::is_open(view, creator)?)
     };
-    let read = consistency::read(&rest, &headers, query.consistency, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
     match read.value {
         true => Ok(ApiResponse::no_content().at(read.index)),
         false => Err(Problem::missing("detail-not-following").at(read.index)),
@@ -105,13 +105,13 @@ pub async fn follows(
     Problems,
 ))]
 pub async fn follow(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(creator_id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let follow = Follow { follower_id: caller.account_id(), creator_id: parse_creator_id(&creator_id)? };
-    match rest.propose(&context.request_id, Command::Follow(follow)).await? {
+    match state.propose(&context.request_id, Command::Follow(follow)).await? {
         (Reply::Follows(follows::Reply::Followed(_)), index) => Ok(ApiResponse::no_content().at(index)),
         (other, _) => Err(Problem::unexpected(&other)),
     }
@@ -127,13 +127,13 @@ pub async fn follow(
     Problems,
 ))]
 pub async fn unfollow(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(creator_id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let unfollow = Unfollow { follower_id: caller.account_id(), creator_id: parse_creator_id(&creator_id)? };
-    match rest.propose(&context.request_id, Command::Unfollow(unfollow)).await? {
+    match state.propose(&context.request_id, Command::Unfollow(unfollow)).await? {
         (Reply::Follows(follows::Reply::Unfollowed), index) => Ok(ApiResponse::no_content().at(index)),
         (other, _) => Err(Problem::unexpected(&other)),
     }

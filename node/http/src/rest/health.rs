@@ -12,7 +12,7 @@ use serde::Serialize;
 use super::openapi::Problems;
 use super::problem::Problem;
 use super::response::ApiResponse;
-use super::{Rest, error_codes};
+use super::{AppState, error_codes};
 use livedrop_consensus::readiness::Check;
 
 const TEXT: &str = "text/plain; charset=utf-8";
@@ -40,16 +40,16 @@ pub async fn livez(RawQuery(query): RawQuery) -> ApiResponse {
     (status = 503, description = "The node is not ready.", body = String, content_type = "text/plain"),
     Problems,
 ))]
-pub async fn readyz(State(rest): State<Rest>, RawQuery(query): RawQuery) -> ApiResponse {
-    let mut checks = rest.backend.checks();
-    checks.push(not_draining(&rest));
+pub async fn readyz(State(state): State<AppState>, RawQuery(query): RawQuery) -> ApiResponse {
+    let mut checks = state.backend.checks();
+    checks.push(not_draining(&state));
     report(query.as_deref().unwrap_or_default(), checks)
 }
 
 /// Whether the node is neither stopping nor drained by an operator.
-pub fn not_draining(rest: &Rest) -> Check {
+pub fn not_draining(state: &AppState) -> Check {
     let problem = || "the node is stopping or was drained by an operator".to_owned();
-    Check::new("not_draining", !rest.draining.load(Ordering::Relaxed), problem)
+    Check::new("not_draining", !state.draining.load(Ordering::Relaxed), problem)
 }
 
 /// Read the metrics of this node, in the Prometheus text format.
@@ -57,9 +57,10 @@ pub fn not_draining(rest: &Rest) -> Check {
     (status = 200, description = "The metrics in the Prometheus text format.", body = String, content_type = "text/plain"),
     Problems,
 ))]
-pub async fn metrics(State(rest): State<Rest>) -> Result<ApiResponse, Problem> {
-    let text =
-        rest.exposition().ok_or_else(|| Problem::new(&error_codes::NOT_FOUND, "Metrics are disabled on this node."))?;
+pub async fn metrics(State(state): State<AppState>) -> Result<ApiResponse, Problem> {
+    let text = state
+        .exposition()
+        .ok_or_else(|| Problem::new(&error_codes::NOT_FOUND, "Metrics are disabled on this node."))?;
     Ok(ApiResponse::from_bytes(StatusCode::OK, METRICS, text))
 }
 
@@ -121,8 +122,8 @@ struct CheckStatus {
     (status = 200, description = "The cluster.", body = Cluster),
     Problems,
 ))]
-pub async fn cluster(State(rest): State<Rest>) -> ApiResponse {
-    ApiResponse::ok(&rest.backend.cluster())
+pub async fn cluster(State(state): State<AppState>) -> ApiResponse {
+    ApiResponse::ok(&state.backend.cluster())
 }
 
 /// Read the health of all nodes, as seen by this node.
@@ -132,8 +133,8 @@ pub async fn cluster(State(rest): State<Rest>) -> ApiResponse {
     (status = 200, description = "The health of the nodes.", body = ClusterHealth),
     Problems,
 ))]
-pub async fn cluster_health(State(rest): State<Rest>) -> ApiResponse {
-    ApiResponse::ok(&rest.backend.health())
+pub async fn cluster_health(State(state): State<AppState>) -> ApiResponse {
+    ApiResponse::ok(&state.backend.health())
 }
 
 #[cfg(test)]

@@ -19,7 +19,7 @@ use utoipa::openapi::schema::{ObjectBuilder, Type};
 use super::context::Context;
 use super::problem::Problem;
 use super::response::{CommitInfo, IDEMPOTENCY_KEY, REPLAYED};
-use super::{Rest, error_codes};
+use super::{AppState, error_codes};
 use livedrop_consensus::backend::read_state;
 
 /// Maximum length of a key, in bytes.
@@ -68,9 +68,9 @@ impl IdempotencyKey {
     }
 
     /// The value to store in the log.
-    pub fn into_domain(self, rest: &Rest) -> Result<Idempotency, Problem> {
+    pub fn into_domain(self, state: &AppState) -> Result<Idempotency, Problem> {
         let IdempotencyKey { digest, account, body_hash } = self;
-        Ok(Idempotency { account, key_hash: digest.stored_digest(rest, account)?, body_hash })
+        Ok(Idempotency { account, key_hash: digest.stored_digest(state, account)?, body_hash })
     }
 }
 
@@ -98,10 +98,10 @@ impl KeyDigest {
     }
 
     /// The digest under which the key is stored. Reads the state only for quoted keys.
-    pub fn stored_digest(self, rest: &Rest, account: AccountId) -> Result<[u8; 16], Problem> {
+    pub fn stored_digest(self, state: &AppState, account: AccountId) -> Result<[u8; 16], Problem> {
         let Some(bare) = self.bare else { return Ok(self.as_sent) };
         // Before state version 3 the quotes are part of the key. Keys that were stored that way must still be found.
-        let as_before = read_state(&*rest.backend, |view| {
+        let as_before = read_state(&*state.backend, |view| {
             Ok(state_version::current(view)? < 3 || idempotency_record(view, account, &self.as_sent)?.is_some())
         })?;
         Ok(if as_before.value { self.as_sent } else { bare })
@@ -144,29 +144,29 @@ fn truncate(digest: blake3::Hash) -> [u8; 16] {
 
 /// Proposes a command that is executed once per key. The index is that of the first execution.
 pub async fn propose_idempotent(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     key: IdempotencyKey,
     command: impl Into<Command>,
 ) -> Result<(Reply, CommitInfo), Problem> {
-    propose_idempotent_as(rest, context, None, key, command).await
+    propose_idempotent_as(state, context, None, key, command).await
 }
 
 /// As [`propose_idempotent`], optionally on behalf of an operator.
 pub async fn propose_idempotent_as(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     by: Option<OperatorIdentity>,
     key: IdempotencyKey,
     command: impl Into<Command>,
 ) -> Result<(Reply, CommitInfo), Problem> {
-    let (request_id, idempotency) = (context.request_id.as_str().to_owned(), Some(key.into_domain(rest)?));
+    let (request_id, idempotency) = (context.request_id.as_str().to_owned(), Some(key.into_domain(state)?));
     let request = Request { request_id, idempotency, command: command.into(), operator: by };
-    let outcome = rest.backend.proposer().propose_traced(request, context.request_id.span).await?;
+    let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?;
     match outcome.result {
         Ok(reply) => Ok((reply, CommitInfo { index: outcome.index, replayed: outcome.replayed })),
         Err(rejection) => {
-            let problem = rest.explain(Problem::from(rejection).at(outcome.index));
+            let problem = state.explain(Problem::from(rejection).at(outcome.index));
             Err(match outcome.replayed {
                 true => problem.with(REPLAYED, HeaderValue::from_static("true")),
                 false => problem,
@@ -200,38 +200,38 @@ impl OptionalIdempotencyKey {
     /// Proposes a command on behalf of an account.
     pub async fn propose(
         self,
-        rest: &Rest,
+        state: &AppState,
         context: &Context,
         account: AccountId,
         command: impl Into<Command>,
     ) -> Result<(Reply, CommitInfo), Problem> {
-        self.submit(rest, context, (account, None), command.into()).await
+        self.submit(state, context, (account, None), command.into()).await
     }
 
     /// Proposes a command on behalf of an operator. All users of a node's operator token count as one.
     pub async fn propose_as(
         self,
-        rest: &Rest,
+        state: &AppState,
         context: &Context,
         by: OperatorIdentity,
         command: impl Into<Command>,
     ) -> Result<(Reply, CommitInfo), Problem> {
         let account = by.account.unwrap_or(AccountId::from_u128(0));
-        self.submit(rest, context, (account, Some(by)), command.into()).await
+        self.submit(state, context, (account, Some(by)), command.into()).await
     }
 
     async fn submit(
         self,
-        rest: &Rest,
+        state: &AppState,
         context: &Context,
         (account, by): (AccountId, Option<OperatorIdentity>),
         command: Command,
     ) -> Result<(Reply, CommitInfo), Problem> {
         let Some((digest, body_hash)) = self.0 else {
-            let (reply, index) = rest.propose_as(&context.request_id, by, command).await?;
+            let (reply, index) = state.propose_as(&context.request_id, by, command).await?;
             return Ok((reply, index.into()));
         };
-        propose_idempotent_as(rest, context, by, IdempotencyKey::new(digest, account, body_hash), command).await
+        propose_idempotent_as(state, context, by, IdempotencyKey::new(digest, account, body_hash), command).await
     }
 }
 

@@ -12,7 +12,7 @@ use tonic::Status;
 
 use super::context::Context;
 use super::problem::Problem;
-use super::{Rest, consistency, error_codes, rights};
+use super::{AppState, consistency, error_codes, rights};
 use crate::auth::{ApiKeyToken, Identity, KeyScope, TokenError, TokenHash};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::raft::{OperatorAuth, OperatorCaller, OperatorRole, bearer_token};
@@ -27,10 +27,10 @@ pub struct Caller(pub Identity);
 
 impl Caller {
     /// The caller of a purchase, which takes no route.
-    pub async fn authenticate(rest: &Rest, headers: &HeaderMap, context: &Context) -> Result<Self, Problem> {
-        let identity = match known_identity(rest, context) {
+    pub async fn authenticate(state: &AppState, headers: &HeaderMap, context: &Context) -> Result<Self, Problem> {
+        let identity = match known_identity(state, context) {
             Some(identity) => identity,
-            None => identify(rest, bearer(headers)?).await?,
+            None => identify(state, bearer(headers)?).await?,
         };
         rights::ensure_purchase(&identity)?;
         Ok(Caller(identity))
@@ -38,10 +38,10 @@ impl Caller {
 
     /// Rejects with 403 `sign_in_again` unless the caller has signed in within the last hour. Refreshing a session does
     /// not count.
-    pub async fn ensure_recent(&self, rest: &Rest) -> Result<(), Problem> {
+    pub async fn ensure_recent(&self, state: &AppState) -> Result<(), Problem> {
         let session_id = self.0.session_id;
-        let session = consistency::read_existing(rest, |view| accounts::session(view, session_id)).await?;
-        match session.is_some_and(|session| rest.now().since_ms(session.opened_at) < RECENT_MS) {
+        let session = consistency::read_existing(state, |view| accounts::session(view, session_id)).await?;
+        match session.is_some_and(|session| state.now().since_ms(session.opened_at) < RECENT_MS) {
             true => Ok(()),
             false => Err(Problem::new(&error_codes::SIGN_IN_AGAIN, text("detail-sign-in-again"))),
         }
@@ -58,19 +58,19 @@ pub struct Seller(pub AccountId);
 /// An operator: an account with that role, or a user of the node's own operator token.
 pub struct Operator(pub OperatorIdentity);
 
-impl FromRequestParts<Rest> for Caller {
+impl FromRequestParts<AppState> for Caller {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, rest: &Rest) -> Result<Self, Problem> {
-        identify_request(rest, parts).await.map(Caller)
+    async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Problem> {
+        identify_request(state, parts).await.map(Caller)
     }
 }
 
-impl FromRequestParts<Rest> for Seller {
+impl FromRequestParts<AppState> for Seller {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, rest: &Rest) -> Result<Self, Problem> {
-        let identity = identify_request(rest, parts).await?;
+    async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Problem> {
+        let identity = identify_request(state, parts).await?;
         match identity.role {
             Role::Creator => Ok(Seller(identity.account_id)),
             Role::Buyer | Role::Operator => Err(Problem::new(&error_codes::FORBIDDEN, text("detail-creators-only"))),
@@ -78,15 +78,15 @@ impl FromRequestParts<Rest> for Seller {
     }
 }
 
-impl FromRequestParts<Rest> for Operator {
+impl FromRequestParts<AppState> for Operator {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, rest: &Rest) -> Result<Self, Problem> {
+    async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Problem> {
         let token = bearer(&parts.headers)?;
-        if rest.is_operator_token(token) {
+        if state.is_operator_token(token) {
             return Ok(Operator(OperatorIdentity::token()));
         }
-        let Identity { account_id, role, .. } = identify_request(rest, parts).await?;
+        let Identity { account_id, role, .. } = identify_request(state, parts).await?;
         match role {
             Role::Operator => Ok(Operator(OperatorIdentity::account(account_id))),
             Role::Buyer | Role::Creator => {
@@ -105,48 +105,48 @@ pub fn bearer(headers: &HeaderMap) -> Result<&str, Problem> {
 }
 
 /// The caller that was found when the request arrived, unless the session was closed meanwhile.
-fn known_identity(rest: &Rest, context: &Context) -> Option<Identity> {
-    let caller = context.caller.filter(|caller| rest.auth.holds(caller, context.arrived_at))?;
+fn known_identity(state: &AppState, context: &Context) -> Option<Identity> {
+    let caller = context.caller.filter(|caller| state.auth.holds(caller, context.arrived_at))?;
     Some(caller.identity)
 }
 
 /// The identity of a request, if it may use its route.
-async fn identify_request(rest: &Rest, parts: &Parts) -> Result<Identity, Problem> {
-    let identity = match parts.extensions.get::<Context>().and_then(|context| known_identity(rest, context)) {
+async fn identify_request(state: &AppState, parts: &Parts) -> Result<Identity, Problem> {
+    let identity = match parts.extensions.get::<Context>().and_then(|context| known_identity(state, context)) {
         Some(identity) => identity,
-        None => identify(rest, bearer(&parts.headers)?).await?,
+        None => identify(state, bearer(&parts.headers)?).await?,
     };
     rights::ensure(&identity, &parts.method, parts.extensions.get())?;
     Ok(identity)
 }
 
 /// The identity of a token, from the cache or after verification.
-pub async fn identify(rest: &Rest, token: &str) -> Result<Identity, Problem> {
-    let (hash, now) = (TokenHash::of(token), rest.now());
-    match rest.auth.cached_identity(&hash, now) {
+pub async fn identify(state: &AppState, token: &str) -> Result<Identity, Problem> {
+    let (hash, now) = (TokenHash::of(token), state.now());
+    match state.auth.cached_identity(&hash, now) {
         Some(identity) => Ok(identity),
-        None => verify(rest, token, hash, now).await,
+        None => verify(state, token, hash, now).await,
     }
 }
 
 /// Verifies the signature and that the session is active. A lagging node may not know the key or session yet, so it
 /// catches up before it rejects a token.
-async fn verify(rest: &Rest, token: &str, hash: TokenHash, now: Timestamp) -> Result<Identity, Problem> {
+async fn verify(state: &AppState, token: &str, hash: TokenHash, now: Timestamp) -> Result<Identity, Problem> {
     if token.starts_with(ApiKeyToken::PREFIX) {
-        return verify_key(rest, token, hash, now).await;
+        return verify_key(state, token, hash, now).await;
     }
-    let mut verified = rest.auth.verify(token, now);
+    let mut verified = state.auth.verify(token, now);
     if verified == Err(TokenError::UnknownKey) {
-        load_keys(rest)?;
-        verified = rest.auth.verify(token, now);
+        load_keys(state)?;
+        verified = state.auth.verify(token, now);
     }
     if verified == Err(TokenError::UnknownKey) {
         // The token may be signed with a key that this node has not applied yet. Catching up once is enough, because
         // the signing node had applied the key. Invalid key ids cost no more than a linearizable read, and concurrent
         // ones share a round trip.
-        rest.backend.linearizable().await?;
-        load_keys(rest)?;
-        verified = rest.auth.verify(token, now);
+        state.backend.linearizable().await?;
+        load_keys(state)?;
+        verified = state.auth.verify(token, now);
     }
     let (identity, ticket) = verified.map_err(|bad| {
         Problem::unauthenticated(match bad {
@@ -154,8 +154,8 @@ async fn verify(rest: &Rest, token: &str, hash: TokenHash, now: Timestamp) -> Re
             TokenError::Expired => text("detail-token-expired"),
         })
     })?;
-    if is_session_valid(rest, &identity).await? {
-        rest.auth.cache_identity(hash, identity, ticket);
+    if is_session_valid(state, &identity).await? {
+        state.auth.cache_identity(hash, identity, ticket);
         return Ok(identity);
     }
     Err(Problem::unauthenticated(text("detail-session-ended")))
@@ -163,29 +163,29 @@ async fn verify(rest: &Rest, token: &str, hash: TokenHash, now: Timestamp) -> Re
 
 /// Verifies an API key by its row. A node does that once in the lifetime of an access token, so it can afford to ask the
 /// leader, and a key that was revoked on another node is refused here.
-async fn verify_key(rest: &Rest, sent: &str, hash: TokenHash, now: Timestamp) -> Result<Identity, Problem> {
+async fn verify_key(state: &AppState, sent: &str, hash: TokenHash, now: Timestamp) -> Result<Identity, Problem> {
     let refused = || Problem::unauthenticated(text("detail-bad-key"));
     let token = ApiKeyToken::parse(sent).ok_or_else(refused)?;
     let (account_id, key_id) = (token.account_id, token.key_id);
     // The row has the rest of it.
     let unread = Identity { account_id, session_id: key_id.session(), role: Role::Buyer, expires_at: now, key: None };
-    let ticket = rest.auth.ticket(account_id, unread.session_id);
-    rest.backend.linearizable().await?;
-    let known = read_state(&*rest.backend, |view| accounts::api_key(view, account_id, key_id))?.value;
+    let ticket = state.auth.ticket(account_id, unread.session_id);
+    state.backend.linearizable().await?;
+    let known = read_state(&*state.backend, |view| accounts::api_key(view, account_id, key_id))?.value;
     let (key, account) = known
         .filter(|(key, _)| key.expires_at > now && bool::from(key.secret_hash[..].ct_eq(&token.digest()[..])))
         .ok_or_else(refused)?;
     if key.last_used_at.is_none_or(|at| now.since_ms(at) >= USE_INTERVAL_MS) {
-        record_use(rest, account_id, key_id);
+        record_use(state, account_id, key_id);
     }
     let identity = Identity {
         role: role_of_key(account.role),
         // No longer than a token: for that long the state machine refuses what disabled accounts send.
-        expires_at: key.expires_at.min(now.after_ms(rest.auth.options.access_ms)),
+        expires_at: key.expires_at.min(now.after_ms(state.auth.options.access_ms)),
         key: Some(KeyScope { rights: key.rights, per_minute: key.per_minute, creator_id: key.creator_id }),
         ..unread
     };
-    rest.auth.cache_identity(hash, identity, ticket);
+    state.auth.cache_identity(hash, identity, ticket);
     Ok(identity)
 }
 
@@ -196,11 +196,11 @@ fn role_of_key(owner: Role) -> Role {
 }
 
 /// Records in the state that a key is used. The request does not wait for it.
-fn record_use(rest: &Rest, account_id: AccountId, key_id: ApiKeyId) {
-    let rest = rest.clone();
+fn record_use(state: &AppState, account_id: AccountId, key_id: ApiKeyId) {
+    let state = state.clone();
     tokio::spawn(async move {
         let command = accounts::Command::UseApiKey(UseApiKey { account_id, key_id });
-        let proposed = rest.backend.proposer().propose_traced(Request::new("use-api-key", command), None).await;
+        let proposed = state.backend.proposer().propose_traced(Request::new("use-api-key", command), None).await;
         if let Err(unanswered) = proposed {
             tracing::debug!(%unanswered, "the use of an API key was not recorded");
         }
@@ -209,17 +209,17 @@ fn record_use(rest: &Rest, account_id: AccountId, key_id: ApiKeyId) {
 
 /// Whether the session is open, or the API key exists, and the account still has the same role. A node that does not know
 /// it may lag, and asks the leader.
-pub async fn is_session_valid(rest: &Rest, identity: &Identity) -> Result<bool, Problem> {
-    if is_session_known(rest, identity)? {
+pub async fn is_session_valid(state: &AppState, identity: &Identity) -> Result<bool, Problem> {
+    if is_session_known(state, identity)? {
         return Ok(true);
     }
-    rest.backend.linearizable().await?;
-    is_session_known(rest, identity)
+    state.backend.linearizable().await?;
+    is_session_known(state, identity)
 }
 
-fn is_session_known(rest: &Rest, identity: &Identity) -> Result<bool, Problem> {
+fn is_session_known(state: &AppState, identity: &Identity) -> Result<bool, Problem> {
     let Identity { account_id, session_id, role, key, .. } = *identity;
-    let owner = read_state(&*rest.backend, |view| match key {
+    let owner = read_state(&*state.backend, |view| match key {
         None => Ok(accounts::active_session(view, session_id)?.map(|(_, account)| (account.id, account.role))),
         Some(_) => {
             let key_id = ApiKeyId::from_bytes(session_id.bytes());
@@ -231,13 +231,13 @@ fn is_session_known(rest: &Rest, identity: &Identity) -> Result<bool, Problem> {
 }
 
 /// Reloads the signing keys from this node's state.
-pub fn load_keys(rest: &Rest) -> Result<(), Problem> {
-    rest.backend.read_state(&mut |view, _| rest.auth.load_keys(view).map(drop))?;
+pub fn load_keys(state: &AppState) -> Result<(), Problem> {
+    state.backend.read_state(&mut |view, _| state.auth.load_keys(view).map(drop))?;
     Ok(())
 }
 
 #[tonic::async_trait]
-impl OperatorAuth for Rest {
+impl OperatorAuth for AppState {
     async fn authenticate(&self, token: &str) -> Result<OperatorCaller, Status> {
         let caller = |operator| Ok(OperatorCaller { operator, role: OperatorRole::Operator });
         if self.is_operator_token(token) {

@@ -12,7 +12,7 @@ use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::notifications as shape;
 use livedrop_texts::text;
 
-use super::Rest;
+use super::AppState;
 use super::body::Json;
 use super::consistency;
 use super::context::Context;
@@ -34,12 +34,16 @@ use livedrop_workers::event_schema;
     (status = 200, description = "A page.", body = rest::List<shape::Notification>),
     Problems,
 ))]
-pub async fn list(State(rest): State<Rest>, caller: Caller, paged: Paged<InboxCursor>) -> Result<ApiResponse, Problem> {
+pub async fn list(
+    State(state): State<AppState>,
+    caller: Caller,
+    paged: Paged<InboxCursor>,
+) -> Result<ApiResponse, Problem> {
     let before = paged.request.after.as_ref().map(|InboxCursor(position)| *position);
     let begin = |view: &dyn View| InboxQuery::new(view, caller.account_id(), before, paged.request.limit);
-    let mut read = paged.read(&rest, begin).await?;
+    let mut read = paged.read(&state, begin).await?;
     let notifications::Page { notifications, read_through, next } = loop {
-        if let Some(page) = read_state(&*rest.backend, |view| read.value.step(view))?.value {
+        if let Some(page) = read_state(&*state.backend, |view| read.value.step(view))?.value {
             break page;
         }
         // Lets other tasks, such as applying, run between two reads.
@@ -59,7 +63,7 @@ pub async fn list(State(rest): State<Rest>, caller: Caller, paged: Paged<InboxCu
     Problems,
 ))]
 pub async fn mark_read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<shape::MarkRead>,
@@ -67,7 +71,7 @@ pub async fn mark_read(
     let through = event_schema::parse_id(&body.through)
         .ok_or_else(|| Problem::field("/through", text("field-notification-id")))?;
     let command = notifications::MarkRead { account_id: caller.account_id(), through };
-    let (_, index) = change_inbox(&rest, &context, Command::MarkRead(command)).await?;
+    let (_, index) = change_inbox(&state, &context, Command::MarkRead(command)).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -76,9 +80,13 @@ pub async fn mark_read(
     (status = 200, description = "The preferences.", body = shape::Preferences),
     Problems,
 ))]
-pub async fn preferences(State(rest): State<Rest>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
+pub async fn preferences(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| notifications::inbox(view, caller.account_id());
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&preferences_of(&read.value)).at(read.index))
 }
 
@@ -92,7 +100,7 @@ pub async fn preferences(State(rest): State<Rest>, caller: Caller, headers: Head
     Problems,
 ))]
 pub async fn set_preferences(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<shape::Preferences>,
@@ -118,15 +126,15 @@ pub async fn set_preferences(
     disabled_kinds.sort();
     disabled_kinds.dedup();
     if disabled_kinds.iter().any(|kind| *kind >= Kind::DropDelayed) {
-        rest.require_version(3)?;
+        state.require_version(3)?;
     }
     let command = notifications::SetPreferences { account_id: caller.account_id(), muted, disabled_kinds };
-    let (inbox, index) = change_inbox(&rest, &context, Command::SetPreferences(command)).await?;
+    let (inbox, index) = change_inbox(&state, &context, Command::SetPreferences(command)).await?;
     Ok(ApiResponse::ok(&preferences_of(&inbox)).at(index))
 }
 
-async fn change_inbox(rest: &Rest, context: &Context, command: Command) -> Result<(Inbox, u64), Problem> {
-    match rest.propose(&context.request_id, command).await? {
+async fn change_inbox(state: &AppState, context: &Context, command: Command) -> Result<(Inbox, u64), Problem> {
+    match state.propose(&context.request_id, command).await? {
         (Reply::Notifications(notifications::Reply::Changed(inbox)), index) => Ok((inbox, index)),
         (other, _) => Err(Problem::unexpected(&other)),
     }

@@ -31,7 +31,7 @@ use super::openapi::Problems;
 use super::problem::{Problem, input_detail, language_of, list_of, requested_language};
 use super::response::ApiResponse;
 use super::validation::{ERRORS_MAX, Validator};
-use super::{Rest, error_codes, ids};
+use super::{AppState, error_codes, ids};
 use crate::auth::Overloaded;
 use livedrop_consensus::backend::read_state;
 use livedrop_workers::mail::links;
@@ -49,13 +49,13 @@ const KEEP_DAYS: u32 = 14;
     Problems,
 ))]
 pub async fn counts(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let get = |view: &dyn View| messaging::invitation_counts(view, creator_id);
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let messaging::InvitationCounts { asked, accepted, declined } = read.value;
     Ok(ApiResponse::ok(&shape::InvitationCounts { asked, accepted, declined }).at(read.index))
 }
@@ -72,21 +72,25 @@ pub async fn counts(
     Problems,
 ))]
 pub async fn invite(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    rest.ensure_mail()?;
+    state.require_version(3)?;
+    state.ensure_mail()?;
     let (mut summary, addresses) = requested_language(&headers).within(|| read_people(&headers, &context))?;
-    let strangers = find_strangers(&rest, creator_id, &addresses).await?;
+    let strangers = find_strangers(&state, creator_id, &addresses).await?;
     summary.known += (addresses.len() - strangers.len()) as u32;
-    let mut index = rest.backend.applied();
+    let mut index = state.backend.applied();
     for (part, strangers) in strangers.chunks(COMMAND_PEOPLE).enumerate() {
         let failed = |problem: Problem| if part == 0 { problem } else { problem.after_change() };
-        let people = new_invitations(&rest, strangers).await.map_err(failed)?;
-        match rest.propose(&context.request_id, Command::Invite(Invite { creator_id, people })).await.map_err(failed)? {
+        let people = new_invitations(&state, strangers).await.map_err(failed)?;
+        match state
+            .propose(&context.request_id, Command::Invite(Invite { creator_id, people }))
+            .await
+            .map_err(failed)?
+        {
             (Reply::Messaging(messaging::Reply::Invited { added, known }), applied) => {
                 summary.invited += added;
                 summary.known += known;
@@ -105,11 +109,11 @@ pub async fn invite(
     (status = 404, description = "`not_found`: it was answered, or has ended.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn read(State(rest): State<Rest>, Path(id): Path<String>) -> Result<ApiResponse, Problem> {
-    let (id, invitation) = load(&rest, &id).await?;
-    let email = address_of(&rest, id, &invitation).await?;
+pub async fn read(State(state): State<AppState>, Path(id): Path<String>) -> Result<ApiResponse, Problem> {
+    let (id, invitation) = load(&state, &id).await?;
+    let email = address_of(&state, id, &invitation).await?;
     let get = |view: &dyn View| Ok((accounts::get(view, invitation.creator_id)?, find_account(view, &email)?));
-    let read = read_state(&*rest.backend, get)?;
+    let read = read_state(&*state.backend, get)?;
     let (creator, account) = read.value;
     let creator = creator.filter(|creator| creator.disabled_at.is_none()).ok_or_else(ended)?;
     let response = shape::Invitation {
@@ -135,31 +139,31 @@ pub async fn read(State(rest): State<Rest>, Path(id): Path<String>) -> Result<Ap
     Problems,
 ))]
 pub async fn answer(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(id): Path<String>,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<shape::AnswerInvitation>,
 ) -> Result<ApiResponse, Problem> {
-    let (id, invitation) = load(&rest, &id).await?;
+    let (id, invitation) = load(&state, &id).await?;
     let accept = match body.accept {
         true => {
-            let follower = new_follower(&rest, id, &invitation, body.display_name.unwrap_or_default()).await?;
+            let follower = new_follower(&state, id, &invitation, body.display_name.unwrap_or_default()).await?;
             let language = headers.get(header::ACCEPT_LANGUAGE).map(|accepted| language_of(accepted).code().to_owned());
             Some(NewFollower { language, ..follower })
         }
         false => None,
     };
     let command = Command::AnswerInvitation(AnswerInvitation { id, accept });
-    let (account_id, index) = match rest.propose(&context.request_id, command).await? {
+    let (account_id, index) = match state.propose(&context.request_id, command).await? {
         (Reply::Messaging(messaging::Reply::Answered { account_id }), index) => (account_id, index),
         (other, _) => return Err(Problem::unexpected(&other)),
     };
     if let Some(id) = account_id
-        && !consistency::read_own_change(&rest, index, |view| accounts::is_email_verified(view, id)).await?.value
+        && !consistency::read_own_change(&state, index, |view| accounts::is_email_verified(view, id)).await?.value
     {
         // A stranger may have opened the account. The page behind this link shows whose it is.
-        propose_mail(&rest, &context, id, Kind::VerifyEmail, None).await.map_err(Problem::after_change)?;
+        propose_mail(&state, &context, id, Kind::VerifyEmail, None).await.map_err(Problem::after_change)?;
     }
     Ok(ApiResponse::no_content().at(index))
 }
@@ -213,21 +217,21 @@ struct Stranger<'a> {
 /// The people of a list who can be asked, each once. An error if they are more than the creator may still invite:
 /// either all are asked, or none.
 async fn find_strangers<'a>(
-    rest: &Rest,
+    state: &AppState,
     creator_id: AccountId,
     addresses: &'a [String],
 ) -> Result<Vec<Stranger<'a>>, Problem> {
     // The same list may have been sent to another node a moment ago.
-    rest.backend.linearizable().await?;
+    state.backend.linearizable().await?;
     let (mut strangers, mut ids) = (Vec::new(), HashSet::new());
     for addresses in addresses.chunks(COMMAND_PEOPLE) {
-        let found = read_state(&*rest.backend, |view| strangers_among(view, creator_id, addresses))?.value;
+        let found = read_state(&*state.backend, |view| strangers_among(view, creator_id, addresses))?.value;
         // The leader adds the keys when all nodes have been upgraded, so they are there in a moment.
         strangers.extend(found.ok_or(Overloaded)?.into_iter().filter(|stranger| ids.insert(stranger.id)));
         // A long list does not keep other requests waiting.
         tokio::task::yield_now().await;
     }
-    let counts = read_state(&*rest.backend, |view| messaging::invitation_counts(view, creator_id))?.value;
+    let counts = read_state(&*state.backend, |view| messaging::invitation_counts(view, creator_id))?.value;
     let left = INVITATIONS_MAX.saturating_sub(counts.asked);
     match strangers.len() as u64 <= left {
         true => Ok(strangers),
@@ -257,50 +261,50 @@ fn strangers_among<'a>(
     Ok(Some(strangers))
 }
 
-async fn new_invitations(rest: &Rest, strangers: &[Stranger<'_>]) -> Result<Vec<NewInvitation>, Problem> {
-    let (now, mut people) = (rest.now(), Vec::with_capacity(strangers.len()));
+async fn new_invitations(state: &AppState, strangers: &[Stranger<'_>]) -> Result<Vec<NewInvitation>, Problem> {
+    let (now, mut people) = (state.now(), Vec::with_capacity(strangers.len()));
     for Stranger { address, id, anyone } in strangers {
         people.push(NewInvitation {
             id: *id,
             anyone: *anyone,
             mail_id: ids::mail(now),
-            address: rest.address_keys.seal(id.bytes(), now.day() + KEEP_DAYS, address.as_bytes()).await?,
+            address: state.address_keys.seal(id.bytes(), now.day() + KEEP_DAYS, address.as_bytes()).await?,
         });
     }
     Ok(people)
 }
 
-async fn load(rest: &Rest, id: &str) -> Result<(InvitationId, Invitation), Problem> {
-    rest.require_version(3)?;
+async fn load(state: &AppState, id: &str) -> Result<(InvitationId, Invitation), Problem> {
+    state.require_version(3)?;
     let id: InvitationId = id.parse().map_err(|_| ended())?;
-    rest.backend.linearizable().await?;
-    let invitation = read_state(&*rest.backend, |view| messaging::invitation(view, id))?.value;
+    state.backend.linearizable().await?;
+    let invitation = read_state(&*state.backend, |view| messaging::invitation(view, id))?.value;
     Ok((id, invitation.ok_or_else(ended)?))
 }
 
 /// The address of an open invitation, while its key exists.
-async fn address_of(rest: &Rest, id: InvitationId, invitation: &Invitation) -> Result<String, Problem> {
+async fn address_of(state: &AppState, id: InvitationId, invitation: &Invitation) -> Result<String, Problem> {
     if invitation.status != InvitationStatus::Open {
         return Err(ended());
     }
-    let address = rest.address_keys.unseal(id.bytes(), &invitation.address).await?;
+    let address = state.address_keys.unseal(id.bytes(), &invitation.address).await?;
     address.and_then(|plain| String::from_utf8(plain).ok()).ok_or_else(ended)
 }
 
 /// The account that accepts an invitation, or a new one.
 async fn new_follower(
-    rest: &Rest,
+    state: &AppState,
     id: InvitationId,
     invitation: &Invitation,
     display_name: String,
 ) -> Result<NewFollower, Problem> {
-    let account_id = ids::account(rest.now());
+    let account_id = ids::account(state.now());
     if invitation.status != InvitationStatus::Open {
         // The address is gone. The state machine compares the answers and needs no more.
         return Ok(NewFollower { account_id, email: String::new(), display_name: String::new(), language: None });
     }
-    let email = address_of(rest, id, invitation).await?;
-    if let Some(account) = read_state(&*rest.backend, |view| find_account(view, &email))?.value {
+    let email = address_of(state, id, invitation).await?;
+    if let Some(account) = read_state(&*state.backend, |view| find_account(view, &email))?.value {
         let Account { id: account_id, email, display_name, .. } = account;
         return Ok(NewFollower { account_id, email, display_name, language: None });
     }

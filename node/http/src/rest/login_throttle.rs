@@ -8,7 +8,7 @@ use livedrop_proto::input;
 use livedrop_texts::{Text, text};
 use tokio::runtime::Handle;
 
-use super::Rest;
+use super::AppState;
 use super::error_codes;
 use super::problem::Problem;
 use super::rate_limit::address_key;
@@ -23,7 +23,7 @@ pub struct LoginAttempt {
     waits: bool,
 }
 
-impl Rest {
+impl AppState {
     /// Starts a password check for an e-mail address, whether or not an account has it.
     ///
     /// Rejects with 429 `too_many_requests` while the account or the address has to wait.
@@ -34,7 +34,7 @@ impl Rest {
     /// Starts a check of a code of an authenticator app. It counts under a name that no typed address has: ids of
     /// creators are public, and anybody could make them wait.
     ///
-    /// Rejects as [`begin_login_attempt`](Rest::begin_login_attempt).
+    /// Rejects as [`begin_login_attempt`](AppState::begin_login_attempt).
     pub(super) async fn begin_second_step(&self, id: AccountId, client: IpAddr) -> Result<LoginAttempt, Problem> {
         self.begin_attempt(u128::from_be_bytes(id.bytes()), client).await.map_err(sign_in_held_back)
     }
@@ -42,7 +42,7 @@ impl Rest {
     /// Starts a check of the access code of a drop. Guesses are counted for each drop: otherwise the right code of one,
     /// which may be the caller's own, would forgive those at another.
     ///
-    /// Rejects as [`begin_login_attempt`](Rest::begin_login_attempt).
+    /// Rejects as [`begin_login_attempt`](AppState::begin_login_attempt).
     pub(super) async fn begin_unlocking(
         &self,
         drop: DropId,

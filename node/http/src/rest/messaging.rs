@@ -33,7 +33,7 @@ use super::second_factor::{FirstStep, with_ticket};
 use super::sessions::{device_name, session_shape};
 use super::validation::Validator;
 use super::webhooks::address_detail;
-use super::{Rest, error_codes, ids};
+use super::{AppState, error_codes, ids};
 use crate::auth::{PASSWORD_LENGTH, RefreshToken};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::format;
@@ -48,13 +48,13 @@ use livedrop_workers::webhooks::address::Address;
     Problems,
 ))]
 pub async fn request_verification(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    rest.ensure_mail()?;
-    propose_mail(&rest, &context, caller.account_id(), Kind::VerifyEmail, None).await
+    state.require_version(3)?;
+    state.ensure_mail()?;
+    propose_mail(&state, &context, caller.account_id(), Kind::VerifyEmail, None).await
 }
 
 /// Read which account the link in a mail confirms.
@@ -66,8 +66,11 @@ pub async fn request_verification(
     (status = 404, description = "`not_found`: the link has ended.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn read_verification(State(rest): State<Rest>, Path(token): Path<String>) -> Result<ApiResponse, Problem> {
-    let account = open_link(&rest, Purpose::VerifyEmail, &token).await?;
+pub async fn read_verification(
+    State(state): State<AppState>,
+    Path(token): Path<String>,
+) -> Result<ApiResponse, Problem> {
+    let account = open_link(&state, Purpose::VerifyEmail, &token).await?;
     Ok(ApiResponse::ok(&account_shape(&account)))
 }
 
@@ -82,11 +85,11 @@ pub async fn read_verification(State(rest): State<Rest>, Path(token): Path<Strin
     Problems,
 ))]
 pub async fn disown(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    let account = open_link(&rest, Purpose::VerifyEmail, &token).await?;
+    let account = open_link(&state, Purpose::VerifyEmail, &token).await?;
     // An old backup can make this link, so it must not lock out an owner who is known.
     if account.email_verified_at.is_some() {
         return Err(link_ended());
@@ -99,8 +102,8 @@ pub async fn disown(
         password_check: None,
         by_mail: Some(true),
     });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
-    rest.auth.invalidate_account(account.id);
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    state.auth.invalidate_account(account.id);
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -112,12 +115,12 @@ pub async fn disown(
     Problems,
 ))]
 pub async fn verify_email(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    let owner = open_link(&rest, Purpose::VerifyEmail, &token).await?;
-    let index = confirm_email(&rest, &context, owner.id).await?;
+    let owner = open_link(&state, Purpose::VerifyEmail, &token).await?;
+    let index = confirm_email(&state, &context, owner.id).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -131,11 +134,11 @@ pub async fn verify_email(
     Problems,
 ))]
 pub async fn request_password_reset(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     context: Context,
     Json(body): Json<shape::MailRequest>,
 ) -> Result<ApiResponse, Problem> {
-    request_mail(&rest, &context, &body.email, Kind::ResetPassword).await
+    request_mail(&state, &context, &body.email, Kind::ResetPassword).await
 }
 
 /// Set a new password by the link in a mail.
@@ -150,7 +153,7 @@ pub async fn request_password_reset(
     Problems,
 ))]
 pub async fn reset_password(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
     Json(body): Json<shape::NewPassword>,
@@ -158,9 +161,9 @@ pub async fn reset_password(
     let mut validator = Validator::default();
     validator.length(&body.new_password, PASSWORD_LENGTH, "/new_password");
     validator.finish()?;
-    let owner = open_link(&rest, Purpose::ResetPassword, &token).await?;
+    let owner = open_link(&state, Purpose::ResetPassword, &token).await?;
     let (wait_limit, name) = (context.wait_limit(), &owner.display_name);
-    let password_hash = hash_password(&rest, wait_limit, body.new_password, &owner.email, name).await?;
+    let password_hash = hash_password(&state, wait_limit, body.new_password, &owner.email, name).await?;
     let command = accounts::Command::ChangePassword(ChangePassword {
         account_id: owner.id,
         password_hash,
@@ -168,14 +171,14 @@ pub async fn reset_password(
         password_check: Some(PasswordCheck { session_epoch: owner.session_epoch }),
         by_mail: Some(true),
     });
-    let changed = rest.propose(&context.request_id, command).await;
+    let changed = state.propose(&context.request_id, command).await;
     let (_, index) = changed.map_err(|problem| match *problem.code() == error_codes::ACCOUNT_CHANGED {
         true => link_ended(),
         false => problem,
     })?;
-    rest.auth.invalidate_account(owner.id);
+    state.auth.invalidate_account(owner.id);
     // Earlier failures say nothing about the new password, and its owner should not have to wait.
-    rest.reset_login_failures(&owner.email).await;
+    state.reset_login_failures(&owner.email).await;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -189,11 +192,11 @@ pub async fn reset_password(
     Problems,
 ))]
 pub async fn request_sign_in_code(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     context: Context,
     Json(body): Json<shape::MailRequest>,
 ) -> Result<ApiResponse, Problem> {
-    request_mail(&rest, &context, &body.email, Kind::SignInCode).await
+    request_mail(&state, &context, &body.email, Kind::SignInCode).await
 }
 
 /// Sign in by the code in a mail.
@@ -211,16 +214,16 @@ pub async fn request_sign_in_code(
     Problems,
 ))]
 pub async fn sign_in_by_code(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<shape::SignInByCode>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let code = parse_code(&body.code).ok_or_else(|| Problem::field("/code", text("field-mailed-code")))?;
-    let mut attempt = rest.begin_login_attempt(&body.email, context.client).await?;
+    let mut attempt = state.begin_login_attempt(&body.email, context.client).await?;
     attempt.check_begins();
-    match create_session(&rest, &context, &headers, &body.email, code).await {
+    match create_session(&state, &context, &headers, &body.email, code).await {
         Ok(Some(response)) => {
             attempt.succeeded().await;
             Ok(response)
@@ -241,10 +244,14 @@ pub async fn sign_in_by_code(
     (status = 200, description = "What is sent.", body = shape::Channels),
     Problems,
 ))]
-pub async fn channels(State(rest): State<Rest>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+pub async fn channels(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
     let get = |view: &dyn View| messaging::channels(view, caller.account_id());
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&channels_shape(&read.value)).at(read.index))
 }
 
@@ -257,18 +264,18 @@ pub async fn channels(State(rest): State<Rest>, caller: Caller, headers: HeaderM
     Problems,
 ))]
 pub async fn set_channels(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<shape::Channels>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let mut validator = Validator::default();
     let mail_off = switched_off(&mut validator, Channel::Mail, &body.mail, "/mail");
     let push_off = switched_off(&mut validator, Channel::Push, &body.push, "/push");
     validator.finish()?;
     let command = SetChannels { account_id: caller.account_id(), mail_off, push_off };
-    match rest.propose(&context.request_id, Command::SetChannels(command)).await? {
+    match state.propose(&context.request_id, Command::SetChannels(command)).await? {
         (Reply::Messaging(messaging::Reply::Changed(channels)), index) => {
             Ok(ApiResponse::ok(&channels_shape(&channels)).at(index))
         }
@@ -286,15 +293,15 @@ pub async fn set_channels(
     Problems,
 ))]
 pub async fn unsubscribe(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    let account_id = open_link(&rest, Purpose::Unsubscribe, &token).await?.id;
-    let channels = read_state(&*rest.backend, |view| messaging::channels(view, account_id))?.value;
+    let account_id = open_link(&state, Purpose::Unsubscribe, &token).await?.id;
+    let channels = read_state(&*state.backend, |view| messaging::channels(view, account_id))?.value;
     let mail_off = channels.mail_off | bit(Kind::Opening) | bit(Kind::Reminder) | bit(Kind::Draw);
     let command = SetChannels { account_id, mail_off, push_off: channels.push_off };
-    let (_, index) = rest.propose(&context.request_id, Command::SetChannels(command)).await?;
+    let (_, index) = state.propose(&context.request_id, Command::SetChannels(command)).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -306,8 +313,8 @@ pub async fn unsubscribe(
     (status = 404, description = "`not_found`: there is none yet.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn push_key(State(rest): State<Rest>) -> Result<ApiResponse, Problem> {
-    let keys = read_state(&*rest.backend, messaging::keys)?;
+pub async fn push_key(State(state): State<AppState>) -> Result<ApiResponse, Problem> {
+    let keys = read_state(&*state.backend, messaging::keys)?;
     let key = keys.value.as_ref().map(push::public_key).ok_or_else(|| Problem::not_found("key").at(keys.index))?;
     Ok(ApiResponse::ok(&shape::PushKey { key }).at(keys.index))
 }
@@ -321,18 +328,18 @@ pub async fn push_key(State(rest): State<Rest>) -> Result<ApiResponse, Problem> 
     Problems,
 ))]
 pub async fn add_device(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<shape::PushSubscription>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let shape::PushSubscription { endpoint, keys, .. } = body;
     let mut validator = Validator::default();
     let is_short = endpoint.len() <= ENDPOINT_MAX;
     validator.ensure(is_short, "/endpoint", text("field-bytes").with("most", ENDPOINT_MAX));
     // Every node sends requests there, as to a webhook endpoint.
-    if let Err(refusal) = Address::parse(&endpoint, rest.private_webhooks) {
+    if let Err(refusal) = Address::parse(&endpoint, state.private_webhooks) {
         validator.ensure(false, "/endpoint", address_detail(refusal));
     }
     // An uncompressed point of P-256 begins with 4.
@@ -341,7 +348,7 @@ pub async fn add_device(
     validator.finish()?;
     let (p256dh, auth) = keys.expect("invalid keys were rejected");
     let command = AddDevice { account_id: caller.account_id(), endpoint, p256dh, auth };
-    let (_, index) = rest.propose(&context.request_id, Command::AddDevice(command)).await?;
+    let (_, index) = state.propose(&context.request_id, Command::AddDevice(command)).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -352,9 +359,13 @@ pub async fn add_device(
     (status = 200, description = "The browsers, oldest first.", body = List<shape::PushDevice>),
     Problems,
 ))]
-pub async fn devices(State(rest): State<Rest>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
+pub async fn devices(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| Ok(messaging::channels(view, caller.account_id())?.devices);
-    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let shown = |messaging::Device { endpoint, added_at, .. }| {
         let added_at = format::time(added_at);
         shape::PushDevice { endpoint, added_at }
@@ -369,13 +380,13 @@ pub async fn devices(State(rest): State<Rest>, caller: Caller, headers: HeaderMa
     Problems,
 ))]
 pub async fn remove_devices(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let command = Command::RemoveDevices(RemoveDevices { account_id: caller.account_id() });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
+    let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -385,14 +396,14 @@ pub async fn remove_devices(
     Problems,
 ))]
 pub async fn test_devices(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let get = |view: &dyn View| Ok((messaging::keys(view)?, messaging::channels(view, caller.account_id())?.devices));
-    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;
-    let items = match (&rest.push, read.value) {
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
+    let items = match (&state.push, read.value) {
         (Some(push), (Some(keys), devices)) if !devices.is_empty() => push.send_test(&keys, devices).await,
         _ => Vec::new(),
     };
@@ -409,7 +420,7 @@ pub async fn test_devices(
     Problems,
 ))]
 pub async fn alerts(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     headers: HeaderMap,
@@ -435,7 +446,7 @@ pub async fn alerts(
         }
         Ok((drops::get(view, id)?, counts))
     };
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let (drop, items) = read.value;
     ensure_owner(drop, creator_id)?;
     Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }).at(read.index))
@@ -449,44 +460,44 @@ pub async fn alerts(
     (status = 404, description = "`not_found`: this is no demo.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn outbox(State(rest): State<Rest>) -> Result<ApiResponse, Problem> {
-    let mailer = rest.mailer.as_ref().filter(|mailer| mailer.has_outbox());
+pub async fn outbox(State(state): State<AppState>) -> Result<ApiResponse, Problem> {
+    let mailer = state.mailer.as_ref().filter(|mailer| mailer.has_outbox());
     let items = mailer.ok_or_else(|| Problem::not_found("outbox"))?.outbox().await;
     let items = items.map_err(|error| FatalError::new("reading the outbox", error))?;
     Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }))
 }
 
 /// Sends a mail to the account with this address, if there is one.
-async fn request_mail(rest: &Rest, context: &Context, email: &str, kind: Kind) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    rest.ensure_mail()?;
-    rest.count_mail_request(context.client).await?;
-    rest.backend.linearizable().await?;
-    let account = read_state(&*rest.backend, |view| find_account(view, email))?.value;
-    let account_id = account.map_or_else(|| ids::account(rest.now()), |account| account.id);
-    propose_mail(rest, context, account_id, kind, None).await
+async fn request_mail(state: &AppState, context: &Context, email: &str, kind: Kind) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    state.ensure_mail()?;
+    state.count_mail_request(context.client).await?;
+    state.backend.linearizable().await?;
+    let account = read_state(&*state.backend, |view| find_account(view, email))?.value;
+    let account_id = account.map_or_else(|| ids::account(state.now()), |account| account.id);
+    propose_mail(state, context, account_id, kind, None).await
 }
 
 /// Asks for a mail to an account. `email` is the new address that it is about, if it is.
 pub async fn propose_mail(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     account_id: AccountId,
     kind: Kind,
     email: Option<String>,
 ) -> Result<ApiResponse, Problem> {
-    let (mail_id, secret) = (ids::mail(rest.now()), ids::mail_secret());
+    let (mail_id, secret) = (ids::mail(state.now()), ids::mail_secret());
     let command = Command::RequestMail(RequestMail { mail_id, account_id, kind, secret, email });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
+    let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::accepted().at(index))
 }
 
 /// The account that the link in a mail belongs to.
-pub async fn open_link(rest: &Rest, purpose: Purpose, token: &str) -> Result<Account, Problem> {
-    rest.require_version(3)?;
-    rest.backend.linearizable().await?;
-    let now = rest.now();
-    let account = read_state(&*rest.backend, |view| links::open(view, purpose, token, now))?.value;
+pub async fn open_link(state: &AppState, purpose: Purpose, token: &str) -> Result<Account, Problem> {
+    state.require_version(3)?;
+    state.backend.linearizable().await?;
+    let now = state.now();
+    let account = read_state(&*state.backend, |view| links::open(view, purpose, token, now))?.value;
     account.ok_or_else(link_ended)
 }
 
@@ -495,9 +506,9 @@ pub fn link_ended() -> Problem {
 }
 
 /// Marks the address of an account as confirmed, and returns the log index.
-async fn confirm_email(rest: &Rest, context: &Context, account_id: AccountId) -> Result<u64, Problem> {
+async fn confirm_email(state: &AppState, context: &Context, account_id: AccountId) -> Result<u64, Problem> {
     let command = accounts::Command::VerifyEmail(VerifyEmail { account_id });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
+    let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(index)
 }
 
@@ -511,25 +522,25 @@ pub fn parse_code(text: &str) -> Option<u32> {
 
 /// Opens a session if the code is right.
 async fn create_session(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     headers: &HeaderMap,
     email: &str,
     code: u32,
 ) -> Result<Option<ApiResponse>, Problem> {
-    rest.backend.linearizable().await?;
-    let account = read_state(&*rest.backend, |view| find_account(view, email))?.value;
-    let token = RefreshToken::generate(ids::session(rest.now()));
+    state.backend.linearizable().await?;
+    let account = read_state(&*state.backend, |view| find_account(view, email))?.value;
+    let token = RefreshToken::generate(ids::session(state.now()));
     let sign_in = SignIn {
         session_id: token.session_id,
-        account_id: account.as_ref().map_or_else(|| ids::account(rest.now()), |account| account.id),
+        account_id: account.as_ref().map_or_else(|| ids::account(state.now()), |account| account.id),
         refresh_hash: token.digest(),
-        lifetime_ms: rest.auth.options.session_ms,
+        lifetime_ms: state.auth.options.session_ms,
         session_epoch: account.as_ref().and_then(|account| account.session_epoch),
         device: Some(device_name(headers)),
     };
     let command = Command::SignInByCode(messaging::SignInByCode { sign_in, code });
-    let (session, index) = match rest.propose(&context.request_id, command).await {
+    let (session, index) = match state.propose(&context.request_id, command).await {
         Ok((Reply::Messaging(messaging::Reply::SignedIn(session)), index)) => (session, index),
         Ok((Reply::Messaging(messaging::Reply::WrongCode), _)) => return Ok(None),
         Ok((other, _)) => return Err(Problem::unexpected(&other)),
@@ -537,7 +548,7 @@ async fn create_session(
         Err(problem) if *problem.code() == error_codes::UNAUTHENTICATED => return Ok(None),
         Err(problem) => {
             return Err(match &account {
-                Some(account) => with_ticket(rest, context, account, FirstStep::MailedCode, problem).await,
+                Some(account) => with_ticket(state, context, account, FirstStep::MailedCode, problem).await,
                 None => problem,
             });
         }
@@ -546,13 +557,13 @@ async fn create_session(
     let Some(account) = account else { return Ok(None) };
     if account.email_verified_at.is_none() {
         // Its other sessions have ended.
-        rest.auth.invalidate_account(account.id);
+        state.auth.invalidate_account(account.id);
     }
     // The code has confirmed the address. That is not read from the state: if this node lagged, an error would use up
     // the code for nothing.
     let email_verified_at = account.email_verified_at.or(Some(session.opened_at));
     let account = Account { email_verified_at, ..account };
-    let response = session_shape(rest, &context.request_id, &session, &account, &token, None).await?;
+    let response = session_shape(state, &context.request_id, &session, &account, &token, None).await?;
     Ok(Some(ApiResponse::json(StatusCode::CREATED, &response).at(index)))
 }
 

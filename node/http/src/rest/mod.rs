@@ -108,13 +108,13 @@ use statements::StatementKey;
 
 /// Shared state of all handlers.
 #[derive(Clone)]
-pub struct Rest(Arc<Inner>);
+pub struct AppState(Arc<Inner>);
 
 struct Inner {
     parts: Parts,
     drop_cache: drops::DropCache,
     free_drops: orders::FreeDrops,
-    /// Whether [`Rest::is_upgraded`] was true once.
+    /// Whether [`AppState::is_upgraded`] was true once.
     is_upgraded: AtomicBool,
     /// Requests in flight.
     in_flight: AtomicUsize,
@@ -179,7 +179,7 @@ pub struct Parts {
     pub draining: AtomicBool,
 }
 
-impl Deref for Rest {
+impl Deref for AppState {
     type Target = Parts;
 
     fn deref(&self) -> &Parts {
@@ -187,9 +187,9 @@ impl Deref for Rest {
     }
 }
 
-impl Rest {
+impl AppState {
     pub fn new(parts: Parts) -> Self {
-        Rest(Arc::new(Inner {
+        AppState(Arc::new(Inner {
             parts,
             drop_cache: drops::DropCache::default(),
             free_drops: orders::FreeDrops::default(),
@@ -281,7 +281,7 @@ impl Rest {
         self.propose_as(request_id, None, command).await
     }
 
-    /// As [`propose`](Rest::propose), optionally on behalf of an operator.
+    /// As [`propose`](AppState::propose), optionally on behalf of an operator.
     async fn propose_as(
         &self,
         request_id: &context::RequestId,
@@ -311,7 +311,7 @@ fn into_reply(outcome: Result<Outcome, ProposeError>) -> Result<(Reply, u64), Pr
 
 /// The routes with what is generated from them.
 struct Routes {
-    router: Router<Rest>,
+    router: Router<AppState>,
     paths: Vec<String>,
     /// Made when it is first read.
     openapi_json: LazyLock<Bytes, Box<dyn FnOnce() -> Bytes + Send>>,
@@ -329,7 +329,7 @@ static ROUTES: LazyLock<Routes> = LazyLock::new(|| {
 
 /// All routes of the API. The two most frequent requests, `POST /v1/orders` and `GET /v1/drops/{id}`, are dispatched by
 /// [`HttpService`] without the router.
-fn routes() -> OpenApiRouter<Rest> {
+fn routes() -> OpenApiRouter<AppState> {
     openapi::router()
         .routes(routes!(accounts::create))
         .routes(routes!(accounts::me, own_account::edit, own_account::close))

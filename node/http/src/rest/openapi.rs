@@ -25,7 +25,7 @@ use utoipa_swagger_ui::{Config, SwaggerUi};
 use super::messaging::optional_kinds;
 use super::problem::Problem;
 use super::response::ApiResponse;
-use super::{ROUTES, Rest, error_codes, inbox, rights};
+use super::{AppState, ROUTES, error_codes, inbox, rights};
 use livedrop_workers::event_schema;
 
 #[derive(OpenApi)]
@@ -67,12 +67,12 @@ impl Modify for BearerScheme {
 }
 
 /// An empty router with the general part of the document.
-pub fn router() -> OpenApiRouter<Rest> {
+pub fn router() -> OpenApiRouter<AppState> {
     OpenApiRouter::with_openapi(Api::openapi())
 }
 
 /// Adds Swagger UI at `/docs`.
-pub fn with_swagger_ui(router: Router<Rest>) -> Router<Rest> {
+pub fn with_swagger_ui(router: Router<AppState>) -> Router<AppState> {
     router.merge(SwaggerUi::new("/docs").config(Config::new(["/openapi.json"])))
 }
 

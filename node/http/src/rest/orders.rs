@@ -26,7 +26,7 @@ use super::identity::Caller;
 use super::openapi::Problems;
 use super::problem::{Problem, from_to};
 use super::response::{ApiResponse, CommitInfo, JSON};
-use super::{Rest, body, consistency, ids, rights};
+use super::{AppState, body, consistency, ids, rights};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_workers::order_json::write_order;
 use livedrop_workers::text::Text;
@@ -47,8 +47,12 @@ use livedrop_workers::text::Text;
     (status = 503, description = "`no_quorum`, `outcome_unknown`, `overloaded`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn place(State(rest): State<Rest>, context: Context, headers: HeaderMap) -> Result<ApiResponse, Problem> {
-    purchase(&rest, &headers, &context).await
+pub async fn place(
+    State(state): State<AppState>,
+    context: Context,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    purchase(&state, &headers, &context).await
 }
 
 /// The path of [`place`]. [`HttpService`](crate::rest::HttpService) uses it to bypass the router, which saves a route
@@ -67,8 +71,8 @@ struct PlaceOrderBody<'a> {
 }
 
 /// Places an order without the router.
-pub async fn purchase(rest: &Rest, headers: &HeaderMap, context: &Context) -> Result<ApiResponse, Problem> {
-    let caller = Caller::authenticate(rest, headers, context).await?;
+pub async fn purchase(state: &AppState, headers: &HeaderMap, context: &Context) -> Result<ApiResponse, Problem> {
+    let caller = Caller::authenticate(state, headers, context).await?;
     let buyer_id = caller.account_id();
     let idempotency = required_key(headers, buyer_id, "POST", PATH, &context.body)?;
     let body: PlaceOrderBody = body::parse(headers, &context.body)?;
@@ -77,24 +81,24 @@ pub async fn purchase(rest: &Rest, headers: &HeaderMap, context: &Context) -> Re
     }
     let drop_id: DropId = body.drop_id.parse().map_err(|_| Problem::not_found("drop"))?;
     if let Some(creator_id) = caller.0.key.and_then(|key| key.creator_id) {
-        ensure_sold_by(rest, creator_id, drop_id).await?;
+        ensure_sold_by(state, creator_id, drop_id).await?;
     }
     let order_id = ids::order(context.arrived_at);
     let place = PlaceOrder { order_id, buyer_id, drop_id, sku: body.sku, quantity: body.quantity };
     // Before state version 3, clients that pay a free order afterwards would be rejected.
-    let is_free = body.payment_method.is_none() && rest.free_drops().contains(&*rest.backend, place.drop_id)?;
-    let method = match is_free && rest.is_upgraded() {
+    let is_free = body.payment_method.is_none() && state.free_drops().contains(&*state.backend, place.drop_id)?;
+    let method = match is_free && state.is_upgraded() {
         true => Some(payments::FREE_METHOD.to_owned()),
         false => body.payment_method,
     };
     let command = match method {
         None => Command::Orders(orders::Command::Place(place)),
         Some(method) => {
-            let terms = pay::payment_terms(rest, method)?;
+            let terms = pay::payment_terms(state, method)?;
             payments::Command::PlaceAndPay(payments::PlaceAndPay { place, terms }).into()
         }
     };
-    let (reply, commit) = propose_idempotent(rest, context, idempotency, command).await?;
+    let (reply, commit) = propose_idempotent(state, context, idempotency, command).await?;
     let (order, payment) = match reply {
         Reply::Orders(orders::Reply::Placed(order)) => (order, None),
         Reply::Payments(payments::Reply::Placed(order, payment)) => (order, Some(payment)),
@@ -109,8 +113,8 @@ pub async fn purchase(rest: &Rest, headers: &HeaderMap, context: &Context) -> Re
 }
 
 /// Rejects a key that only buys from one creator if the drop is of another one.
-async fn ensure_sold_by(rest: &Rest, creator_id: AccountId, drop_id: DropId) -> Result<(), Problem> {
-    match consistency::read_existing(rest, |view| drops::get(view, drop_id)).await? {
+async fn ensure_sold_by(state: &AppState, creator_id: AccountId, drop_id: DropId) -> Result<(), Problem> {
+    match consistency::read_existing(state, |view| drops::get(view, drop_id)).await? {
         Some(drop) if drop.creator_id == creator_id => Ok(()),
         Some(_) => Err(rights::only_orders()),
         None => Err(Problem::not_found("drop")),

@@ -24,7 +24,7 @@ use super::openapi::Problems;
 use super::problem::Problem;
 use super::response::ApiResponse;
 use super::validation::Validator;
-use super::{Rest, consistency, error_codes, ids};
+use super::{AppState, consistency, error_codes, ids};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::format;
 use livedrop_workers::mail::links::{self, Purpose};
@@ -41,12 +41,12 @@ const DROPS_PER_READ: usize = 100;
     Problems,
 ))]
 pub async fn edit(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<shape::EditAccount>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let shape::EditAccount { display_name, language } = body;
     let mut validator = Validator::default();
     if let Some(name) = &display_name {
@@ -56,7 +56,7 @@ pub async fn edit(
     validator.ensure(is_spoken, "/language", text("field-language"));
     validator.finish()?;
     let command = Command::Edit(Edit { account_id: caller.account_id(), display_name, language });
-    match rest.propose(&context.request_id, command).await? {
+    match state.propose(&context.request_id, command).await? {
         (Reply::Accounts(accounts::Reply::Changed(account)), index) => {
             Ok(ApiResponse::ok(&account_shape(&account)).at(index))
         }
@@ -78,22 +78,22 @@ pub async fn edit(
     Problems,
 ))]
 pub async fn change_email(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<shape::NewEmail>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    caller.ensure_recent(&rest).await?;
+    state.require_version(3)?;
+    caller.ensure_recent(&state).await?;
     let mut validator = Validator::default();
     let email = validate_email(&mut validator, &body.email, "/email");
     validator.finish()?;
     let (account_id, email) = (caller.account_id(), email.expect("invalid addresses were rejected"));
-    if rest.mailer.is_some() {
-        rest.count_mail_request(context.client).await?;
-        return propose_mail(&rest, &context, account_id, Kind::NewEmail, Some(email)).await;
+    if state.mailer.is_some() {
+        state.count_mail_request(context.client).await?;
+        return propose_mail(&state, &context, account_id, Kind::NewEmail, Some(email)).await;
     }
-    let index = set_email(&rest, &context, account_id, email, false).await?;
+    let index = set_email(&state, &context, account_id, email, false).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -106,21 +106,21 @@ pub async fn change_email(
     Problems,
 ))]
 pub async fn confirm_email(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    rest.backend.linearizable().await?;
-    let now = rest.now();
+    state.require_version(3)?;
+    state.backend.linearizable().await?;
+    let now = state.now();
     // Both are of one state: the link proves only the address that it was sent to, and the next request names another.
-    let read = read_state(&*rest.backend, |view| {
+    let read = read_state(&*state.backend, |view| {
         let Some(account) = links::open(view, Purpose::NewEmail, &token, now)? else { return Ok(None) };
         let requests = messaging::requests(view, account.id, Kind::NewEmail)?;
         Ok(requests.and_then(|requests| requests.email).map(|email| (account.id, email)))
     })?;
     let (account_id, email) = read.value.ok_or_else(link_ended)?;
-    let index = set_email(&rest, &context, account_id, email, true).await?;
+    let index = set_email(&state, &context, account_id, email, true).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -135,17 +135,17 @@ pub async fn confirm_email(
     Problems,
 ))]
 pub async fn undo_email(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    let account = open_link(&rest, Purpose::FormerEmail, &token).await?;
+    let account = open_link(&state, Purpose::FormerEmail, &token).await?;
     let former = account.former_email.ok_or_else(link_ended)?;
     let command = Command::RestoreEmail(RestoreEmail { account_id: account.id, secret: former.secret });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
-    rest.auth.invalidate_account(account.id);
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    state.auth.invalidate_account(account.id);
     // A thief may have guessed, and the owner should not have to wait.
-    rest.reset_login_failures(&former.email).await;
+    state.reset_login_failures(&former.email).await;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -156,14 +156,18 @@ pub async fn undo_email(
     (status = 200, description = "The open sessions.", body = List<shape::OpenSession>),
     Problems,
 ))]
-pub async fn sessions(State(rest): State<Rest>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+pub async fn sessions(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
     let get = |view: &dyn View| accounts::sessions_of(view, caller.account_id(), SESSIONS_MAX);
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let open = |session: Session| shape::OpenSession {
         id: session.id.to_string(),
         opened_at: format::time(session.opened_at),
-        last_used_at: format::time(last_use(&rest, &session)),
+        last_used_at: format::time(last_use(&state, &session)),
         current: session.id == caller.0.session_id,
         device: session.device.unwrap_or_default(),
     };
@@ -181,20 +185,20 @@ pub async fn sessions(State(rest): State<Rest>, caller: Caller, headers: HeaderM
     Problems,
 ))]
 pub async fn end_session(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let missing = || Problem::not_found("session");
     let session_id: SessionId = id.parse().map_err(|_| missing())?;
-    let found = consistency::read_existing(&rest, |view| accounts::active_session(view, session_id)).await?;
+    let found = consistency::read_existing(&state, |view| accounts::active_session(view, session_id)).await?;
     if found.is_none_or(|(session, _)| session.account_id != caller.account_id()) {
         return Err(missing());
     }
-    let (_, index) = rest.propose(&context.request_id, Command::SignOut(SignOut { session_id })).await?;
-    rest.auth.invalidate_session(session_id);
+    let (_, index) = state.propose(&context.request_id, Command::SignOut(SignOut { session_id })).await?;
+    state.auth.invalidate_session(session_id);
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -209,41 +213,41 @@ pub async fn end_session(
     (status = 409, description = "`wrong_status`: it has drops that have not ended, or parcels to send.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn close(State(rest): State<Rest>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    caller.ensure_recent(&rest).await?;
-    close_account(&rest, &context, None, caller.account_id()).await
+pub async fn close(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    caller.ensure_recent(&state).await?;
+    close_account(&state, &context, None, caller.account_id()).await
 }
 
 /// Closes an account; `by` is the operator who does it, if any.
 ///
 /// Rejects with `wrong_status` while buyers wait for its drops or parcels.
 pub async fn close_account(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     by: Option<OperatorIdentity>,
     account_id: AccountId,
 ) -> Result<ApiResponse, Problem> {
-    ensure_no_open_business(rest, account_id).await?;
+    ensure_no_open_business(state, account_id).await?;
     let command = Command::Close(Close { account_id });
-    let (_, index) = rest.propose_as(&context.request_id, by, command).await?;
-    rest.auth.invalidate_account(account_id);
+    let (_, index) = state.propose_as(&context.request_id, by, command).await?;
+    state.auth.invalidate_account(account_id);
     Ok(ApiResponse::no_content().at(index))
 }
 
-async fn ensure_no_open_business(rest: &Rest, creator: AccountId) -> Result<(), Problem> {
-    rest.backend.linearizable().await?;
+async fn ensure_no_open_business(state: &AppState, creator: AccountId) -> Result<(), Problem> {
+    state.backend.linearizable().await?;
     let (filter, mut before) = (Filter { creator: Some(creator), ..Filter::default() }, None);
     loop {
-        let drops = read_state(&*rest.backend, |view| drops::list(view, filter, before, DROPS_PER_READ))?.value;
+        let drops = read_state(&*state.backend, |view| drops::list(view, filter, before, DROPS_PER_READ))?.value;
         let Some(oldest) = drops.last() else { break };
         before = Some(oldest.id);
         for drop in &drops {
             if drop.stage() != Stage::Ended {
                 return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-end-drops-first")));
             }
-            if has_parcels_to_send(rest, drop).await? {
-                let product = read_state(&*rest.backend, |view| products::get(view, drop.product_id))?.value;
+            if has_parcels_to_send(state, drop).await? {
+                let product = read_state(&*state.backend, |view| products::get(view, drop.product_id))?.value;
                 let name = product.map(|product| product.name).unwrap_or_default();
                 let detail = text("detail-send-parcels-first").with("name", name);
                 return Err(Problem::new(&error_codes::WRONG_STATUS, detail));
@@ -251,8 +255,8 @@ async fn ensure_no_open_business(rest: &Rest, creator: AccountId) -> Result<(), 
         }
     }
     // The search takes long where there are many orders. Meanwhile a program may have scheduled a drop.
-    rest.backend.linearizable().await?;
-    let newest = read_state(&*rest.backend, |view| drops::list(view, filter, None, DROPS_PER_READ))?.value;
+    state.backend.linearizable().await?;
+    let newest = read_state(&*state.backend, |view| drops::list(view, filter, None, DROPS_PER_READ))?.value;
     match newest.iter().all(|drop| drop.stage() == Stage::Ended) {
         true => Ok(()),
         false => Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-end-drops-first"))),
@@ -261,7 +265,7 @@ async fn ensure_no_open_business(rest: &Rest, creator: AccountId) -> Result<(), 
 
 /// Sets the address of an account, and returns the log index. `verified` if its owner has opened a link there.
 async fn set_email(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     account_id: AccountId,
     email: String,
@@ -269,20 +273,20 @@ async fn set_email(
 ) -> Result<u64, Problem> {
     // The state machine knows only the canonical spelling. The account itself may be stored under an older one.
     if may_have_legacy_spelling(&email) {
-        rest.backend.linearizable().await?;
-        let owner = read_state(&*rest.backend, |view| find_account(view, &email))?.value;
+        state.backend.linearizable().await?;
+        let owner = read_state(&*state.backend, |view| find_account(view, &email))?.value;
         if owner.is_some_and(|owner| owner.id != account_id) {
             return Err(Rejection::Accounts(accounts::Rejection::EmailTaken).into());
         }
     }
     let command = Command::ChangeEmail(ChangeEmail { account_id, email, verified, secret: ids::mail_secret() });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
+    let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(index)
 }
 
 /// When a session was opened or refreshed last: its end is that much later. The lifetime may have been configured
 /// differently then.
-fn last_use(rest: &Rest, session: &Session) -> Timestamp {
-    let refreshed_at = Timestamp(session.expires_at.0.saturating_sub(rest.auth.options.session_ms));
-    refreshed_at.min(rest.now()).max(session.opened_at)
+fn last_use(state: &AppState, session: &Session) -> Timestamp {
+    let refreshed_at = Timestamp(session.expires_at.0.saturating_sub(state.auth.options.session_ms));
+    refreshed_at.min(state.now()).max(session.opened_at)
 }

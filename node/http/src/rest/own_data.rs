@@ -26,7 +26,7 @@ use super::pagination::{Cursor, Paged};
 use super::problem::Problem;
 use super::response::{ApiResponse, JSON};
 use super::{
-    Rest, accounts, api_keys, drops, follows, inbox, messaging, own_account, products, profiles, second_factor,
+    AppState, accounts, api_keys, drops, follows, inbox, messaging, own_account, products, profiles, second_factor,
     webhooks,
 };
 use crate::auth::Identity;
@@ -53,7 +53,7 @@ static PARTS: [(&str, Read); 15] = [
     ("sites", |call| api_keys::sites(call.state(), call.seller(), HeaderMap::new()).boxed()),
     ("profile", |call| profiles::read(call.state(), call.seller(), HeaderMap::new()).boxed()),
     ("products", |call| {
-        async move { products::list_with_retired(&call.rest, call.identity.account_id, call.page().await?).await }
+        async move { products::list_with_retired(&call.state, call.identity.account_id, call.page().await?).await }
             .boxed()
     }),
     ("drops", |call| {
@@ -77,17 +77,17 @@ const PARTS_OF_ALL: usize = 10;
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn read(State(rest): State<Rest>, caller: Caller) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    caller.ensure_recent(&rest).await?;
+pub async fn read(State(state): State<AppState>, caller: Caller) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    caller.ensure_recent(&state).await?;
     // All parts are read from the state of this node.
-    let index = rest.backend.linearizable().await?;
+    let index = state.backend.linearizable().await?;
     let identity = caller.0;
     let parts = match identity.role {
         Role::Creator => &PARTS[..],
         Role::Buyer | Role::Operator => &PARTS[..PARTS_OF_ALL],
     };
-    let next = move |position| read_chunk(rest.clone(), identity, parts, position);
+    let next = move |position| read_chunk(state.clone(), identity, parts, position);
     Ok(ApiResponse::file(JSON, "livedrop-data.json", Position::default(), next).at(index))
 }
 
@@ -103,7 +103,7 @@ struct Position {
 
 /// The text of a part or of a page, and where it continues.
 async fn read_chunk(
-    rest: Rest,
+    state: AppState,
     identity: Identity,
     parts: &'static [(&'static str, Read)],
     Position { part, cursor, mut has_entries }: Position,
@@ -111,7 +111,7 @@ async fn read_chunk(
     let (name, read) = parts[part];
     let after = cursor.as_ref().map(|cursor| format!("&cursor={cursor}")).unwrap_or_default();
     let uri = format!("/?limit={LIMIT_MAX}{after}").parse().expect("cursors need no escapes");
-    let answer = read(InternalCall { rest, identity, uri }).await?.into_response().into_body();
+    let answer = read(InternalCall { state, identity, uri }).await?.into_response().into_body();
     let answer = to_bytes(answer, usize::MAX).await.expect("the body is in memory");
     let mut text = String::with_capacity(answer.len());
     if cursor.is_none() {
@@ -147,15 +147,15 @@ async fn read_chunk(
 
 /// A call of another route's handler.
 struct InternalCall {
-    rest: Rest,
+    state: AppState,
     identity: Identity,
     /// Names the page of a list.
     uri: Uri,
 }
 
 impl InternalCall {
-    fn state(&self) -> State<Rest> {
-        State(self.rest.clone())
+    fn state(&self) -> State<AppState> {
+        State(self.state.clone())
     }
 
     fn caller(&self) -> Caller {
@@ -169,7 +169,7 @@ impl InternalCall {
     async fn page<P: Cursor>(&self) -> Result<Paged<P>, Problem> {
         let (mut parts, ()) = Request::new(()).into_parts();
         parts.uri = self.uri.clone();
-        Paged::from_request_parts(&mut parts, &self.rest).await
+        Paged::from_request_parts(&mut parts, &self.state).await
     }
 
     /// For public lists, which have the entries of all creators.
@@ -200,7 +200,7 @@ async fn own_orders(call: InternalCall) -> Result<ApiResponse, Problem> {
         };
         found.map(with_parcels).collect::<Result<Vec<_>, FatalError>>()
     };
-    let read = paged.read(&call.rest, get).await?;
+    let read = paged.read(&call.state, get).await?;
     let mut found = Vec::with_capacity(read.value.len());
     for (payment, address, shipments, order) in read.value {
         let shipment = |sent: shipping::Shipment| shape::Shipment {
@@ -211,7 +211,7 @@ async fn own_orders(call: InternalCall) -> Result<ApiResponse, Problem> {
         };
         let own = OwnOrder {
             order: embedded_order(&order, payment.as_ref()),
-            address: decrypt(&call.rest, order.id, address).await?,
+            address: decrypt(&call.state, order.id, address).await?,
             shipments: shipments.into_iter().map(shipment).collect(),
         };
         found.push((order.id, own));

@@ -15,7 +15,7 @@ use serde::Serialize;
 use super::body::Params;
 use super::problem::{Problem, from_to};
 use super::response::ApiResponse;
-use super::{Rest, consistency, error_codes};
+use super::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::Versioned;
 
 /// The position of an entry in its list.
@@ -151,19 +151,19 @@ impl<P: Cursor> Paged<P> {
     /// Reads the state with the requested consistency, by default locally.
     pub async fn read<T>(
         &self,
-        rest: &Rest,
+        state: &AppState,
         what: impl FnOnce(&dyn View) -> Result<T, FatalError>,
     ) -> Result<Versioned<T>, Problem> {
-        consistency::read(rest, &self.headers, self.consistency, Consistency::Local, what).await
+        consistency::read(state, &self.headers, self.consistency, Consistency::Local, what).await
     }
 
     /// As [`read`](Paged::read), but linearizable by default: for lists from which parcels are sent.
     pub async fn read_latest<T>(
         &self,
-        rest: &Rest,
+        state: &AppState,
         what: impl FnOnce(&dyn View) -> Result<T, FatalError>,
     ) -> Result<Versioned<T>, Problem> {
-        consistency::read(rest, &self.headers, self.consistency, Consistency::Linearizable, what).await
+        consistency::read(state, &self.headers, self.consistency, Consistency::Linearizable, what).await
     }
 
     /// Builds the page from the entries found, given with their positions.

@@ -29,7 +29,7 @@ use super::problem::Problem;
 use super::response::ApiResponse;
 use super::sessions::{open_session, signing_keys};
 use super::validation::Validator;
-use super::{Rest, consistency, error_codes};
+use super::{AppState, consistency, error_codes};
 use crate::auth::webauthn::{self, Credential, WebAuthnError};
 use crate::auth::{KeyRing, Purpose, RelyingParty};
 use livedrop_consensus::backend::read_state;
@@ -43,10 +43,10 @@ use livedrop_consensus::format;
     (status = 409, description = "`wrong_status`: the address of the shop can have no passkeys.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn challenge(State(rest): State<Rest>, context: Context) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    let rp_id = rest.ensure_relying_party()?.id.clone();
-    let challenge = new_challenge(&rest, &context, Purpose::SignIn, None).await?;
+pub async fn challenge(State(state): State<AppState>, context: Context) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let rp_id = state.ensure_relying_party()?.id.clone();
+    let challenge = new_challenge(&state, &context, Purpose::SignIn, None).await?;
     Ok(ApiResponse::ok(&shape::PasskeyChallenge { challenge, rp_id }))
 }
 
@@ -61,17 +61,17 @@ pub async fn challenge(State(rest): State<Rest>, context: Context) -> Result<Api
     Problems,
 ))]
 pub async fn sign_in(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<shape::PasskeyAnswer>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    let opened = match create_session(&rest, &context, &headers, &body).await {
+    state.require_version(3)?;
+    let opened = match create_session(&state, &context, &headers, &body).await {
         // All its sessions were closed, and this node did not know it yet.
         Err(problem) if *problem.code() == error_codes::ACCOUNT_CHANGED => {
-            rest.backend.linearizable().await?;
-            create_session(&rest, &context, &headers, &body).await
+            state.backend.linearizable().await?;
+            create_session(&state, &context, &headers, &body).await
         }
         opened => opened,
     };
@@ -80,15 +80,15 @@ pub async fn sign_in(
 
 /// Opens a session if the answer is right.
 async fn create_session(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     headers: &HeaderMap,
     answer: &shape::PasskeyAnswer,
 ) -> Result<Option<ApiResponse>, Problem> {
-    let party = rest.ensure_relying_party()?;
+    let party = state.ensure_relying_party()?;
     let user = answer.response.user_handle.as_deref().and_then(decode).and_then(|id| id.try_into().ok());
     let (Some(user), Some(answer)) = (user.map(AccountId::from_bytes), Answer::decode(answer)) else { return Ok(None) };
-    let now = rest.now();
+    let now = state.now();
     let find = |view: &dyn View, keys: &KeyRing| {
         let Some(at) = keys.open_challenge(Purpose::SignIn, None, None, &answer.challenge, now) else {
             return Ok(None);
@@ -96,16 +96,16 @@ async fn create_session(
         let passkey = answer.passkey(accounts::sign_in_methods(view, user)?);
         Ok(accounts::get(view, user)?.zip(passkey).map(|(account, passkey)| (account, passkey, at)))
     };
-    let Some((account, passkey, at)) = find_signed(rest, find).await? else { return Ok(None) };
+    let Some((account, passkey, at)) = find_signed(state, find).await? else { return Ok(None) };
     match answer.verify(party, &passkey, at, true) {
-        Some(proof) => open_by_proof(rest, context, headers, &account, proof).await,
+        Some(proof) => open_by_proof(state, context, headers, &account, proof).await,
         None => Ok(None),
     }
 }
 
 /// Opens a session by a verified proof, unless it was used before or is none any more.
 pub async fn open_by_proof(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     headers: &HeaderMap,
     account: &Account,
@@ -113,7 +113,7 @@ pub async fn open_by_proof(
 ) -> Result<Option<ApiResponse>, Problem> {
     let refusals = [&error_codes::BAD_CREDENTIALS, &error_codes::NOT_FOUND, &error_codes::UNAUTHENTICATED];
     let command = |sign_in| Command::SignInByProof(SignInByProof { sign_in, proof });
-    match open_session(rest, context, headers, account, command).await {
+    match open_session(state, context, headers, account, command).await {
         Ok(response) => Ok(Some(response)),
         Err(problem) if refusals.contains(&problem.code()) => Ok(None),
         Err(problem) => Err(problem),
@@ -129,16 +129,16 @@ pub async fn open_by_proof(
     (status = 409, description = "`too_many_keys`. `wrong_status`: the address of the shop can have no passkeys.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn begin(State(rest): State<Rest>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    caller.ensure_recent(&rest).await?;
-    let rp_id = rest.ensure_relying_party()?.id.clone();
-    let (account, methods) = load_methods(&rest, caller.account_id()).await?;
+pub async fn begin(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    caller.ensure_recent(&state).await?;
+    let rp_id = state.ensure_relying_party()?.id.clone();
+    let (account, methods) = load_methods(&state, caller.account_id()).await?;
     if methods.passkeys.len() >= PASSKEYS_MAX {
         return Err(too_many());
     }
     let new = shape::NewPasskeyChallenge {
-        challenge: new_challenge(&rest, &context, Purpose::AddPasskey, Some(&account)).await?,
+        challenge: new_challenge(&state, &context, Purpose::AddPasskey, Some(&account)).await?,
         rp_id,
         user_id: BASE64_URL_SAFE_NO_PAD.encode(account.id.bytes()),
         user_name: account.email,
@@ -159,32 +159,32 @@ pub async fn begin(State(rest): State<Rest>, caller: Caller, context: Context) -
     Problems,
 ))]
 pub async fn add(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<shape::NewPasskey>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    caller.ensure_recent(&rest).await?;
+    state.require_version(3)?;
+    caller.ensure_recent(&state).await?;
     let shape::NewPasskey { name, credential } = body;
     let mut validator = Validator::default();
     validator.line(&name, 1..=KEY_NAME_MAX, "/name");
     validator.finish()?;
     let account_id = caller.account_id();
-    let (Credential { id, public_key, sign_count }, challenged_at) = register(&rest, account_id, &credential).await?;
+    let (Credential { id, public_key, sign_count }, challenged_at) = register(&state, account_id, &credential).await?;
     let command = AddPasskey { account_id, id: id.clone(), public_key, name: name.clone(), sign_count, challenged_at };
-    let added = rest.propose(&context.request_id, Command::AddPasskey(command)).await;
+    let added = state.propose(&context.request_id, Command::AddPasskey(command)).await;
     let (_, index) =
         added.map_err(|problem| if *problem.code() == error_codes::TOO_MANY_KEYS { too_many() } else { problem })?;
     // It signs in from now on. After an error the device would refuse to make another one, so a node that lags answers
     // as well, and only does not know the exact time.
-    let _late = rest.backend.wait_applied(index).await;
-    let methods = read_state(&*rest.backend, |view| accounts::sign_in_methods(view, account_id))?.value;
+    let _late = state.backend.wait_applied(index).await;
+    let methods = read_state(&*state.backend, |view| accounts::sign_in_methods(view, account_id))?.value;
     let stored = methods.passkeys.into_iter().find(|passkey| passkey.id == id);
     let added = shape::Passkey {
         id: BASE64_URL_SAFE_NO_PAD.encode(&id),
         name,
-        added_at: format::time(stored.map_or_else(|| rest.now(), |passkey| passkey.added_at)),
+        added_at: format::time(stored.map_or_else(|| state.now(), |passkey| passkey.added_at)),
         last_used_at: None,
     };
     Ok(ApiResponse::json(StatusCode::CREATED, &added).at(index))
@@ -192,22 +192,22 @@ pub async fn add(
 
 /// Checks what a browser has made for a challenge of this account, and returns when that was.
 async fn register(
-    rest: &Rest,
+    state: &AppState,
     account_id: AccountId,
     answer: &shape::NewPasskeyAnswer,
 ) -> Result<(Credential, Timestamp), Problem> {
-    let party = rest.ensure_relying_party()?;
+    let party = state.ensure_relying_party()?;
     let invalid = |why: WebAuthnError| Problem::field("/credential", why.detail());
     let response = &answer.response;
     let decoded = decode(&response.client_data_json).zip(decode(&response.attestation_object));
     let (client_data, attestation_object) = decoded.ok_or_else(|| invalid(WebAuthnError::Malformed))?;
     let challenge = webauthn::challenge_of(&client_data).map_err(invalid)?;
-    let now = rest.now();
+    let now = state.now();
     let find = |view: &dyn View, keys: &KeyRing| {
         let epoch = accounts::get(view, account_id)?.and_then(|account| account.session_epoch);
         Ok(keys.open_challenge(Purpose::AddPasskey, Some(account_id), epoch, &challenge, now))
     };
-    let at = find_signed(rest, find).await?.ok_or_else(|| invalid(WebAuthnError::WrongChallenge))?;
+    let at = find_signed(state, find).await?.ok_or_else(|| invalid(WebAuthnError::WrongChallenge))?;
     let credential = webauthn::register(party, &challenge, &client_data, &attestation_object).map_err(invalid)?;
     let fits = (1..=CREDENTIAL_ID_MAX).contains(&credential.id.len()) && credential.public_key.len() <= PUBLIC_KEY_MAX;
     if fits { Ok((credential, at)) } else { Err(invalid(WebAuthnError::Malformed)) }
@@ -225,40 +225,40 @@ async fn register(
     Problems,
 ))]
 pub async fn remove(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    caller.ensure_recent(&rest).await?;
+    state.require_version(3)?;
+    caller.ensure_recent(&state).await?;
     let id = decode(&id).ok_or_else(missing)?;
-    rest.backend.linearizable().await?;
-    let (account, SignInMethods { passkeys, .. }) = load_methods(&rest, caller.account_id()).await?;
+    state.backend.linearizable().await?;
+    let (account, SignInMethods { passkeys, .. }) = load_methods(&state, caller.account_id()).await?;
     if passkeys.iter().all(|passkey| passkey.id != id) {
         return Err(missing());
     }
-    ensure_way_in(&rest, &account, !account.password_hash.is_empty() || passkeys.len() > 1)?;
+    ensure_way_in(&state, &account, !account.password_hash.is_empty() || passkeys.len() > 1)?;
     let command = Command::RemovePasskey(RemovePasskey { account_id: account.id, id });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
+    let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
 /// The account of a caller, and what signs it in besides a password.
-pub async fn load_methods(rest: &Rest, id: AccountId) -> Result<(Account, SignInMethods), Problem> {
+pub async fn load_methods(state: &AppState, id: AccountId) -> Result<(Account, SignInMethods), Problem> {
     let get = |view: &dyn View| {
         let methods = accounts::sign_in_methods(view, id)?;
         Ok(accounts::get(view, id)?.map(|account| (account, methods)))
     };
-    let found = consistency::read_existing(rest, get).await?;
+    let found = consistency::read_existing(state, get).await?;
     found.ok_or_else(|| Problem::unauthenticated(text("detail-account-gone")))
 }
 
 /// Rejects with `wrong_status` a change after which its owner could not sign in any more. `others` tells whether a
 /// password or a passkey stays; mailed codes do as well.
-pub fn ensure_way_in(rest: &Rest, account: &Account, others: bool) -> Result<(), Problem> {
+pub fn ensure_way_in(state: &AppState, account: &Account, others: bool) -> Result<(), Problem> {
     let reads_mail = account.email_verified_at.is_some() && account.email_refused_at.is_none();
-    if others || (rest.mailer.is_some() && reads_mail) {
+    if others || (state.mailer.is_some() && reads_mail) {
         return Ok(());
     }
     Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-no-way-in")))
@@ -266,28 +266,28 @@ pub fn ensure_way_in(rest: &Rest, account: &Account, others: bool) -> Result<(),
 
 /// A new challenge for an account; without one, for all.
 pub async fn new_challenge(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     purpose: Purpose,
     account: Option<&Account>,
 ) -> Result<String, Problem> {
-    let keys = signing_keys(rest, &context.request_id).await?;
+    let keys = signing_keys(state, &context.request_id).await?;
     let epoch = account.and_then(|account| account.session_epoch);
-    let challenge = keys.challenge(purpose, account.map(|account| account.id), epoch, rest.now());
+    let challenge = keys.challenge(purpose, account.map(|account| account.id), epoch, state.now());
     challenge.ok_or_else(|| Problem::new(&error_codes::INTERNAL, "There is no signing key."))
 }
 
 /// Finds what a challenge and its answer are checked with. A lagging node may not know the account, its passkey or the
 /// key of the challenge yet, so it catches up before it refuses.
 pub async fn find_signed<T>(
-    rest: &Rest,
+    state: &AppState,
     find: impl Fn(&dyn View, &KeyRing) -> Result<Option<T>, FatalError>,
 ) -> Result<Option<T>, Problem> {
-    if let Some(found) = read_state(&*rest.backend, |view| find(view, &rest.auth.keys()))?.value {
+    if let Some(found) = read_state(&*state.backend, |view| find(view, &state.auth.keys()))?.value {
         return Ok(Some(found));
     }
-    rest.backend.linearizable().await?;
-    Ok(read_state(&*rest.backend, |view| find(view, &*rest.auth.load_keys(view)?))?.value)
+    state.backend.linearizable().await?;
+    Ok(read_state(&*state.backend, |view| find(view, &*state.auth.load_keys(view)?))?.value)
 }
 
 /// The answer of a passkey.

@@ -17,7 +17,7 @@ use super::pagination::{Cursor, PageRequest, Paged};
 use super::problem::Problem;
 use super::response::ApiResponse;
 use super::validation::Validator;
-use super::{Rest, error_codes};
+use super::{AppState, error_codes};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::format;
 use livedrop_workers::payments::audit::{self, ListedCharge};
@@ -30,7 +30,7 @@ use livedrop_workers::payments::worker::waits_since;
     (status = 200, description = "A page.", body = rest::List<shape::PaymentLine>),
     Problems,
 ))]
-pub async fn list(State(rest): State<Rest>, _: Operator, paged: Paged<OrderId>) -> Result<ApiResponse, Problem> {
+pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<OrderId>) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| {
         let found = payments::list(view, paged.request.after, paged.request.fetch_limit())?;
         found
@@ -38,7 +38,7 @@ pub async fn list(State(rest): State<Rest>, _: Operator, paged: Paged<OrderId>) 
             .map(|(payment, order)| payment_line(view, &payment, &order))
             .collect::<Result<Vec<_>, FatalError>>()
     };
-    let read = paged.read(&rest, get).await?;
+    let read = paged.read(&state, get).await?;
     Ok(paged.respond(read.value).at(read.index))
 }
 
@@ -48,12 +48,12 @@ pub async fn list(State(rest): State<Rest>, _: Operator, paged: Paged<OrderId>) 
     Problems,
 ))]
 pub async fn ledger(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     _: Operator,
     paged: Paged<sandbox::Position>,
 ) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| sandbox::ledger(view, paged.request.after, paged.request.fetch_limit());
-    let read = paged.read(&rest, get).await?;
+    let read = paged.read(&state, get).await?;
     let movement = |movement: &sandbox::LedgerEntry| shape::Movement {
         at: format::time(movement.at),
         kind: match movement.kind {
@@ -95,7 +95,7 @@ impl Cursor for IntentCursor {
     Problems,
 ))]
 pub async fn charges(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     _: Operator,
     Params(query): Params<shape::ListCharges>,
     OriginalUri(uri): OriginalUri,
@@ -104,18 +104,18 @@ pub async fn charges(
     let mut validator = Validator::default();
     let since = validator.time(query.since.as_deref(), "since").unwrap_or_default();
     validator.finish()?;
-    let gateway = rest.stripe_gateway.as_ref().ok_or_else(|| Problem::missing("detail-no-stripe-key"))?;
+    let gateway = state.stripe_gateway.as_ref().ok_or_else(|| Problem::missing("detail-no-stripe-key"))?;
     let after = request.after.as_ref().map(|IntentCursor(id)| id.as_str());
     let page = gateway.charges(since, after, request.limit).await.map_err(|error| {
         tracing::warn!(%error, "the charges at Stripe could not be listed");
         Problem::new(&error_codes::GATEWAY_UNAVAILABLE, text("detail-charges-unread"))
     })?;
     // After the gateway's response, so that this node has every payment that was charged by then.
-    rest.backend.linearizable().await?;
+    state.backend.linearizable().await?;
     let compare = |view: &dyn View| {
         page.charges.iter().map(|charge| gateway_charge(view, charge)).collect::<Result<Vec<_>, FatalError>>()
     };
-    let read = read_state(&*rest.backend, compare)?;
+    let read = read_state(&*state.backend, compare)?;
     Ok(request.respond_until(&uri, read.value, page.next.map(IntentCursor)).at(read.index))
 }
 

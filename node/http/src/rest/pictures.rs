@@ -26,7 +26,7 @@ use super::openapi::Problems;
 use super::problem::{Problem, from_to};
 use super::response::ApiResponse;
 use super::validation::Validator;
-use super::{Rest, consistency, error_codes, ids};
+use super::{AppState, consistency, error_codes, ids};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::format;
 use livedrop_consensus::pictures::Size;
@@ -50,19 +50,19 @@ const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
     Problems,
 ))]
 pub async fn upload(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let Context { request_id, body, .. } = context;
     if body.len() > UPLOAD_MAX {
         return Err(too_large());
     }
-    let converted = rest.pictures.convert(body).await?;
-    let id = ids::picture(rest.now());
-    store(&rest, &request_id, (id, creator_id), &converted).await?;
-    confirm(&rest, &request_id, id, StatusCode::CREATED).await
+    let converted = state.pictures.convert(body).await?;
+    let id = ids::picture(state.now());
+    store(&state, &request_id, (id, creator_id), &converted).await?;
+    confirm(&state, &request_id, id, StatusCode::CREATED).await
 }
 
 /// Begin an upload into the bucket of the shop.
@@ -76,20 +76,20 @@ pub async fn upload(
     Problems,
 ))]
 pub async fn begin_upload(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
     Json(body): Json<shape::NewPictureUpload>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let mut validator = Validator::default();
     let fits = (1..=UPLOAD_MAX as u64).contains(&body.bytes);
     validator.ensure(fits, "/bytes", from_to(1, UPLOAD_MAX));
     validator.finish()?;
-    let now = rest.now();
+    let now = state.now();
     let id = ids::picture(now);
-    let url = rest.pictures.upload_url(id, body.bytes, now).ok_or_else(no_bucket)?;
-    let index = add(&rest, &context.request_id, (id, creator_id), None).await?;
+    let url = state.pictures.upload_url(id, body.bytes, now).ok_or_else(no_bucket)?;
+    let index = add(&state, &context.request_id, (id, creator_id), None).await?;
     let expires_at = format::time(now.after_ms(UPLOAD_URL_MS));
     let upload = shape::PictureUpload { id: id.to_string(), url, expires_at };
     Ok(ApiResponse::json(StatusCode::CREATED, &upload).at(index))
@@ -107,7 +107,7 @@ pub async fn begin_upload(
     Problems,
 ))]
 pub async fn complete_upload(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     headers: HeaderMap,
@@ -116,27 +116,28 @@ pub async fn complete_upload(
     let id = parse_id(&id)?;
     // An earlier attempt may have been made on another node.
     let get = |view: &dyn View| pictures::get(view, id);
-    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let is_own = |picture: &Picture| picture.creator_id == creator_id && picture.state != PictureState::Removing;
-    let Picture { state, file, .. } = read.value.filter(is_own).ok_or_else(|| Problem::not_found("picture"))?;
-    if let (PictureState::Ready, Some(file)) = (state, file) {
-        return Ok(ApiResponse::ok(&picture_shape(&rest, id, &file)).at(read.index));
+    let Picture { state: picture_state, file, .. } =
+        read.value.filter(is_own).ok_or_else(|| Problem::not_found("picture"))?;
+    if let (PictureState::Ready, Some(file)) = (picture_state, file) {
+        return Ok(ApiResponse::ok(&picture_shape(&state, id, &file)).at(read.index));
     }
-    rest.pictures.bucket_origin().ok_or_else(no_bucket)?;
-    if let Some(upload) = rest.pictures.take_upload(id).await? {
-        let converted = rest.pictures.convert(upload).await?;
-        store(&rest, &context.request_id, (id, creator_id), &converted).await?;
+    state.pictures.bucket_origin().ok_or_else(no_bucket)?;
+    if let Some(upload) = state.pictures.take_upload(id).await? {
+        let converted = state.pictures.convert(upload).await?;
+        store(&state, &context.request_id, (id, creator_id), &converted).await?;
         // The original may say where it was taken, so it must not outlive this request.
-        rest.pictures.delete_upload(id).await?;
+        state.pictures.delete_upload(id).await?;
     } else {
         // An earlier attempt may have come this far.
         let nothing = || Problem::new(&error_codes::NOT_FOUND, text("detail-nothing-uploaded"));
         let stored = file.ok_or_else(nothing)?;
-        if !rest.pictures.fetch(id, &stored).await? {
+        if !state.pictures.fetch(id, &stored).await? {
             return Err(nothing());
         }
     }
-    confirm(&rest, &context.request_id, id, StatusCode::OK).await
+    confirm(&state, &context.request_id, id, StatusCode::OK).await
 }
 
 /// Read a picture.
@@ -151,12 +152,15 @@ pub async fn complete_upload(
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn read(State(rest): State<Rest>, Path((id, size)): Path<(String, String)>) -> Result<ApiResponse, Problem> {
+pub async fn read(
+    State(state): State<AppState>,
+    Path((id, size)): Path<(String, String)>,
+) -> Result<ApiResponse, Problem> {
     let id = parse_id(&id)?;
     let size = Size::parse(&size).ok_or_else(|| Problem::not_found("picture"))?;
-    let mut content = read_file(&rest, id, size).await?;
-    if content.is_none() && fetch(&rest, id).await? {
-        content = read_file(&rest, id, size).await?;
+    let mut content = read_file(&state, id, size).await?;
+    if content.is_none() && fetch(&state, id).await? {
+        content = read_file(&state, id, size).await?;
     }
     let content = content.ok_or_else(|| Problem::not_found("picture"))?;
     let response = ApiResponse::from_bytes(StatusCode::OK, "image/jpeg", content);
@@ -178,58 +182,58 @@ fn parse_id(id: &str) -> Result<PictureId, Problem> {
 
 /// Announces a picture, and returns the log index.
 async fn add(
-    rest: &Rest,
+    state: &AppState,
     request_id: &RequestId,
     (id, creator_id): (PictureId, AccountId),
     file: Option<PictureFile>,
 ) -> Result<u64, Problem> {
-    let command = Command::Add(Add { id, creator_id, file, quota_bytes: rest.pictures.quota_bytes() });
-    let (_, index) = rest.propose(request_id, command).await?;
+    let command = Command::Add(Add { id, creator_id, file, quota_bytes: state.pictures.quota_bytes() });
+    let (_, index) = state.propose(request_id, command).await?;
     Ok(index)
 }
 
 /// Announces a picture and stores its content.
 async fn store(
-    rest: &Rest,
+    state: &AppState,
     request_id: &RequestId,
     (id, creator_id): (PictureId, AccountId),
     converted: &Converted,
 ) -> Result<(), Problem> {
-    add(rest, request_id, (id, creator_id), Some(converted.file)).await?;
-    Ok(rest.pictures.store(id, converted).await?)
+    add(state, request_id, (id, creator_id), Some(converted.file)).await?;
+    Ok(state.pictures.store(id, converted).await?)
 }
 
 /// Makes a stored picture ready to be shown, and responds with it.
 async fn confirm(
-    rest: &Rest,
+    state: &AppState,
     request_id: &RequestId,
     id: PictureId,
     status: StatusCode,
 ) -> Result<ApiResponse, Problem> {
-    match rest.propose(request_id, Command::Confirm(Confirm { id })).await? {
+    match state.propose(request_id, Command::Confirm(Confirm { id })).await? {
         (Reply::Pictures(pictures::Reply::Confirmed(Picture { file: Some(file), .. })), index) => {
-            Ok(ApiResponse::json(status, &picture_shape(rest, id, &file)).at(index))
+            Ok(ApiResponse::json(status, &picture_shape(state, id, &file)).at(index))
         }
         (other, _) => Err(Problem::unexpected(&other)),
     }
 }
 
-async fn read_file(rest: &Rest, id: PictureId, size: Size) -> Result<Option<Bytes>, Problem> {
-    let read = rest.pictures.files().read(id, size).await;
+async fn read_file(state: &AppState, id: PictureId, size: Size) -> Result<Option<Bytes>, Problem> {
+    let read = state.pictures.files().read(id, size).await;
     Ok(read.map_err(|error| FatalError::new("reading a picture", error))?)
 }
 
 /// Gets the files of a picture that this node lacks. Returns whether it has them now.
-async fn fetch(rest: &Rest, id: PictureId) -> Result<bool, Problem> {
-    match read_state(&*rest.backend, |view| pictures::get(view, id))?.value {
+async fn fetch(state: &AppState, id: PictureId) -> Result<bool, Problem> {
+    match read_state(&*state.backend, |view| pictures::get(view, id))?.value {
         Some(Picture { state: PictureState::Ready, file: Some(file), .. }) => {
-            Ok(rest.pictures.fetch(id, &file).await?)
+            Ok(state.pictures.fetch(id, &file).await?)
         }
         _ => Ok(false),
     }
 }
 
-fn picture_shape(rest: &Rest, id: PictureId, file: &PictureFile) -> shape::Picture {
-    let url = format!("{}/pictures/{id}/{}", rest.public_url, WIDTHS[WIDTHS.len() - 1]);
+fn picture_shape(state: &AppState, id: PictureId, file: &PictureFile) -> shape::Picture {
+    let url = format!("{}/pictures/{id}/{}", state.public_url, WIDTHS[WIDTHS.len() - 1]);
     shape::Picture { id: id.to_string(), width: file.width, height: file.height, url }
 }

@@ -12,7 +12,7 @@ use livedrop_proto::rest::products as shape;
 use livedrop_proto::{input, rest};
 use livedrop_texts::text;
 
-use super::Rest;
+use super::AppState;
 use super::body::{Json, Params};
 use super::caching::{CACHE_MINUTE, Tags, cacheable, cacheable_list, etag, if_match};
 use super::consistency;
@@ -35,7 +35,7 @@ use livedrop_consensus::format;
     Problems,
 ))]
 pub async fn create(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     idempotency: OptionalIdempotencyKey,
     context: Context,
@@ -46,11 +46,11 @@ pub async fn create(
     validator.length(&body.description, 0..=DESCRIPTION_MAX, "/description");
     let image_url = body.image_url.map(|url| validate_image_url(&mut validator, &url));
     validate_tags(&mut validator, &body.tags);
-    let price = validator.price(&body.price, "/price", &rest.payments);
-    let pictures = checked_pictures(&rest, &mut validator, &body.pictures)?;
+    let price = validator.price(&body.price, "/price", &state.payments);
+    let pictures = checked_pictures(&state, &mut validator, &body.pictures)?;
     validator.finish()?;
     let command = products::Command::Create(Create {
-        product_id: ids::product(rest.now()),
+        product_id: ids::product(state.now()),
         creator_id,
         name: body.name,
         description: body.description,
@@ -59,7 +59,7 @@ pub async fn create(
         tags: body.tags,
         pictures: Some(pictures).filter(|pictures| !pictures.is_empty()),
     });
-    match idempotency.propose(&rest, &context, creator_id, command).await? {
+    match idempotency.propose(&state, &context, creator_id, command).await? {
         (Reply::Products(products::Reply::Created(product)), index) => {
             let response = ApiResponse::json(StatusCode::CREATED, &product_shape(&product)).at(index);
             let response = response.with(header::ETAG, etag(product.version));
@@ -77,16 +77,16 @@ pub async fn create(
     Problems,
 ))]
 pub async fn read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let id = parse_id(&id)?;
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, |view| products::get(view, id)).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, |view| products::get(view, id)).await?;
     let product = read.value.ok_or_else(|| Problem::not_found("product").at(read.index))?;
     let tags = Tags::new(&[format!("product-{id}"), format!("creator-{}", product.creator_id)]);
     let response = cacheable(&headers, etag(product.version), CACHE_MINUTE, &tags, || {
-        let body = rest
+        let body = state
             .body_cache
             .get_or_render(u128::from_be_bytes(id.bytes()), &etag(product.version), || product_shape(&product));
         ApiResponse::from_bytes(StatusCode::OK, JSON, body)
@@ -100,7 +100,7 @@ pub async fn read(
     Problems,
 ))]
 pub async fn list(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Params(query): Params<shape::ListProducts>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
@@ -116,14 +116,14 @@ pub async fn list(
         (None, None) => Filter::All,
     };
     if let (Some(_), Some(tag)) = (creator, &query.tag) {
-        consistency::wait_until_fresh(&rest, &headers, query.consistency, Consistency::Local).await?;
-        let index = rest.backend.applied();
-        let (found, next) = list_tagged(&rest, which, tag, &page_request).await?;
+        consistency::wait_until_fresh(&state, &headers, query.consistency, Consistency::Local).await?;
+        let index = state.backend.applied();
+        let (found, next) = list_tagged(&state, which, tag, &page_request).await?;
         let page = page_request.respond_until(&uri, found.iter().map(product_shape).collect(), next);
         return Ok(cacheable_list(page, query.consistency, "products", creator).at(index));
     }
     let get = |view: &dyn View| products::list(view, which, page_request.after, page_request.fetch_limit());
-    let read = consistency::read(&rest, &headers, query.consistency, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
     let found = read.value.iter().map(|product| (product.id, product_shape(product))).collect();
     Ok(cacheable_list(page_request.respond(&uri, found), query.consistency, "products", creator).at(read.index))
 }
@@ -140,7 +140,7 @@ pub async fn list(
     Problems,
 ))]
 pub async fn edit(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
@@ -149,7 +149,7 @@ pub async fn edit(
 ) -> Result<ApiResponse, Problem> {
     let product_id = parse_id(&id)?;
     let expected_version = match if_match(&headers)? {
-        Some(condition) => condition.version(current_version(&rest, &headers, product_id)).await?,
+        Some(condition) => condition.version(current_version(&state, &headers, product_id)).await?,
         None => {
             return Err(Problem::new(&error_codes::IF_MATCH_REQUIRED, text("detail-product-etag")));
         }
@@ -160,8 +160,8 @@ pub async fn edit(
     let image_url =
         body.image_url.map(|url| if url.is_empty() { url } else { validate_image_url(&mut validator, &url) });
     validate_tags(&mut validator, body.tags.as_deref().unwrap_or_default());
-    let price = body.price.as_ref().and_then(|price| validator.price(price, "/price", &rest.payments));
-    let pictures = body.pictures.map(|ids| checked_pictures(&rest, &mut validator, &ids)).transpose()?;
+    let price = body.price.as_ref().and_then(|price| validator.price(price, "/price", &state.payments));
+    let pictures = body.pictures.map(|ids| checked_pictures(&state, &mut validator, &ids)).transpose()?;
     validator.finish()?;
     let command = products::Command::Edit(Edit {
         product_id,
@@ -174,7 +174,7 @@ pub async fn edit(
         tags: body.tags,
         pictures,
     });
-    match rest.propose(&context.request_id, command).await? {
+    match state.propose(&context.request_id, command).await? {
         (Reply::Products(products::Reply::Edited(product)), index) => {
             Ok(ApiResponse::ok(&product_shape(&product)).at(index).with(header::ETAG, etag(product.version)))
         }
@@ -192,20 +192,20 @@ pub async fn edit(
     Problems,
 ))]
 pub async fn retire(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let command = products::Command::Retire(Retire { product_id: parse_id(&id)?, creator_id });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
+    let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
 /// A creator's products with a tag, and the position to continue after. A page ends after a thousand products, full or
 /// not, which bounds the time it takes.
 async fn list_tagged(
-    rest: &Rest,
+    state: &AppState,
     which: Filter<'_>,
     tag: &str,
     page_request: &PageRequest<ProductId>,
@@ -213,7 +213,7 @@ async fn list_tagged(
     const STEP: usize = 100;
     let (mut found, mut after) = (Vec::new(), page_request.after);
     for _ in 0..10 {
-        let products_read = read_state(&*rest.backend, |view| products::list(view, which, after, STEP))?.value;
+        let products_read = read_state(&*state.backend, |view| products::list(view, which, after, STEP))?.value;
         let more = products_read.len() == STEP;
         for product in products_read {
             after = Some(product.id);
@@ -235,14 +235,14 @@ async fn list_tagged(
 
 /// All products of a creator, also retired ones, which no other list has.
 pub async fn list_with_retired(
-    rest: &Rest,
+    state: &AppState,
     creator: AccountId,
     paged: Paged<ProductId>,
 ) -> Result<ApiResponse, Problem> {
     const STEP: usize = 500;
     let (mut found, mut after) = (Vec::new(), paged.request.after);
     loop {
-        let read = read_state(&*rest.backend, |view| products::created_by(view, creator, after, STEP))?;
+        let read = read_state(&*state.backend, |view| products::created_by(view, creator, after, STEP))?;
         let (products_read, next) = read.value;
         found.extend(products_read.iter().map(product_shape));
         after = next;
@@ -254,8 +254,8 @@ pub async fn list_with_retired(
     }
 }
 
-async fn current_version(rest: &Rest, headers: &HeaderMap, id: ProductId) -> Result<u64, Problem> {
-    let read = consistency::read(rest, headers, None, Consistency::Linearizable, |view| products::get(view, id));
+async fn current_version(state: &AppState, headers: &HeaderMap, id: ProductId) -> Result<u64, Problem> {
+    let read = consistency::read(state, headers, None, Consistency::Linearizable, |view| products::get(view, id));
     Ok(read.await?.value.ok_or_else(|| Problem::not_found("product"))?.version)
 }
 
@@ -288,9 +288,9 @@ fn validate_tags(validator: &mut Validator, tags: &[String]) {
 }
 
 /// The ids of pictures. Invalid ones are recorded as an error.
-fn checked_pictures(rest: &Rest, validator: &mut Validator, ids: &[String]) -> Result<Vec<PictureId>, Problem> {
+fn checked_pictures(state: &AppState, validator: &mut Validator, ids: &[String]) -> Result<Vec<PictureId>, Problem> {
     if !ids.is_empty() {
-        rest.require_version(3)?;
+        state.require_version(3)?;
     }
     let pictures: Vec<PictureId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
     let are_valid = ids.len() <= PICTURES_MAX

@@ -15,7 +15,7 @@ use super::openapi::Problems;
 use super::problem::{Problem, input_detail, list_of};
 use super::response::ApiResponse;
 use super::validation::Validator;
-use super::{Rest, consistency};
+use super::{AppState, consistency};
 
 /// Read what the page of the caller says.
 #[utoipa::path(get, path = "/v1/me/profile", operation_id = "read_profile", tag = "creators", security(("bearer" = [])), responses(
@@ -23,12 +23,12 @@ use super::{Rest, consistency};
     Problems,
 ))]
 pub async fn read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| profiles::get(view, creator_id);
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&profile_shape(read.value)).at(read.index))
 }
 
@@ -41,12 +41,12 @@ pub async fn read(
     Problems,
 ))]
 pub async fn set(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
     Json(body): Json<shape::Profile>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let mut validator = Validator::default();
     let text = input::trim_invisible(&body.text).to_owned();
     validator.length(&text, 0..=TEXT_MAX, "/text");
@@ -66,7 +66,7 @@ pub async fn set(
     let picture = body.picture.and_then(|id| validator.require(id.parse().ok(), "/picture", detail));
     validator.finish()?;
     let command = Command::Set(Set { creator_id, text, links, picture });
-    match rest.propose(&context.request_id, command).await? {
+    match state.propose(&context.request_id, command).await? {
         (Reply::Profiles(profiles::Reply::Set(profile)), index) => {
             Ok(ApiResponse::ok(&profile_shape(profile)).at(index))
         }

@@ -11,7 +11,7 @@ use std::time::Instant;
 use http::{HeaderMap, HeaderName, HeaderValue};
 use livedrop_texts::text;
 
-use super::Rest;
+use super::AppState;
 use super::client_address::subnet;
 use super::error_codes;
 use super::identity::bearer;
@@ -61,7 +61,7 @@ impl RateLimiter {
     /// Rejects with 429 `rate_limited`, by account or key and then by address.
     pub async fn admit(
         &self,
-        rest: &Rest,
+        state: &AppState,
         headers: &HeaderMap,
         path: &str,
         IncomingRequest { at, client, caller }: IncomingRequest,
@@ -70,7 +70,7 @@ impl RateLimiter {
             return Ok(None);
         }
         // The first request with a token that this node has not signed counts towards its address only.
-        if caller.is_none() && bearer(headers).is_ok_and(|token| rest.is_operator_token(token)) {
+        if caller.is_none() && bearer(headers).is_ok_and(|token| state.is_operator_token(token)) {
             return Ok(None);
         }
         let of_caller = match caller {

@@ -12,7 +12,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::search as shape;
 use livedrop_texts::text;
 
-use super::Rest;
+use super::AppState;
 use super::body::{Params, split_params};
 use super::consistency;
 use super::error_codes;
@@ -43,15 +43,15 @@ const SUGGESTED_FROM: usize = 20;
     Problems,
 ))]
 pub async fn find(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let (query, also): (shape::SearchProducts, shape::SearchAlso) = split_params(&uri, "currency")?;
-    let search = search_index(&rest)?;
+    let search = search_index(&state)?;
     let page_request = PageRequest::<SearchCursor>::new(query.limit, query.cursor.as_deref())?;
     let read = ParsedSearch::new(&query, &also, page_request.after.as_ref())?;
-    wait_indexed(&rest, search, &headers, query.consistency).await?;
+    wait_indexed(&state, search, &headers, query.consistency).await?;
     let mut items = Vec::with_capacity(page_request.limit);
     let (mut after, mut first) = (page_request.after.clone(), None);
     let mut state_index = u64::MAX;
@@ -65,7 +65,7 @@ pub async fn find(
             limit: page_request.limit - items.len(),
         };
         let found = search.find(request).await?;
-        let joined = join(&rest, &read, &found)?;
+        let joined = join(&state, &read, &found)?;
         state_index = state_index.min(joined.index);
         items.extend(joined.value);
         more = found.more;
@@ -86,8 +86,8 @@ pub async fn find(
         next_cursor,
         indexed_index: indexed.into(),
         total,
-        facets: facets.map(|facets| facets_shape(&rest, facets)).transpose()?,
-        server_time: format::time(rest.now()),
+        facets: facets.map(|facets| facets_shape(&state, facets)).transpose()?,
+        server_time: format::time(state.now()),
     };
     // The rows may be newer than the index, but new products may still be missing from the results.
     let response = ApiResponse::ok(&page).at(state_index.min(indexed));
@@ -104,12 +104,12 @@ pub async fn find(
     Problems,
 ))]
 pub async fn suggest(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Params(query): Params<shape::SuggestNames>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    let search = search_index(&rest)?;
-    wait_indexed(&rest, search, &headers, None).await?;
+    let search = search_index(&state)?;
+    wait_indexed(&state, search, &headers, None).await?;
     let (found, indexed) = search.suggest(query.q, SUGGESTED_FROM).await?;
     let names = |view: &dyn View| {
         let mut names: Vec<shape::Suggestion> = Vec::new();
@@ -121,28 +121,28 @@ pub async fn suggest(
         }
         Ok(names)
     };
-    let read = read_state(&*rest.backend, names)?;
+    let read = read_state(&*state.backend, names)?;
     let suggestions = shape::Suggestions { items: read.value, indexed_index: indexed.into() };
     Ok(ApiResponse::ok(&suggestions).at(read.index.min(indexed)))
 }
 
-fn search_index(rest: &Rest) -> Result<&Search, Problem> {
-    rest.search.as_ref().ok_or_else(|| Problem::new(&error_codes::NOT_FOUND, text("detail-search-disabled")))
+fn search_index(state: &AppState) -> Result<&Search, Problem> {
+    state.search.as_ref().ok_or_else(|| Problem::new(&error_codes::NOT_FOUND, text("detail-search-disabled")))
 }
 
 /// Waits until the index includes what the client has seen, or everything acknowledged before a linearizable read.
 async fn wait_indexed(
-    rest: &Rest,
+    state: &AppState,
     search: &Search,
     headers: &HeaderMap,
     requested: Option<Consistency>,
 ) -> Result<(), Problem> {
     let mut index = consistency::min_index(headers)?.unwrap_or(0);
     if requested == Some(Consistency::Linearizable) {
-        index = index.max(rest.backend.linearizable().await?);
+        index = index.max(state.backend.linearizable().await?);
     }
     if index > search.indexed() + consistency::LAG_MAX {
-        consistency::ensure_index_exists(rest, index).await?;
+        consistency::ensure_index_exists(state, index).await?;
     }
     if search.indexed() >= index || search.wait_until_indexed(index, INDEX_TIMEOUT).await {
         return Ok(());
@@ -156,7 +156,7 @@ async fn wait_indexed(
     }
 }
 
-fn facets_shape(rest: &Rest, facets: Facets) -> Result<shape::Facets, Problem> {
+fn facets_shape(state: &AppState, facets: Facets) -> Result<shape::Facets, Problem> {
     let named = |view: &dyn View| {
         let name = |(id, count): &(AccountId, u64)| {
             let name = accounts::get(view, *id)?.map(|creator| creator.display_name).unwrap_or_default();
@@ -175,7 +175,7 @@ fn facets_shape(rest: &Rest, facets: Facets) -> Result<shape::Facets, Problem> {
         price: prices.into_iter().map(price).collect(),
     };
     Ok(shape::Facets {
-        creator: read_state(&*rest.backend, named)?.value,
+        creator: read_state(&*state.backend, named)?.value,
         tag: facets.tags.into_iter().map(|(tag, count)| shape::TagCount { tag, count }).collect(),
         status: facets
             .statuses

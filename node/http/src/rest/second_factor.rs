@@ -30,7 +30,7 @@ use super::openapi::Problems;
 use super::passkeys::{Answer, find_signed, load_methods, new_challenge, open_by_proof, passkey_shape};
 use super::problem::{Problem, day};
 use super::response::ApiResponse;
-use super::{Rest, consistency, error_codes};
+use super::{AppState, consistency, error_codes};
 use crate::auth::{KeyRing, Purpose, subject_of, totp};
 use livedrop_workers::mail::links;
 
@@ -39,10 +39,14 @@ use livedrop_workers::mail::links;
     (status = 200, description = "Passkeys, and whether there is a password, an authenticator app and a second step.", body = shape::SignInMethods),
     Problems,
 ))]
-pub async fn methods(State(rest): State<Rest>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    consistency::wait_until_fresh(&rest, &headers, None, Consistency::Local).await?;
-    let (account, SignInMethods { passkeys, totp }) = load_methods(&rest, caller.account_id()).await?;
+pub async fn methods(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    consistency::wait_until_fresh(&state, &headers, None, Consistency::Local).await?;
+    let (account, SignInMethods { passkeys, totp }) = load_methods(&state, caller.account_id()).await?;
     Ok(ApiResponse::ok(&shape::SignInMethods {
         password: !account.password_hash.is_empty(),
         passkeys: passkeys.into_iter().map(passkey_shape).collect(),
@@ -59,12 +63,12 @@ pub async fn methods(State(rest): State<Rest>, caller: Caller, headers: HeaderMa
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn new_app(State(rest): State<Rest>, caller: Caller) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    caller.ensure_recent(&rest).await?;
-    let (account, _) = load_methods(&rest, caller.account_id()).await?;
+pub async fn new_app(State(state): State<AppState>, caller: Caller) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    caller.ensure_recent(&state).await?;
+    let (account, _) = load_methods(&state, caller.account_id()).await?;
     let secret = totp::new_secret();
-    let uri = totp::uri(&secret, rest.branding.name(), &account.email);
+    let uri = totp::uri(&secret, state.branding.name(), &account.email);
     Ok(ApiResponse::ok(&shape::AppSecret { secret: BASE32_NOPAD.encode(&secret), uri }))
 }
 
@@ -78,18 +82,18 @@ pub async fn new_app(State(rest): State<Rest>, caller: Caller) -> Result<ApiResp
     Problems,
 ))]
 pub async fn confirm_app(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<shape::ConfirmApp>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    caller.ensure_recent(&rest).await?;
+    state.require_version(3)?;
+    caller.ensure_recent(&state).await?;
     let secret = BASE32_NOPAD.decode(body.secret.as_bytes()).ok().and_then(|secret| secret.try_into().ok());
     let secret: [u8; 20] = secret.ok_or_else(|| Problem::field("/secret", text("field-app-secret")))?;
-    let last_step = parse_code(&body.code).and_then(|code| totp::step_of(&secret, code, rest.now()));
+    let last_step = parse_code(&body.code).and_then(|code| totp::step_of(&secret, code, state.now()));
     let last_step = last_step.ok_or_else(|| Problem::field("/code", text("field-app-code-now")))?;
-    let index = set(&rest, &context, caller.account_id(), true, Some(Totp { secret, last_step })).await?;
+    let index = set(&state, &context, caller.account_id(), true, Some(Totp { secret, last_step })).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -102,10 +106,10 @@ pub async fn confirm_app(
     (status = 409, description = "`wrong_status`: there is neither a passkey nor an app.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn require(State(rest): State<Rest>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    caller.ensure_recent(&rest).await?;
-    let index = set(&rest, &context, caller.account_id(), true, None).await.map_err(|problem| {
+pub async fn require(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    caller.ensure_recent(&state).await?;
+    let index = set(&state, &context, caller.account_id(), true, None).await.map_err(|problem| {
         let is_missing = *problem.code() == error_codes::NOT_FOUND;
         if is_missing { Problem::new(&error_codes::WRONG_STATUS, text("detail-add-factor-first")) } else { problem }
     })?;
@@ -120,10 +124,10 @@ pub async fn require(State(rest): State<Rest>, caller: Caller, context: Context)
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn remove(State(rest): State<Rest>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    caller.ensure_recent(&rest).await?;
-    let index = set(&rest, &context, caller.account_id(), false, None).await?;
+pub async fn remove(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    caller.ensure_recent(&state).await?;
+    let index = set(&state, &context, caller.account_id(), false, None).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -140,24 +144,24 @@ pub async fn remove(State(rest): State<Rest>, caller: Caller, context: Context) 
     Problems,
 ))]
 pub async fn sign_in(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<shape::SecondFactor>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let opened = match (body.code, body.passkey) {
         (Some(code), None) => {
             let code = parse_code(&code).ok_or_else(|| Problem::field("/code", text("field-app-code")))?;
             // The state machine knows the steps that are used up, but not which app has shown a code: one that was
             // replaced on another node must not count.
-            rest.backend.linearizable().await?;
-            let ticket = Ticket::open(&rest, &body.ticket).await?;
-            create_session_by_code(&rest, &context, &headers, ticket, code).await
+            state.backend.linearizable().await?;
+            let ticket = Ticket::open(&state, &body.ticket).await?;
+            create_session_by_code(&state, &context, &headers, ticket, code).await
         }
         (None, Some(answer)) => {
-            let ticket = Ticket::open(&rest, &body.ticket).await?;
-            create_session_by_passkey(&rest, &context, &headers, ticket, &body.ticket, &answer).await
+            let ticket = Ticket::open(&state, &body.ticket).await?;
+            create_session_by_passkey(&state, &context, &headers, ticket, &body.ticket, &answer).await
         }
         _ => return Err(Problem::field("/code", text("field-code-or-passkey"))),
     };
@@ -173,16 +177,16 @@ pub async fn sign_in(
 /// Opens a session if the code is right. Guesses are counted apart from those of the password, which a right password
 /// forgives.
 async fn create_session_by_code(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     headers: &HeaderMap,
     Ticket { account, methods, .. }: Ticket,
     code: u32,
 ) -> Result<Option<ApiResponse>, Problem> {
-    let mut attempt = rest.begin_second_step(account.id, context.client).await?;
+    let mut attempt = state.begin_second_step(account.id, context.client).await?;
     attempt.check_begins();
-    let opened = match methods.totp.and_then(|app| totp::step_of(&app.secret, code, rest.now())) {
-        Some(step) => open_by_proof(rest, context, headers, &account, Proof::Totp { step }).await,
+    let opened = match methods.totp.and_then(|app| totp::step_of(&app.secret, code, state.now())) {
+        Some(step) => open_by_proof(state, context, headers, &account, Proof::Totp { step }).await,
         None => Ok(None),
     };
     match opened {
@@ -204,18 +208,18 @@ async fn create_session_by_code(
 /// Opens a session if the passkey has signed the ticket. The device need not have checked its owner: the first step
 /// did.
 async fn create_session_by_passkey(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     headers: &HeaderMap,
     Ticket { account, methods, at, .. }: Ticket,
     ticket: &str,
     answer: &shape::PasskeyAnswer,
 ) -> Result<Option<ApiResponse>, Problem> {
-    let party = rest.ensure_relying_party()?;
+    let party = state.ensure_relying_party()?;
     let answer = Answer::decode(answer).filter(|answer| answer.challenge == ticket);
     let proof = answer.and_then(|answer| answer.verify(party, &answer.passkey(methods)?, at, false));
     match proof {
-        Some(proof) => open_by_proof(rest, context, headers, &account, proof).await,
+        Some(proof) => open_by_proof(state, context, headers, &account, proof).await,
         None => Ok(None),
     }
 }
@@ -232,24 +236,24 @@ async fn create_session_by_passkey(
     Problems,
 ))]
 pub async fn request_reset(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     context: Context,
     Json(body): Json<shape::Ticket>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    rest.ensure_mail()?;
-    let Ticket { account, first, .. } = Ticket::open(&rest, &body.ticket).await?;
+    state.require_version(3)?;
+    state.ensure_mail()?;
+    let Ticket { account, first, .. } = Ticket::open(&state, &body.ticket).await?;
     if first == FirstStep::MailedCode {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-password-first")));
     }
     // Else the mailbox alone would open the account, and its owner may not have noticed yet.
-    if let Some(set_at) = account.password_mailed_at.filter(|at| rest.now().since_ms(*at) < MAIL_RESET_PAUSE_MS) {
+    if let Some(set_at) = account.password_mailed_at.filter(|at| state.now().since_ms(*at) < MAIL_RESET_PAUSE_MS) {
         let until = set_at.after_ms(MAIL_RESET_PAUSE_MS);
         let detail = text("detail-password-mailed").with("set", day(set_at)).with("until", day(until));
         return Err(Problem::new(&error_codes::WRONG_STATUS, detail));
     }
-    rest.count_mail_request(context.client).await?;
-    propose_mail(&rest, &context, account.id, Kind::LostFactor, None).await
+    state.count_mail_request(context.client).await?;
+    propose_mail(&state, &context, account.id, Kind::LostFactor, None).await
 }
 
 /// Switch the second step off, by the link in a mail.
@@ -262,25 +266,25 @@ pub async fn request_reset(
     Problems,
 ))]
 pub async fn reset(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    let account = open_link(&rest, links::Purpose::LostFactor, &token).await?;
-    let index = set(&rest, &context, account.id, false, None).await?;
+    let account = open_link(&state, links::Purpose::LostFactor, &token).await?;
+    let index = set(&state, &context, account.id, false, None).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
 /// Sets whether an account asks for a second step, and returns the log index.
 async fn set(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     account_id: AccountId,
     required: bool,
     totp: Option<Totp>,
 ) -> Result<u64, Problem> {
     let command = Command::SetSecondFactor(SetSecondFactor { account_id, required, totp });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
+    let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(index)
 }
 
@@ -304,7 +308,7 @@ impl FirstStep {
 
 /// Adds the ticket to a problem that asks for the second step.
 pub async fn with_ticket(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     account: &Account,
     first: FirstStep,
@@ -313,7 +317,7 @@ pub async fn with_ticket(
     if *problem.code() != error_codes::SECOND_FACTOR_REQUIRED {
         return problem;
     }
-    match new_challenge(rest, context, first.purpose(), Some(account)).await {
+    match new_challenge(state, context, first.purpose(), Some(account)).await {
         Ok(ticket) => problem.with_ticket(ticket),
         Err(fault) => fault,
     }
@@ -330,9 +334,9 @@ struct Ticket {
 
 impl Ticket {
     /// Rejects with `unauthenticated` if it has ended.
-    async fn open(rest: &Rest, ticket: &str) -> Result<Self, Problem> {
+    async fn open(state: &AppState, ticket: &str) -> Result<Self, Problem> {
         let id = subject_of(ticket).ok_or_else(ticket_ended)?;
-        let now = rest.now();
+        let now = state.now();
         let find = |view: &dyn View, keys: &KeyRing| {
             let Some(account) = accounts::get(view, id)? else { return Ok(None) };
             let after = |first: FirstStep| {
@@ -344,7 +348,7 @@ impl Ticket {
             };
             Ok(Some(Ticket { methods: accounts::sign_in_methods(view, id)?, account, first, at }))
         };
-        find_signed(rest, find).await?.ok_or_else(ticket_ended)
+        find_signed(state, find).await?.ok_or_else(ticket_ended)
     }
 }
 

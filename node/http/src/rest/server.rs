@@ -64,7 +64,7 @@ use super::metrics::{HttpMetrics, Route};
 use super::problem::{Problem, at_most_bytes, language_of};
 use super::rate_limit::{IncomingRequest, RateLimitStatus, RateLimiter};
 use super::response::{INDEX, LEADER, NODE, REQUEST_ID};
-use super::{Rest, compression, cors, drops, error_codes, events, orders, pictures};
+use super::{AppState, compression, cors, drops, error_codes, events, orders, pictures};
 use crate::auth::TokenHash;
 use crate::event_streams;
 use error_rewriter::{HTTP2, ProblemRewriter, refuse_http2};
@@ -297,7 +297,7 @@ pub(super) const PREFETCH_IN_FLIGHT: usize = 32;
 
 /// The HTTP service of a node.
 pub struct HttpService {
-    rest: Rest,
+    state: AppState,
     router: Router,
     metrics: HttpMetrics,
     limits: RequestLimits,
@@ -314,13 +314,13 @@ pub struct HttpService {
 }
 
 impl HttpService {
-    pub fn new(rest: Rest, router: Router, metrics: HttpMetrics, limits: RequestLimits) -> Self {
-        let rate_limiter = rest.limits.clone().map(RateLimiter::new);
+    pub fn new(state: AppState, router: Router, metrics: HttpMetrics, limits: RequestLimits) -> Self {
+        let rate_limiter = state.limits.clone().map(RateLimiter::new);
         HttpService {
-            node: rest.node_id.into(),
+            node: state.node_id.into(),
             purchase_route: metrics.route(orders::PATH),
             drop_route: metrics.route("/v1/drops/id"),
-            rest,
+            state,
             router,
             metrics,
             limits,
@@ -338,21 +338,21 @@ impl HttpService {
         B: body::HttpBody<Data = Bytes> + Unpin,
     {
         // Looking at the clocks takes time. What follows uses these two, and one at the end.
-        let (started, arrived_at) = (Instant::now(), self.rest.now());
+        let (started, arrived_at) = (Instant::now(), self.state.now());
         let (mut parts, body) = request.into_parts();
         let readable = normalize_path(&mut parts.uri);
         let mut request_id = RequestId::from_headers(&parts.headers);
-        let (trace, traced) = Traceparent::start(&parts.headers, &self.rest.telemetry);
+        let (trace, traced) = Traceparent::start(&parts.headers, &self.state.telemetry);
         request_id.span = traced;
         let (method, uri) = (parts.method.clone(), parts.uri.clone());
-        let _in_work = InFlightGuard::enter(&self.rest.0.in_flight);
+        let _in_work = InFlightGuard::enter(&self.state.0.in_flight);
         let client = self.limits.proxies.client(peer, &parts.headers);
         let comes_back = events::is_browser_stream(uri.path(), &parts.headers);
         let cross_origin = CrossOrigin::of(&parts.headers);
         let accepted_language = parts.headers.get(header::ACCEPT_LANGUAGE).cloned();
         let language = || accepted_language.as_ref().map(language_of).unwrap_or_default();
         let token = bearer(&parts.headers).ok().map(TokenHash::of);
-        let caller = token.and_then(|token| self.rest.auth.known_caller(&token, arrived_at));
+        let caller = token.and_then(|token| self.state.auth.known_caller(&token, arrived_at));
         let incoming = IncomingRequest { at: started, client, caller };
         let (mut rate_limit, mut route) = (None, None);
         let admitted = match readable {
@@ -376,14 +376,14 @@ impl HttpService {
                 match (&method, drops::id_in_path(uri.path())) {
                     (&Method::POST, _) if uri == orders::PATH => {
                         route = Some(self.purchase_route);
-                        orders::purchase(&self.rest, &parts.headers, &context).await.into_response()
+                        orders::purchase(&self.state, &parts.headers, &context).await.into_response()
                     }
                     (&Method::GET, Some(id)) => {
                         route = Some(self.drop_route);
-                        drops::read_unrouted(&self.rest, id, &uri, &parts.headers).await.into_response()
+                        drops::read_unrouted(&self.state, id, &uri, &parts.headers).await.into_response()
                     }
                     (&Method::OPTIONS, _) if parts.headers.contains_key(header::ACCESS_CONTROL_REQUEST_METHOD) => {
-                        cors::preflight(&self.rest, &parts.headers).into_response()
+                        cors::preflight(&self.state, &parts.headers).into_response()
                     }
                     _ => {
                         let unpacks = livedrop_pages::accepts_gzip(&parts.headers);
@@ -411,7 +411,7 @@ impl HttpService {
             status.write_headers(response.headers_mut());
         }
         self.set_common_headers(response.headers_mut(), &request_id, trace);
-        cross_origin.allow(&self.rest, &method, uri.path(), response.headers_mut());
+        cross_origin.allow(&self.state, &method, uri.path(), response.headers_mut());
         let took = started.elapsed();
         let route = route.unwrap_or_else(|| self.metrics.route(uri.path()));
         let route = self.metrics.count(route, &method, response.status(), took);
@@ -457,19 +457,19 @@ impl HttpService {
         let body_bytes = body_limit(uri.path(), limits.body_bytes);
         let is_read_on = is_upload(uri.path()) || is_form(parts);
         let readable_bytes = if is_read_on { DISCARDED_MAX.max(body_bytes) } else { body_bytes };
-        let in_flight = self.rest.0.in_flight.load(Ordering::Relaxed);
+        let in_flight = self.state.0.in_flight.load(Ordering::Relaxed);
         // Those who wait in line to sign in take no processor, and do not keep others from buying.
         let in_line = || {
-            let page_sign_ins = self.rest.0.page_sign_ins.load(Ordering::Relaxed);
+            let page_sign_ins = self.state.0.page_sign_ins.load(Ordering::Relaxed);
             let for_sessions = self.waiting_for_session.load(Ordering::Relaxed);
-            self.rest.auth.passwords.waiting().saturating_sub(page_sign_ins) + for_sessions
+            self.state.auth.passwords.waiting().saturating_sub(page_sign_ins) + for_sessions
         };
         let is_full = in_flight > limits.in_flight && in_flight.saturating_sub(in_line()) > limits.in_flight;
         if is_full || in_flight > PREFETCH_IN_FLIGHT && is_prefetch(headers) {
             return Err(crate::auth::Overloaded.into());
         }
         if let Some(rate_limiter) = &self.rate_limiter {
-            *rate_limit = rate_limiter.admit(&self.rest, headers, uri.path(), incoming).await?;
+            *rate_limit = rate_limiter.admit(&self.state, headers, uri.path(), incoming).await?;
         }
         if declared.is_some_and(|bytes: usize| bytes > readable_bytes) {
             return Ok(Err(body_too_large(uri.path(), body_bytes)));
@@ -560,11 +560,11 @@ impl HttpService {
         headers.insert(REQUEST_ID, request_id.header());
         headers.insert(NODE, self.node.clone());
         headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
-        if let Some(leader) = self.rest.backend.leader() {
+        if let Some(leader) = self.state.backend.leader() {
             headers.insert(LEADER, leader.into());
         }
         if !headers.contains_key(INDEX) {
-            headers.insert(INDEX, self.rest.backend.applied().into());
+            headers.insert(INDEX, self.state.backend.applied().into());
         }
         if let Some(trace) = trace {
             headers.insert(TRACEPARENT, trace.header());
@@ -577,7 +577,7 @@ impl HttpService {
         let trace_id = trace.map(|trace| tracing::field::display(format!("{:032x}", trace.id)));
         if status == 500 {
             tracing::error!(%request_id, trace_id, %method, route, status, ms, "answered");
-        } else if status > 500 || self.rest.telemetry.is_slow(took) && !is_long_poll(uri) {
+        } else if status > 500 || self.state.telemetry.is_slow(took) && !is_long_poll(uri) {
             tracing::warn!(%request_id, trace_id, %method, route, status, ms, "answered");
         } else {
             tracing::debug!(%request_id, trace_id, %method, route, status, ms, "answered");
@@ -586,7 +586,7 @@ impl HttpService {
 
     /// Records a failed or traced request. The number of rejected requests recorded per second is limited.
     fn record_span(&self, answered: CompletedRequest, status: StatusCode) {
-        let telemetry = &self.rest.telemetry;
+        let telemetry = &self.state.telemetry;
         let CompletedRequest { method, route, request_id, code, took } = answered;
         let failed = status.is_server_error();
         if !failed && request_id.span.is_none() && !telemetry.should_record_rejection() {

@@ -23,7 +23,7 @@ use super::openapi::Problems;
 use super::problem::Problem;
 use super::response::{ApiResponse, CommitInfo, IDEMPOTENCY_KEY};
 use super::second_factor::{FirstStep, with_ticket};
-use super::{Rest, consistency, error_codes, ids};
+use super::{AppState, consistency, error_codes, ids};
 use crate::auth::{Generations, KeyRing, PublicKey, RefreshToken, WaitLimit, generate_signing_key};
 use livedrop_consensus::backend::read_state;
 
@@ -38,56 +38,56 @@ use livedrop_consensus::backend::read_state;
     Problems,
 ))]
 pub async fn sign_in(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     wait_limit: WaitLimit,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<shape::SignIn>,
 ) -> Result<ApiResponse, Problem> {
-    match create_session(&rest, &context, &headers, wait_limit, &body).await {
+    match create_session(&state, &context, &headers, wait_limit, &body).await {
         // The password was changed, or all sessions were closed, during the check. Check again with the current state.
         Err(problem) if *problem.code() == error_codes::ACCOUNT_CHANGED => {
-            create_session(&rest, &context, &headers, wait_limit, &body).await
+            create_session(&state, &context, &headers, wait_limit, &body).await
         }
         opened => opened,
     }
 }
 
 async fn create_session(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     headers: &HeaderMap,
     wait_limit: WaitLimit,
     body: &shape::SignIn,
 ) -> Result<ApiResponse, Problem> {
-    let account = check_credentials(rest, context, wait_limit, &body.email, body.password.clone()).await?;
-    match open_session(rest, context, headers, &account, accounts::Command::SignIn).await {
+    let account = check_credentials(state, context, wait_limit, &body.email, body.password.clone()).await?;
+    match open_session(state, context, headers, &account, accounts::Command::SignIn).await {
         Ok(response) => Ok(response),
-        Err(problem) => Err(with_ticket(rest, context, &account, FirstStep::Password, problem).await),
+        Err(problem) => Err(with_ticket(state, context, &account, FirstStep::Password, problem).await),
     }
 }
 
 /// Opens a session of an account. `command` adds what else was proven.
 pub async fn open_session(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     headers: &HeaderMap,
     account: &Account,
     command: impl FnOnce(SignIn) -> accounts::Command,
 ) -> Result<ApiResponse, Problem> {
-    let token = RefreshToken::generate(ids::session(rest.now()));
-    let ticket = rest.auth.ticket(account.id, token.session_id);
+    let token = RefreshToken::generate(ids::session(state.now()));
+    let ticket = state.auth.ticket(account.id, token.session_id);
     let command = command(SignIn {
         session_id: token.session_id,
         account_id: account.id,
         refresh_hash: token.digest(),
-        lifetime_ms: rest.auth.options.session_ms,
+        lifetime_ms: state.auth.options.session_ms,
         session_epoch: account.session_epoch,
         device: Some(device_name(headers)),
     });
-    match rest.propose(&context.request_id, command).await? {
+    match state.propose(&context.request_id, command).await? {
         (Reply::Accounts(accounts::Reply::SignedIn(session)), index) => {
-            let response = session_shape(rest, &context.request_id, &session, account, &token, Some(ticket)).await?;
+            let response = session_shape(state, &context.request_id, &session, account, &token, Some(ticket)).await?;
             Ok(ApiResponse::json(StatusCode::CREATED, &response).at(index))
         }
         (other, _) => Err(Problem::unexpected(&other)),
@@ -134,10 +134,10 @@ pub fn device_name(headers: &HeaderMap) -> String {
     (status = 204, description = "Signed out."),
     Problems,
 ))]
-pub async fn sign_out(State(rest): State<Rest>, context: Context, caller: Caller) -> Result<ApiResponse, Problem> {
+pub async fn sign_out(State(state): State<AppState>, context: Context, caller: Caller) -> Result<ApiResponse, Problem> {
     let session_id: SessionId = caller.0.session_id;
-    let (_, index) = rest.propose(&context.request_id, accounts::Command::SignOut(SignOut { session_id })).await?;
-    rest.auth.invalidate_session(session_id);
+    let (_, index) = state.propose(&context.request_id, accounts::Command::SignOut(SignOut { session_id })).await?;
+    state.auth.invalidate_session(session_id);
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -149,14 +149,14 @@ pub async fn sign_out(State(rest): State<Rest>, context: Context, caller: Caller
     Problems,
 ))]
 pub async fn sign_out_everywhere(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     context: Context,
     caller: Caller,
 ) -> Result<ApiResponse, Problem> {
     let account_id = caller.account_id();
     let command = accounts::Command::SignOutEverywhere(SignOutEverywhere { account_id, except: None });
-    let (_, index) = rest.propose(&context.request_id, command).await?;
-    rest.auth.invalidate_account(account_id);
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    state.auth.invalidate_account(account_id);
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -165,8 +165,8 @@ pub async fn sign_out_everywhere(
     (status = 200, description = "The keys.", body = shape::Jwks),
     Problems,
 ))]
-pub async fn jwks(State(rest): State<Rest>, context: Context) -> Result<ApiResponse, Problem> {
-    let keys = signing_keys(&rest, &context.request_id).await?.public().into_iter().map(jwk).collect();
+pub async fn jwks(State(state): State<AppState>, context: Context) -> Result<ApiResponse, Problem> {
+    let keys = signing_keys(&state, &context.request_id).await?.public().into_iter().map(jwk).collect();
     Ok(ApiResponse::ok(&shape::Jwks { keys })
         .with(http::header::CACHE_CONTROL, http::HeaderValue::from_static("public, max-age=60")))
 }
@@ -174,38 +174,38 @@ pub async fn jwks(State(rest): State<Rest>, context: Context) -> Result<ApiRespo
 /// The response for a session: a new access token and the current refresh token. `ticket`: see
 /// [`Auth::sign`](crate::auth::Auth::sign).
 pub async fn session_shape(
-    rest: &Rest,
+    state: &AppState,
     request_id: &RequestId,
     session: &Session,
     account: &Account,
     token: &RefreshToken,
     ticket: Option<Generations>,
 ) -> Result<shape::Session, Problem> {
-    signing_keys(rest, request_id).await?;
-    let signed = rest.auth.sign(account.id, account.role, session.id, rest.now(), ticket);
+    signing_keys(state, request_id).await?;
+    let signed = state.auth.sign(account.id, account.role, session.id, state.now(), ticket);
     Ok(shape::Session {
         access_token: signed.ok_or_else(|| Problem::new(&error_codes::INTERNAL, "There is no signing key."))?,
         refresh_token: token.encode(),
         token_type: "Bearer".into(),
-        expires_in: rest.auth.options.access_ms / 1_000,
+        expires_in: state.auth.options.access_ms / 1_000,
         account: account_shape(account),
     })
 }
 
 /// Returns the signing keys. If there are none yet, proposes one; the state machine keeps the first, so all nodes use
 /// the same.
-pub async fn signing_keys(rest: &Rest, request_id: &RequestId) -> Result<std::sync::Arc<KeyRing>, Problem> {
-    let mut keys = rest.auth.keys();
+pub async fn signing_keys(state: &AppState, request_id: &RequestId) -> Result<std::sync::Arc<KeyRing>, Problem> {
+    let mut keys = state.auth.keys();
     if keys.is_empty() {
-        keys = read_state(&*rest.backend, |view| rest.auth.load_keys(view))?.value;
+        keys = read_state(&*state.backend, |view| state.auth.load_keys(view))?.value;
     }
     if keys.is_empty() {
         let command = accounts::Command::AddSigningKey(AddSigningKey { key: generate_signing_key() });
-        match rest.propose(request_id, command).await? {
-            (Reply::Accounts(accounts::Reply::SigningKey(key)), _) => rest.auth.set_signing_key(key),
+        match state.propose(request_id, command).await? {
+            (Reply::Accounts(accounts::Reply::SigningKey(key)), _) => state.auth.set_signing_key(key),
             (other, _) => return Err(Problem::unexpected(&other)),
         }
-        keys = rest.auth.keys();
+        keys = state.auth.keys();
     }
     Ok(keys)
 }
@@ -231,7 +231,7 @@ const REPLAY_WINDOW_MS: u64 = 60_000;
     Problems,
 ))]
 pub async fn refresh(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<shape::Refresh>,
@@ -240,27 +240,27 @@ pub async fn refresh(
         return Err(Problem::unauthenticated(text("detail-bad-refresh-token")));
     };
     let (successors, keyed) = match headers.get(IDEMPOTENCY_KEY) {
-        Some(key) => derive_successors(&rest, &context, &presented, key).await?,
+        Some(key) => derive_successors(&state, &context, &presented, key).await?,
         None => (vec![RefreshToken::generate(presented.session_id)], None),
     };
-    let ticket = keyed.as_ref().map(|keyed| rest.auth.ticket(keyed.account(), presented.session_id));
-    let (reply, commit) = exchange(&rest, &context, &presented, &successors, keyed).await?;
+    let ticket = keyed.as_ref().map(|keyed| state.auth.ticket(keyed.account(), presented.session_id));
+    let (reply, commit) = exchange(&state, &context, &presented, &successors, keyed).await?;
     match reply {
         Reply::Accounts(accounts::Reply::Refreshed(session)) => {
             let next = successors.iter().find(|next| next.digest() == session.refresh_hash);
-            let Some(next) = next.filter(|_| !commit.replayed || is_recent(&rest, &session)) else {
+            let Some(next) = next.filter(|_| !commit.replayed || is_recent(&state, &session)) else {
                 let sign_out = accounts::Command::SignOut(SignOut { session_id: session.id });
-                let (_, index) = rest.propose(&context.request_id, sign_out).await?;
-                return Err(reuse_detected(&rest, session.id, index));
+                let (_, index) = state.propose(&context.request_id, sign_out).await?;
+                return Err(reuse_detected(&state, session.id, index));
             };
-            let account = load_account(&rest, session.account_id).await?;
+            let account = load_account(&state, session.account_id).await?;
             // What is repeated says nothing of the session now.
             let ticket = ticket.filter(|_| !commit.replayed);
-            let response = session_shape(&rest, &context.request_id, &session, &account, next, ticket).await?;
+            let response = session_shape(&state, &context.request_id, &session, &account, next, ticket).await?;
             Ok(ApiResponse::ok(&response).at(commit))
         }
         Reply::Accounts(accounts::Reply::ReuseDetected) => {
-            Err(reuse_detected(&rest, presented.session_id, commit.index))
+            Err(reuse_detected(&state, presented.session_id, commit.index))
         }
         other => Err(Problem::unexpected(&other)),
     }
@@ -269,7 +269,7 @@ pub async fn refresh(
 /// The possible successors of a token in a repeatable exchange, and the key to propose it with. Unknown sessions are
 /// left to the state machine.
 async fn derive_successors(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     presented: &RefreshToken,
     key: &HeaderValue,
@@ -277,17 +277,18 @@ async fn derive_successors(
     let digest = KeyDigest::parse(key.as_bytes())?;
     // A node that lags must find it, too: without the account the key would not count, and a repetition would end the
     // session.
-    let session = consistency::read_existing(rest, |view| accounts::active_session(view, presented.session_id)).await?;
+    let session =
+        consistency::read_existing(state, |view| accounts::active_session(view, presented.session_id)).await?;
     let account = session.map(|(session, _)| session.account_id);
-    let key_hash = digest.stored_digest(rest, account.unwrap_or(AccountId::from_u128(0)))?;
-    let successors = signing_keys(rest, &context.request_id).await?.successor_refresh_tokens(presented, &key_hash);
+    let key_hash = digest.stored_digest(state, account.unwrap_or(AccountId::from_u128(0)))?;
+    let successors = signing_keys(state, &context.request_id).await?.successor_refresh_tokens(presented, &key_hash);
     let keyed =
         account.map(|account| IdempotencyKey::new(key_hash.into(), account, idempotency::digest(&presented.digest())));
     Ok((successors, keyed))
 }
 
 async fn exchange(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     presented: &RefreshToken,
     successors: &[RefreshToken],
@@ -297,25 +298,25 @@ async fn exchange(
         session_id: presented.session_id,
         presented_hash: presented.digest(),
         next_hash: successors.first().expect("there is a signing key").digest(),
-        lifetime_ms: rest.auth.options.session_ms,
+        lifetime_ms: state.auth.options.session_ms,
     });
     match keyed {
-        Some(keyed) => propose_idempotent(rest, context, keyed, command).await,
+        Some(keyed) => propose_idempotent(state, context, keyed, command).await,
         None => {
-            let (reply, index) = rest.propose(&context.request_id, command).await?;
+            let (reply, index) = state.propose(&context.request_id, command).await?;
             Ok((reply, index.into()))
         }
     }
 }
 
 /// Whether the last exchange of a session can still be repeated.
-fn is_recent(rest: &Rest, session: &Session) -> bool {
-    let exchanged_at = session.expires_at.0.saturating_sub(rest.auth.options.session_ms);
-    rest.now().0 < exchanged_at.saturating_add(REPLAY_WINDOW_MS)
+fn is_recent(state: &AppState, session: &Session) -> bool {
+    let exchanged_at = session.expires_at.0.saturating_sub(state.auth.options.session_ms);
+    state.now().0 < exchanged_at.saturating_add(REPLAY_WINDOW_MS)
 }
 
-fn reuse_detected(rest: &Rest, session_id: SessionId, index: u64) -> Problem {
-    rest.auth.invalidate_session(session_id);
+fn reuse_detected(state: &AppState, session_id: SessionId, index: u64) -> Problem {
+    state.auth.invalidate_session(session_id);
     Problem::unauthenticated(text("detail-refresh-token-used")).at(index)
 }
 

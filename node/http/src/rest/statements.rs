@@ -22,7 +22,7 @@ use livedrop_proto::rest::draws::{LatePurchase, Moment, ReadLatePurchase, Signed
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_texts::text;
 
-use super::Rest;
+use super::AppState;
 use super::body::{self, Params};
 use super::consistency;
 use super::context::Context;
@@ -92,7 +92,7 @@ impl StatementKey {
     }
 }
 
-impl Rest {
+impl AppState {
     /// The key of statements. The first leader creates the secret that it is derived from.
     pub(super) fn statement_key(&self) -> Result<&StatementKey, Problem> {
         if let Some(key) = self.0.statement_key.get() {
@@ -114,11 +114,11 @@ impl Rest {
         S: Send + 'static,
         F: Future<Output = Result<(String, Option<S>), Problem>> + Send + 'static,
     {
-        let (rest, next) = (self.clone(), Arc::new(next));
+        let (state, next) = (self.clone(), Arc::new(next));
         let next = move |state| {
-            let (rest, next) = (rest.clone(), Arc::clone(&next));
+            let (state, next) = (state.clone(), Arc::clone(&next));
             async move {
-                let _turn = rest.0.file_part.lock().await;
+                let _turn = state.0.file_part.lock().await;
                 next(state).await
             }
         };
@@ -138,13 +138,13 @@ impl Rest {
     Problems,
 ))]
 pub async fn sold_out(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let account_id = caller.account_id();
-    let key = required_key(&headers, account_id, "POST", ORDERS_PATH, &context.body)?.into_domain(&rest)?;
+    let key = required_key(&headers, account_id, "POST", ORDERS_PATH, &context.body)?.into_domain(&state)?;
     let purchase: PlaceOrder = body::parse(&headers, &context.body)?;
     let drop_id = parse_id(&purchase.drop_id)?;
     let get = |view: &dyn View| {
@@ -159,11 +159,11 @@ pub async fn sold_out(
         let sku = purchase.sku.or_else(|| stock.next().map(|item| item.sku));
         Ok(Some((moment(view, refusal.outcome.index)?, sku)))
     };
-    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let (asked, sku) = read.value.ok_or_else(|| Problem::missing("detail-no-refusal").at(read.index))?;
-    let key = rest.statement_key()?;
+    let key = state.statement_key()?;
     let statement = Statement {
-        iss: rest.public_url.clone(),
+        iss: state.public_url.clone(),
         kind: StatementKind::SoldOut,
         drop_id: drop_id.to_string(),
         log_index: asked.log_index,
@@ -183,8 +183,8 @@ pub async fn sold_out(
     (status = 200, description = "The key.", body = Jwk),
     Problems,
 ))]
-pub async fn public_key(State(rest): State<Rest>) -> Result<ApiResponse, Problem> {
-    let key = rest.statement_key()?.public();
+pub async fn public_key(State(state): State<AppState>) -> Result<ApiResponse, Problem> {
+    let key = state.statement_key()?.public();
     Ok(ApiResponse::ok(&key).with(header::CACHE_CONTROL, HeaderValue::from_static("public, max-age=60")))
 }
 
@@ -197,12 +197,12 @@ pub async fn public_key(State(rest): State<Rest>) -> Result<ApiResponse, Problem
     Problems,
 ))]
 pub async fn late_purchase(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(id): Path<String>,
     Params(query): Params<ReadLatePurchase>,
 ) -> Result<ApiResponse, Problem> {
     let drop_id = parse_id(&id)?;
-    let statement = rest.statement_key()?.open(&query.statement);
+    let statement = state.statement_key()?.open(&query.statement);
     let is_theirs = |claims: &Statement| claims.kind == StatementKind::SoldOut && claims.drop_id == drop_id.to_string();
     let Some(statement) = statement.filter(is_theirs) else {
         return Err(Problem::field("statement", text("field-statement")));
@@ -219,7 +219,7 @@ pub async fn late_purchase(
         let late = item.map(|item| orders::late_purchase(view, drop_id, item, log_index.0)).transpose()?;
         Ok(late.ok_or_else(|| Problem::field("statement", text("field-statement"))))
     };
-    let read = consistency::read_after(&rest, log_index.0, get).await?;
+    let read = consistency::read_after(&state, log_index.0, get).await?;
     let late = read.value.map_err(|problem| problem.at(read.index))?;
     let late = LatePurchase {
         asked: Moment { log_index, at },

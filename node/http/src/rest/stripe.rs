@@ -8,7 +8,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::payments as shape;
 use livedrop_texts::text;
 
-use super::Rest;
+use super::AppState;
 use super::context::Context;
 use super::error_codes;
 use super::openapi::Problems;
@@ -33,17 +33,17 @@ const REFRESHES_MAX: usize = 3;
     (status = 503, description = "`no_quorum`, `gateway_unavailable`: Stripe should retry.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn take(State(rest): State<Rest>, headers: HeaderMap, context: Context) -> Result<ApiResponse, Problem> {
-    let Some(stripe) = &rest.stripe else {
+pub async fn take(State(state): State<AppState>, headers: HeaderMap, context: Context) -> Result<ApiResponse, Problem> {
+    let Some(stripe) = &state.stripe else {
         return Err(Problem::missing("detail-no-stripe"));
     };
     let signature = headers.get(SIGNATURE).and_then(|header| header.to_str().ok()).unwrap_or_default();
-    let event = stripe.verify(signature, &context.body, rest.now()).map_err(|why| {
+    let event = stripe.verify(signature, &context.body, state.now()).map_err(|why| {
         tracing::warn!(%why, "rejected a Stripe webhook");
         Problem::new(&error_codes::BAD_SIGNATURE, text("detail-event-rejected").with("why", why.to_string()))
     })?;
     let looked = match event {
-        Some(event) => refresh_payment(&rest, stripe, &context, &event).await?,
+        Some(event) => refresh_payment(&state, stripe, &context, &event).await?,
         None => false,
     };
     Ok(ApiResponse::ok(&shape::WebhookTaken { looked }))
@@ -52,29 +52,29 @@ pub async fn take(State(rest): State<Rest>, headers: HeaderMap, context: Context
 /// Reads a payment from the gateway and proposes what has changed. Returns `false` if the payment is not of this shop,
 /// or not known to the gateway yet.
 async fn refresh_payment(
-    rest: &Rest,
+    state: &AppState,
     stripe: &StripeWebhooks,
     context: &Context,
     event: &StripeEvent,
 ) -> Result<bool, Problem> {
     let Some(order_id) = find_order(stripe, event).await? else { return Ok(false) };
     for _ in 0..REFRESHES_MAX {
-        rest.backend.linearizable().await?;
-        let payment = read_state(&*rest.backend, |view| payments::get(view, order_id))?.value;
+        state.backend.linearizable().await?;
+        let payment = read_state(&*state.backend, |view| payments::get(view, order_id))?.value;
         let is_at_stripe =
             |payment: &Payment| payment.gateway == payments::Gateway::Stripe && payment.intent_id.is_some();
         let Some(payment) = payment.filter(is_at_stripe) else { return Ok(false) };
-        let updates = missing_updates(rest, stripe, &payment, &event.kind).await;
+        let updates = missing_updates(state, stripe, &payment, &event.kind).await;
         let updates = updates.map_err(|error| gateway_unavailable(event, &error))?;
         // The charge is recorded first, and then what the event is about.
         let mut is_outdated = payment.stage != Stage::Charged && !updates.is_empty() && is_after_charge(&event.kind);
         for command in updates {
-            if !is_supported(&*rest.backend, &command) {
+            if !is_supported(&*state.backend, &command) {
                 let error = GatewayError::Unavailable("not all nodes can record this change yet".to_owned());
                 return Err(gateway_unavailable(event, &error));
             }
             let is_external = matches!(command, Command::ReportExternalRefunds(_));
-            match rest.backend.propose(Request::new(context.request_id.as_str(), command)).await?.result {
+            match state.backend.propose(Request::new(context.request_id.as_str(), command)).await?.result {
                 Ok(_) => {}
                 // Another node or worker has reported the change already. External refunds are also stale after any
                 // other change.
@@ -118,14 +118,14 @@ async fn find_order(stripe: &StripeWebhooks, event: &StripeEvent) -> Result<Opti
 
 /// The updates that the state machine does not have yet.
 async fn missing_updates(
-    rest: &Rest,
+    state: &AppState,
     stripe: &StripeWebhooks,
     payment: &Payment,
     kind: &str,
 ) -> Result<Vec<Command>, GatewayError> {
     let gateway = &*stripe.gateway;
     match (payment.stage, payment.intent_id.as_deref()) {
-        (Stage::Charged, _) if is_dispute(kind) => match rest.is_upgraded() {
+        (Stage::Charged, _) if is_dispute(kind) => match state.is_upgraded() {
             true => Ok(steps::dispute_update(gateway, payment).await?.into_iter().collect()),
             false => Err(GatewayError::Unavailable("not all nodes support disputes yet".to_owned())),
         },

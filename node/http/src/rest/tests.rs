@@ -70,7 +70,7 @@ use tokio_util::sync::CancellationToken;
 use super::operator_token::OperatorToken;
 use super::problem::Problem;
 use super::server::ConnectionTimer;
-use super::{Backend, BodyCache, ClusterLimiter, HttpService, Parts, PaymentConfig, RequestLimits, Rest};
+use super::{AppState, Backend, BodyCache, ClusterLimiter, HttpService, Parts, PaymentConfig, RequestLimits};
 use crate::auth::{Auth, Options, RelyingParty};
 use crate::event_streams::{self, Hub};
 use crate::limits::{Options as CallerOptions, Rate};
@@ -132,7 +132,7 @@ impl OwnerClient for NoPeers {
 /// A node on an in-memory backend.
 struct Node {
     backend: Arc<FakeBackend>,
-    rest: Rest,
+    state: AppState,
     service: Arc<HttpService>,
 }
 
@@ -246,15 +246,15 @@ impl Node {
     }
 
     fn with_parts(backend: Arc<FakeBackend>, parts: Parts) -> Self {
-        let rest = Rest::new(parts);
-        Node { service: Arc::new(rest.service(RequestLimits::default())), backend, rest }
+        let state = AppState::new(parts);
+        Node { service: Arc::new(state.service(RequestLimits::default())), backend, state }
     }
 
     /// Applies committed events to the caches, as a running node does.
     fn apply_events(&self, events: &[Event]) {
         for event in events {
-            super::identity::load_keys(&self.rest).expect("the fake backend does not fail");
-            self.rest.auth.apply_event(event);
+            super::identity::load_keys(&self.state).expect("the fake backend does not fail");
+            self.state.auth.apply_event(event);
         }
     }
 

@@ -9,7 +9,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::waitlist as shape;
 
-use super::Rest;
+use super::AppState;
 use super::body::Json;
 use super::consistency;
 use super::context::Context;
@@ -35,7 +35,7 @@ use livedrop_consensus::format;
     Problems,
 ))]
 pub async fn join(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
@@ -46,14 +46,14 @@ pub async fn join(
     if !(1..=QUANTITY_MAX).contains(&quantity) {
         return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
     }
-    let join = Join { drop_id, account_id, sku: body.sku, quantity, order_id: ids::order(rest.now()) };
-    let (reply, index) = rest.propose(&context.request_id, Command::Join(join)).await?;
+    let join = Join { drop_id, account_id, sku: body.sku, quantity, order_id: ids::order(state.now()) };
+    let (reply, index) = state.propose(&context.request_id, Command::Join(join)).await?;
     if !matches!(reply, Reply::Waitlist(waitlist::Reply::Waiting { .. } | waitlist::Reply::Offered { .. })) {
         return Err(Problem::unexpected(&reply));
     }
     // The position, or an offer that was made meanwhile, is read from the state.
     let read =
-        consistency::read_own_change(&rest, index, |view| read_place_or_order(view, drop_id, account_id)).await?;
+        consistency::read_own_change(&state, index, |view| read_place_or_order(view, drop_id, account_id)).await?;
     let place = read.value.ok_or_else(|| not_waiting().at(read.index))?;
     Ok(ApiResponse::ok(&place).at(read.index))
 }
@@ -66,14 +66,14 @@ pub async fn join(
     Problems,
 ))]
 pub async fn read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let get = |view: &dyn View| read_place(view, drop_id, account_id);
-    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let place = read.value.ok_or_else(|| not_waiting().at(read.index))?;
     Ok(ApiResponse::ok(&place).at(read.index))
 }
@@ -88,13 +88,13 @@ pub async fn read(
     Problems,
 ))]
 pub async fn leave(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let command = Command::Leave(Leave { drop_id: parse_id(&id)?, account_id: caller.account_id() });
-    match rest.propose(&context.request_id, command).await? {
+    match state.propose(&context.request_id, command).await? {
         (Reply::Waitlist(waitlist::Reply::Left), index) => Ok(ApiResponse::no_content().at(index)),
         (other, _) => Err(Problem::unexpected(&other)),
     }

@@ -20,7 +20,7 @@ use livedrop_domain::payments::Gateway;
 use livedrop_pages::{ForwardedExtensions, Settings};
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
-use super::Rest;
+use super::AppState;
 use super::client_address::subnet;
 use super::context::{Context, RequestId};
 use super::identity::bearer;
@@ -36,23 +36,23 @@ use livedrop_consensus::clock;
 pub const INTERNAL_CLIENT: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);
 
 /// Adds the pages to the API routes. `body_bytes` is the maximum body size of the requests that pages send.
-pub fn merge_pages(api: Router, rest: &Rest, body_bytes: usize) -> Router {
-    let rate_limiter = rest.limits.clone().map(RateLimiter::new).map(Arc::new);
-    let state = PageApiState { rest: rest.clone(), rate_limiter, body_bytes };
+pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> Router {
+    let rate_limiter = state.limits.clone().map(RateLimiter::new).map(Arc::new);
+    let state = PageApiState { state: state.clone(), rate_limiter, body_bytes };
     let api_service = api.clone().layer(from_fn_with_state(state, serve_api_call));
     let settings = Settings {
         now,
-        session_s: rest.auth.options.session_ms / 1_000,
-        sandbox: rest.payments.gateway == Gateway::Sandbox,
-        demo_accounts: rest.demo_sign_ins,
-        card_payments: rest.card_payments,
-        mail: rest.mailer.is_some(),
-        outbox: rest.mailer.as_ref().is_some_and(|mailer| mailer.has_outbox()),
-        branding: rest.branding,
-        bucket: rest.pictures.bucket_origin(),
-        draw_delay_s: rest.beacon.gap_ms() / 1_000,
+        session_s: state.auth.options.session_ms / 1_000,
+        sandbox: state.payments.gateway == Gateway::Sandbox,
+        demo_accounts: state.demo_sign_ins,
+        card_payments: state.card_payments,
+        mail: state.mailer.is_some(),
+        outbox: state.mailer.as_ref().is_some_and(|mailer| mailer.has_outbox()),
+        branding: state.branding,
+        bucket: state.pictures.bucket_origin(),
+        draw_delay_s: state.beacon.gap_ms() / 1_000,
     };
-    api.merge(livedrop_pages::router(api_service, settings).layer(from_fn_with_state(rest.clone(), serve_page)))
+    api.merge(livedrop_pages::router(api_service, settings).layer(from_fn_with_state(state.clone(), serve_page)))
 }
 
 fn now() -> jiff::Timestamp {
@@ -60,7 +60,7 @@ fn now() -> jiff::Timestamp {
 }
 
 /// Passes the request's id and body to the page, and counts live pages as event streams.
-pub(super) async fn serve_page(State(rest): State<Rest>, mut request: Request, next: Next) -> Response {
+pub(super) async fn serve_page(State(state): State<AppState>, mut request: Request, next: Next) -> Response {
     let context = request.extensions().get::<Context>().cloned().expect("HttpService adds the context");
     request.headers_mut().insert(REQUEST_ID, context.request_id.header());
     *request.body_mut() = Body::from(context.body);
@@ -68,7 +68,7 @@ pub(super) async fn serve_page(State(rest): State<Rest>, mut request: Request, n
     if response.headers().get(header::CONTENT_TYPE).is_none_or(|media_type| media_type != MEDIA_TYPE) {
         return response;
     }
-    let slot = match rest.event_hub.acquire_slot(subnet(context.client)) {
+    let slot = match state.event_hub.acquire_slot(subnet(context.client)) {
         Ok(slot) => slot,
         Err(error) => return Problem::from(error).into_response(),
     };
@@ -87,14 +87,14 @@ pub(super) async fn serve_page(State(rest): State<Rest>, mut request: Request, n
 
 #[derive(Clone)]
 struct PageApiState {
-    rest: Rest,
+    state: AppState,
     rate_limiter: Option<Arc<RateLimiter>>,
     body_bytes: usize,
 }
 
 /// Handles an API request of a page, like [`HttpService`](super::HttpService) does for others.
 async fn serve_api_call(State(state): State<PageApiState>, request: Request, next: Next) -> Response {
-    let PageApiState { rest, rate_limiter, body_bytes } = state;
+    let PageApiState { state, rate_limiter, body_bytes } = state;
     let (mut parts, body) = request.into_parts();
     let page = parts.extensions.remove::<ForwardedExtensions>().map(|origin| origin.0).unwrap_or_default();
     let (request_id, client) = match page.get::<Context>() {
@@ -102,9 +102,9 @@ async fn serve_api_call(State(state): State<PageApiState>, request: Request, nex
         None => (RequestId::from_headers(&parts.headers), INTERNAL_CLIENT),
     };
     let language = requested_language(&parts.headers);
-    let _sign_in = parts.headers.contains_key(PREFER).then(|| InFlightGuard::enter(&rest.0.page_sign_ins));
-    let (arrived_at, token) = (rest.now(), bearer(&parts.headers).ok());
-    let caller = token.and_then(|token| rest.auth.known_caller(&TokenHash::of(token), arrived_at));
+    let _sign_in = parts.headers.contains_key(PREFER).then(|| InFlightGuard::enter(&state.0.page_sign_ins));
+    let (arrived_at, token) = (state.now(), bearer(&parts.headers).ok());
+    let caller = token.and_then(|token| state.auth.known_caller(&TokenHash::of(token), arrived_at));
     // The page has counted towards its address. Its writes count towards the account here, so that an order counts the
     // same either way.
     if let Some(rate_limiter) = rate_limiter.filter(|_| parts.method != Method::GET)
@@ -126,7 +126,7 @@ async fn serve_api_call(State(state): State<PageApiState>, request: Request, nex
         response = problem.render(request_id.as_str(), language);
     }
     let headers = response.headers_mut();
-    headers.insert(NODE, rest.node_id.into());
-    headers.entry(INDEX).or_insert_with(|| rest.backend.applied().into());
+    headers.insert(NODE, state.node_id.into());
+    headers.entry(INDEX).or_insert_with(|| state.backend.applied().into());
     response
 }

@@ -13,7 +13,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::webhooks as shape;
 use livedrop_texts::{Text, text};
 
-use super::Rest;
+use super::AppState;
 use super::body::Json;
 use super::consistency;
 use super::context::Context;
@@ -44,7 +44,7 @@ const KEEP_OLD_SECONDS: u64 = 86_400;
     Problems,
 ))]
 pub async fn create(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     idempotency: OptionalIdempotencyKey,
     context: Context,
@@ -52,17 +52,17 @@ pub async fn create(
 ) -> Result<ApiResponse, Problem> {
     let shape::NewWebhookEndpoint { url, events, format } = body;
     let url = with_ascii_host(&url).into_owned();
-    validate(&rest, Some(&url), Some(&events))?;
+    validate(&state, Some(&url), Some(&events))?;
     let discord = match format {
         Some(shape::WebhookFormat::Discord) => {
-            rest.require_version(3)?;
+            state.require_version(3)?;
             Some(true)
         }
         None => None,
     };
-    let (endpoint_id, secret) = (ids::webhook(rest.now()), SecretBytes(ids::secret()));
+    let (endpoint_id, secret) = (ids::webhook(state.now()), SecretBytes(ids::secret()));
     let command = Command::Create(webhooks::Create { endpoint_id, creator_id, url, events, secret, discord });
-    match idempotency.propose(&rest, &context, creator_id, command).await? {
+    match idempotency.propose(&state, &context, creator_id, command).await? {
         (Reply::Webhooks(webhooks::Reply::Created(endpoint)), index) => {
             let location = format!("/v1/webhook_endpoints/{}", endpoint.id);
             let created = endpoint_shape_with_secret(&endpoint);
@@ -78,13 +78,13 @@ pub async fn create(
     Problems,
 ))]
 pub async fn list(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| webhooks::endpoints(view, creator_id);
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let items: Vec<_> = read.value.iter().map(|endpoint| endpoint_shape_for(&caller, endpoint)).collect();
     Ok(ApiResponse::ok(&rest::List { items, has_more: false, next_cursor: None }).at(read.index))
 }
@@ -97,7 +97,7 @@ pub async fn list(
     Problems,
 ))]
 pub async fn read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     caller: Caller,
     Path(id): Path<String>,
@@ -105,7 +105,7 @@ pub async fn read(
 ) -> Result<ApiResponse, Problem> {
     let id = parse(&id)?;
     let get = |view: &dyn View| webhooks::endpoint(view, creator_id, id);
-    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let endpoint = read.value.ok_or_else(|| not_found().at(read.index))?;
     Ok(ApiResponse::ok(&endpoint_shape_for(&caller, &endpoint)).at(read.index))
 }
@@ -119,7 +119,7 @@ pub async fn read(
     Problems,
 ))]
 pub async fn edit(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
@@ -128,9 +128,9 @@ pub async fn edit(
     let endpoint_id = parse(&id)?;
     let shape::EditWebhookEndpoint { url, events, enabled } = body;
     let url = url.map(|url| with_ascii_host(&url).into_owned());
-    validate(&rest, url.as_deref(), events.as_deref())?;
+    validate(&state, url.as_deref(), events.as_deref())?;
     let command = Command::Edit(webhooks::Edit { endpoint_id, creator_id, url, events, enabled });
-    match rest.propose(&context.request_id, command).await? {
+    match state.propose(&context.request_id, command).await? {
         (Reply::Webhooks(webhooks::Reply::Edited(endpoint)), index) => {
             Ok(ApiResponse::ok(&endpoint_shape(&endpoint)).at(index))
         }
@@ -146,13 +146,13 @@ pub async fn edit(
     Problems,
 ))]
 pub async fn delete(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let command = Command::Delete(webhooks::Delete { endpoint_id: parse(&id)?, creator_id });
-    match rest.propose(&context.request_id, command).await? {
+    match state.propose(&context.request_id, command).await? {
         (Reply::Webhooks(webhooks::Reply::Deleted), index) => Ok(ApiResponse::no_content().at(index)),
         (other, _) => Err(Problem::unexpected(&other)),
     }
@@ -168,7 +168,7 @@ pub async fn delete(
     Problems,
 ))]
 pub async fn rotate(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     idempotency: OptionalIdempotencyKey,
@@ -182,7 +182,7 @@ pub async fn rotate(
     validator.ensure(seconds <= KEEP_OLD_SECONDS_MAX, "/keep_old_seconds", bound);
     validator.finish()?;
     let rotate = webhooks::Rotate { endpoint_id, creator_id, secret, old_valid_for_ms: seconds * 1_000 };
-    match idempotency.propose(&rest, &context, creator_id, Command::Rotate(rotate)).await? {
+    match idempotency.propose(&state, &context, creator_id, Command::Rotate(rotate)).await? {
         (Reply::Webhooks(webhooks::Reply::Rotated(endpoint)), index) => {
             Ok(ApiResponse::ok(&endpoint_shape_with_secret(&endpoint)).at(index))
         }
@@ -190,11 +190,11 @@ pub async fn rotate(
     }
 }
 
-fn validate(rest: &Rest, url: Option<&str>, events: Option<&[String]>) -> Result<(), Problem> {
+fn validate(state: &AppState, url: Option<&str>, events: Option<&[String]>) -> Result<(), Problem> {
     let mut validator = Validator::default();
     if let Some(url) = url {
         validator.ensure(url.len() <= URL_MAX, "/url", text("field-bytes").with("most", URL_MAX));
-        if let Err(refusal) = Address::parse(url, rest.private_webhooks) {
+        if let Err(refusal) = Address::parse(url, state.private_webhooks) {
             validator.ensure(false, "/url", address_detail(refusal));
         }
     }

@@ -11,7 +11,7 @@ use livedrop_proto::rest::admin as shape;
 use livedrop_proto::rest::list::Page;
 
 use crate::auth::PASSWORD_LENGTH;
-use crate::rest::Rest;
+use crate::rest::AppState;
 use crate::rest::accounts::{NewAccount, hash_password, register};
 use crate::rest::body::Json;
 use crate::rest::consistency;
@@ -33,7 +33,7 @@ use livedrop_consensus::format;
     Problems,
 ))]
 pub async fn create(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Operator(by): Operator,
     idempotency: OptionalIdempotencyKey,
     context: Context,
@@ -41,7 +41,7 @@ pub async fn create(
 ) -> Result<ApiResponse, Problem> {
     let shape::AdminCreateAccount { email, password, display_name, role } = body;
     let new = NewAccount { email, password, display_name, role: role_of(role), language: None };
-    register(&rest, &context, context.wait_limit(), Some(by), idempotency, new).await
+    register(&state, &context, context.wait_limit(), Some(by), idempotency, new).await
 }
 
 /// List all accounts, oldest first.
@@ -49,9 +49,9 @@ pub async fn create(
     (status = 200, description = "A page.", body = rest::List<shape::AdminAccount>),
     Problems,
 ))]
-pub async fn list(State(rest): State<Rest>, _: Operator, paged: Paged<AccountId>) -> Result<ApiResponse, Problem> {
+pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<AccountId>) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| accounts::list(view, paged.request.after, paged.request.fetch_limit());
-    let read = paged.read(&rest, get).await?;
+    let read = paged.read(&state, get).await?;
     let found = read.value.iter().map(|account| (account.id, account_shape(account))).collect();
     Ok(paged.respond(found).at(read.index))
 }
@@ -62,9 +62,9 @@ pub async fn list(State(rest): State<Rest>, _: Operator, paged: Paged<AccountId>
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn read(State(rest): State<Rest>, _: Operator, Path(id): Path<String>) -> Result<ApiResponse, Problem> {
-    rest.backend.linearizable().await?;
-    let account = find_account(&rest, &id).await?;
+pub async fn read(State(state): State<AppState>, _: Operator, Path(id): Path<String>) -> Result<ApiResponse, Problem> {
+    state.backend.linearizable().await?;
+    let account = find_account(&state, &id).await?;
     Ok(ApiResponse::ok(&account_shape(&account)))
 }
 
@@ -77,14 +77,14 @@ pub async fn read(State(rest): State<Rest>, _: Operator, Path(id): Path<String>)
     Problems,
 ))]
 pub async fn set_role(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
     Json(body): Json<shape::SetRole>,
 ) -> Result<ApiResponse, Problem> {
-    let (account_id, role) = (find_open_account(&rest, &id).await?.id, role_of(body.role));
-    change_response(&rest, &context, &operator, Command::SetRole(SetRole { account_id, role })).await
+    let (account_id, role) = (find_open_account(&state, &id).await?.id, role_of(body.role));
+    change_response(&state, &context, &operator, Command::SetRole(SetRole { account_id, role })).await
 }
 
 /// Set a new password and close all sessions of an account.
@@ -95,7 +95,7 @@ pub async fn set_role(
     Problems,
 ))]
 pub async fn set_password(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
@@ -104,14 +104,14 @@ pub async fn set_password(
     let mut validator = Validator::default();
     validator.length(&body.password, PASSWORD_LENGTH, "/password");
     validator.finish()?;
-    let account = find_open_account(&rest, &id).await?;
+    let account = find_open_account(&state, &id).await?;
     let (wait_limit, name) = (context.wait_limit(), &account.display_name);
-    let password_hash = hash_password(&rest, wait_limit, body.password, &account.email, name).await?;
+    let password_hash = hash_password(&state, wait_limit, body.password, &account.email, name).await?;
     let change =
         ChangePassword { account_id: account.id, password_hash, keep: None, password_check: None, by_mail: None };
-    let (_, index) = change_account(&rest, &context, &operator, Command::ChangePassword(change)).await?;
+    let (_, index) = change_account(&state, &context, &operator, Command::ChangePassword(change)).await?;
     // Earlier failures say nothing about the new password, and its owner should not have to wait.
-    rest.reset_login_failures(&account.email).await;
+    state.reset_login_failures(&account.email).await;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -124,15 +124,15 @@ pub async fn set_password(
     Problems,
 ))]
 pub async fn remove_second_factor(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    let account_id = find_open_account(&rest, &id).await?.id;
+    state.require_version(3)?;
+    let account_id = find_open_account(&state, &id).await?.id;
     let command = SetSecondFactor { account_id, required: false, totp: None };
-    let (_, index) = change_account(&rest, &context, &operator, Command::SetSecondFactor(command)).await?;
+    let (_, index) = change_account(&state, &context, &operator, Command::SetSecondFactor(command)).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -143,14 +143,14 @@ pub async fn remove_second_factor(
     Problems,
 ))]
 pub async fn sign_out(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    let account_id = find_open_account(&rest, &id).await?.id;
+    let account_id = find_open_account(&state, &id).await?.id;
     let everywhere = Command::SignOutEverywhere(SignOutEverywhere { account_id, except: None });
-    let (_, index) = change_account(&rest, &context, &operator, everywhere).await?;
+    let (_, index) = change_account(&state, &context, &operator, everywhere).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -163,13 +163,13 @@ pub async fn sign_out(
     Problems,
 ))]
 pub async fn disable(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    let account_id = find_open_account(&rest, &id).await?.id;
-    change_response(&rest, &context, &operator, Command::Disable(Disable { account_id })).await
+    let account_id = find_open_account(&state, &id).await?.id;
+    change_response(&state, &context, &operator, Command::Disable(Disable { account_id })).await
 }
 
 /// Enable a disabled account.
@@ -179,13 +179,13 @@ pub async fn disable(
     Problems,
 ))]
 pub async fn enable(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    let account_id = find_open_account(&rest, &id).await?.id;
-    change_response(&rest, &context, &operator, Command::Enable(Enable { account_id })).await
+    let account_id = find_open_account(&state, &id).await?.id;
+    change_response(&state, &context, &operator, Command::Enable(Enable { account_id })).await
 }
 
 /// Close an account, as its owner can.
@@ -198,51 +198,51 @@ pub async fn enable(
     Problems,
 ))]
 pub async fn close(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Operator(by): Operator,
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    let account_id = find_account(&rest, &id).await?.id;
-    close_account(&rest, &context, Some(by), account_id).await
+    state.require_version(3)?;
+    let account_id = find_account(&state, &id).await?.id;
+    close_account(&state, &context, Some(by), account_id).await
 }
 
 async fn change_response(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     operator: &Operator,
     command: Command,
 ) -> Result<ApiResponse, Problem> {
-    let (account, index) = change_account(rest, context, operator, command).await?;
+    let (account, index) = change_account(state, context, operator, command).await?;
     Ok(ApiResponse::ok(&account_shape(&account)).at(index))
 }
 
 /// Changes an account and drops its cached tokens on this node. Other nodes do so when they apply the event.
 async fn change_account(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     Operator(by): &Operator,
     command: Command,
 ) -> Result<(Account, u64), Problem> {
-    match rest.propose_as(&context.request_id, Some(by.clone()), command).await? {
+    match state.propose_as(&context.request_id, Some(by.clone()), command).await? {
         (Reply::Accounts(accounts::Reply::Changed(account)), index) => {
-            rest.auth.invalidate_account(account.id);
+            state.auth.invalidate_account(account.id);
             Ok((account, index))
         }
         (other, _) => Err(Problem::unexpected(&other)),
     }
 }
 
-async fn find_account(rest: &Rest, id: &str) -> Result<Account, Problem> {
+async fn find_account(state: &AppState, id: &str) -> Result<Account, Problem> {
     let missing = || Problem::not_found("account");
     let id: AccountId = id.parse().map_err(|_| missing())?;
-    consistency::read_existing(rest, |view| accounts::get(view, id)).await?.ok_or_else(missing)
+    consistency::read_existing(state, |view| accounts::get(view, id)).await?.ok_or_else(missing)
 }
 
 /// An account that can be changed: a closed one stays as it is.
-async fn find_open_account(rest: &Rest, id: &str) -> Result<Account, Problem> {
-    let account = find_account(rest, id).await?;
+async fn find_open_account(state: &AppState, id: &str) -> Result<Account, Problem> {
+    let account = find_account(state, id).await?;
     if account.closed_at.is_some() { Err(Problem::not_found("account")) } else { Ok(account) }
 }
 

@@ -8,7 +8,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::audit as shape;
 
-use crate::rest::Rest;
+use crate::rest::AppState;
 use crate::rest::body::Params;
 use crate::rest::consistency;
 use crate::rest::identity::Operator;
@@ -29,7 +29,7 @@ const SCAN_MAX: usize = 1_000;
     Problems,
 ))]
 pub async fn list(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     _: Operator,
     Params(query): Params<shape::ReadAudit>,
     OriginalUri(uri): OriginalUri,
@@ -40,7 +40,7 @@ pub async fn list(
     let all = query.actor.is_none() && query.subject.is_none();
     let look_at = if all { page_request.fetch_limit() } else { SCAN_MAX };
     let get = |view: &dyn View| audit::after(view, from, look_at);
-    let read = consistency::read(&rest, &headers, query.consistency, Consistency::Linearizable, get).await?;
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Linearizable, get).await?;
     let (items, next) = page(&read.value, &query, page_request.limit, look_at);
     Ok(page_request.respond_until(&uri, items, next).at(read.index))
 }

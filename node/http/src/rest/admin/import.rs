@@ -12,7 +12,7 @@ use utoipa::IntoParams;
 
 use super::accounts::role_of;
 use crate::auth::is_hash;
-use crate::rest::Rest;
+use crate::rest::AppState;
 use crate::rest::accounts::{find_account, has_legacy_spelling, may_have_legacy_spelling, validate_names};
 use crate::rest::body::{Json, Params};
 use crate::rest::context::Context;
@@ -43,7 +43,7 @@ pub struct ImportedFrom {
     Problems,
 ))]
 pub async fn accounts(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Operator(by): Operator,
     idempotency: OptionalIdempotencyKey,
     Params(query): Params<ImportedFrom>,
@@ -52,18 +52,19 @@ pub async fn accounts(
 ) -> Result<ApiResponse, Problem> {
     let verified = query.verified.filter(|is_known| *is_known);
     if verified.is_some() {
-        rest.require_version(3)?;
+        state.require_version(3)?;
     }
     let mut validator = Validator::default();
     validator.ensure(body.accounts.len() <= IMPORT_MAX, "/accounts", format!("must be at most {IMPORT_MAX}"));
     let accounts = body.accounts.into_iter().enumerate();
     let accounts: Vec<_> =
-        accounts.filter_map(|(at, account)| validate_account(&rest, &mut validator, at, account)).collect();
+        accounts.filter_map(|(at, account)| validate_account(&state, &mut validator, at, account)).collect();
     validator.finish()?;
     let brought = accounts.len();
-    let accounts = without_older_forms(&rest, accounts).await?;
+    let accounts = without_older_forms(&state, accounts).await?;
     let known = (brought - accounts.len()) as u32;
-    match idempotency.propose_as(&rest, &context, by, accounts::Command::Import(Import { accounts, verified })).await? {
+    match idempotency.propose_as(&state, &context, by, accounts::Command::Import(Import { accounts, verified })).await?
+    {
         (Reply::Accounts(accounts::Reply::Imported { added, taken }), index) => {
             Ok(ApiResponse::ok(&shape::ImportedAccounts { added, taken: taken + known }).at(index))
         }
@@ -81,7 +82,7 @@ pub async fn accounts(
     Problems,
 ))]
 pub async fn followers(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Operator(by): Operator,
     idempotency: OptionalIdempotencyKey,
     context: Context,
@@ -111,11 +112,11 @@ pub async fn followers(
     }
     validator.finish()?;
     let creator_id = creator_id.ok_or_else(|| Problem::not_found("creator"))?;
-    let by_address = account_ids_by_email(&rest, &addresses).await?;
+    let by_address = account_ids_by_email(&state, &addresses).await?;
     let without_account = (addresses.len() - by_address.len()) as u32;
     followers.extend(by_address);
     match idempotency
-        .propose_as(&rest, &context, by, follows::Command::Import(follows::Import { creator_id, followers }))
+        .propose_as(&state, &context, by, follows::Command::Import(follows::Import { creator_id, followers }))
         .await?
     {
         (Reply::Follows(follows::Reply::Imported { added, already, unknown, refused }), index) => {
@@ -127,7 +128,7 @@ pub async fn followers(
 }
 
 fn validate_account(
-    rest: &Rest,
+    state: &AppState,
     validator: &mut Validator,
     at: usize,
     account: shape::ImportedAccount,
@@ -139,7 +140,7 @@ fn validate_account(
     validator.ensure(hash_fits, &pointer("password_hash"), "must be an argon2id hash in PHC string format");
     let account_id = match id {
         Some(id) => validator.require(id.parse().ok(), &pointer("id"), "must be `usr_…`")?,
-        None => ids::account(rest.now()),
+        None => ids::account(state.now()),
     };
     let password_hash = password_hash.unwrap_or_default();
     Some(accounts::ImportedAccount { account_id, email: email?, display_name, role: role_of(role), password_hash })
@@ -147,12 +148,12 @@ fn validate_account(
 
 /// Leaves out accounts that are stored under an older spelling of their e-mail address.
 async fn without_older_forms(
-    rest: &Rest,
+    state: &AppState,
     mut accounts: Vec<accounts::ImportedAccount>,
 ) -> Result<Vec<accounts::ImportedAccount>, Problem> {
     if accounts.iter().any(|new| may_have_legacy_spelling(&new.email)) {
-        rest.backend.linearizable().await?;
-        let known = read_state(&*rest.backend, |view| {
+        state.backend.linearizable().await?;
+        let known = read_state(&*state.backend, |view| {
             let mut known = Vec::with_capacity(accounts.len());
             for new in &accounts {
                 known.push(has_legacy_spelling(view, &new.email)?);
@@ -166,13 +167,13 @@ async fn without_older_forms(
 }
 
 /// The ids of the accounts with these e-mail addresses.
-async fn account_ids_by_email(rest: &Rest, addresses: &[String]) -> Result<Vec<AccountId>, Problem> {
+async fn account_ids_by_email(state: &AppState, addresses: &[String]) -> Result<Vec<AccountId>, Problem> {
     if addresses.is_empty() {
         return Ok(Vec::new());
     }
     // The accounts may have been imported through another node a moment ago.
-    rest.backend.linearizable().await?;
-    let found = read_state(&*rest.backend, |view| {
+    state.backend.linearizable().await?;
+    let found = read_state(&*state.backend, |view| {
         let mut ids = Vec::with_capacity(addresses.len());
         for address in addresses {
             ids.extend(find_account(view, address)?.map(|account| account.id));

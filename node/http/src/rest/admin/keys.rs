@@ -8,7 +8,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::admin as shape;
 
 use crate::auth::generate_signing_key;
-use crate::rest::Rest;
+use crate::rest::AppState;
 use crate::rest::context::Context;
 use crate::rest::idempotency::OptionalIdempotencyKey;
 use crate::rest::identity::{Operator, load_keys};
@@ -23,9 +23,9 @@ use livedrop_consensus::format;
     (status = 200, description = "The keys, without private parts.", body = shape::SigningKeys),
     Problems,
 ))]
-pub async fn list(State(rest): State<Rest>, _: Operator) -> Result<ApiResponse, Problem> {
-    rest.backend.linearizable().await?;
-    let read = read_state(&*rest.backend, accounts::signing_keys)?;
+pub async fn list(State(state): State<AppState>, _: Operator) -> Result<ApiResponse, Problem> {
+    state.backend.linearizable().await?;
+    let read = read_state(&*state.backend, accounts::signing_keys)?;
     let keys = read.value.iter().map(key_shape).collect();
     Ok(ApiResponse::ok(&shape::SigningKeys { keys }).at(read.index))
 }
@@ -39,14 +39,14 @@ pub async fn list(State(rest): State<Rest>, _: Operator) -> Result<ApiResponse, 
     Problems,
 ))]
 pub async fn rotate(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Operator(by): Operator,
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    let (key, old_valid_for_ms) = (generate_signing_key(), rest.auth.options.retired_key_lifetime_ms());
+    let (key, old_valid_for_ms) = (generate_signing_key(), state.auth.options.retired_key_lifetime_ms());
     let rotate = Command::RotateSigningKey(RotateSigningKey { key, old_valid_for_ms, expected_signer: None });
-    let (signer, at) = reload_keys(&rest, idempotency.propose_as(&rest, &context, by, rotate).await?).await?;
+    let (signer, at) = reload_keys(&state, idempotency.propose_as(&state, &context, by, rotate).await?).await?;
     Ok(ApiResponse::json(StatusCode::CREATED, &key_shape(&signer)).at(at))
 }
 
@@ -59,24 +59,24 @@ pub async fn rotate(
     Problems,
 ))]
 pub async fn revoke(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Operator(by): Operator,
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
     let revoke = Command::RevokeSigningKey(RevokeSigningKey { key_id: id, replacement: generate_signing_key() });
     let (_, at) =
-        reload_keys(&rest, OptionalIdempotencyKey::default().propose_as(&rest, &context, by, revoke).await?).await?;
-    rest.auth.invalidate_all();
+        reload_keys(&state, OptionalIdempotencyKey::default().propose_as(&state, &context, by, revoke).await?).await?;
+    state.auth.invalidate_all();
     Ok(ApiResponse::no_content().at(at))
 }
 
 /// Reloads the keys on this node after a change. A lagging node does so when it applies the event.
-async fn reload_keys(rest: &Rest, committed: (Reply, CommitInfo)) -> Result<(SigningKey, CommitInfo), Problem> {
+async fn reload_keys(state: &AppState, committed: (Reply, CommitInfo)) -> Result<(SigningKey, CommitInfo), Problem> {
     match committed {
         (Reply::Accounts(accounts::Reply::SigningKey(signer)), at) => {
-            if rest.backend.wait_applied(at.index).await.is_ok() {
-                load_keys(rest)?;
+            if state.backend.wait_applied(at.index).await.is_ok() {
+                load_keys(state)?;
             }
             Ok((signer, at))
         }

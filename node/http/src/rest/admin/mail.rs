@@ -9,7 +9,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::messaging as shape;
 
-use crate::rest::Rest;
+use crate::rest::AppState;
 use crate::rest::body::{Json, Params};
 use crate::rest::consistency;
 use crate::rest::context::Context;
@@ -31,17 +31,17 @@ const SCAN_MAX: usize = 1_000;
     Problems,
 ))]
 pub async fn list(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     _: Operator,
     Params(query): Params<shape::ListMail>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let page_request = PageRequest::<MailId>::new(query.limit, query.cursor.as_deref())?;
     let scanned = if query.state.is_none() { page_request.fetch_limit() } else { SCAN_MAX };
     let get = |view: &dyn View| messaging::mails(view, page_request.after, scanned);
-    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let (items, next) = page(&read.value, query.state, page_request.limit, scanned);
     Ok(page_request.respond_until(&uri, items, next).at(read.index))
 }
@@ -57,14 +57,14 @@ pub async fn list(
     Problems,
 ))]
 pub async fn resend(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Operator(by): Operator,
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let id = id.parse().map_err(|_| Problem::not_found("mail or invitation"))?;
-    match rest.propose_as(&context.request_id, Some(by), Command::Resend(Resend { id })).await? {
+    match state.propose_as(&context.request_id, Some(by), Command::Resend(Resend { id })).await? {
         (Reply::Messaging(messaging::Reply::Resent(mail)), index) => {
             Ok(ApiResponse::json(StatusCode::ACCEPTED, &mail_shape(&mail)).at(index))
         }
@@ -82,12 +82,12 @@ pub async fn resend(
     Problems,
 ))]
 pub async fn test(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     _: Operator,
     Json(body): Json<shape::TestMail>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
-    let mailer = rest.ensure_mail()?;
+    state.require_version(3)?;
+    let mailer = state.ensure_mail()?;
     let to = input::normalize_email(&body.to).map_err(|why| Problem::field("/to", why.to_string()))?;
     Ok(ApiResponse::ok(&mailer.send_test(&to).await))
 }

@@ -6,7 +6,7 @@ use livedrop_proto::operate::{PromoteRequest, TransferLeaderRequest};
 use livedrop_proto::rest::admin as shape;
 use tonic::Code;
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::error_codes;
 use super::super::identity::Operator;
 use super::super::openapi::Problems;
@@ -21,8 +21,8 @@ use livedrop_consensus::raft::{OperatorCommand, is_outcome_unknown};
     (status = 200, description = "The members.", body = shape::Nodes),
     Problems,
 ))]
-pub async fn list(State(rest): State<Rest>, _: Operator) -> ApiResponse {
-    ApiResponse::ok(&shape::Nodes { nodes: rest.backend.members() })
+pub async fn list(State(state): State<AppState>, _: Operator) -> ApiResponse {
+    ApiResponse::ok(&shape::Nodes { nodes: state.backend.members() })
 }
 
 /// Transfer leadership to a node.
@@ -35,11 +35,11 @@ pub async fn list(State(rest): State<Rest>, _: Operator) -> ApiResponse {
     Problems,
 ))]
 pub async fn lead(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Operator(by): Operator,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    change_members(&rest, by, OperatorCommand::TransferLeader(TransferLeaderRequest { to: parse_node_id(&id)? })).await
+    change_members(&state, by, OperatorCommand::TransferLeader(TransferLeaderRequest { to: parse_node_id(&id)? })).await
 }
 
 /// Promote a learner to a voter.
@@ -52,11 +52,11 @@ pub async fn lead(
     Problems,
 ))]
 pub async fn promote(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Operator(by): Operator,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    change_members(&rest, by, OperatorCommand::Promote(PromoteRequest { node_id: parse_node_id(&id)? })).await
+    change_members(&state, by, OperatorCommand::Promote(PromoteRequest { node_id: parse_node_id(&id)? })).await
 }
 
 /// Node ids start at 1; 0 stands for any node in the peer protocol.
@@ -64,8 +64,12 @@ fn parse_node_id(id: &str) -> Result<u64, Problem> {
     id.parse().ok().filter(|id| *id > 0).ok_or_else(|| Problem::not_found("node"))
 }
 
-async fn change_members(rest: &Rest, by: OperatorIdentity, change: OperatorCommand) -> Result<ApiResponse, Problem> {
-    let message = rest.backend.operate(by, change).await.map_err(|status| {
+async fn change_members(
+    state: &AppState,
+    by: OperatorIdentity,
+    change: OperatorCommand,
+) -> Result<ApiResponse, Problem> {
+    let message = state.backend.operate(by, change).await.map_err(|status| {
         let code = match status.code() {
             _ if is_outcome_unknown(&status) => &error_codes::OUTCOME_UNKNOWN,
             // The last is of a node that has not caught up.

@@ -9,7 +9,7 @@ use quick_cache::sync::Cache;
 use tokio::task::yield_now;
 
 use super::ENTRANTS_PER_READ;
-use crate::rest::Rest;
+use crate::rest::AppState;
 use crate::rest::problem::Problem;
 use livedrop_consensus::backend::read_state;
 
@@ -32,12 +32,12 @@ impl Places {
     /// The number of an entrant among those who want the same variant, from 1. The drop must have been drawn.
     pub async fn number(
         &self,
-        rest: &Rest,
+        state: &AppState,
         drop: DropId,
         seed: &[u8; 32],
         (alias, item): (AliasId, u16),
     ) -> Result<u64, Problem> {
-        let sorted = self.0.get_or_insert_async(&drop, sort(rest, drop, seed)).await?;
+        let sorted = self.0.get_or_insert_async(&drop, sort(state, drop, seed)).await?;
         let own = draws::place(seed, alias);
         let before = sorted.get(usize::from(item)).map_or(0, |places| places.partition_point(|place| *place < own));
         Ok(before as u64 + 1)
@@ -45,11 +45,11 @@ impl Places {
 }
 
 /// Reads all entrants. Other requests get their turn in between.
-async fn sort(rest: &Rest, drop: DropId, seed: &[u8; 32]) -> Result<SortedPlaces, Problem> {
+async fn sort(state: &AppState, drop: DropId, seed: &[u8; 32]) -> Result<SortedPlaces, Problem> {
     let mut sorted: Vec<Vec<Sequence>> = Vec::new();
     let mut after = None;
     loop {
-        let read = read_state(&*rest.backend, |view| draws::entrants(view, drop, after, ENTRANTS_PER_READ))?;
+        let read = read_state(&*state.backend, |view| draws::entrants(view, drop, after, ENTRANTS_PER_READ))?;
         for (alias, entrant) in read.value.iter().filter(|(_, entrant)| entrant.status == EntrantStatus::In) {
             let item = usize::from(entrant.item);
             if sorted.len() <= item {

@@ -5,7 +5,7 @@ use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::{Timestamp, View};
 use livedrop_proto::input::single_line;
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::consistency;
 use super::super::openapi::Problems;
 use super::super::problem::Problem;
@@ -24,12 +24,12 @@ const LINE_BYTES: usize = 75;
     (status = 404, description = "`not_found`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn read(rest: &Rest, id: &str) -> Result<ApiResponse, Problem> {
+pub async fn read(state: &AppState, id: &str) -> Result<ApiResponse, Problem> {
     let id = parse_id(id)?;
     let get = |view: &dyn View| drops::get(view, id)?.map(|drop| load_details(view, drop)).transpose();
-    let details = consistency::read_existing(rest, get).await?;
+    let details = consistency::read_existing(state, get).await?;
     let DropDetails { drop, product, .. } = details.ok_or_else(|| Problem::not_found("drop"))?;
-    let text = calendar(&drop, &single_line(&product.name), &rest.public_url, rest.now());
+    let text = calendar(&drop, &single_line(&product.name), &state.public_url, state.now());
     Ok(ApiResponse::from_bytes(StatusCode::OK, "text/calendar; charset=utf-8", text))
 }
 

@@ -22,7 +22,7 @@ use super::super::openapi::Problems;
 use super::super::problem::Problem;
 use super::super::response::ApiResponse;
 use super::super::statements::{StatementKey, moment};
-use super::super::{Rest, error_codes};
+use super::super::{AppState, error_codes};
 use super::{item_shape, parse_id};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::format::{self, Rfc3339};
@@ -44,7 +44,7 @@ const LINES: &str = "\"lines\":[";
     Problems,
 ))]
 pub async fn read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
@@ -53,7 +53,7 @@ pub async fn read(
         let Some(drop) = drops::get(view, id)? else { return Ok(None) };
         Ok(Some((drops::stock(view, id)?, drop)))
     };
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let (stock, drop) = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
     if drop.has_ledger != Some(true) {
         return Err(Problem::missing("detail-no-ledger").at(read.index));
@@ -70,12 +70,12 @@ pub async fn read(
         lines: Vec::new(),
         root: String::new(),
         statement: String::new(),
-        statement_key: rest.statement_key()?.public().x,
+        statement_key: state.statement_key()?.public().x,
     };
     let (start, _) = around_lines(&ledger);
-    let (reader, first) = (rest.clone(), Progress { text: start, after: 0, tree: Tree::default() });
+    let (reader, first) = (state.clone(), Progress { text: start, after: 0, tree: Tree::default() });
     let next = move |progress| ready(read_lines(&reader, id, &ledger, progress));
-    Ok(rest.public_file(&format!("{id}-ledger.json"), first, next).at(read.index))
+    Ok(state.public_file(&format!("{id}-ledger.json"), first, next).at(read.index))
 }
 
 /// The file before and after its lines.
@@ -95,14 +95,14 @@ struct Progress {
 
 /// Appends the next lines, or the last ones with the end of the file. They need no escaping.
 fn read_lines(
-    rest: &Rest,
+    state: &AppState,
     drop: DropId,
     ledger: &StockLedger,
     progress: Progress,
 ) -> Result<(String, Option<Progress>), Problem> {
-    let (Progress { mut text, after, mut tree }, key) = (progress, rest.statement_key()?);
+    let (Progress { mut text, after, mut tree }, key) = (progress, state.statement_key()?);
     let through = ledger.through.0;
-    let (found, last) = read_state(&*rest.backend, |view| orders::movements(view, drop, after, ROWS_PER_READ))?.value;
+    let (found, last) = read_state(&*state.backend, |view| orders::movements(view, drop, after, ROWS_PER_READ))?.value;
     // Later ones are not in the counts.
     for movement in found.iter().filter(|movement| movement.index <= through) {
         let comma = if tree.leaves > 0 { "," } else { "" };
@@ -114,9 +114,9 @@ fn read_lines(
         return Ok((text, Some(Progress { text: String::new(), after, tree })));
     }
     let root = format::hex(&tree.root());
-    let entry = read_state(&*rest.backend, |view| moment(view, through))?.value;
+    let entry = read_state(&*state.backend, |view| moment(view, through))?.value;
     let statement = Statement {
-        iss: rest.public_url.clone(),
+        iss: state.public_url.clone(),
         kind: StatementKind::Ledger,
         drop_id: ledger.drop_id.clone(),
         log_index: entry.log_index,

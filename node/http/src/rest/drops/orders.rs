@@ -14,7 +14,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::orders as shape;
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::consistency;
 use super::super::identity::Seller;
 use super::super::openapi::Problems;
@@ -37,7 +37,7 @@ use livedrop_workers::order_json::embedded_order;
     Problems,
 ))]
 pub async fn list(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     paged: Paged<Position>,
@@ -50,11 +50,11 @@ pub async fn list(
             |(place, order): (Position, Order)| Ok::<_, FatalError>((place, payment(view, &order)?, order));
         Ok((drop, found.map(with_payment).collect::<Result<Vec<_>, FatalError>>()?))
     };
-    let read = paged.read(&rest, get).await?;
+    let read = paged.read(&state, get).await?;
     let (drop, found) = read.value;
     ensure_owner(drop, creator_id)?;
     if wants_csv(&paged.headers) {
-        return Ok(csv(&rest, id).at(read.index));
+        return Ok(csv(&state, id).at(read.index));
     }
     let json = |(place, payment, order): &(Position, Option<Payment>, Order)| {
         (*place, embedded_order(order, payment.as_ref()))
@@ -73,15 +73,16 @@ pub async fn list(
     Problems,
 ))]
 pub async fn export(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let id = parse_id(&id)?;
-    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, |view| drops::get(view, id)).await?;
+    let read =
+        consistency::read(&state, &headers, None, Consistency::Linearizable, |view| drops::get(view, id)).await?;
     ensure_owner(read.value, creator_id)?;
-    Ok(csv(&rest, id).at(read.index))
+    Ok(csv(&state, id).at(read.index))
 }
 
 /// The payment of an order, if the creator sees it. Most orders need no lookup.
@@ -111,9 +112,9 @@ const HEADER: &str = "id,buyer_id,product_id,sku,quantity,amount,currency,status
 pub const CHUNK_ORDERS: usize = 500;
 
 /// Newest first. Orders placed during the export are not included; changes during the export may be.
-fn csv(rest: &Rest, drop: DropId) -> ApiResponse {
-    let rest = rest.clone();
-    csv_response(format!("{drop}-orders.csv"), move |after| ready(read_chunk(&rest, drop, after)))
+fn csv(state: &AppState, drop: DropId) -> ApiResponse {
+    let state = state.clone();
+    csv_response(format!("{drop}-orders.csv"), move |after| ready(read_chunk(&state, drop, after)))
 }
 
 /// A table that is read and sent in chunks. `chunk` returns the rows after a position and, if there may be more, the
@@ -128,8 +129,8 @@ where
     })
 }
 
-fn read_chunk(rest: &Rest, drop: DropId, after: Option<Position>) -> Result<(String, Option<Position>), Problem> {
-    let found = read_state(&*rest.backend, |view| {
+fn read_chunk(state: &AppState, drop: DropId, after: Option<Position>) -> Result<(String, Option<Position>), Problem> {
+    let found = read_state(&*state.backend, |view| {
         let orders = orders::of_drop(view, drop, after, CHUNK_ORDERS)?.into_iter();
         let named = orders.map(|(position, order)| {
             let buyer = accounts::get(view, order.buyer_id)?;

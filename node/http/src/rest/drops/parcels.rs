@@ -13,7 +13,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery as shape;
 use livedrop_proto::rest::list::Page;
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::context::Context;
 use super::super::delivery::{checked_parcel, decrypt, propose_parcels, refused_parcel};
 use super::super::identity::Seller;
@@ -46,12 +46,12 @@ const COMMAND_BYTES: usize = 32 << 10;
     Problems,
 ))]
 pub async fn list(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     paged: Paged<Position>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let id = parse_id(&id)?;
     let as_table = wants_csv(&paged.headers);
     let get = |view: &dyn View| {
@@ -63,13 +63,13 @@ pub async fn list(
         Ok(Some((drop, page)))
     };
     // A parcel must not be sent twice, nor after a refund, because this node lags.
-    let read = paged.read_latest(&rest, get).await?;
+    let read = paged.read_latest(&state, get).await?;
     let (drop, (found, next)) = read.value.ok_or_else(|| Problem::not_found("drop"))?;
     ensure_owner(Some(drop), creator_id)?;
     if as_table {
-        return Ok(csv(&rest, id).at(read.index));
+        return Ok(csv(&state, id).at(read.index));
     }
-    Ok(paged.respond_until(parcel_shapes(&rest, found).await?, next).at(read.index))
+    Ok(paged.respond_until(parcel_shapes(&state, found).await?, next).at(read.index))
 }
 
 /// Download all parcels of a drop that are to be sent as CSV.
@@ -82,16 +82,17 @@ pub async fn list(
     Problems,
 ))]
 pub async fn export(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let id = parse_id(&id)?;
-    let read = consistency::read(&rest, &headers, None, Consistency::Linearizable, |view| drops::get(view, id)).await?;
+    let read =
+        consistency::read(&state, &headers, None, Consistency::Linearizable, |view| drops::get(view, id)).await?;
     ensure_owner(read.value, creator_id)?;
-    Ok(csv(&rest, id).at(read.index))
+    Ok(csv(&state, id).at(read.index))
 }
 
 type OrderToSend = (Order, Option<StoredAddress>);
@@ -121,18 +122,18 @@ fn to_send(
 }
 
 /// Whether any order of a drop that is over is to be sent, or may still be paid.
-pub async fn has_parcels_to_send(rest: &Rest, drop: &Drop) -> Result<bool, Problem> {
+pub async fn has_parcels_to_send(state: &AppState, drop: &Drop) -> Result<bool, Problem> {
     if !drop.ships() {
         return Ok(false);
     }
     // Read first: an order that is paid meanwhile is found below.
-    let stock = read_state(&*rest.backend, |view| drops::stock(view, drop.id))?.value;
+    let stock = read_state(&*state.backend, |view| drops::stock(view, drop.id))?.value;
     if stock.0.iter().any(|item| item.held > 0) {
         return Ok(true);
     }
     let mut after = None;
     loop {
-        let (found, next) = read_state(&*rest.backend, |view| to_send(view, drop.id, after, 1))?.value;
+        let (found, next) = read_state(&*state.backend, |view| to_send(view, drop.id, after, 1))?.value;
         if !found.is_empty() || next.is_none() {
             return Ok(!found.is_empty());
         }
@@ -143,26 +144,26 @@ pub async fn has_parcels_to_send(rest: &Rest, drop: &Drop) -> Result<bool, Probl
 }
 
 /// Decrypts the addresses. Not done while the state is read, because a key may be on other nodes.
-async fn parcel_shapes(rest: &Rest, orders: Vec<OrderToSend>) -> Result<Vec<shape::Parcel>, Problem> {
+async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec<shape::Parcel>, Problem> {
     let mut parcels = Vec::with_capacity(orders.len());
     for (order, address) in orders {
         parcels.push(shape::Parcel {
             order_id: order.id.to_string(),
             quantity: order.units_left(),
             ordered_at: format::time(order.created_at),
-            address: decrypt(rest, order.id, address).await?,
+            address: decrypt(state, order.id, address).await?,
             sku: order.sku,
         });
     }
     Ok(parcels)
 }
 
-fn csv(rest: &Rest, drop: DropId) -> ApiResponse {
-    let rest = rest.clone();
+fn csv(state: &AppState, drop: DropId) -> ApiResponse {
+    let state = state.clone();
     csv_response(format!("{drop}-parcels.csv"), move |after| {
-        let rest = rest.clone();
+        let state = state.clone();
         async move {
-            let read = read_state(&*rest.backend, |view| {
+            let read = read_state(&*state.backend, |view| {
                 let (found, next) = to_send(view, drop, after, CHUNK_ORDERS)?;
                 let products = found.iter().map(|(order, _)| names::product(view, order));
                 let products = products.collect::<Result<Vec<_>, FatalError>>()?;
@@ -171,7 +172,7 @@ fn csv(rest: &Rest, drop: DropId) -> ApiResponse {
             let (found, products, next) = read.value;
             // The header, before the first chunk.
             let mut rows = parcels_csv("", &[], after.is_none());
-            for (parcel, product) in parcel_shapes(&rest, found).await?.into_iter().zip(products) {
+            for (parcel, product) in parcel_shapes(&state, found).await?.into_iter().zip(products) {
                 rows += &parcels_csv(&product, &[parcel], false);
             }
             Ok::<_, Problem>((rows, next))
@@ -195,18 +196,18 @@ fn csv(rest: &Rest, drop: DropId) -> ApiResponse {
     Problems,
 ))]
 pub async fn ship(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let id = parse_id(&id)?;
-    ensure_owner(consistency::read_existing(&rest, |view| drops::get(view, id)).await?, creator_id)?;
+    ensure_owner(consistency::read_existing(&state, |view| drops::get(view, id)).await?, creator_id)?;
     let language = requested_language(&headers);
     let parcels = language.within(|| SentParcels::read(&headers, &context))?;
-    let (summary, index) = language.scope(record(&rest, &context, creator_id, parcels)).await?;
+    let (summary, index) = language.scope(record(&state, &context, creator_id, parcels)).await?;
     Ok(ApiResponse::ok(&summary).at(index))
 }
 
@@ -270,12 +271,12 @@ impl SentParcels {
 
 /// Records the parcels with as few commands as possible, in order. Returns the log index of the last command.
 async fn record(
-    rest: &Rest,
+    state: &AppState,
     context: &Context,
     creator_id: AccountId,
     SentParcels { valid, invalid: Failures(mut failed), mut summary }: SentParcels,
 ) -> Result<(shape::ParcelsShipped, u64), Problem> {
-    let (mut refused, mut index) = (Failures::default(), rest.backend.applied());
+    let (mut refused, mut index) = (Failures::default(), state.backend.applied());
     let mut valid = valid.into_iter().peekable();
     while valid.peek().is_some() {
         let (mut parcels, mut places, mut bytes) = (Vec::new(), Vec::new(), 0);
@@ -287,7 +288,7 @@ async fn record(
             places.push(place);
         }
         let failed = |problem: Problem| if summary.shipped == 0 { problem } else { problem.after_change() };
-        let (results, applied) = propose_parcels(rest, context, creator_id, parcels).await.map_err(failed)?;
+        let (results, applied) = propose_parcels(state, context, creator_id, parcels).await.map_err(failed)?;
         index = applied;
         for (result, (place, order_id)) in results.into_iter().zip(places) {
             match result {

@@ -13,7 +13,7 @@ use livedrop_proto::rest::drops as shape;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::body::Json;
 use super::super::caching::{Precondition, if_match};
 use super::super::consistency;
@@ -47,7 +47,7 @@ const OFFER_MS: u64 = 86_400_000;
     Problems,
 ))]
 pub async fn create(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     idempotency: OptionalIdempotencyKey,
     context: Context,
@@ -57,9 +57,9 @@ pub async fn create(
     let mut validator = Validator::default();
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
-    let time_zone = zone_of(&rest, &[&body.starts_at, &body.ends_at, &body.draw_at]);
-    let time_zone = time_zone.or_else(|| since_upgrade(&rest, rest.time_zone.clone()));
-    let draw = checked_draw(&rest, &mut validator, (body.mode, body.draw_at.as_deref()), ends_at);
+    let time_zone = zone_of(&state, &[&body.starts_at, &body.ends_at, &body.draw_at]);
+    let time_zone = time_zone.or_else(|| since_upgrade(&state, state.time_zone.clone()));
+    let draw = checked_draw(&state, &mut validator, (body.mode, body.draw_at.as_deref()), ends_at);
     let items = match (body.items, body.stock) {
         (Some(items), None) => checked_items(&mut validator, items),
         (None, Some(stock)) => {
@@ -74,15 +74,15 @@ pub async fn create(
     };
     let hold_ms = checked_hold(&mut validator, body.hold_seconds.unwrap_or(HOLD_SECONDS));
     let offer_ms = body.offer_seconds.map(|seconds| checked_offer(&mut validator, seconds));
-    let offer_ms = offer_ms.or(rest.mailer.is_some().then_some(OFFER_MS));
+    let offer_ms = offer_ms.or(state.mailer.is_some().then_some(OFFER_MS));
     check_threshold(&mut validator, body.low_stock_threshold);
     validator.finish()?;
     if draw.is_some() {
-        rest.require_version(3)?;
+        state.require_version(3)?;
     }
     // Loaded first, because the response contains it and a missing product is rejected early.
-    let product = load_product(&rest, product_id).await?;
-    if let Err(unfit) = rest.payments.ensure_chargeable(product.price) {
+    let product = load_product(&state, product_id).await?;
+    if let Err(unfit) = state.payments.ensure_chargeable(product.price) {
         let detail = text("field-price-of-product").with("why", amount_detail(&unfit));
         return Err(Problem::field("/product_id", detail));
     }
@@ -95,9 +95,9 @@ pub async fn create(
         access_code: body.access_code,
         followers_since: body.followers_since,
     };
-    let terms = terms.checked(&rest, product.price)?;
+    let terms = terms.checked(&state, product.price)?;
     let command = drops::Command::Schedule(Schedule {
-        drop_id: ids::drop(rest.now()),
+        drop_id: ids::drop(state.now()),
         creator_id,
         product_id,
         starts_at,
@@ -108,13 +108,13 @@ pub async fn create(
         low_stock_threshold: body.low_stock_threshold,
         time_zone,
         terms,
-        offer_ms: since_upgrade(&rest, offer_ms),
+        offer_ms: since_upgrade(&state, offer_ms),
         draw,
     });
-    match idempotency.propose(&rest, &context, creator_id, command).await? {
+    match idempotency.propose(&state, &context, creator_id, command).await? {
         (Reply::Drops(drops::Reply::Scheduled(drop, stock)), index) => {
             let details = DropDetails { drop, stock, product, draw: None };
-            let response = ApiResponse::json(StatusCode::CREATED, &details.shape(rest.now())).at(index);
+            let response = ApiResponse::json(StatusCode::CREATED, &details.shape(state.now())).at(index);
             let response = response.with(header::ETAG, details.etag());
             Ok(response.with_text(header::LOCATION, format!("/v1/drops/{}", details.drop.id)))
         }
@@ -136,7 +136,7 @@ pub async fn create(
     Problems,
 ))]
 pub async fn edit(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
@@ -146,12 +146,12 @@ pub async fn edit(
     let drop_id = parse_id(&id)?;
     let expected_version = match if_match(&headers)? {
         None | Some(Precondition::Any) => None,
-        Some(condition) => Some(condition.version(current_version(&rest, drop_id)).await?),
+        Some(condition) => Some(condition.version(current_version(&state, drop_id)).await?),
     };
     let mut validator = Validator::default();
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
-    let time_zone = zone_of(&rest, &[&body.starts_at, &body.ends_at]);
+    let time_zone = zone_of(&state, &[&body.starts_at, &body.ends_at]);
     let items = body.items.map(|items| checked_items(&mut validator, items));
     let hold_ms = body.hold_seconds.map(|seconds| checked_hold(&mut validator, seconds));
     let offer_ms = body.offer_seconds.map(|seconds| checked_offer(&mut validator, seconds));
@@ -169,8 +169,8 @@ pub async fn edit(
     let terms = match terms.is_empty() {
         true => None,
         false => {
-            let drop = consistency::read_existing(&rest, |view| drops::get(view, drop_id)).await?;
-            terms.checked(&rest, ensure_owner(drop, creator_id)?.unit_price)?
+            let drop = consistency::read_existing(&state, |view| drops::get(view, drop_id)).await?;
+            terms.checked(&state, ensure_owner(drop, creator_id)?.unit_price)?
         }
     };
     let is_other_offer = starts_at.is_some() || items.is_some() || terms.is_some();
@@ -186,9 +186,9 @@ pub async fn edit(
         expected_version,
         time_zone,
         terms,
-        offer_ms: since_upgrade(&rest, offer_ms),
+        offer_ms: since_upgrade(&state, offer_ms),
     });
-    let changed = super::status::propose_change(&rest, &context.request_id, command).await;
+    let changed = super::status::propose_change(&state, &context.request_id, command).await;
     changed.map_err(|problem| match problem.code().name {
         code::WRONG_STATUS if is_other_offer => problem.add_detail(text("detail-drop-before-start")),
         _ => problem,
@@ -196,13 +196,13 @@ pub async fn edit(
 }
 
 /// The first time zone named in the times of a drop.
-fn zone_of(rest: &Rest, times: &[&Option<String>]) -> Option<String> {
-    since_upgrade(rest, times.iter().copied().flatten().find_map(|time| zone(time)))
+fn zone_of(state: &AppState, times: &[&Option<String>]) -> Option<String> {
+    since_upgrade(state, times.iter().copied().flatten().find_map(|time| zone(time)))
 }
 
 /// The terms of a draw. The beacon that decides is named now, when its number cannot be known.
 fn checked_draw(
-    rest: &Rest,
+    state: &AppState,
     validator: &mut Validator,
     (mode, draw_at): (Option<DropMode>, Option<&str>),
     ends_at: Option<Timestamp>,
@@ -211,24 +211,24 @@ fn checked_draw(
     let detail = if is_draw { "field-draw-needed" } else { "field-draw-mode" };
     validator.ensure(is_draw == draw_at.is_some(), "/draw_at", text(detail));
     let closes_at = validator.time(draw_at, "/draw_at").filter(|_| is_draw)?;
-    if closes_at <= rest.now() {
+    if closes_at <= state.now() {
         return validator.require(None, "/draw_at", text("field-future"));
     }
-    let (round, round_at) = rest.beacon.round_after(closes_at);
+    let (round, round_at) = state.beacon.round_after(closes_at);
     let detail = text("field-after-draw").with("at", format::time(round_at));
     validator.ensure(ends_at.is_none_or(|ends_at| round_at < ends_at), "/ends_at", detail);
-    let public_key = rest.beacon.public_key();
+    let public_key = state.beacon.public_key();
     Some(Box::new(DrawTerms { closes_at, round, round_at, public_key, closed_at: None, drawn_at: None }))
 }
 
 /// Leaves out what is not stored before state version 3, because older nodes cannot read it.
-fn since_upgrade<T>(rest: &Rest, value: Option<T>) -> Option<T> {
-    value.filter(|_| rest.is_upgraded())
+fn since_upgrade<T>(state: &AppState, value: Option<T>) -> Option<T> {
+    value.filter(|_| state.is_upgraded())
 }
 
-async fn current_version(rest: &Rest, id: DropId) -> Result<u64, Problem> {
-    rest.backend.linearizable().await?;
-    let read = read_state(&*rest.backend, |view| drops::get(view, id))?;
+async fn current_version(state: &AppState, id: DropId) -> Result<u64, Problem> {
+    state.backend.linearizable().await?;
+    let read = read_state(&*state.backend, |view| drops::get(view, id))?;
     Ok(read.value.ok_or_else(|| Problem::not_found("drop"))?.version)
 }
 

@@ -9,7 +9,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops as shape;
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::body::Params;
 use super::super::consistency;
 use super::super::identity::Seller;
@@ -34,14 +34,14 @@ const MINUTE_MS: u64 = 60_000;
     Problems,
 ))]
 pub async fn read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     Params(query): Params<ReadDrop>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let id = parse_id(&id)?;
-    let first = (rest.now().0 / MINUTE_MS).saturating_sub(MINUTES as u64 - 1);
+    let first = (state.now().0 / MINUTE_MS).saturating_sub(MINUTES as u64 - 1);
     let get = |view: &dyn View| {
         let drop = drops::get(view, id)?;
         let stock = match &drop {
@@ -51,7 +51,7 @@ pub async fn read(
         let waiting = drop.as_ref().map(|drop| waitlist_length(view, drop)).transpose()?.unwrap_or_default();
         Ok((drop, stock, waiting, orders::stats(view, id)?, orders::minute_buckets(view, id, first, MINUTES)?))
     };
-    let read = consistency::read(&rest, &headers, query.consistency, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
     let (drop, stock, waiting, totals, minutes) = read.value;
     let currency = drop.as_ref().map(|drop| drop.unit_price.currency);
     ensure_owner(drop, creator_id)?;

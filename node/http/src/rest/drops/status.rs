@@ -9,7 +9,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::drops as shape;
 use livedrop_texts::text;
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::body::Json;
 use super::super::context::{Context, RequestId};
 use super::super::idempotency::OptionalIdempotencyKey;
@@ -29,7 +29,7 @@ use livedrop_consensus::backend::read_state;
     Problems,
 ))]
 pub async fn restock(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     idempotency: OptionalIdempotencyKey,
@@ -37,12 +37,12 @@ pub async fn restock(
     Json(body): Json<shape::Restock>,
 ) -> Result<ApiResponse, Problem> {
     let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
-    let sku = given_or_only_sku(&rest, drop_id, body.sku).await?;
+    let sku = given_or_only_sku(&state, drop_id, body.sku).await?;
     let command = drops::Command::Restock(drops::Restock { drop_id, creator_id, sku, quantity });
     // Not checked before: the repetition of a restock that has reached the limit must get its first response.
     let too_many =
         |problem: Problem| problem.explain_bad_field("/quantity", text("field-stock-full").with("most", STOCK_MAX));
-    drop_response(&rest, idempotency.propose(&rest, &context, creator_id, command).await.map_err(too_many)?).await
+    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await.map_err(too_many)?).await
 }
 
 /// Take available units of a variant off sale.
@@ -53,18 +53,18 @@ pub async fn restock(
     Problems,
 ))]
 pub async fn withdraw(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<shape::Withdraw>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
-    let sku = given_or_only_sku(&rest, drop_id, body.sku).await?;
+    let sku = given_or_only_sku(&state, drop_id, body.sku).await?;
     let command = drops::Command::Withdraw(drops::Withdraw { drop_id, creator_id, sku, quantity });
-    drop_response(&rest, idempotency.propose(&rest, &context, creator_id, command).await?).await
+    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
 }
 
 /// Promise a later day by which everything is sent.
@@ -78,23 +78,23 @@ pub async fn withdraw(
     Problems,
 ))]
 pub async fn delay(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<shape::DelayDrop>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let drop_id = parse_id(&id)?;
     let mut validator = Validator::default();
-    let ships_by = checked_day(&mut validator, &body.ships_by, rest.now());
+    let ships_by = checked_day(&mut validator, &body.ships_by, state.now());
     let reason = trim_invisible(&body.reason).to_owned();
     validator.length(&reason, 1..=TERMS_TEXT_MAX, "/reason");
     validator.finish()?;
     let ships_by = ships_by.expect("invalid days were rejected");
     let command = drops::Command::Delay(drops::Delay { drop_id, creator_id, ships_by, reason });
-    drop_response(&rest, idempotency.propose(&rest, &context, creator_id, command).await?).await
+    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
 }
 
 /// Pause sales.
@@ -105,13 +105,13 @@ pub async fn delay(
     Problems,
 ))]
 pub async fn pause(
-    rest: State<Rest>,
+    state: State<AppState>,
     seller: Seller,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(rest, seller, id, (idempotency, context), drops::Command::Pause).await
+    change_status(state, seller, id, (idempotency, context), drops::Command::Pause).await
 }
 
 /// Resume sales.
@@ -122,13 +122,13 @@ pub async fn pause(
     Problems,
 ))]
 pub async fn resume(
-    rest: State<Rest>,
+    state: State<AppState>,
     seller: Seller,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(rest, seller, id, (idempotency, context), drops::Command::Resume).await
+    change_status(state, seller, id, (idempotency, context), drops::Command::Resume).await
 }
 
 /// End sales for good.
@@ -139,13 +139,13 @@ pub async fn resume(
     Problems,
 ))]
 pub async fn end(
-    rest: State<Rest>,
+    state: State<AppState>,
     seller: Seller,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(rest, seller, id, (idempotency, context), drops::Command::End).await
+    change_status(state, seller, id, (idempotency, context), drops::Command::End).await
 }
 
 /// Cancel a drop.
@@ -159,51 +159,51 @@ pub async fn end(
     Problems,
 ))]
 pub async fn cancel(
-    rest: State<Rest>,
+    state: State<AppState>,
     seller: Seller,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(rest, seller, id, (idempotency, context), drops::Command::Cancel).await
+    change_status(state, seller, id, (idempotency, context), drops::Command::Cancel).await
 }
 
 async fn change_status(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     (once, context): (OptionalIdempotencyKey, Context),
     command: fn(ChangeStatus) -> drops::Command,
 ) -> Result<ApiResponse, Problem> {
     let command = command(ChangeStatus { drop_id: parse_id(&id)?, creator_id });
-    drop_response(&rest, once.propose(&rest, &context, creator_id, command).await?).await
+    drop_response(&state, once.propose(&state, &context, creator_id, command).await?).await
 }
 
 /// Proposes a command and responds with the drop as it is afterwards.
 pub async fn propose_change(
-    rest: &Rest,
+    state: &AppState,
     request_id: &RequestId,
     command: drops::Command,
 ) -> Result<ApiResponse, Problem> {
-    let (reply, index) = rest.propose(request_id, command).await?;
-    drop_response(rest, (reply, index.into())).await
+    let (reply, index) = state.propose(request_id, command).await?;
+    drop_response(state, (reply, index.into())).await
 }
 
-async fn drop_response(rest: &Rest, committed: (Reply, CommitInfo)) -> Result<ApiResponse, Problem> {
+async fn drop_response(state: &AppState, committed: (Reply, CommitInfo)) -> Result<ApiResponse, Problem> {
     match committed {
         (Reply::Drops(drops::Reply::Changed(drop, stock)), at) => {
-            let product = load_product(rest, drop.product_id).await.map_err(Problem::after_change)?;
+            let product = load_product(state, drop.product_id).await.map_err(Problem::after_change)?;
             let draw = match drop.draw {
                 Some(_) => {
                     // The change is made. After an error it would be made again, so a node that lags answers with older
                     // counts of entrants.
-                    let _late = rest.backend.wait_applied(at.index).await;
-                    read_state(&*rest.backend, |view| draws::get(view, drop.id))?.value
+                    let _late = state.backend.wait_applied(at.index).await;
+                    read_state(&*state.backend, |view| draws::get(view, drop.id))?.value
                 }
                 None => None,
             };
             let details = DropDetails { drop, stock, product, draw };
-            Ok(ApiResponse::ok(&details.shape(rest.now())).at(at).with(header::ETAG, details.etag()))
+            Ok(ApiResponse::ok(&details.shape(state.now())).at(at).with(header::ETAG, details.etag()))
         }
         (other, _) => Err(Problem::unexpected(&other)),
     }
@@ -217,12 +217,12 @@ fn checked_quantity(units: u64) -> Result<u64, Problem> {
 }
 
 /// The variant of a request, which may be omitted if the drop has only one.
-async fn given_or_only_sku(rest: &Rest, id: DropId, given: Option<String>) -> Result<String, Problem> {
+async fn given_or_only_sku(state: &AppState, id: DropId, given: Option<String>) -> Result<String, Problem> {
     if let Some(sku) = given {
         return Ok(sku);
     }
-    rest.backend.linearizable().await?;
-    let stock = read_state(&*rest.backend, |view| match drops::get(view, id)? {
+    state.backend.linearizable().await?;
+    let stock = read_state(&*state.backend, |view| match drops::get(view, id)? {
         Some(drop) => drops::stock(view, drop.id).map(Some),
         None => Ok(None),
     })?;

@@ -13,7 +13,7 @@ use livedrop_proto::rest::draws;
 use livedrop_proto::rest::drops::DropAccess;
 use livedrop_texts::text;
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::body::Json;
 use super::super::context::Context;
 use super::super::error_codes;
@@ -49,11 +49,11 @@ impl RequestedTerms {
     }
 
     /// Checks the terms of a drop with this unit price. `None` if there are none.
-    pub fn checked(self, rest: &Rest, price: Money) -> Result<Option<NewTerms>, Problem> {
+    pub fn checked(self, state: &AppState, price: Money) -> Result<Option<NewTerms>, Problem> {
         if self.is_empty() {
             return Ok(None);
         }
-        rest.require_version(3)?;
+        state.require_version(3)?;
         let mut validator = Validator::default();
         let ships_to = self.ships_to.map(|destinations| {
             let fits = destinations.len() <= DESTINATIONS_MAX;
@@ -61,7 +61,7 @@ impl RequestedTerms {
             let mut checked: Vec<Destination> = Vec::with_capacity(destinations.len());
             for (at, destination) in destinations.iter().enumerate().take(DESTINATIONS_MAX) {
                 let pointer = format!("/ships_to/{at}");
-                let found = checked_destination(rest, &mut validator, destination, &pointer, price);
+                let found = checked_destination(state, &mut validator, destination, &pointer, price);
                 let is_new = |new: &Destination| checked.iter().all(|known| known.country != new.country);
                 let once = found.as_ref().is_none_or(is_new);
                 validator.ensure(once, &format!("{pointer}/country"), text("field-unique"));
@@ -72,7 +72,7 @@ impl RequestedTerms {
         let ships_by = self.ships_by.and_then(|text| match text.is_empty() {
             // Removes the day.
             true => Some(0),
-            false => checked_day(&mut validator, &text, rest.now()),
+            false => checked_day(&mut validator, &text, state.now()),
         });
         let tax_rate = self.tax_percent.and_then(|text| checked_rate(&mut validator, &text, "/tax_percent"));
         let seller = self.seller.map(|text| input::trim_invisible(&text).to_owned());
@@ -94,7 +94,7 @@ impl RequestedTerms {
 }
 
 fn checked_destination(
-    rest: &Rest,
+    state: &AppState,
     validator: &mut Validator,
     destination: &shape::Destination,
     pointer: &str,
@@ -104,7 +104,7 @@ fn checked_destination(
     let country: Option<Country> = code.parse().ok();
     let country = country.filter(|found| *found == Country::OTHER || country::name(code).is_some());
     let country = validator.require(country, &format!("{pointer}/country"), text("field-destination"));
-    let postage = validator.postage(postage, &format!("{pointer}/postage"), price, &rest.payments);
+    let postage = validator.postage(postage, &format!("{pointer}/postage"), price, &state.payments);
     let tax_rate =
         tax_percent.as_deref().and_then(|text| checked_rate(validator, text, &format!("{pointer}/tax_percent")));
     Some(Destination { country: country?, postage: postage?, tax_rate })
@@ -144,18 +144,18 @@ fn code_digest(text: &str) -> [u8; 16] {
     Problems,
 ))]
 pub async fn unlock(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<draws::Unlock>,
 ) -> Result<ApiResponse, Problem> {
-    rest.require_version(3)?;
+    state.require_version(3)?;
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
-    let mut attempt = rest.begin_unlocking(drop_id, account_id, context.client).await?;
+    let mut attempt = state.begin_unlocking(drop_id, account_id, context.client).await?;
     attempt.check_begins();
     let command = Command::Unlock(Unlock { drop_id, account_id, code: code_digest(&body.code) });
-    match rest.propose(&context.request_id, command).await {
+    match state.propose(&context.request_id, command).await {
         Ok((Reply::Orders(orders::Reply::Unlocked), index)) => {
             attempt.succeeded().await;
             Ok(ApiResponse::no_content().at(index))

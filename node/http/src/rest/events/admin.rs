@@ -5,7 +5,7 @@ use livedrop_domain::FatalError;
 use livedrop_proto::rest;
 use livedrop_proto::rest::events as shape;
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::body::Params;
 use super::super::error_codes;
 use super::super::identity::Operator;
@@ -40,7 +40,7 @@ struct EventPage {
     Problems,
 ))]
 pub async fn list(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     _: Operator,
     Params(query): Params<shape::ListEvents>,
 ) -> Result<ApiResponse, Problem> {
@@ -54,8 +54,8 @@ pub async fn list(
             Problem::new(&error_codes::BAD_REQUEST, "`after` must be the id of an event: `<index>-<ordinal>`.")
         })?,
     };
-    let index = rest.backend.applied();
-    let read = tokio::task::spawn_blocking(move || read_page(&rest, after, limit as usize)).await;
+    let index = state.backend.applied();
+    let read = tokio::task::spawn_blocking(move || read_page(&state, after, limit as usize)).await;
     let page = read.unwrap_or_else(|error| Err(FatalError::new("reading the event log", error)))?;
     Ok(ApiResponse::ok(&shape::Events {
         items: page.items,
@@ -66,12 +66,12 @@ pub async fn list(
     .at(index))
 }
 
-fn read_page(rest: &Rest, after: Position, limit: usize) -> Result<EventPage, FatalError> {
+fn read_page(state: &AppState, after: Position, limit: usize) -> Result<EventPage, FatalError> {
     let (mut page, mut from) =
         (EventPage { items: Vec::new(), has_more: true, through: after, oldest_index: 0 }, after.0);
     for _ in 0..SCANNED_ENTRIES_MAX / LOG_PAGE_ENTRIES {
         // The last entry may have been read only in part.
-        let read = read_event_log(&*rest.backend, from.saturating_sub(1), LOG_PAGE_ENTRIES)?.value;
+        let read = read_event_log(&*state.backend, from.saturating_sub(1), LOG_PAGE_ENTRIES)?.value;
         page.oldest_index = read.floor;
         let last = read.records.len() < LOG_PAGE_ENTRIES;
         for (index, entry) in read.records {

@@ -14,7 +14,7 @@ use super::super::identity::Caller;
 use super::super::openapi::Problems;
 use super::super::problem::{Problem, list_of};
 use super::super::response::ApiResponse;
-use super::super::{Rest, consistency};
+use super::super::{AppState, consistency};
 use super::read::may_see;
 use crate::auth::Identity;
 
@@ -29,7 +29,7 @@ use crate::auth::Identity;
     Problems,
 ))]
 pub async fn read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Params(query): Params<ReadOrderNames>,
     headers: HeaderMap,
@@ -42,7 +42,7 @@ pub async fn read(
     let get = |view: &dyn View| {
         ids.iter().filter_map(|id| load(view, &caller.0, *id).transpose()).collect::<Result<Vec<_>, FatalError>>()
     };
-    let read = consistency::read(&rest, &headers, None, Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&rest::List { items: read.value, has_more: false, next_cursor: None }).at(read.index))
 }
 

@@ -9,7 +9,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::orders as shape;
 use livedrop_texts::text;
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::body;
 use super::super::context::Context;
 use super::super::error_codes;
@@ -24,27 +24,27 @@ use livedrop_consensus::backend::read_state;
 use livedrop_workers::payments::stripe::{amounts, is_card_token};
 
 /// The terms of a payment with this method. Rejects malformed methods.
-pub fn payment_terms(rest: &Rest, method: String) -> Result<PaymentTerms, Problem> {
+pub fn payment_terms(state: &AppState, method: String) -> Result<PaymentTerms, Problem> {
     let allowed = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
     if !(1..=METHOD_MAX).contains(&method.len()) || !method.bytes().all(allowed) {
         return Err(invalid_method());
     }
     if is_card_token(&method) {
-        rest.require_version(3)?;
+        state.require_version(3)?;
     }
-    if method != payments::FREE_METHOD && lacks_shop_settings(rest)? {
+    if method != payments::FREE_METHOD && lacks_shop_settings(state)? {
         return Err(Rejection::from(payments::Rejection::WrongGateway).into());
     }
-    Ok(rest.payments.terms(method))
+    Ok(state.payments.terms(method))
 }
 
 /// Whether this node uses the sandbox only by default, in a shop that seems to use Stripe. Once the shop's gateway is
 /// recorded, which needs state version 4, the state machine decides.
-fn lacks_shop_settings(rest: &Rest) -> Result<bool, Problem> {
-    if rest.payments.is_gateway_named {
+fn lacks_shop_settings(state: &AppState) -> Result<bool, Problem> {
+    if state.payments.is_gateway_named {
         return Ok(false);
     }
-    let seen = read_state(&*rest.backend, |view| {
+    let seen = read_state(&*state.backend, |view| {
         Ok(payments::shop_gateway(view)?.is_none() && payments::presumed_mode(view)? != payments::GatewayMode::Sandbox)
     });
     Ok(seen?.value)
@@ -68,7 +68,7 @@ pub fn invalid_method() -> Problem {
     Problems,
 ))]
 pub async fn pay(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     OriginalUri(uri): OriginalUri,
@@ -83,10 +83,10 @@ pub async fn pay(
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let body: shape::PayOrder = body::parse(&headers, &context.body)?;
     // Older nodes do not know the option, so it is ignored until all are upgraded: a decline then ends the order.
-    let hold_on_decline = (hold_on_decline_requested && rest.is_upgraded()).then_some(true);
-    let terms = PaymentTerms { hold_on_decline, ..payment_terms(&rest, body.payment_method)? };
+    let hold_on_decline = (hold_on_decline_requested && state.is_upgraded()).then_some(true);
+    let terms = PaymentTerms { hold_on_decline, ..payment_terms(&state, body.payment_method)? };
     let command = payments::Command::Pay(payments::Pay { order_id, buyer_id, terms });
-    accepted_response(propose_idempotent(&rest, &context, idempotency, command).await?)
+    accepted_response(propose_idempotent(&state, &context, idempotency, command).await?)
 }
 
 /// The options of a payment. The first release ignored all parameters here, so a wrong one is refused only if it begins
@@ -108,14 +108,14 @@ fn how_to_pay(uri: &Uri) -> Result<shape::HowToPay, Problem> {
     Problems,
 ))]
 pub async fn cancel(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
     let command = payments::Command::Cancel(payments::Cancel { order_id, buyer_id: caller.account_id() });
-    match rest.propose(&context.request_id, command).await? {
+    match state.propose(&context.request_id, command).await? {
         (Reply::Payments(payments::Reply::Cancelled(order, payment)), index) => {
             Ok(order_response(StatusCode::OK, &order, payment.as_deref()).at(index))
         }
@@ -139,7 +139,7 @@ pub async fn cancel(
     Problems,
 ))]
 pub async fn refund(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
@@ -158,23 +158,28 @@ pub async fn refund(
     };
     let shape::RefundRequest { amount, restock, units } = body;
     if units.is_some() {
-        rest.require_version(3)?;
+        state.require_version(3)?;
         if amount.is_some() {
             return Err(Problem::field("/units", text("field-units-or-amount")));
         }
     }
     if let Some(part) = amount {
-        ensure_refundable(&rest, order_id, (requested_by, is_operator), part)?;
+        ensure_refundable(&state, order_id, (requested_by, is_operator), part)?;
     }
     let refund = payments::RequestRefund { order_id, requested_by, is_operator, amount, restock, units };
     let command = payments::Command::Refund(refund);
-    accepted_response(propose_idempotent(&rest, &context, idempotency, command).await?)
+    accepted_response(propose_idempotent(&state, &context, idempotency, command).await?)
 }
 
 /// Rejects amounts that the gateway cannot refund. Orders that the caller may not refund are left to the state machine,
 /// which reports them as not found.
-fn ensure_refundable(rest: &Rest, id: OrderId, (by, operator): (AccountId, bool), part: u64) -> Result<(), Problem> {
-    let read = read_state(&*rest.backend, |view| {
+fn ensure_refundable(
+    state: &AppState,
+    id: OrderId,
+    (by, operator): (AccountId, bool),
+    part: u64,
+) -> Result<(), Problem> {
+    let read = read_state(&*state.backend, |view| {
         let Some(order) = orders::get(view, id)? else { return Ok(None) };
         let is_allowed = operator || drops::get(view, order.drop_id)?.is_some_and(|drop| drop.creator_id == by);
         if is_allowed { payments::get(view, id) } else { Ok(None) }

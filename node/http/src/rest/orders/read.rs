@@ -15,7 +15,7 @@ use livedrop_proto::rest::orders as shape;
 use livedrop_texts::text;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::body::Params;
 use super::super::caching;
 use super::super::consistency;
@@ -53,7 +53,7 @@ type OrderWithPayment = (Order, Option<Payment>);
     Problems,
 ))]
 pub async fn read(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     Params(query): Params<shape::ReadOrder>,
@@ -68,14 +68,14 @@ pub async fn read(
         let is_visible = sees_all || drops::get(view, found.0.drop_id)?.is_some_and(is_creator);
         Ok(is_visible.then_some((found, sees_all)))
     };
-    let read = consistency::read(&rest, &headers, query.consistency, Consistency::Linearizable, get).await?;
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Linearizable, get).await?;
     let (found, sees_all) = read.value.ok_or_else(|| Problem::not_found("order").at(read.index))?;
     let changes_later = match headers.contains_key(header::IF_NONE_MATCH) {
         true => caching::is_known(&headers, &etag(&found)),
         false => !found.0.status.is_final(),
     };
     let (found, index) = match max_wait.filter(|_| changes_later) {
-        Some(max_wait) => next_change(&rest, found, read.index, max_wait).await?,
+        Some(max_wait) => next_change(&state, found, read.index, max_wait).await?,
         None => (found, read.index),
     };
     let etag = etag(&found);
@@ -111,7 +111,7 @@ fn parse_wait(typed: Option<&str>) -> Result<Option<Duration>, Problem> {
 
 /// Waits until the order or its payment changes, at most for `max_wait`. Returns both with the log index of the read.
 async fn next_change(
-    rest: &Rest,
+    state: &AppState,
     known: OrderWithPayment,
     index: u64,
     max_wait: Duration,
@@ -123,9 +123,9 @@ async fn next_change(
     while Instant::now() < deadline {
         let pause = sleep_until((Instant::now() + poll_interval(began.elapsed())).min(deadline));
         // Nothing can change before this node applies another entry.
-        let _late = timeout_at(deadline, rest.backend.wait_applied(reflected + 1)).await;
+        let _late = timeout_at(deadline, state.backend.wait_applied(reflected + 1)).await;
         pause.await;
-        let read = read_state(&*rest.backend, |view| load_with_payment(view, id))?;
+        let read = read_state(&*state.backend, |view| load_with_payment(view, id))?;
         reflected = read.index;
         if let Some(now) = read.value.filter(|now| versions(now) != versions(&known)) {
             return Ok((now, reflected));
@@ -155,7 +155,7 @@ fn etag((order, payment): &OrderWithPayment) -> HeaderValue {
     Problems,
 ))]
 pub async fn find(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     caller: Caller,
     Params(query): Params<shape::FindOrder>,
     headers: HeaderMap,
@@ -175,7 +175,7 @@ pub async fn find(
             Err(rejection) => Some(Err(Problem::from(rejection).at(record.outcome.index))),
         })
     };
-    let read = consistency::read(&rest, &headers, query.consistency, Consistency::Linearizable, get).await?;
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Linearizable, get).await?;
     match read.value {
         Some(Ok((order, payment))) => Ok(response_for(&caller.0, &order, payment).at(read.index)),
         Some(Err(problem)) => Err(problem),
@@ -213,10 +213,14 @@ fn load_with_payment(view: &dyn View, id: OrderId) -> Result<Option<OrderWithPay
     (status = 200, description = "A page.", body = rest::List<shape::Order>),
     Problems,
 ))]
-pub async fn mine(State(rest): State<Rest>, caller: Caller, paged: Paged<OrderId>) -> Result<ApiResponse, Problem> {
+pub async fn mine(
+    State(state): State<AppState>,
+    caller: Caller,
+    paged: Paged<OrderId>,
+) -> Result<ApiResponse, Problem> {
     let buyer = caller.account_id();
     let get = |view: &dyn View| orders::of_buyer(view, buyer, paged.request.after, paged.request.fetch_limit());
-    let read = paged.read(&rest, get).await?;
+    let read = paged.read(&state, get).await?;
     let found = read.value.iter().map(|order| (order.id, embedded_order(order, None))).collect();
     Ok(paged.respond(found).at(read.index))
 }

@@ -7,7 +7,7 @@ use livedrop_domain::{FatalError, Money, ProductId, Timestamp, View, accounts};
 use livedrop_proto::rest::search::{FoundDrop, FoundProduct, Highlights};
 
 use super::params::{ParsedSearch, status_shape};
-use crate::rest::Rest;
+use crate::rest::AppState;
 use crate::rest::drops::item_shape;
 use crate::rest::problem::Problem;
 use livedrop_consensus::backend::{Versioned, read_state};
@@ -26,16 +26,16 @@ struct ProductDetails {
 
 /// The results that still match, in their order, with the oldest log index that they reflect.
 pub fn join(
-    rest: &Rest,
+    state: &AppState,
     search: &ParsedSearch,
     found: &SearchResults,
 ) -> Result<Versioned<Vec<FoundProduct>>, Problem> {
-    let mut joined = Versioned { value: Vec::with_capacity(found.keys.len()), index: rest.backend.applied() };
+    let mut joined = Versioned { value: Vec::with_capacity(found.keys.len()), index: state.backend.applied() };
     for chunk in found.keys.chunks(PRODUCTS_PER_READ) {
         let wholes = |view: &dyn View| {
             chunk.iter().map(|place| load_details(view, place.product_id())).collect::<Result<Vec<_>, FatalError>>()
         };
-        let read = read_state(&*rest.backend, wholes)?;
+        let read = read_state(&*state.backend, wholes)?;
         joined.index = joined.index.min(read.index);
         let matching = read.value.into_iter().flatten().filter(|whole| whole.matches(&search.filters));
         joined.value.extend(matching.map(|whole| whole.shape(&found.highlighter)));

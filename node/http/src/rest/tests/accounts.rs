@@ -74,7 +74,7 @@ async fn repeated_wrong_passwords_are_throttled() {
     let refused = try_in(PASSWORD).send().await;
     assert_eq!(refused.header("retry-after"), "4");
     refused.expect_problem(429, "too_many_requests");
-    node.rest.limits.as_ref().expect("the stream is open").advance(4_000);
+    node.state.limits.as_ref().expect("the stream is open").advance(4_000);
     try_in(PASSWORD).send().await.expect(201);
     node.backend.advance(1);
     try_in("wrong").send().await.expect_problem(401, "bad_credentials");
@@ -107,7 +107,7 @@ async fn signing_out_ends_a_session_on_every_node() {
     node.call("DELETE", "/v1/sessions/current").token(&token).send().await.expect(204);
     node.get("/v1/me").token(&token).send().await.expect_problem(401, "unauthenticated");
     for event in node.backend.take_events() {
-        other_node.rest.auth.apply_event(&event);
+        other_node.state.auth.apply_event(&event);
     }
     other_node.get("/v1/me").token(&token).send().await.expect_problem(401, "unauthenticated");
     other_node.get("/v1/me").token(&other).send().await.expect(200);
@@ -222,7 +222,7 @@ async fn email_spellings_share_one_account() {
 
 /// Creates an account as early releases did, which stored addresses as typed.
 async fn create_legacy_account(node: &Node, number: u128, email: &str) {
-    let passwords = &node.rest.auth.passwords;
+    let passwords = &node.state.auth.passwords;
     let permit =
         passwords.acquire(WaitLimit::default_for(Ipv4Addr::LOCALHOST.into())).await.expect("the queue is empty");
     let password_hash = passwords.hash(permit, PASSWORD.into(), vec![]).await.expect("the password is strong");

@@ -92,7 +92,7 @@ async fn a_busy_node_refuses_to_serve_pages_ahead_of_a_click() {
 #[tokio::test]
 async fn those_who_come_back_wait_in_line_and_keep_nobody_from_reading() {
     let mut node = Node::new();
-    node.service = Arc::new(node.rest.service(RequestLimits { in_flight: 1, ..RequestLimits::default() }));
+    node.service = Arc::new(node.state.service(RequestLimits { in_flight: 1, ..RequestLimits::default() }));
     let all = node.service.session_slots.acquire_many(SESSIONS_AT_ONCE as u32).await.expect("it is never closed");
     let mut renewal = Box::pin(node.post("/v1/sessions/refresh", json!({"refresh_token": "none"})).send());
     assert!(renewal.as_mut().now_or_never().is_none());
@@ -199,7 +199,7 @@ async fn health_lists_failing_checks() {
     assert!(response.text.contains("[-]leader failed: no leader is known"), "{}", response.text);
     node.get("/readyz?exclude=leader").send().await.expect(200);
     node.get("/livez").send().await.expect(200);
-    node.rest.drain(true);
+    node.state.drain(true);
     node.get("/readyz?exclude=leader").send().await.expect(503);
     node.get("/v1/cluster").send().await.expect(200);
 }

@@ -160,7 +160,7 @@ async fn malformed_requests_get_a_problem() {
 async fn configured_limits_are_enforced_and_reported() {
     let limits =
         RequestLimits { header_bytes: 256 << 10, uri_bytes: 300, body_bytes: 2_000, ..RequestLimits::default() };
-    let server = start_with_service(Arc::new(Node::new().rest.service(limits)), Timeouts::default()).await;
+    let server = start_with_service(Arc::new(Node::new().state.service(limits)), Timeouts::default()).await;
     let ask = |path: &str, more: &str| format!("GET {path} HTTP/1.1\r\nhost: x\r\nconnection: close\r\n{more}\r\n\r\n");
     let long = |bytes: usize| format!("x-long: {}", "x".repeat(bytes));
     assert!(server.exchange(&ask("/livez", &long(250 << 10))).await.starts_with("HTTP/1.1 200 "));
@@ -303,7 +303,7 @@ async fn streams_do_not_time_out_and_close_gracefully_on_shutdown() {
         assert_ne!(bytes, 0, "closed after {read}");
         read.push_str(std::str::from_utf8(&some[..bytes]).expect("streams are text"));
     }
-    node.rest.event_hub.close();
+    node.state.event_hub.close();
     server.stop.cancel();
     let last = read_to_end(stream).await;
     assert!(last.contains("event: bye\n") && last.ends_with("\r\n0\r\n\r\n"), "{last}");

@@ -107,7 +107,7 @@ async fn an_entry_can_be_changed_until_entries_close() {
     entry(&node, "PUT", &drop, &bo).json(json!({"quantity": 11})).send().await.expect_invalid_fields(&["/quantity"]);
     enter(&node, &drop, &bo).await;
     let changed = entry(&node, "PUT", &drop, &bo).json(json!({"quantity": 2})).send().await.expect(200);
-    let key = node.rest.statement_key().expect("the cluster has its keys");
+    let key = node.state.statement_key().expect("the cluster has its keys");
     let claims = key.open(&changed.text_at("statement")).expect("the shop has signed it");
     assert_eq!(
         (claims.kind, claims.quantity, claims.alias),
@@ -144,7 +144,7 @@ async fn a_large_draw_is_read_in_parts() {
     let (ada, bo) = (node.account("ada", "creator").await, node.account("bo", "buyer").await);
     let drop = node.drop(&ada, terms(1)).await;
     let drop_id: DropId = drop.parse().expect("it is an id");
-    let key = node.rest.statement_key().expect("the cluster has its keys");
+    let key = node.state.statement_key().expect("the cluster has its keys");
     for n in 1_000..1_000 + PEOPLE {
         let person = livedrop_testing::account(n, Role::Buyer);
         let account_id = person.account_id;

@@ -146,12 +146,12 @@ async fn a_stream_closes_gracefully_with_its_session_token_or_node() {
     node.call("DELETE", "/v1/sessions/current").token(&bob).send().await.expect(204);
     assert!(own.ends_with_bye().await);
     assert_eq!(watching.available().await, 50, "other streams continue");
-    node.rest.event_hub.close();
+    node.state.event_hub.close();
     assert!(watching.ends_with_bye().await);
     node.get(&format!("/v1/drops/{drop}/events")).send().await.expect_problem(503, "stopping");
     std::mem::drop(watching);
     std::mem::drop(own);
-    assert_eq!(node.rest.event_hub.open_streams(), 0);
+    assert_eq!(node.state.event_hub.open_streams(), 0);
 }
 
 #[tokio::test]
@@ -224,7 +224,7 @@ async fn browsers_get_a_retry_instead_of_an_error() {
     ask(&path, "*/*").await.expect_problem(429, "too_many_requests");
     let program = node.get(&path).header("accept", "text/event-stream").header("user-agent", "eventsource/4");
     program.send().await.expect_problem(429, "too_many_requests");
-    node.rest.event_hub.close();
+    node.state.event_hub.close();
     assert!(ask(&path, "text/event-stream").await.expect(200).text.contains("\"stopping\""));
     ask("/v1/drops/drp_01KAS0FJX0D2W8NMC0D3F5H7KA/events", "text/event-stream").await.expect_problem(404, "not_found");
 }
@@ -241,7 +241,7 @@ async fn a_stalled_reader_is_disconnected_and_resumes_without_a_gap() {
         node.change_status(&drop, &creator, "pause").await;
         node.change_status(&drop, &creator, "resume").await;
     }
-    while node.rest.event_hub.routed_through().0 < node.backend.applied() {
+    while node.state.event_hub.routed_through().0 < node.backend.applied() {
         tokio::task::yield_now().await;
     }
     let (mut last, mut seen) = (before, Vec::new());

@@ -238,7 +238,7 @@ async fn a_code_ends_after_five_wrong_guesses() {
     assert_eq!(newest_mails(&node).len(), 3);
     let guess = async |code: &str| {
         // Each wrong one makes the next wait, as with passwords.
-        node.rest.limits.as_ref().expect("there are limits").advance(60_000);
+        node.state.limits.as_ref().expect("there are limits").advance(60_000);
         node.sign_in_by_code("ada", code).await
     };
     let right = node.code("ada");

@@ -38,7 +38,7 @@ fn hidden<'a>(page: &'a str, name: &str) -> &'a str {
 impl Node {
     async fn wait_for_streams(&self, wanted: usize) {
         let reached = async {
-            while self.rest.event_hub.open_streams() != wanted {
+            while self.state.event_hub.open_streams() != wanted {
                 tokio::task::yield_now().await;
             }
         };
@@ -131,8 +131,8 @@ async fn visitors_in_line_make_no_room_for_other_requests() {
     let _permit = take_permit(&node).await;
     let sign_in = node.call("POST", "/sign-in").header("host", "localhost").header("cookie", &cookies(&page));
     let _in_line = sign_in.body(fields).send_streaming().await;
-    assert_eq!(node.rest.auth.passwords.waiting(), 1);
-    node.service = Arc::new(node.rest.service(RequestLimits { in_flight: 0, ..RequestLimits::default() }));
+    assert_eq!(node.state.auth.passwords.waiting(), 1);
+    node.service = Arc::new(node.state.service(RequestLimits { in_flight: 0, ..RequestLimits::default() }));
     node.get("/v1/products").send().await.expect_problem(503, "overloaded");
 }
 
@@ -140,7 +140,7 @@ async fn visitors_in_line_make_no_room_for_other_requests() {
 async fn a_page_knows_the_id_of_its_request() {
     let node = Node::new();
     let show_id = |headers: HeaderMap| async move { headers["x-request-id"].as_bytes().to_vec() };
-    let pages = Router::new().route("/", get(show_id)).layer(from_fn_with_state(node.rest.clone(), serve_page));
+    let pages = Router::new().route("/", get(show_id)).layer(from_fn_with_state(node.state.clone(), serve_page));
     // Browsers send none.
     let request_id = RequestId::from_headers(&HeaderMap::new());
     let (client, arrived_at) = (Ipv4Addr::LOCALHOST.into(), NOW);
@@ -196,7 +196,7 @@ async fn pages_read_their_own_writes_on_lagging_nodes() {
 #[tokio::test]
 async fn the_longest_form_reaches_the_api_unchanged() {
     let mut node = Node::new();
-    node.service = Arc::new(node.rest.service(RequestLimits { body_bytes: 1 << 20, ..RequestLimits::default() }));
+    node.service = Arc::new(node.state.service(RequestLimits { body_bytes: 1 << 20, ..RequestLimits::default() }));
     node.account("nora", "creator").await;
     let session = node.sign_in_by_form("nora").await;
     let as_nora =

@@ -128,7 +128,7 @@ async fn pictures_of_a_creator_take_a_limited_amount_of_room() {
     let node = upgraded();
     let creator = node.account("ada", "creator").await;
     let creator_id: AccountId = node.get("/v1/me").token(&creator).send().await.text_at("id").parse().expect("an id");
-    let quota_bytes = node.rest.pictures.quota_bytes();
+    let quota_bytes = node.state.pictures.quota_bytes();
     let file = PictureFile { hash: [7; 32], bytes: quota_bytes - 1, width: 1, height: 1, in_bucket: false };
     let id = PictureId::from_u128(1);
     node.backend.execute(Command::Add(Add { id, creator_id, file: Some(file), quota_bytes }));

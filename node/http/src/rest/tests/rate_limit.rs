@@ -31,7 +31,7 @@ async fn a_rate_limited_account_gets_retry_after() {
     assert_eq!(refused.header("ratelimit"), "\"account\";r=0;t=1", "as Retry-After says");
     assert_eq!(refused.json()["violated-policies"], json!(["account"]));
     refused.expect_problem(429, "rate_limited");
-    node.rest.limits.as_ref().expect("the stream is open").advance(1_000);
+    node.state.limits.as_ref().expect("the stream is open").advance(1_000);
     node.get("/v1/me").token(&token).send().await.expect(200);
 }
 

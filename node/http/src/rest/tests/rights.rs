@@ -138,9 +138,9 @@ async fn operators_commands_take_no_key() {
     let node = upgraded();
     let operator = node.account("olga", "operator").await;
     let key = text(&create(&node, &operator, json!({"name": "Backup", "rights": RIGHTS})).await, "key");
-    let refused = OperatorAuth::authenticate(&node.rest, &key).await.err();
+    let refused = OperatorAuth::authenticate(&node.state, &key).await.err();
     assert_eq!(refused.map(|status| status.code()), Some(Code::PermissionDenied));
-    assert!(OperatorAuth::authenticate(&node.rest, &operator).await.is_ok());
+    assert!(OperatorAuth::authenticate(&node.state, &operator).await.is_ok());
 }
 
 #[tokio::test]

@@ -28,7 +28,7 @@ fn indexed(node: &Node) -> Index {
         writer_bytes: 15_000_000,
         commit_every: Duration::from_millis(20),
     };
-    let search = node.rest.search.clone().expect("this node searches");
+    let search = node.state.search.clone().expect("this node searches");
     Index(Indexed::of(node.backend.clone(), search, settings), folder)
 }
 

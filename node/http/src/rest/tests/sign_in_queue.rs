@@ -11,7 +11,7 @@ use crate::auth::{HashPermit, WaitLimit};
 
 /// Takes the only permit, so that everything else waits.
 pub(super) async fn take_permit(node: &Node) -> HashPermit {
-    let permit = node.rest.auth.passwords.acquire(WaitLimit::default_for(Ipv4Addr::LOCALHOST.into())).await;
+    let permit = node.state.auth.passwords.acquire(WaitLimit::default_for(Ipv4Addr::LOCALHOST.into())).await;
     permit.expect("the queue is empty")
 }
 
@@ -32,7 +32,7 @@ async fn a_sign_in_waits_as_long_as_it_asks_to() {
     let permit = take_permit(&node).await;
     let mut waits = pin!(sign_in(&node).header("prefer", "wait=60").send());
     assert!(poll!(&mut waits).is_pending());
-    assert_eq!(node.rest.auth.passwords.waiting(), 1);
+    assert_eq!(node.state.auth.passwords.waiting(), 1);
     drop(permit);
     waits.await.expect(201);
 }
@@ -51,7 +51,7 @@ async fn leaving_the_queue_is_not_a_guess() {
         // The attempt is taken back by a task.
         tokio::task::yield_now().await;
     }
-    assert_eq!(node.rest.auth.passwords.waiting(), 0);
+    assert_eq!(node.state.auth.passwords.waiting(), 0);
     drop(permit);
     sign_in(&node).send().await.expect(201);
 }

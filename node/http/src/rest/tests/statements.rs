@@ -61,7 +61,7 @@ async fn a_statement_with_another_character_is_none() {
     node.buy(&ada, &drop, 1, "first").send().await.expect(201);
     node.buy(&bo, &drop, 1, "late").send().await.expect_problem(409, "sold_out");
     let signed = ask(&node, &bo, json!({"drop_id": drop, "quantity": 1}), "late").send().await.expect(200);
-    let (token, key) = (signed.text_at("token"), node.rest.statement_key().expect("the cluster has its keys"));
+    let (token, key) = (signed.text_at("token"), node.state.statement_key().expect("the cluster has its keys"));
     assert_eq!(key.open(&token).map(|claims| json!(claims)), Some(signed.json()["statement"].clone()));
     for (at, letter) in token.char_indices() {
         let another = if letter == 'A' { "B" } else { "A" };
@@ -103,7 +103,7 @@ async fn the_ledger_of_a_drop_says_where_each_unit_went() {
     assert_eq!((ledger.through.to_string().as_str(), ledger.set_aside), (file.header("livedrop-index"), 2));
     let changes: Vec<String> = ledger.lines.iter().map(|line| line.split(' ').skip(2).take(3).collect()).collect();
     assert_eq!(changes, ["stocked05", "stocked11", "restocked13", "set_aside12", "held12", "given_back12"]);
-    let key = node.rest.statement_key().expect("the cluster has its keys");
+    let key = node.state.statement_key().expect("the cluster has its keys");
     let claims = key.open(&ledger.statement).expect("the shop has signed it");
     assert_eq!((claims.kind, claims.root), (StatementKind::Ledger, Some(ledger.root)));
 }
@@ -139,7 +139,7 @@ async fn early_access_is_for_a_code_or_for_old_followers() {
         unlock("early").await.expect_invalid_fields(&["/code"]);
     }
     unlock("early-bird").await.expect_problem(429, "too_many_requests");
-    node.rest.limits.as_ref().expect("there are limits").advance(4_000);
+    node.state.limits.as_ref().expect("there are limits").advance(4_000);
     for _ in 0..2 {
         unlock(" EARLY-bird ").await.expect(204);
     }

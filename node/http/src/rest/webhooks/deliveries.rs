@@ -8,7 +8,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::webhooks as shape;
 
-use super::super::Rest;
+use super::super::AppState;
 use super::super::consistency;
 use super::super::context::Context;
 use super::super::idempotency::OptionalIdempotencyKey;
@@ -32,7 +32,7 @@ use livedrop_workers::webhooks::{message_id, parse_message_id};
     Problems,
 ))]
 pub async fn list(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     paged: Paged<Position>,
@@ -43,7 +43,7 @@ pub async fn list(
         // Endpoints of others are not found.
         Ok(webhooks::endpoint(view, creator_id, id)?.map(|_| found))
     };
-    let read = paged.read(&rest, get).await?;
+    let read = paged.read(&state, get).await?;
     let found = read.value.ok_or_else(|| not_found().at(read.index))?;
     let found = found.iter().map(|(position, delivery)| (*position, delivery_shape(*position, delivery))).collect();
     Ok(paged.respond(found).at(read.index))
@@ -58,7 +58,7 @@ pub async fn list(
     Problems,
 ))]
 pub async fn resend(
-    State(rest): State<Rest>,
+    State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path((id, delivery)): Path<(String, String)>,
     idempotency: OptionalIdempotencyKey,
@@ -68,18 +68,18 @@ pub async fn resend(
     let position = parse_message_id(&delivery).ok_or_else(|| Problem::not_found("delivery"))?;
     let (index, ordinal) = position;
     let get = |view: &dyn View| webhooks::delivery(view, endpoint_id, position);
-    let before = consistency::read_existing(&rest, get).await?.ok_or_else(|| Problem::not_found("delivery"))?;
+    let before = consistency::read_existing(&state, get).await?.ok_or_else(|| Problem::not_found("delivery"))?;
     let command = Command::Resend(webhooks::Resend { endpoint_id, creator_id, index, ordinal });
-    let decided = match idempotency.propose(&rest, &context, creator_id, command).await? {
+    let decided = match idempotency.propose(&state, &context, creator_id, command).await? {
         (Reply::Webhooks(webhooks::Reply::Resent { .. }), at) => at,
         (other, _) => return Err(Problem::unexpected(&other)),
     };
     // It will be sent. An error would say that it will not, so a node that lags answers with what the command does.
-    let _late = rest.backend.wait_applied(decided.index).await;
-    let read = read_state(&*rest.backend, get)?;
+    let _late = state.backend.wait_applied(decided.index).await;
+    let read = read_state(&*state.backend, get)?;
     let delivery = match read.value.filter(|_| read.index >= decided.index) {
         Some(delivery) => delivery,
-        None => Delivery { state: webhooks::State::Pending, due_at: Some(rest.now()), ..before },
+        None => Delivery { state: webhooks::State::Pending, due_at: Some(state.now()), ..before },
     };
     Ok(ApiResponse::json(StatusCode::ACCEPTED, &delivery_shape(position, &delivery))
         .at(CommitInfo { index: read.index.max(decided.index), ..decided }))
