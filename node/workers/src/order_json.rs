@@ -6,7 +6,7 @@ use livedrop_domain::payments::{Dispute, Payment, Refund, Stage};
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::delivery::Receipt;
-use livedrop_proto::rest::orders as shape;
+use livedrop_proto::rest::orders as api;
 use serde_json::value::RawValue;
 
 use crate::text::Text;
@@ -16,7 +16,7 @@ use livedrop_consensus::format;
 /// Enough for an order with a long SKU.
 const TYPICAL_BYTES: usize = 640;
 
-/// An order as [`shape::Order`], in one pass and one allocation: every purchase is answered with it.
+/// An order as [`api::Order`], in one pass and one allocation: every purchase is answered with it.
 pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     let mut json = Text::with_capacity(TYPICAL_BYTES);
     json.raw(r#"{"id":""#).id(OrderId::PREFIX, order.id.bytes());
@@ -57,9 +57,9 @@ pub fn embedded_order(order: &Order, payment: Option<&Payment>) -> Box<RawValue>
     RawValue::from_string(json).expect("an order is written as JSON")
 }
 
-fn payment_shape(payment: &Payment) -> shape::Payment {
+fn payment_shape(payment: &Payment) -> api::Payment {
     let money = |amount| format::money(Money { amount, currency: payment.amount.currency });
-    let refund = |refund: &Refund| shape::Refund {
+    let refund = |refund: &Refund| api::Refund {
         number: refund.number,
         amount: money(refund.amount),
         requested_at: format::time(refund.requested_at),
@@ -71,7 +71,7 @@ fn payment_shape(payment: &Payment) -> shape::Payment {
         Some(url) if url.starts_with("http") => (Some(url), None),
         secret => (None, secret),
     };
-    shape::Payment {
+    api::Payment {
         status: payment_status(payment.stage),
         method: payment.method.clone(),
         declined: payment.decline_code.clone(),
@@ -79,22 +79,22 @@ fn payment_shape(payment: &Payment) -> shape::Payment {
         refunded: money(payment.refunded()),
         refunds: payment.refunds.iter().map(refund).collect(),
         dispute: payment.dispute.map(|dispute| match dispute {
-            Dispute::Open => shape::Dispute::Open,
-            Dispute::Won => shape::Dispute::Won,
-            Dispute::Lost => shape::Dispute::Lost,
+            Dispute::Open => api::Dispute::Open,
+            Dispute::Won => api::Dispute::Won,
+            Dispute::Lost => api::Dispute::Lost,
         }),
         client_secret,
     }
 }
 
 /// The payment status as shown to the buyer.
-fn payment_status(stage: Stage) -> shape::PaymentStatus {
+fn payment_status(stage: Stage) -> api::PaymentStatus {
     match stage {
-        Stage::Creating | Stage::Confirming | Stage::Unknown => shape::PaymentStatus::Processing,
-        Stage::RequiresAction => shape::PaymentStatus::RequiresAction,
-        Stage::Cancelling | Stage::Abandoned => shape::PaymentStatus::Cancelling,
-        Stage::Charged => shape::PaymentStatus::Charged,
-        Stage::Closed | Stage::Declined => shape::PaymentStatus::NotCharged,
+        Stage::Creating | Stage::Confirming | Stage::Unknown => api::PaymentStatus::Processing,
+        Stage::RequiresAction => api::PaymentStatus::RequiresAction,
+        Stage::Cancelling | Stage::Abandoned => api::PaymentStatus::Cancelling,
+        Stage::Charged => api::PaymentStatus::Charged,
+        Stage::Closed | Stage::Declined => api::PaymentStatus::NotCharged,
     }
 }
 
@@ -197,7 +197,7 @@ mod tests {
             for order in [placed, waiting, addressed, sent] {
                 for payment in [None, Some(payment(&order))] {
                     let json = String::from_utf8(write_order(&order, payment.as_ref()).into()).expect("JSON is text");
-                    let read: shape::Order = serde_json::from_str(&json).expect("it has the fields of the shape");
+                    let read: api::Order = serde_json::from_str(&json).expect("it has the fields of the shape");
                     assert_eq!(serde_json::to_string(&read).expect("API types serialize to JSON"), json);
                     assert_eq!((&read.sku, read.status), (&order.sku, format::order_status_shape(status)));
                     let optional = (read.payment.is_some(), read.refunded_units, read.shipping.is_some());

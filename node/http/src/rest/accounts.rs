@@ -8,7 +8,7 @@ use livedrop_domain::accounts::{
 use livedrop_domain::{AccountId, FatalError, OperatorIdentity, Rejection, Reply, View};
 use livedrop_proto::input;
 use livedrop_proto::input::email_variants;
-use livedrop_proto::rest::{Consistency, accounts as shape};
+use livedrop_proto::rest::{Consistency, accounts as api};
 use livedrop_texts::{Language, text};
 
 use super::body::Json;
@@ -27,8 +27,8 @@ use livedrop_consensus::backend::read_state;
 use livedrop_consensus::format;
 
 /// Create an account.
-#[utoipa::path(post, path = "/v1/accounts", tag = "accounts", params(OptionalIdempotencyKey, WaitLimit), request_body = shape::CreateAccount, responses(
-    (status = 201, description = "The account.", body = shape::Account),
+#[utoipa::path(post, path = "/v1/accounts", tag = "accounts", params(OptionalIdempotencyKey, WaitLimit), request_body = api::CreateAccount, responses(
+    (status = 201, description = "The account.", body = api::Account),
     (status = 409, description = "`email_taken`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`, `weak_password`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -39,22 +39,22 @@ pub async fn create(
     wait_limit: WaitLimit,
     context: Context,
     headers: HeaderMap,
-    Json(body): Json<shape::CreateAccount>,
+    Json(body): Json<api::CreateAccount>,
 ) -> Result<ApiResponse, Problem> {
     // The first mail follows at once.
     let language = headers.get(header::ACCEPT_LANGUAGE).map(language_of);
     let role = match body.role {
-        shape::PublicRole::Buyer => Role::Buyer,
-        shape::PublicRole::Creator => Role::Creator,
+        api::PublicRole::Buyer => Role::Buyer,
+        api::PublicRole::Creator => Role::Creator,
     };
-    let shape::CreateAccount { email, password, display_name, .. } = body;
+    let api::CreateAccount { email, password, display_name, .. } = body;
     let new = NewAccount { email, password, display_name, role, language };
     register(&state, &context, wait_limit, None, idempotency, new).await
 }
 
 /// Read the caller's account.
 #[utoipa::path(get, path = "/v1/me", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "The account.", body = shape::Account),
+    (status = 200, description = "The account.", body = api::Account),
     Problems,
 ))]
 pub async fn me(State(state): State<AppState>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
@@ -151,8 +151,8 @@ pub async fn load_account(state: &AppState, id: AccountId) -> Result<Account, Pr
     account.ok_or_else(|| Problem::unauthenticated(text("detail-account-gone")))
 }
 
-pub fn account_shape(account: &Account) -> shape::Account {
-    shape::Account {
+pub fn account_shape(account: &Account) -> api::Account {
+    api::Account {
         id: account.id.to_string(),
         email: account.email.clone(),
         display_name: account.display_name.clone(),
@@ -206,7 +206,7 @@ pub async fn ensure_no_legacy_spelling(state: &AppState, email: &str) -> Result<
 /// Change the password.
 ///
 /// Needs the current password. All other sessions of the account are closed.
-#[utoipa::path(put, path = "/v1/me/password", operation_id = "change", tag = "accounts", security(("bearer" = [])), request_body = shape::ChangePassword, responses(
+#[utoipa::path(put, path = "/v1/me/password", operation_id = "change", tag = "accounts", security(("bearer" = [])), request_body = api::ChangePassword, responses(
     (status = 204, description = "The password was changed. This session stays open."),
     (status = 401, description = "`bad_credentials`: the current password is wrong.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`, `weak_password`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
@@ -217,7 +217,7 @@ pub async fn change_password(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-    Json(body): Json<shape::ChangePassword>,
+    Json(body): Json<api::ChangePassword>,
 ) -> Result<ApiResponse, Problem> {
     let mut validator = Validator::default();
     validator.length(&body.new_password, PASSWORD_LENGTH, "/new_password");

@@ -2,7 +2,7 @@
 
 use axum::extract::{Path, State};
 use livedrop_domain::event_log;
-use livedrop_proto::rest::admin as shape;
+use livedrop_proto::rest::admin as api;
 
 use super::body::Params;
 use super::health::not_draining;
@@ -22,7 +22,7 @@ pub mod nodes;
 
 /// Read the status of this node.
 #[utoipa::path(get, path = "/v1/admin/status", tag = "operations", security(("bearer" = [])), responses(
-    (status = 200, description = "The node.", body = shape::NodeStatus),
+    (status = 200, description = "The node.", body = api::NodeStatus),
     Problems,
 ))]
 pub async fn status(State(state): State<AppState>, _: Operator) -> ApiResponse {
@@ -34,15 +34,15 @@ pub async fn status(State(state): State<AppState>, _: Operator) -> ApiResponse {
 /// Read the state hash at a log index.
 ///
 /// It is the same on every node.
-#[utoipa::path(get, path = "/v1/admin/hash", tag = "operations", security(("bearer" = [])), params(shape::ReadHash), responses(
-    (status = 200, description = "The hash.", body = shape::StateHash),
+#[utoipa::path(get, path = "/v1/admin/hash", tag = "operations", security(("bearer" = [])), params(api::ReadHash), responses(
+    (status = 200, description = "The hash.", body = api::StateHash),
     (status = 404, description = "`not_found`: the hash is no longer stored.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn hash(
     State(state): State<AppState>,
     _: Operator,
-    Params(query): Params<shape::ReadHash>,
+    Params(query): Params<api::ReadHash>,
 ) -> Result<ApiResponse, Problem> {
     let index = query.index.unwrap_or_else(|| state.backend.applied());
     if state.backend.applied() < index && state.backend.wait_applied(index).await.is_err() {
@@ -54,7 +54,7 @@ pub async fn hash(
     }
     let hash = read_state(&*state.backend, |view| event_log::hash_at(view, index))?;
     let hash = hash.value.ok_or_else(|| Problem::not_found("stored hash"))?;
-    Ok(ApiResponse::ok(&shape::StateHash { index: index.into(), hash: blake3::Hash::from(hash).to_hex().to_string() }))
+    Ok(ApiResponse::ok(&api::StateHash { index: index.into(), hash: blake3::Hash::from(hash).to_hex().to_string() }))
 }
 
 /// Drain this node.
@@ -89,7 +89,7 @@ pub async fn end_drain(State(state): State<AppState>, _: Operator) -> ApiRespons
 /// thousand records, and none after a restart.
 #[utoipa::path(get, path = "/v1/admin/errors/{request_id}", operation_id = "trace_request", tag = "operations", security(("bearer" = [])),
     params(("request_id" = String, Path, description = "The `X-Request-Id` header of a response, or the `request_id` of a problem.")), responses(
-    (status = 200, description = "The records of the request.", body = shape::Happened),
+    (status = 200, description = "The records of the request.", body = api::Happened),
     (status = 404, description = "`not_found`: no reachable node has a record of it.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]

@@ -8,7 +8,7 @@ use livedrop_domain::accounts::{
 use livedrop_domain::{AccountId, ApiKeyId, Reply, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::api_keys as shape;
+use livedrop_proto::rest::api_keys as api;
 use livedrop_texts::text;
 use url::Host;
 
@@ -29,16 +29,16 @@ const DAYS_MAX: u32 = 3_650;
 const DAY_MS: u64 = 86_400_000;
 /// The most requests per minute of a key in a shop without rate limits, as of any account in the configuration.
 const PER_MINUTE_MAX: u32 = 100_000_000;
-const RIGHTS: [(Right, shape::Right); 4] = [
-    (Right::Read, shape::Right::Read),
-    (Right::Buy, shape::Right::Buy),
-    (Right::Sell, shape::Right::Sell),
-    (Right::Fulfil, shape::Right::Fulfil),
+const RIGHTS: [(Right, api::Right); 4] = [
+    (Right::Read, api::Right::Read),
+    (Right::Buy, api::Right::Buy),
+    (Right::Sell, api::Right::Sell),
+    (Right::Fulfil, api::Right::Fulfil),
 ];
 
 /// List the caller's API keys, oldest first.
 #[utoipa::path(get, path = "/v1/me/api_keys", operation_id = "list_api_keys", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "All keys, without their secrets.", body = rest::List<shape::ApiKey>),
+    (status = 200, description = "All keys, without their secrets.", body = rest::List<api::ApiKey>),
     Problems,
 ))]
 pub async fn list(State(state): State<AppState>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
@@ -52,8 +52,8 @@ pub async fn list(State(state): State<AppState>, caller: Caller, headers: Header
 ///
 /// A program sends it as `Authorization: Bearer ldk_…`, and may do with it what its rights say. It is shown only once.
 /// Needs a sign-in of the last hour, but for a key with a `site`: that one can only place orders.
-#[utoipa::path(post, path = "/v1/me/api_keys", operation_id = "create_api_key", tag = "accounts", security(("bearer" = [])), request_body = shape::NewApiKey, responses(
-    (status = 201, description = "The key, with its secret.", body = shape::ApiKey),
+#[utoipa::path(post, path = "/v1/me/api_keys", operation_id = "create_api_key", tag = "accounts", security(("bearer" = [])), request_body = api::NewApiKey, responses(
+    (status = 201, description = "The key, with its secret.", body = api::ApiKey),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`too_many_keys`, `wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
@@ -63,7 +63,7 @@ pub async fn create(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-    Json(body): Json<shape::NewApiKey>,
+    Json(body): Json<api::NewApiKey>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     if body.site.is_none() {
@@ -74,7 +74,7 @@ pub async fn create(
     let command = accounts::Command::AddApiKey(validate(&state, body, &token).await?);
     match state.propose(&context.request_id, command).await? {
         (Reply::Accounts(accounts::Reply::ApiKey(key)), index) => {
-            let created = shape::ApiKey { key: Some(token.encode()), ..key_shape(&key) };
+            let created = api::ApiKey { key: Some(token.encode()), ..key_shape(&key) };
             Ok(ApiResponse::json(StatusCode::CREATED, &created).at(index))
         }
         (other, _) => Err(Problem::unexpected(&other)),
@@ -106,7 +106,7 @@ pub async fn revoke(
 
 /// List the sites on which the caller sells.
 #[utoipa::path(get, path = "/v1/me/sites", operation_id = "read_sites", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "Their origins.", body = shape::Sites),
+    (status = 200, description = "Their origins.", body = api::Sites),
     Problems,
 ))]
 pub async fn sites(
@@ -117,15 +117,15 @@ pub async fn sites(
     let get = |view: &dyn View| accounts::get(view, creator_id);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let origins = read.value.and_then(|account| account.sites).unwrap_or_default();
-    Ok(ApiResponse::ok(&shape::Sites { origins }).at(read.index))
+    Ok(ApiResponse::ok(&api::Sites { origins }).at(read.index))
 }
 
 /// Set the sites on which the caller sells.
 ///
 /// Pages there may show the caller's drops, and place orders with the API key that a visitor has allowed. The list
 /// replaces the one before.
-#[utoipa::path(put, path = "/v1/me/sites", operation_id = "set_sites", tag = "creators", security(("bearer" = [])), request_body = shape::Sites, responses(
-    (status = 200, description = "The origins, as browsers write them.", body = shape::Sites),
+#[utoipa::path(put, path = "/v1/me/sites", operation_id = "set_sites", tag = "creators", security(("bearer" = [])), request_body = api::Sites, responses(
+    (status = 200, description = "The origins, as browsers write them.", body = api::Sites),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -133,7 +133,7 @@ pub async fn set_sites(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
-    Json(body): Json<shape::Sites>,
+    Json(body): Json<api::Sites>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let (mut validator, mut origins) = (Validator::default(), Vec::<String>::new());
@@ -145,19 +145,19 @@ pub async fn set_sites(
     validator.finish()?;
     match state.propose(&context.request_id, accounts::Command::SetSites(SetSites { creator_id, origins })).await? {
         (Reply::Accounts(accounts::Reply::Changed(creator)), index) => {
-            Ok(ApiResponse::ok(&shape::Sites { origins: creator.sites.unwrap_or_default() }).at(index))
+            Ok(ApiResponse::ok(&api::Sites { origins: creator.sites.unwrap_or_default() }).at(index))
         }
         (other, _) => Err(Problem::unexpected(&other)),
     }
 }
 
 /// Checks all fields of a new key. `token` is what its owner will get.
-async fn validate(state: &AppState, body: shape::NewApiKey, token: &ApiKeyToken) -> Result<AddApiKey, Problem> {
-    let shape::NewApiKey { name, rights, expires_in_days, per_minute, site } = body;
+async fn validate(state: &AppState, body: api::NewApiKey, token: &ApiKeyToken) -> Result<AddApiKey, Problem> {
+    let api::NewApiKey { name, rights, expires_in_days, per_minute, site } = body;
     let mut validator = Validator::default();
     let creator_id = match &site {
         Some(site) => {
-            validator.ensure(rights == [shape::Right::Buy], "/rights", text("field-rights-of-site"));
+            validator.ensure(rights == [api::Right::Buy], "/rights", text("field-rights-of-site"));
             let owner = site_owner(state, site).await?;
             validator.require(owner, "/site", text("field-site"))
         }
@@ -189,7 +189,7 @@ async fn validate(state: &AppState, body: shape::NewApiKey, token: &ApiKeyToken)
 }
 
 /// The creator of a site, if they sell there.
-async fn site_owner(state: &AppState, site: &shape::KeySite) -> Result<Option<AccountId>, Problem> {
+async fn site_owner(state: &AppState, site: &api::KeySite) -> Result<Option<AccountId>, Problem> {
     let Ok(creator_id) = site.creator_id.parse::<AccountId>() else { return Ok(None) };
     consistency::read_existing(state, |view| {
         let sites = accounts::get(view, creator_id)?.and_then(|creator| creator.sites).unwrap_or_default();
@@ -220,8 +220,8 @@ fn parse_origin(text: &str) -> Option<String> {
     Some(format!("{scheme}://{name}{port}")).filter(|origin| is_name && origin.len() <= ORIGIN_MAX)
 }
 
-fn key_shape(key: &ApiKey) -> shape::ApiKey {
-    shape::ApiKey {
+fn key_shape(key: &ApiKey) -> api::ApiKey {
+    api::ApiKey {
         id: key.id.to_string(),
         name: key.name.clone(),
         rights: RIGHTS.iter().filter(|(right, _)| key.has(*right)).map(|(_, shown)| *shown).collect(),

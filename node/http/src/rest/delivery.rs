@@ -12,7 +12,7 @@ use livedrop_domain::{
 };
 use livedrop_proto::input::{country, trim_invisible};
 use livedrop_proto::rest;
-use livedrop_proto::rest::delivery as shape;
+use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_texts::{Text, text};
 
@@ -37,7 +37,7 @@ use livedrop_workers::order_json::receipt_shape;
 /// first parcel is sent, after the payment was started only within the country. Only the buyer, operators and, once the
 /// order is paid, the creator of the drop can read it. It is deleted some time after the parcel was sent.
 #[utoipa::path(put, path = "/v1/orders/{id}/address", operation_id = "set_order_address", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), request_body = shape::Address, responses(
+    params(("id" = String, Path, description = "`ord_…`")), request_body = api::Address, responses(
     (status = 200, description = "The changed order.", body = rest::orders::Order),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: the order is over, was sent or needs no parcel.", body = rest::Problem, content_type = "application/problem+json"),
@@ -49,7 +49,7 @@ pub async fn set_address(
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
-    Json(body): Json<shape::Address>,
+    Json(body): Json<api::Address>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
@@ -74,7 +74,7 @@ pub async fn set_address(
 /// Only for the buyer, operators and, once the order is paid, the creator of the drop.
 #[utoipa::path(get, path = "/v1/orders/{id}/address", operation_id = "read_order_address", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 200, description = "The address.", body = shape::Address),
+    (status = 200, description = "The address.", body = api::Address),
     (status = 404, description = "`not_found`: there is none, or it was deleted.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: it is not paid, and the caller is the creator.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -97,7 +97,7 @@ pub async fn address(
 
 /// Read the address that the caller has given last, for the next order.
 #[utoipa::path(get, path = "/v1/me/address", operation_id = "read_latest_address", tag = "orders", security(("bearer" = [])), responses(
-    (status = 200, description = "The address.", body = shape::Address),
+    (status = 200, description = "The address.", body = api::Address),
     (status = 404, description = "`not_found`: there is none, or it was deleted.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -122,8 +122,8 @@ pub async fn latest_address(
 /// The same carrier and number are recorded once, so the request can be repeated; a new link replaces the recorded one.
 /// An order can have several parcels.
 #[utoipa::path(post, path = "/v1/orders/{id}/shipments", operation_id = "ship_order", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), request_body = shape::NewShipment, responses(
-    (status = 200, description = "All parcels of the order.", body = List<shape::Shipment>),
+    params(("id" = String, Path, description = "`ord_…`")), request_body = api::NewShipment, responses(
+    (status = 200, description = "All parcels of the order.", body = List<api::Shipment>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: the order is not paid, was refunded or needs no parcel.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
@@ -134,12 +134,12 @@ pub async fn ship(
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
-    Json(body): Json<shape::NewShipment>,
+    Json(body): Json<api::NewShipment>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let order_id = parse_id(&id)?;
-    let shape::NewShipment { carrier, number, link } = body;
-    let parcel = checked_parcel(shape::NewParcel { order_id: id, carrier, number, link })?;
+    let api::NewShipment { carrier, number, link } = body;
+    let parcel = checked_parcel(api::NewParcel { order_id: id, carrier, number, link })?;
     let (results, index) = propose_parcels(&state, &context, creator_id, vec![parcel]).await?;
     match results[..] {
         [ShipResult::Recorded | ShipResult::Known] => {}
@@ -158,7 +158,7 @@ pub async fn ship(
 /// Only for the buyer, the creator of the drop and operators.
 #[utoipa::path(get, path = "/v1/orders/{id}/shipments", operation_id = "list_shipments", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 200, description = "All parcels.", body = List<shape::Shipment>),
+    (status = 200, description = "All parcels.", body = List<api::Shipment>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -178,7 +178,7 @@ pub async fn shipments(
 /// Only for the buyer, the creator of the drop and operators. The address is not part of it.
 #[utoipa::path(get, path = "/v1/orders/{id}/receipt", operation_id = "read_receipt", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 200, description = "The receipt.", body = shape::Receipt),
+    (status = 200, description = "The receipt.", body = api::Receipt),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: it is not paid.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -255,7 +255,7 @@ pub async fn decrypt(
     state: &AppState,
     order: OrderId,
     stored: Option<StoredAddress>,
-) -> Result<Option<shape::Address>, Problem> {
+) -> Result<Option<api::Address>, Problem> {
     let Some(stored) = stored else { return Ok(None) };
     let Some(plain) = state.address_keys.unseal(order.bytes(), &stored.address).await? else { return Ok(None) };
     let address = serde_json::from_slice(&plain).map_err(|error| FatalError::new("reading an address", error))?;
@@ -263,10 +263,10 @@ pub async fn decrypt(
 }
 
 /// Trims and checks an address.
-fn checked_address(body: shape::Address) -> Result<(shape::Address, Country), Problem> {
+fn checked_address(body: api::Address) -> Result<(api::Address, Country), Problem> {
     let trimmed = |text: String| trim_invisible(&text).to_owned();
     let optional = |text: Option<String>| text.map(trimmed).filter(|text| !text.is_empty());
-    let address = shape::Address {
+    let address = api::Address {
         name: trimmed(body.name),
         line1: trimmed(body.line1),
         line2: optional(body.line2),
@@ -294,9 +294,9 @@ fn checked_address(body: shape::Address) -> Result<(shape::Address, Country), Pr
 }
 
 /// Trims and checks a parcel that was sent.
-pub fn checked_parcel(parcel: shape::NewParcel) -> Result<NewParcel, Problem> {
+pub fn checked_parcel(parcel: api::NewParcel) -> Result<NewParcel, Problem> {
     let trimmed = |text: Option<String>| text.map(|text| trim_invisible(&text).to_owned());
-    let shape::NewParcel { order_id, carrier, number, link } = parcel;
+    let api::NewParcel { order_id, carrier, number, link } = parcel;
     let (carrier, number, link) = (trim_invisible(&carrier).to_owned(), trimmed(number), trimmed(link));
     let mut validator = Validator::default();
     let order_id = validator.require(order_id.parse().ok(), "/order_id", text("field-order-id"));
@@ -340,7 +340,7 @@ pub fn refused_parcel(detail: &'static str, result: ShipResult) -> Text {
 }
 
 fn shipments_response(sent: Vec<shipping::Shipment>) -> ApiResponse {
-    let shipment = |sent: shipping::Shipment| shape::Shipment {
+    let shipment = |sent: shipping::Shipment| api::Shipment {
         carrier: sent.carrier,
         number: sent.number,
         link: sent.link,

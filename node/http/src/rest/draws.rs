@@ -15,7 +15,7 @@ use livedrop_domain::{AccountId, AliasId, DropId, FatalError, Reply, View, accou
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::draws as shape;
+use livedrop_proto::rest::draws as api;
 use livedrop_texts::text;
 
 use super::AppState;
@@ -43,8 +43,8 @@ const ORDERS_SEARCHED: usize = 20;
 /// Each account has one entry, and all have the same chance. Until entries close, the request can be repeated to change
 /// the variant or the quantity.
 #[utoipa::path(put, path = "/v1/drops/{id}/entry", operation_id = "enter_draw", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), request_body = shape::EnterDraw, responses(
-    (status = 200, description = "The entry, with a statement that proves it.", body = shape::DrawEntry),
+    params(("id" = String, Path, description = "`drp_…`")), request_body = api::EnterDraw, responses(
+    (status = 200, description = "The entry, with a statement that proves it.", body = api::DrawEntry),
     (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`draw_closed`, `drop_paused`, `drop_ended`, `limit_reached`, `email_not_verified`, `access_needed`, `line_full`; `wrong_status`: nothing is drawn in this drop.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
@@ -57,7 +57,7 @@ pub async fn enter(
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
-    Json(body): Json<shape::EnterDraw>,
+    Json(body): Json<api::EnterDraw>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
@@ -85,7 +85,7 @@ pub async fn enter(
 /// After the draw it has the number with which the caller was drawn.
 #[utoipa::path(get, path = "/v1/drops/{id}/entry", operation_id = "read_draw_entry", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "The entry, with a statement that proves it.", body = shape::DrawEntry),
+    (status = 200, description = "The entry, with a statement that proves it.", body = api::DrawEntry),
     (status = 404, description = "`not_found`: the caller has not entered.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -133,7 +133,7 @@ pub async fn leave(
 /// The list never changes. `livedropctl draw verify` checks the file, and so does the page of the draw.
 #[utoipa::path(get, path = "/v1/drops/{id}/draw", operation_id = "read_draw", tag = "drops",
     params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "The file.", body = shape::DrawProof),
+    (status = 200, description = "The file.", body = api::DrawProof),
     (status = 404, description = "`not_found`: nothing is drawn there.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: the list is not fixed yet.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -156,9 +156,9 @@ pub async fn proof(
     };
     let key = state.statement_key()?;
     let closed_at = terms.closed_at.unwrap_or(terms.closes_at);
-    let statement = shape::Statement {
+    let statement = api::Statement {
         iss: state.public_url.clone(),
-        kind: shape::StatementKind::Draw,
+        kind: api::StatementKind::Draw,
         drop_id: id.to_string(),
         log_index: draw.sealed_index.unwrap_or_default().into(),
         at: draw.sealed_at.map(format::time),
@@ -167,7 +167,7 @@ pub async fn proof(
         alias: None,
         root: Some(root.clone()),
     };
-    let file = shape::DrawProof {
+    let file = api::DrawProof {
         drop_id: id.to_string(),
         closed_at: format::time(closed_at),
         public_key: format::hex(&terms.public_key),
@@ -212,7 +212,7 @@ fn read_entries(
 /// The nodes fetch it themselves. If they cannot, anybody may bring it: a round has one valid signature, so that who
 /// brings it decides nothing. If it comes while entries are open, the clock of the shop is late, and the draw fails.
 #[utoipa::path(post, path = "/v1/drops/{id}/beacon", operation_id = "hand_in_beacon", tag = "drops",
-    params(("id" = String, Path, description = "`drp_…`")), request_body = shape::HandIn, responses(
+    params(("id" = String, Path, description = "`drp_…`")), request_body = api::HandIn, responses(
     (status = 204, description = "The draw takes its course."),
     (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: no draw waits for it.", body = rest::Problem, content_type = "application/problem+json"),
@@ -224,7 +224,7 @@ pub async fn hand_in(
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
-    Json(body): Json<shape::HandIn>,
+    Json(body): Json<api::HandIn>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let drop_id = parse_id(&id)?;
@@ -233,7 +233,7 @@ pub async fn hand_in(
     let (drop, draw) = read.value;
     let drop = drop.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
     // Checked first, because a node computes for some milliseconds below.
-    let waits = matches!(status(&drop, draw.as_ref()), (shape::DrawStatus::Open | shape::DrawStatus::Closed, _))
+    let waits = matches!(status(&drop, draw.as_ref()), (api::DrawStatus::Open | api::DrawStatus::Closed, _))
         && draw.is_none_or(|draw| draw.signature.is_none());
     let Some(terms) = drop.draw.filter(|_| waits) else {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-no-beacon-needed")).at(read.index));
@@ -281,9 +281,9 @@ async fn entry_response(
         Some(seed) => Some(state.places().number(state, drop_id, &seed, (alias, entrant.item)).await?),
         None => None,
     };
-    let statement = || shape::Statement {
+    let statement = || api::Statement {
         iss: state.public_url.clone(),
-        kind: shape::StatementKind::Entry,
+        kind: api::StatementKind::Entry,
         drop_id: drop_id.to_string(),
         log_index: entrant.index.into(),
         at: Some(format::time(entrant.at)),
@@ -294,7 +294,7 @@ async fn entry_response(
     };
     let key = state.statement_key()?;
     let statement = (entrant.status == EntrantStatus::In).then(|| key.sign(&statement()));
-    let entry = shape::DrawEntry {
+    let entry = api::DrawEntry {
         drop_id: drop_id.to_string(),
         alias: alias.to_string(),
         sku,
@@ -321,9 +321,9 @@ fn has_bought(view: &dyn View, account: AccountId) -> Result<bool, FatalError> {
 }
 
 /// How far the draw of a drop has come, and why it failed.
-fn status(drop: &Drop, draw: Option<&Draw>) -> (shape::DrawStatus, Option<&'static str>) {
+fn status(drop: &Drop, draw: Option<&Draw>) -> (api::DrawStatus, Option<&'static str>) {
     let stage = match draw.map_or(Stage::Open, |draw| draw.stage) {
-        Stage::Drawn => return (shape::DrawStatus::Drawn, None),
+        Stage::Drawn => return (api::DrawStatus::Drawn, None),
         // The next step would notice it, but there may be none.
         Stage::Open | Stage::Sealing | Stage::Sealed | Stage::Placing if drop.stage() == drops::Stage::Ended => {
             Stage::Ended
@@ -331,26 +331,26 @@ fn status(drop: &Drop, draw: Option<&Draw>) -> (shape::DrawStatus, Option<&'stat
         other => other,
     };
     match format::draw_failure(stage) {
-        Some(why) => (shape::DrawStatus::Failed, Some(why)),
-        None if stage == Stage::Open => (shape::DrawStatus::Open, None),
-        None => (shape::DrawStatus::Closed, None),
+        Some(why) => (api::DrawStatus::Failed, Some(why)),
+        None if stage == Stage::Open => (api::DrawStatus::Open, None),
+        None => (api::DrawStatus::Closed, None),
     }
 }
 
 /// The draw of a drop in the API. `None` if those who come first get the units.
-pub fn draw_shape(drop: &Drop, draw: Option<&Draw>) -> Option<shape::DropDraw> {
+pub fn draw_shape(drop: &Drop, draw: Option<&Draw>) -> Option<api::DropDraw> {
     let terms = drop.draw.as_deref()?;
     let (status, failed_because) = status(drop, draw);
     let count = |of: fn(&Draw) -> u64| draw.map_or(0, of);
-    Some(shape::DropDraw {
+    Some(api::DropDraw {
         status,
         draw_at: format::time(terms.closes_at),
         round: terms.round,
         round_at: format::time(terms.round_at),
         beacon: match &terms.public_key {
-            key if *key == QUICKNET_KEY => shape::BeaconName::Quicknet,
-            key if *key == DEMO_KEY => shape::BeaconName::Demo,
-            _ => shape::BeaconName::Other,
+            key if *key == QUICKNET_KEY => api::BeaconName::Quicknet,
+            key if *key == DEMO_KEY => api::BeaconName::Demo,
+            _ => api::BeaconName::Other,
         },
         entrants: count(|draw| draw.entrants),
         left_out: count(|draw| draw.left_out),

@@ -19,7 +19,7 @@ use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View,
 use livedrop_proto::input::{format_day, format_percent};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::drops as shape;
+use livedrop_proto::rest::drops as api;
 use livedrop_texts::text;
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -60,7 +60,7 @@ pub struct ReadDrop {
 /// Read a drop with its stock.
 #[utoipa::path(get, path = "/v1/drops/{id}", operation_id = "read_drop", tag = "drops",
     params(("id" = String, Path, description = "`drp_…`"), ReadDrop), responses(
-    (status = 200, description = "The drop.", body = shape::Drop),
+    (status = 200, description = "The drop.", body = api::Drop),
     (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -113,8 +113,8 @@ pub struct OfProduct {
 }
 
 /// List drops, newest first.
-#[utoipa::path(get, path = "/v1/drops", operation_id = "list_drops", tag = "drops", params(shape::ListDrops, OfProduct), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::Drop>),
+#[utoipa::path(get, path = "/v1/drops", operation_id = "list_drops", tag = "drops", params(api::ListDrops, OfProduct), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Drop>),
     Problems,
 ))]
 pub async fn list(
@@ -122,7 +122,7 @@ pub async fn list(
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    let (query, OfProduct { product_id }): (shape::ListDrops, _) = split_params(&uri, "product_id")?;
+    let (query, OfProduct { product_id }): (api::ListDrops, _) = split_params(&uri, "product_id")?;
     let page_request = PageRequest::<DropId>::new(query.limit, query.cursor.as_deref())?;
     let creator: Option<AccountId> = match &query.creator_id {
         Some(id) => Some(id.parse().map_err(|_| Problem::field("creator_id", text("field-account-id")))?),
@@ -133,9 +133,9 @@ pub async fn list(
         None => None,
     };
     let stage = query.status.map(|stage| match stage {
-        shape::DropStage::Upcoming => Stage::Upcoming,
-        shape::DropStage::Live => Stage::Live,
-        shape::DropStage::Ended => Stage::Ended,
+        api::DropStage::Upcoming => Stage::Upcoming,
+        api::DropStage::Live => Stage::Live,
+        api::DropStage::Ended => Stage::Ended,
     });
     let is_of_all = creator.is_none() && product.is_none();
     let filter = Filter { stage: stage.or(is_of_all.then_some(Stage::Live)), creator, product };
@@ -180,16 +180,16 @@ impl DropDetails {
         weak_etag(self.drop.version, &parts)
     }
 
-    fn shape(&self, now: Timestamp) -> shape::Drop {
+    fn shape(&self, now: Timestamp) -> api::Drop {
         self.shape_at(format::time(now))
     }
 
-    fn shape_at(&self, server_time: String) -> shape::Drop {
+    fn shape_at(&self, server_time: String) -> api::Drop {
         let DropDetails { drop, stock, product, draw } = self;
         let terms = drop.terms.as_deref();
-        shape::Drop {
+        api::Drop {
             id: drop.id.to_string(),
-            product: shape::DropProduct {
+            product: api::DropProduct {
                 id: product.id.to_string(),
                 name: product.name.clone(),
                 image_url: product.image_url.clone(),
@@ -221,7 +221,7 @@ impl DropDetails {
     }
 }
 
-pub fn item_shape(item: &Item) -> shape::Item {
+pub fn item_shape(item: &Item) -> api::Item {
     let Item { sku, stock, available, held, sold } = item;
-    shape::Item { sku: sku.clone(), stock: *stock, available: *available, held: *held, sold: *sold }
+    api::Item { sku: sku.clone(), stock: *stock, available: *available, held: *held, sold: *sold }
 }

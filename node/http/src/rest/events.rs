@@ -11,7 +11,7 @@ use axum::response::Response;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use livedrop_domain::drops;
 use livedrop_proto::rest;
-use livedrop_proto::rest::events as shape;
+use livedrop_proto::rest::events as api;
 use livedrop_texts::text;
 use tokio::time::Instant;
 
@@ -47,7 +47,7 @@ const RETRY_S: u64 = 5;
 /// too old, it starts with `event: reset`. A stream that is closed ends with `event: bye`; browsers get
 /// the same, with `retry`, instead of a 429 or 503 response.
 #[utoipa::path(get, path = "/v1/drops/{id}/events", tag = "events",
-    params(("id" = String, Path, description = "`drp_…`"), shape::FollowEvents,
+    params(("id" = String, Path, description = "`drp_…`"), api::FollowEvents,
         ("Last-Event-ID" = Option<String>, Header, description = "The id of the last event received. Without it, the stream has only new events.")),
     responses(
     (status = 200, description = "The stream.", body = String, content_type = "text/event-stream"),
@@ -58,7 +58,7 @@ const RETRY_S: u64 = 5;
 pub async fn of_drop(
     State(state): State<AppState>,
     Path(id): Path<String>,
-    Params(query): Params<shape::FollowEvents>,
+    Params(query): Params<api::FollowEvents>,
     Extension(connection): Extension<Connection>,
     context: Context,
     headers: HeaderMap,
@@ -84,7 +84,7 @@ pub async fn of_drop(
 /// Includes the caller's orders, and the drops of creators that the caller follows. Ends with the access token or the
 /// session; with an API key, within 15 minutes. Otherwise it works as `/v1/drops/{id}/events`.
 #[utoipa::path(get, path = "/v1/events", tag = "events", security(("bearer" = [])),
-    params(shape::FollowEvents,
+    params(api::FollowEvents,
         ("Last-Event-ID" = Option<String>, Header, description = "The id of the last event received. Without it, the stream has only new events.")),
     responses(
     (status = 200, description = "The stream.", body = String, content_type = "text/event-stream"),
@@ -94,7 +94,7 @@ pub async fn of_drop(
 pub async fn own(
     State(state): State<AppState>,
     caller: Caller,
-    Params(query): Params<shape::FollowEvents>,
+    Params(query): Params<api::FollowEvents>,
     Extension(connection): Extension<Connection>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
@@ -129,7 +129,7 @@ fn open_stream(
         Response::new(Body::from_stream(streams::SseBody::new(subscription, ends_at, asks_for_stream(headers))));
     response.extensions_mut().insert(Streaming);
     let headers = response.headers_mut();
-    headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(shape::MEDIA_TYPE));
+    headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(api::MEDIA_TYPE));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
     headers.insert(header::CONNECTION, HeaderValue::from_static("close"));
     headers.insert(ACCEL_BUFFERING, HeaderValue::from_static("no"));
@@ -146,7 +146,7 @@ pub fn is_browser_stream(path: &str, headers: &HeaderMap) -> bool {
 }
 
 fn asks_for_stream(headers: &HeaderMap) -> bool {
-    let accepts = |kinds: &HeaderValue| kinds.to_str().is_ok_and(|kinds| kinds.contains(shape::MEDIA_TYPE));
+    let accepts = |kinds: &HeaderValue| kinds.to_str().is_ok_and(|kinds| kinds.contains(api::MEDIA_TYPE));
     headers.get(header::ACCEPT).is_some_and(accepts)
 }
 
@@ -158,17 +158,17 @@ pub fn render_closed_stream(refused: &mut Response, code: Option<&str>) {
     let (retry_ms, why) = (least_ms + ids::span() % least_ms, serde_json::json!({ "code": code }));
     *refused.status_mut() = StatusCode::OK;
     *refused.body_mut() = Body::from(format!("retry: {retry_ms}\nevent: bye\ndata: {why}\n\n"));
-    refused.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(shape::MEDIA_TYPE));
+    refused.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(api::MEDIA_TYPE));
 }
 
 /// The position to resume after. Waits if this node has not applied it yet.
 async fn resume_position(
     state: &AppState,
     headers: &HeaderMap,
-    query: &shape::FollowEvents,
+    query: &api::FollowEvents,
 ) -> Result<Option<Position>, Problem> {
     let unreadable = || Problem::new(&error_codes::BAD_REQUEST, text("detail-event-id"));
-    let header = headers.get(shape::LAST_EVENT_ID_HEADER).map(|id| id.to_str().map_err(|_| unreadable()));
+    let header = headers.get(api::LAST_EVENT_ID_HEADER).map(|id| id.to_str().map_err(|_| unreadable()));
     let Some(id) = header.transpose()?.or(query.last_event_id.as_deref()).filter(|id| !id.is_empty()) else {
         return Ok(None);
     };

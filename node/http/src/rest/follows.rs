@@ -7,7 +7,7 @@ use livedrop_domain::follows::{self, Command, Edge, Follow, Unfollow};
 use livedrop_domain::{AccountId, FatalError, Reply, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::follows as shape;
+use livedrop_proto::rest::follows as api;
 use livedrop_proto::rest::list::Page;
 
 use super::AppState;
@@ -24,7 +24,7 @@ use livedrop_consensus::format;
 /// List the followers of a creator, in no particular order.
 #[utoipa::path(get, path = "/v1/creators/{id}/followers", operation_id = "list_followers", tag = "creators",
     params(("id" = String, Path, description = "`usr_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::Followed>),
+    (status = 200, description = "A page.", body = rest::List<api::Followed>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -50,7 +50,7 @@ pub async fn followers(
 
 /// List the creators that the caller follows, by id.
 #[utoipa::path(get, path = "/v1/me/following", tag = "creators", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::Followed>),
+    (status = 200, description = "A page.", body = rest::List<api::Followed>),
     Problems,
 ))]
 pub async fn following(
@@ -70,7 +70,7 @@ pub async fn following(
 
 /// Check whether the caller follows a creator.
 #[utoipa::path(get, path = "/v1/me/following/{creator_id}", tag = "creators", security(("bearer" = [])),
-    params(("creator_id" = String, Path, description = "`usr_…`"), shape::ReadFollowing), responses(
+    params(("creator_id" = String, Path, description = "`usr_…`"), api::ReadFollowing), responses(
     (status = 204, description = "Yes."),
     (status = 404, description = "`not_found`: no.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -79,7 +79,7 @@ pub async fn follows(
     State(state): State<AppState>,
     caller: Caller,
     Path(creator_id): Path<String>,
-    Params(query): Params<shape::ReadFollowing>,
+    Params(query): Params<api::ReadFollowing>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let creator = parse_creator_id(&creator_id)?;
@@ -145,7 +145,7 @@ fn open_accounts(
     view: &dyn View,
     mut found: Vec<(AccountId, Edge)>,
     limit: usize,
-) -> Result<(Vec<shape::Followed>, Option<AccountId>), FatalError> {
+) -> Result<(Vec<api::Followed>, Option<AccountId>), FatalError> {
     let has_more = found.len() > limit;
     found.truncate(limit);
     let next = found.last().filter(|_| has_more).map(|(id, _)| *id);
@@ -154,7 +154,7 @@ fn open_accounts(
         let account = accounts::get(view, id)?;
         if account.as_ref().is_none_or(|account| account.closed_at.is_none()) {
             let display_name = account.map(|account| account.display_name);
-            open.push(shape::Followed { id: id.to_string(), display_name, followed_at: format::time(edge.at) });
+            open.push(api::Followed { id: id.to_string(), display_name, followed_at: format::time(edge.at) });
         }
     }
     Ok((open, next))

@@ -9,7 +9,7 @@ use livedrop_domain::{AccountId, Event, Reply, View, drops, orders, waitlist};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::notifications as shape;
+use livedrop_proto::rest::notifications as api;
 use livedrop_texts::text;
 
 use super::AppState;
@@ -31,7 +31,7 @@ use livedrop_workers::event_schema;
 /// They are about the caller's orders, about drops whose parcels the caller waits for, and about drops of followed
 /// creators since the caller follows them. A page may have fewer than `limit` entries although there is a next one.
 #[utoipa::path(get, path = "/v1/me/notifications", operation_id = "list_notifications", tag = "notifications", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::Notification>),
+    (status = 200, description = "A page.", body = rest::List<api::Notification>),
     Problems,
 ))]
 pub async fn list(
@@ -53,11 +53,11 @@ pub async fn list(
         .iter()
         .filter_map(|(position, notice)| notification_shape(*position, notice, read_through))
         .collect();
-    Ok(paged.respond_until::<shape::Notification>(items, next.map(InboxCursor)).at(read.index))
+    Ok(paged.respond_until::<api::Notification>(items, next.map(InboxCursor)).at(read.index))
 }
 
 /// Mark a notification and all older ones as read.
-#[utoipa::path(post, path = "/v1/me/notifications/read", tag = "notifications", security(("bearer" = [])), request_body = shape::MarkRead, responses(
+#[utoipa::path(post, path = "/v1/me/notifications/read", tag = "notifications", security(("bearer" = [])), request_body = api::MarkRead, responses(
     (status = 204, description = "The notifications are marked as read."),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -66,7 +66,7 @@ pub async fn mark_read(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-    Json(body): Json<shape::MarkRead>,
+    Json(body): Json<api::MarkRead>,
 ) -> Result<ApiResponse, Problem> {
     let through = event_schema::parse_id(&body.through)
         .ok_or_else(|| Problem::field("/through", text("field-notification-id")))?;
@@ -77,7 +77,7 @@ pub async fn mark_read(
 
 /// Read the notification preferences.
 #[utoipa::path(get, path = "/v1/me/notifications/preferences", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "The preferences.", body = shape::Preferences),
+    (status = 200, description = "The preferences.", body = api::Preferences),
     Problems,
 ))]
 pub async fn preferences(
@@ -93,8 +93,8 @@ pub async fn preferences(
 /// Replace the notification preferences.
 ///
 /// Everything that is not listed is enabled.
-#[utoipa::path(put, path = "/v1/me/notifications/preferences", tag = "notifications", security(("bearer" = [])), request_body = shape::Preferences, responses(
-    (status = 200, description = "The new preferences.", body = shape::Preferences),
+#[utoipa::path(put, path = "/v1/me/notifications/preferences", tag = "notifications", security(("bearer" = [])), request_body = api::Preferences, responses(
+    (status = 200, description = "The new preferences.", body = api::Preferences),
     (status = 409, description = "`wrong_status`: not every node knows one of the types yet.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -103,7 +103,7 @@ pub async fn set_preferences(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-    Json(body): Json<shape::Preferences>,
+    Json(body): Json<api::Preferences>,
 ) -> Result<ApiResponse, Problem> {
     let mut validator = Validator::default();
     let fits = body.muted_creators.len() <= MUTED_MAX;
@@ -140,8 +140,8 @@ async fn change_inbox(state: &AppState, context: &Context, command: Command) -> 
     }
 }
 
-fn preferences_of(inbox: &Inbox) -> shape::Preferences {
-    shape::Preferences {
+fn preferences_of(inbox: &Inbox) -> api::Preferences {
+    api::Preferences {
         muted_creators: inbox.muted.iter().map(ToString::to_string).collect(),
         types_off: inbox.disabled_kinds.iter().map(|kind| kind_name(*kind).to_owned()).collect(),
     }
@@ -174,7 +174,7 @@ fn notification_shape(
     position: Position,
     notice: &Notification,
     read_through: Option<Position>,
-) -> Option<shape::Notification> {
+) -> Option<api::Notification> {
     use drops::Event::*;
     use orders::Event as Order;
     let kind = event_schema::kind(&notice.event)?;
@@ -201,7 +201,7 @@ fn notification_shape(
         Event::Waitlist(waitlist::Event::Offered { drop_id, order_id, .. }) => (drop_id, Some(*order_id), None),
         _ => return None,
     };
-    Some(shape::Notification {
+    Some(api::Notification {
         id: event_schema::id(position),
         kind: kind.to_owned(),
         drop_id: drop_id.to_string(),

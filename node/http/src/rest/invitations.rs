@@ -18,7 +18,7 @@ use livedrop_proto::input::file::{EntryLocation, PEOPLE_COLUMNS};
 use livedrop_proto::input::{self, InputError};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::messaging as shape;
+use livedrop_proto::rest::messaging as api;
 use livedrop_texts::{t, text};
 
 use super::accounts::{find_account, validate_names};
@@ -45,7 +45,7 @@ const KEEP_DAYS: u32 = 14;
 
 /// Count the caller's invitations.
 #[utoipa::path(get, path = "/v1/me/invitations", operation_id = "count_invitations", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "How many people were asked, and what they have answered.", body = shape::InvitationCounts),
+    (status = 200, description = "How many people were asked, and what they have answered.", body = api::InvitationCounts),
     Problems,
 ))]
 pub async fn counts(
@@ -57,7 +57,7 @@ pub async fn counts(
     let get = |view: &dyn View| messaging::invitation_counts(view, creator_id);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let messaging::InvitationCounts { asked, accepted, declined } = read.value;
-    Ok(ApiResponse::ok(&shape::InvitationCounts { asked, accepted, declined }).at(read.index))
+    Ok(ApiResponse::ok(&api::InvitationCounts { asked, accepted, declined }).at(read.index))
 }
 
 /// Invite people to follow the caller.
@@ -65,8 +65,8 @@ pub async fn counts(
 /// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`, as mail tools and shops export it. Each
 /// person is asked once by mail, and decides. Those who have unsubscribed there are not asked. The request can be repeated.
 #[utoipa::path(post, path = "/v1/me/invitations", operation_id = "invite_people", tag = "creators", security(("bearer" = [])),
-    request_body(content((shape::InvitePeople = "application/json"), (String = "text/csv"))), responses(
-    (status = 200, description = "What became of the list.", body = shape::PeopleInvited),
+    request_body(content((api::InvitePeople = "application/json"), (String = "text/csv"))), responses(
+    (status = 200, description = "What became of the list.", body = api::PeopleInvited),
     (status = 409, description = "`email_not_verified`; `wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`: the body cannot be read, or has too many people.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -105,7 +105,7 @@ pub async fn invite(
 /// Read an invitation, by the link in its mail.
 #[utoipa::path(get, path = "/v1/invitations/{id}", operation_id = "read_invitation", tag = "creators",
     params(("id" = String, Path, description = "`inv_…`")), responses(
-    (status = 200, description = "Who asks whom.", body = shape::Invitation),
+    (status = 200, description = "Who asks whom.", body = api::Invitation),
     (status = 404, description = "`not_found`: it was answered, or has ended.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -116,7 +116,7 @@ pub async fn read(State(state): State<AppState>, Path(id): Path<String>) -> Resu
     let read = read_state(&*state.backend, get)?;
     let (creator, account) = read.value;
     let creator = creator.filter(|creator| creator.disabled_at.is_none()).ok_or_else(ended)?;
-    let response = shape::Invitation {
+    let response = api::Invitation {
         creator_id: creator.id.to_string(),
         creator: creator.display_name,
         email,
@@ -131,7 +131,7 @@ pub async fn read(State(state): State<AppState>, Path(id): Path<String>) -> Resu
 /// by a code, or sets one by `POST /v1/password_resets`. An account whose address is not confirmed gets a mail for that.
 /// Who declines is not invited by any creator again. The same answer can be repeated.
 #[utoipa::path(put, path = "/v1/invitations/{id}", operation_id = "answer_invitation", tag = "creators",
-    params(("id" = String, Path, description = "`inv_…`")), request_body = shape::AnswerInvitation, responses(
+    params(("id" = String, Path, description = "`inv_…`")), request_body = api::AnswerInvitation, responses(
     (status = 204, description = "The answer counts."),
     (status = 404, description = "`not_found`: it has ended.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: it was answered differently; `too_many_followed`", body = rest::Problem, content_type = "application/problem+json"),
@@ -143,7 +143,7 @@ pub async fn answer(
     Path(id): Path<String>,
     context: Context,
     headers: HeaderMap,
-    Json(body): Json<shape::AnswerInvitation>,
+    Json(body): Json<api::AnswerInvitation>,
 ) -> Result<ApiResponse, Problem> {
     let (id, invitation) = load(&state, &id).await?;
     let accept = match body.accept {
@@ -170,8 +170,8 @@ pub async fn answer(
 
 /// The normalized addresses of the request, and what is known before they are asked. Errors are in the language of this
 /// task.
-fn read_people(headers: &HeaderMap, context: &Context) -> Result<(shape::PeopleInvited, Vec<String>), Problem> {
-    let (mut summary, mut addresses) = (shape::PeopleInvited::default(), Vec::new());
+fn read_people(headers: &HeaderMap, context: &Context) -> Result<(api::PeopleInvited, Vec<String>), Problem> {
+    let (mut summary, mut addresses) = (api::PeopleInvited::default(), Vec::new());
     let mut add = |location: EntryLocation, row: Result<Option<String>, InputError>| {
         let why = match row {
             Ok(Some(address)) if address.len() <= EMAIL_MAX => {
@@ -187,7 +187,7 @@ fn read_people(headers: &HeaderMap, context: &Context) -> Result<(shape::PeopleI
         };
         if summary.failed.len() < ERRORS_MAX {
             let detail = why.map_or_else(|| t("field-email-long").to_owned(), |why| input_detail(&why).to_string());
-            summary.failed.push(shape::InvitationError { place: body::place(location), detail });
+            summary.failed.push(api::InvitationError { place: body::place(location), detail });
         }
     };
     if is_csv(headers) {
@@ -196,7 +196,7 @@ fn read_people(headers: &HeaderMap, context: &Context) -> Result<(shape::PeopleI
         summary.encoding = file.guessed_encoding().map(str::to_owned);
         return Ok((summary, addresses));
     }
-    let shape::InvitePeople { people } = body::parse(headers, &context.body)?;
+    let api::InvitePeople { people } = body::parse(headers, &context.body)?;
     if people.len() > LIST_MAX {
         return Err(Problem::field("/people", list_of(LIST_MAX)));
     }

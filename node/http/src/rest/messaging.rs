@@ -15,7 +15,7 @@ use livedrop_domain::{AccountId, FatalError, Reply, View, drops};
 use livedrop_proto::input::{normalize_char, trim_invisible};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::Session;
-use livedrop_proto::rest::messaging as shape;
+use livedrop_proto::rest::messaging as api;
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_texts::text;
 
@@ -127,7 +127,7 @@ pub async fn verify_email(
 /// Ask for a mail with a link to set a new password.
 ///
 /// The answer is the same whether or not the address has an account.
-#[utoipa::path(post, path = "/v1/password_resets", operation_id = "request_password_reset", tag = "accounts", request_body = shape::MailRequest, responses(
+#[utoipa::path(post, path = "/v1/password_resets", operation_id = "request_password_reset", tag = "accounts", request_body = api::MailRequest, responses(
     (status = 202, description = "If there is an account, it gets a mail."),
     (status = 409, description = "`wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 429, description = "`too_many_requests`: too many mails were asked for.", body = rest::Problem, content_type = "application/problem+json"),
@@ -136,7 +136,7 @@ pub async fn verify_email(
 pub async fn request_password_reset(
     State(state): State<AppState>,
     context: Context,
-    Json(body): Json<shape::MailRequest>,
+    Json(body): Json<api::MailRequest>,
 ) -> Result<ApiResponse, Problem> {
     request_mail(&state, &context, &body.email, Kind::ResetPassword).await
 }
@@ -146,7 +146,7 @@ pub async fn request_password_reset(
 /// Closes all sessions of the account, and ends the link. Passkeys and API keys from before the address was first
 /// confirmed end, too, because a stranger may have opened the account with it.
 #[utoipa::path(put, path = "/v1/password_resets/{token}", operation_id = "reset_password", tag = "accounts",
-    params(("token" = String, Path, description = "The last part of the link.")), request_body = shape::NewPassword, responses(
+    params(("token" = String, Path, description = "The last part of the link.")), request_body = api::NewPassword, responses(
     (status = 204, description = "The password was changed. Sign in with it."),
     (status = 404, description = "`not_found`: the link has ended.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`, `weak_password`", body = rest::Problem, content_type = "application/problem+json"),
@@ -156,7 +156,7 @@ pub async fn reset_password(
     State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
-    Json(body): Json<shape::NewPassword>,
+    Json(body): Json<api::NewPassword>,
 ) -> Result<ApiResponse, Problem> {
     let mut validator = Validator::default();
     validator.length(&body.new_password, PASSWORD_LENGTH, "/new_password");
@@ -185,7 +185,7 @@ pub async fn reset_password(
 /// Ask for a mail with a code to sign in.
 ///
 /// The answer is the same whether or not the address has an account.
-#[utoipa::path(post, path = "/v1/sign_in_codes", operation_id = "request_sign_in_code", tag = "sessions", request_body = shape::MailRequest, responses(
+#[utoipa::path(post, path = "/v1/sign_in_codes", operation_id = "request_sign_in_code", tag = "sessions", request_body = api::MailRequest, responses(
     (status = 202, description = "If there is an account, it gets a mail."),
     (status = 409, description = "`wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 429, description = "`too_many_requests`: too many mails were asked for.", body = rest::Problem, content_type = "application/problem+json"),
@@ -194,7 +194,7 @@ pub async fn reset_password(
 pub async fn request_sign_in_code(
     State(state): State<AppState>,
     context: Context,
-    Json(body): Json<shape::MailRequest>,
+    Json(body): Json<api::MailRequest>,
 ) -> Result<ApiResponse, Problem> {
     request_mail(&state, &context, &body.email, Kind::SignInCode).await
 }
@@ -206,7 +206,7 @@ pub async fn request_sign_in_code(
 ///
 /// If it is the first proof of the address, all that has opened the account before ends, since it may be a stranger's:
 /// password, other sessions, API keys, passkeys and second step. `POST /v1/password_resets` helps to a new password.
-#[utoipa::path(post, path = "/v1/sessions/by_code", operation_id = "sign_in_by_code", tag = "sessions", request_body = shape::SignInByCode, responses(
+#[utoipa::path(post, path = "/v1/sessions/by_code", operation_id = "sign_in_by_code", tag = "sessions", request_body = api::SignInByCode, responses(
     (status = 201, description = "The session.", body = Session),
     (status = 401, description = "`bad_credentials`: the code is wrong or has ended. `second_factor_required`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 403, description = "`account_disabled`", body = rest::Problem, content_type = "application/problem+json"),
@@ -217,7 +217,7 @@ pub async fn sign_in_by_code(
     State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
-    Json(body): Json<shape::SignInByCode>,
+    Json(body): Json<api::SignInByCode>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let code = parse_code(&body.code).ok_or_else(|| Problem::field("/code", text("field-mailed-code")))?;
@@ -241,7 +241,7 @@ pub async fn sign_in_by_code(
 
 /// Read by which channels the caller hears of what.
 #[utoipa::path(get, path = "/v1/me/channels", operation_id = "read_channels", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "What is sent.", body = shape::Channels),
+    (status = 200, description = "What is sent.", body = api::Channels),
     Problems,
 ))]
 pub async fn channels(
@@ -258,8 +258,8 @@ pub async fn channels(
 /// Set by which channels the caller hears of what.
 ///
 /// What is left out is not sent any more.
-#[utoipa::path(put, path = "/v1/me/channels", operation_id = "set_channels", tag = "notifications", security(("bearer" = [])), request_body = shape::Channels, responses(
-    (status = 200, description = "What is sent from now on.", body = shape::Channels),
+#[utoipa::path(put, path = "/v1/me/channels", operation_id = "set_channels", tag = "notifications", security(("bearer" = [])), request_body = api::Channels, responses(
+    (status = 200, description = "What is sent from now on.", body = api::Channels),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -267,7 +267,7 @@ pub async fn set_channels(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-    Json(body): Json<shape::Channels>,
+    Json(body): Json<api::Channels>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let mut validator = Validator::default();
@@ -309,20 +309,20 @@ pub async fn unsubscribe(
 ///
 /// It never changes.
 #[utoipa::path(get, path = "/v1/push_key", operation_id = "read_push_key", tag = "notifications", responses(
-    (status = 200, description = "The key.", body = shape::PushKey),
+    (status = 200, description = "The key.", body = api::PushKey),
     (status = 404, description = "`not_found`: there is none yet.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn push_key(State(state): State<AppState>) -> Result<ApiResponse, Problem> {
     let keys = read_state(&*state.backend, messaging::keys)?;
     let key = keys.value.as_ref().map(push::public_key).ok_or_else(|| Problem::not_found("key").at(keys.index))?;
-    Ok(ApiResponse::ok(&shape::PushKey { key }).at(keys.index))
+    Ok(ApiResponse::ok(&api::PushKey { key }).at(keys.index))
 }
 
 /// Send alerts to a browser of the caller.
 ///
 /// The same browser is added once. An account has at most ten; another one replaces the oldest.
-#[utoipa::path(put, path = "/v1/me/push_subscriptions", operation_id = "add_push_subscription", tag = "notifications", security(("bearer" = [])), request_body = shape::PushSubscription, responses(
+#[utoipa::path(put, path = "/v1/me/push_subscriptions", operation_id = "add_push_subscription", tag = "notifications", security(("bearer" = [])), request_body = api::PushSubscription, responses(
     (status = 204, description = "The browser gets alerts."),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -331,10 +331,10 @@ pub async fn add_device(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-    Json(body): Json<shape::PushSubscription>,
+    Json(body): Json<api::PushSubscription>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
-    let shape::PushSubscription { endpoint, keys, .. } = body;
+    let api::PushSubscription { endpoint, keys, .. } = body;
     let mut validator = Validator::default();
     let is_short = endpoint.len() <= ENDPOINT_MAX;
     validator.ensure(is_short, "/endpoint", text("field-bytes").with("most", ENDPOINT_MAX));
@@ -356,7 +356,7 @@ pub async fn add_device(
 ///
 /// Another browser may have ended them for all.
 #[utoipa::path(get, path = "/v1/me/push_subscriptions", operation_id = "list_push_subscriptions", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "The browsers, oldest first.", body = List<shape::PushDevice>),
+    (status = 200, description = "The browsers, oldest first.", body = List<api::PushDevice>),
     Problems,
 ))]
 pub async fn devices(
@@ -368,7 +368,7 @@ pub async fn devices(
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let shown = |messaging::Device { endpoint, added_at, .. }| {
         let added_at = format::time(added_at);
-        shape::PushDevice { endpoint, added_at }
+        api::PushDevice { endpoint, added_at }
     };
     let items = read.value.into_iter().map(shown).collect();
     Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }).at(read.index))
@@ -392,7 +392,7 @@ pub async fn remove_devices(
 
 /// Send an alert to all browsers of the caller, to try them.
 #[utoipa::path(post, path = "/v1/me/push_subscriptions/test", operation_id = "test_push_subscriptions", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "What became of it, for each browser.", body = List<shape::PushTest>),
+    (status = 200, description = "What became of it, for each browser.", body = List<api::PushTest>),
     Problems,
 ))]
 pub async fn test_devices(
@@ -415,7 +415,7 @@ pub async fn test_devices(
 /// The drop must be the caller's own.
 #[utoipa::path(get, path = "/v1/drops/{id}/alerts", operation_id = "read_drop_alerts", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "How many followers heard of it, for each type and channel.", body = List<shape::AlertCounts>),
+    (status = 200, description = "How many followers heard of it, for each type and channel.", body = List<api::AlertCounts>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -433,7 +433,7 @@ pub async fn alerts(
             for (channel, name) in [(Channel::Mail, "mail"), (Channel::Push, "push")] {
                 let progress = broadcast.progress(channel);
                 if kind.is_optional(channel) {
-                    counts.push(shape::AlertCounts {
+                    counts.push(api::AlertCounts {
                         kind: kind.name().to_owned(),
                         channel: name.to_owned(),
                         sent: progress.sent,
@@ -456,7 +456,7 @@ pub async fn alerts(
 ///
 /// A demo sends none: everybody can read them here.
 #[utoipa::path(get, path = "/v1/outbox", operation_id = "read_outbox", tag = "operations", responses(
-    (status = 200, description = "At most the newest hundred.", body = List<shape::OutboxMail>),
+    (status = 200, description = "At most the newest hundred.", body = List<api::OutboxMail>),
     (status = 404, description = "`not_found`: this is no demo.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -572,12 +572,12 @@ pub fn optional_kinds(channel: Channel) -> impl Iterator<Item = Kind> {
     Kind::ALL.into_iter().filter(move |kind| kind.is_optional(channel))
 }
 
-fn channels_shape(channels: &Channels) -> shape::Channels {
+fn channels_shape(channels: &Channels) -> api::Channels {
     let wanted = |channel: Channel| {
         let kinds = optional_kinds(channel).filter(|kind| channels.wants(channel, *kind));
         kinds.map(|kind| kind.name().to_owned()).collect()
     };
-    shape::Channels { mail: wanted(Channel::Mail), push: wanted(Channel::Push) }
+    api::Channels { mail: wanted(Channel::Mail), push: wanted(Channel::Push) }
 }
 
 /// The kinds that are missing in a list of wanted ones, as the bits of [`Channels`].

@@ -10,7 +10,7 @@ use livedrop_domain::drops::{self, Filter, Stage};
 use livedrop_domain::messaging::{self, Kind};
 use livedrop_domain::{AccountId, OperatorIdentity, Rejection, Reply, SessionId, Timestamp, View, products};
 use livedrop_proto::rest;
-use livedrop_proto::rest::accounts as shape;
+use livedrop_proto::rest::accounts as api;
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_texts::{Language, text};
 
@@ -35,8 +35,8 @@ const SESSIONS_MAX: usize = 100;
 const DROPS_PER_READ: usize = 100;
 
 /// Change the caller's name or language.
-#[utoipa::path(patch, path = "/v1/me", operation_id = "edit_me", tag = "accounts", security(("bearer" = [])), request_body = shape::EditAccount, responses(
-    (status = 200, description = "The changed account.", body = shape::Account),
+#[utoipa::path(patch, path = "/v1/me", operation_id = "edit_me", tag = "accounts", security(("bearer" = [])), request_body = api::EditAccount, responses(
+    (status = 200, description = "The changed account.", body = api::Account),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -44,10 +44,10 @@ pub async fn edit(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-    Json(body): Json<shape::EditAccount>,
+    Json(body): Json<api::EditAccount>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
-    let shape::EditAccount { display_name, language } = body;
+    let api::EditAccount { display_name, language } = body;
     let mut validator = Validator::default();
     if let Some(name) = &display_name {
         validate_display_name(&mut validator, name, "/display_name");
@@ -68,7 +68,7 @@ pub async fn edit(
 ///
 /// The new address gets a link, and counts once that is opened. The answer does not tell whether another account has it.
 /// A shop without mail changes it at once. The former address works for another week.
-#[utoipa::path(put, path = "/v1/me/email", operation_id = "change_email", tag = "accounts", security(("bearer" = [])), request_body = shape::NewEmail, responses(
+#[utoipa::path(put, path = "/v1/me/email", operation_id = "change_email", tag = "accounts", security(("bearer" = [])), request_body = api::NewEmail, responses(
     (status = 202, description = "The new address gets a mail with a link, unless one was sent a moment ago."),
     (status = 204, description = "The address was changed, in a shop without mail."),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
@@ -81,7 +81,7 @@ pub async fn change_email(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-    Json(body): Json<shape::NewEmail>,
+    Json(body): Json<api::NewEmail>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     caller.ensure_recent(&state).await?;
@@ -153,7 +153,7 @@ pub async fn undo_email(
 ///
 /// At most 100. Sessions from before this list appear when they are used.
 #[utoipa::path(get, path = "/v1/sessions", operation_id = "list_sessions", tag = "sessions", security(("bearer" = [])), responses(
-    (status = 200, description = "The open sessions.", body = List<shape::OpenSession>),
+    (status = 200, description = "The open sessions.", body = List<api::OpenSession>),
     Problems,
 ))]
 pub async fn sessions(
@@ -164,7 +164,7 @@ pub async fn sessions(
     state.require_version(3)?;
     let get = |view: &dyn View| accounts::sessions_of(view, caller.account_id(), SESSIONS_MAX);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
-    let open = |session: Session| shape::OpenSession {
+    let open = |session: Session| api::OpenSession {
         id: session.id.to_string(),
         opened_at: format::time(session.opened_at),
         last_used_at: format::time(last_use(&state, &session)),

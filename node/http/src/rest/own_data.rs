@@ -14,7 +14,7 @@ use livedrop_domain::orders::{self, Order};
 use livedrop_domain::{FatalError, OrderId, View, payments, shipping};
 use livedrop_proto::rest;
 use livedrop_proto::rest::List;
-use livedrop_proto::rest::delivery as shape;
+use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::list::LIMIT_MAX;
 use serde::Serialize;
 use serde_json::value::RawValue;
@@ -185,8 +185,8 @@ struct OwnOrder {
     order: Box<RawValue>,
     /// Absent if there is none, or if it was deleted.
     #[serde(skip_serializing_if = "Option::is_none")]
-    address: Option<shape::Address>,
-    shipments: Vec<shape::Shipment>,
+    address: Option<api::Address>,
+    shipments: Vec<api::Shipment>,
 }
 
 /// A page of the caller's orders.
@@ -203,7 +203,7 @@ async fn own_orders(call: InternalCall) -> Result<ApiResponse, Problem> {
     let read = paged.read(&call.state, get).await?;
     let mut found = Vec::with_capacity(read.value.len());
     for (payment, address, shipments, order) in read.value {
-        let shipment = |sent: shipping::Shipment| shape::Shipment {
+        let shipment = |sent: shipping::Shipment| api::Shipment {
             carrier: sent.carrier,
             number: sent.number,
             link: sent.link,

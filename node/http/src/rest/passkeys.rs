@@ -18,7 +18,7 @@ use livedrop_domain::accounts::{
 use livedrop_domain::{AccountId, FatalError, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::Session;
-use livedrop_proto::rest::passkeys as shape;
+use livedrop_proto::rest::passkeys as api;
 use livedrop_texts::text;
 
 use super::body::Json;
@@ -39,7 +39,7 @@ use livedrop_consensus::format;
 ///
 /// The browser signs the challenge: `navigator.credentials.get`.
 #[utoipa::path(post, path = "/v1/passkey_challenges", operation_id = "create_passkey_challenge", tag = "sessions", responses(
-    (status = 200, description = "The challenge.", body = shape::PasskeyChallenge),
+    (status = 200, description = "The challenge.", body = api::PasskeyChallenge),
     (status = 409, description = "`wrong_status`: the address of the shop can have no passkeys.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -47,13 +47,13 @@ pub async fn challenge(State(state): State<AppState>, context: Context) -> Resul
     state.require_version(3)?;
     let rp_id = state.ensure_relying_party()?.id.clone();
     let challenge = new_challenge(&state, &context, Purpose::SignIn, None).await?;
-    Ok(ApiResponse::ok(&shape::PasskeyChallenge { challenge, rp_id }))
+    Ok(ApiResponse::ok(&api::PasskeyChallenge { challenge, rp_id }))
 }
 
 /// Sign in by a passkey.
 ///
 /// The device must have checked its owner, so there is no second step. An answer is good once.
-#[utoipa::path(post, path = "/v1/sessions/by_passkey", operation_id = "sign_in_by_passkey", tag = "sessions", request_body = shape::PasskeyAnswer, responses(
+#[utoipa::path(post, path = "/v1/sessions/by_passkey", operation_id = "sign_in_by_passkey", tag = "sessions", request_body = api::PasskeyAnswer, responses(
     (status = 201, description = "The session.", body = Session),
     (status = 401, description = "`bad_credentials`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 403, description = "`account_disabled`", body = rest::Problem, content_type = "application/problem+json"),
@@ -64,7 +64,7 @@ pub async fn sign_in(
     State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
-    Json(body): Json<shape::PasskeyAnswer>,
+    Json(body): Json<api::PasskeyAnswer>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let opened = match create_session(&state, &context, &headers, &body).await {
@@ -83,7 +83,7 @@ async fn create_session(
     state: &AppState,
     context: &Context,
     headers: &HeaderMap,
-    answer: &shape::PasskeyAnswer,
+    answer: &api::PasskeyAnswer,
 ) -> Result<Option<ApiResponse>, Problem> {
     let party = state.ensure_relying_party()?;
     let user = answer.response.user_handle.as_deref().and_then(decode).and_then(|id| id.try_into().ok());
@@ -124,7 +124,7 @@ pub async fn open_by_proof(
 ///
 /// The browser makes a key for the challenge: `navigator.credentials.create`.
 #[utoipa::path(post, path = "/v1/me/passkeys/challenge", operation_id = "create_new_passkey_challenge", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "The challenge.", body = shape::NewPasskeyChallenge),
+    (status = 200, description = "The challenge.", body = api::NewPasskeyChallenge),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`too_many_keys`. `wrong_status`: the address of the shop can have no passkeys.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -137,7 +137,7 @@ pub async fn begin(State(state): State<AppState>, caller: Caller, context: Conte
     if methods.passkeys.len() >= PASSKEYS_MAX {
         return Err(too_many());
     }
-    let new = shape::NewPasskeyChallenge {
+    let new = api::NewPasskeyChallenge {
         challenge: new_challenge(&state, &context, Purpose::AddPasskey, Some(&account)).await?,
         rp_id,
         user_id: BASE64_URL_SAFE_NO_PAD.encode(account.id.bytes()),
@@ -151,8 +151,8 @@ pub async fn begin(State(state): State<AppState>, caller: Caller, context: Conte
 /// Add a passkey.
 ///
 /// Its owner hears of it by mail.
-#[utoipa::path(post, path = "/v1/me/passkeys", operation_id = "add_passkey", tag = "accounts", security(("bearer" = [])), request_body = shape::NewPasskey, responses(
-    (status = 201, description = "The passkey. It signs in from now on.", body = shape::Passkey),
+#[utoipa::path(post, path = "/v1/me/passkeys", operation_id = "add_passkey", tag = "accounts", security(("bearer" = [])), request_body = api::NewPasskey, responses(
+    (status = 201, description = "The passkey. It signs in from now on.", body = api::Passkey),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`too_many_keys`. `wrong_status`: the address of the shop can have no passkeys.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
@@ -162,11 +162,11 @@ pub async fn add(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-    Json(body): Json<shape::NewPasskey>,
+    Json(body): Json<api::NewPasskey>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     caller.ensure_recent(&state).await?;
-    let shape::NewPasskey { name, credential } = body;
+    let api::NewPasskey { name, credential } = body;
     let mut validator = Validator::default();
     validator.line(&name, 1..=KEY_NAME_MAX, "/name");
     validator.finish()?;
@@ -181,7 +181,7 @@ pub async fn add(
     let _late = state.backend.wait_applied(index).await;
     let methods = read_state(&*state.backend, |view| accounts::sign_in_methods(view, account_id))?.value;
     let stored = methods.passkeys.into_iter().find(|passkey| passkey.id == id);
-    let added = shape::Passkey {
+    let added = api::Passkey {
         id: BASE64_URL_SAFE_NO_PAD.encode(&id),
         name,
         added_at: format::time(stored.map_or_else(|| state.now(), |passkey| passkey.added_at)),
@@ -194,7 +194,7 @@ pub async fn add(
 async fn register(
     state: &AppState,
     account_id: AccountId,
-    answer: &shape::NewPasskeyAnswer,
+    answer: &api::NewPasskeyAnswer,
 ) -> Result<(Credential, Timestamp), Problem> {
     let party = state.ensure_relying_party()?;
     let invalid = |why: WebAuthnError| Problem::field("/credential", why.detail());
@@ -301,7 +301,7 @@ pub struct Answer {
 }
 
 impl Answer {
-    pub fn decode(answer: &shape::PasskeyAnswer) -> Option<Self> {
+    pub fn decode(answer: &api::PasskeyAnswer) -> Option<Self> {
         let client_data = decode(&answer.response.client_data_json)?;
         Some(Answer {
             id: decode(&answer.id)?,
@@ -337,8 +337,8 @@ fn decode(text: &str) -> Option<Vec<u8>> {
     BASE64_URL_SAFE_NO_PAD.decode(text).ok()
 }
 
-pub fn passkey_shape(passkey: Passkey) -> shape::Passkey {
-    shape::Passkey {
+pub fn passkey_shape(passkey: Passkey) -> api::Passkey {
+    api::Passkey {
         id: BASE64_URL_SAFE_NO_PAD.encode(&passkey.id),
         name: passkey.name,
         added_at: format::time(passkey.added_at),

@@ -7,7 +7,7 @@ use livedrop_domain::sandbox::{self, IntentId, Kind};
 use livedrop_domain::{FatalError, Money, OrderId, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::payments as shape;
+use livedrop_proto::rest::payments as api;
 use livedrop_texts::text;
 
 use super::body::Params;
@@ -27,7 +27,7 @@ use livedrop_workers::payments::worker::waits_since;
 ///
 /// Payments of the sandbox gateway include the sums in its ledger.
 #[utoipa::path(get, path = "/v1/admin/payments", operation_id = "list_payments", tag = "operations", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::PaymentLine>),
+    (status = 200, description = "A page.", body = rest::List<api::PaymentLine>),
     Problems,
 ))]
 pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<OrderId>) -> Result<ApiResponse, Problem> {
@@ -44,7 +44,7 @@ pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<Order
 
 /// List the ledger of the sandbox gateway, oldest entry first.
 #[utoipa::path(get, path = "/v1/admin/payments/ledger", tag = "operations", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::Movement>),
+    (status = 200, description = "A page.", body = rest::List<api::Movement>),
     Problems,
 ))]
 pub async fn ledger(
@@ -54,11 +54,11 @@ pub async fn ledger(
 ) -> Result<ApiResponse, Problem> {
     let get = |view: &dyn View| sandbox::ledger(view, paged.request.after, paged.request.fetch_limit());
     let read = paged.read(&state, get).await?;
-    let movement = |movement: &sandbox::LedgerEntry| shape::Movement {
+    let movement = |movement: &sandbox::LedgerEntry| api::Movement {
         at: format::time(movement.at),
         kind: match movement.kind {
-            Kind::Charge => shape::MovementKind::Charge,
-            Kind::Refund => shape::MovementKind::Refund,
+            Kind::Charge => api::MovementKind::Charge,
+            Kind::Refund => api::MovementKind::Refund,
         },
         intent_id: movement.intent.to_string(),
         order_id: movement.order_id.to_string(),
@@ -88,8 +88,8 @@ impl Cursor for IntentCursor {
 ///
 /// Each page is one request to Stripe, and leaves out the payments that were not charged. So a page can be short or empty
 /// although more follow.
-#[utoipa::path(get, path = "/v1/admin/payments/charges", operation_id = "list_gateway_charges", tag = "operations", security(("bearer" = [])), params(shape::ListCharges), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::GatewayCharge>),
+#[utoipa::path(get, path = "/v1/admin/payments/charges", operation_id = "list_gateway_charges", tag = "operations", security(("bearer" = [])), params(api::ListCharges), responses(
+    (status = 200, description = "A page.", body = rest::List<api::GatewayCharge>),
     (status = 404, description = "`not_found`: this node has no key for Stripe.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 503, description = "`no_quorum`, `gateway_unavailable`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -97,7 +97,7 @@ impl Cursor for IntentCursor {
 pub async fn charges(
     State(state): State<AppState>,
     _: Operator,
-    Params(query): Params<shape::ListCharges>,
+    Params(query): Params<api::ListCharges>,
     OriginalUri(uri): OriginalUri,
 ) -> Result<ApiResponse, Problem> {
     let request = PageRequest::<IntentCursor>::new(query.limit, query.cursor.as_deref())?;
@@ -119,8 +119,8 @@ pub async fn charges(
     Ok(request.respond_until(&uri, read.value, page.next.map(IntentCursor)).at(read.index))
 }
 
-fn gateway_charge(view: &dyn View, charge: &ListedCharge) -> Result<shape::GatewayCharge, FatalError> {
-    Ok(shape::GatewayCharge::new(
+fn gateway_charge(view: &dyn View, charge: &ListedCharge) -> Result<api::GatewayCharge, FatalError> {
+    Ok(api::GatewayCharge::new(
         charge.intent_id.clone(),
         format::time(charge.created_at),
         charge.order_id.map(|id| id.to_string()),
@@ -130,19 +130,15 @@ fn gateway_charge(view: &dyn View, charge: &ListedCharge) -> Result<shape::Gatew
     ))
 }
 
-fn payment_line(
-    view: &dyn View,
-    payment: &Payment,
-    order: &Order,
-) -> Result<(OrderId, shape::PaymentLine), FatalError> {
+fn payment_line(view: &dyn View, payment: &Payment, order: &Order) -> Result<(OrderId, api::PaymentLine), FatalError> {
     let money = |amount| format::money(Money { amount, currency: payment.amount.currency });
     let id = payment.intent_id.as_deref().and_then(|id| id.parse::<IntentId>().ok());
     let ledger = match (payment.gateway, id) {
         (payments::Gateway::Sandbox, Some(id)) => sandbox::get(view, id)?
-            .map(|intent| shape::LedgerSums { charged: money(intent.charged()), refunded: money(intent.refunded()) }),
+            .map(|intent| api::LedgerSums { charged: money(intent.charged()), refunded: money(intent.refunded()) }),
         _ => None,
     };
-    let line = shape::PaymentLine {
+    let line = api::PaymentLine {
         order_id: order.id.to_string(),
         order_status: format::order_status_shape(order.status),
         amount: format::money(payment.amount),
@@ -161,15 +157,15 @@ fn payment_line(
     Ok((order.id, line))
 }
 
-fn payment_stage(stage: Stage) -> shape::PaymentStage {
+fn payment_stage(stage: Stage) -> api::PaymentStage {
     match stage {
-        Stage::Creating => shape::PaymentStage::Creating,
-        Stage::Confirming => shape::PaymentStage::Confirming,
-        Stage::RequiresAction => shape::PaymentStage::Acting,
-        Stage::Unknown => shape::PaymentStage::Unknown,
-        Stage::Cancelling => shape::PaymentStage::Cancelling,
-        Stage::Charged => shape::PaymentStage::Charged,
-        Stage::Closed | Stage::Declined => shape::PaymentStage::Closed,
-        Stage::Abandoned => shape::PaymentStage::Abandoned,
+        Stage::Creating => api::PaymentStage::Creating,
+        Stage::Confirming => api::PaymentStage::Confirming,
+        Stage::RequiresAction => api::PaymentStage::Acting,
+        Stage::Unknown => api::PaymentStage::Unknown,
+        Stage::Cancelling => api::PaymentStage::Cancelling,
+        Stage::Charged => api::PaymentStage::Charged,
+        Stage::Closed | Stage::Declined => api::PaymentStage::Closed,
+        Stage::Abandoned => api::PaymentStage::Abandoned,
     }
 }

@@ -15,7 +15,7 @@ use livedrop_domain::pictures::{self, Add, Command, Confirm, Picture, PictureFil
 use livedrop_domain::{AccountId, FatalError, PictureId, Reply, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::pictures as shape;
+use livedrop_proto::rest::pictures as api;
 use livedrop_proto::rest::pictures::{UPLOAD_MAX, WIDTHS};
 use livedrop_texts::text;
 
@@ -43,7 +43,7 @@ const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 /// the camera, such as the place. A picture that nothing shows is removed after a day.
 #[utoipa::path(post, path = "/v1/pictures", operation_id = "upload_picture", tag = "pictures", security(("bearer" = [])),
     request_body(content = String, content_type = "application/octet-stream", description = "The file, at most 15 MiB."), responses(
-    (status = 201, description = "The picture.", body = shape::Picture),
+    (status = 201, description = "The picture.", body = api::Picture),
     (status = 409, description = "`pictures_full`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 413, description = "`body_too_large`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`: `detail` says what is wrong with the file.", body = rest::Problem, content_type = "application/problem+json"),
@@ -69,8 +69,8 @@ pub async fn upload(
 ///
 /// The file goes to `url` by `PUT`, with exactly the announced number of bytes. Afterwards, report it by
 /// `PUT /v1/picture_uploads/{id}`. Shops without a bucket answer `wrong_status`.
-#[utoipa::path(post, path = "/v1/picture_uploads", operation_id = "begin_picture_upload", tag = "pictures", security(("bearer" = [])), request_body = shape::NewPictureUpload, responses(
-    (status = 201, description = "Where the file goes, within 15 minutes.", body = shape::PictureUpload),
+#[utoipa::path(post, path = "/v1/picture_uploads", operation_id = "begin_picture_upload", tag = "pictures", security(("bearer" = [])), request_body = api::NewPictureUpload, responses(
+    (status = 201, description = "Where the file goes, within 15 minutes.", body = api::PictureUpload),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -79,7 +79,7 @@ pub async fn begin_upload(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
-    Json(body): Json<shape::NewPictureUpload>,
+    Json(body): Json<api::NewPictureUpload>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let mut validator = Validator::default();
@@ -91,7 +91,7 @@ pub async fn begin_upload(
     let url = state.pictures.upload_url(id, body.bytes, now).ok_or_else(no_bucket)?;
     let index = add(&state, &context.request_id, (id, creator_id), None).await?;
     let expires_at = format::time(now.after_ms(UPLOAD_URL_MS));
-    let upload = shape::PictureUpload { id: id.to_string(), url, expires_at };
+    let upload = api::PictureUpload { id: id.to_string(), url, expires_at };
     Ok(ApiResponse::json(StatusCode::CREATED, &upload).at(index))
 }
 
@@ -100,7 +100,7 @@ pub async fn begin_upload(
 /// The answer has the picture, as that of `POST /v1/pictures`. May be repeated.
 #[utoipa::path(put, path = "/v1/picture_uploads/{id}", operation_id = "complete_picture_upload", tag = "pictures", security(("bearer" = [])),
     params(("id" = String, Path, description = "`pic_…`")), responses(
-    (status = 200, description = "The picture.", body = shape::Picture),
+    (status = 200, description = "The picture.", body = api::Picture),
     (status = 404, description = "`not_found`: no such upload, or nothing was uploaded.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`pictures_full`, `wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`: `detail` says what is wrong with the file.", body = rest::Problem, content_type = "application/problem+json"),
@@ -233,7 +233,7 @@ async fn fetch(state: &AppState, id: PictureId) -> Result<bool, Problem> {
     }
 }
 
-fn picture_shape(state: &AppState, id: PictureId, file: &PictureFile) -> shape::Picture {
+fn picture_shape(state: &AppState, id: PictureId, file: &PictureFile) -> api::Picture {
     let url = format!("{}/pictures/{id}/{}", state.public_url, WIDTHS[WIDTHS.len() - 1]);
-    shape::Picture { id: id.to_string(), width: file.width, height: file.height, url }
+    api::Picture { id: id.to_string(), width: file.width, height: file.height, url }
 }

@@ -8,7 +8,7 @@ use livedrop_domain::products::{
 };
 use livedrop_domain::{AccountId, PictureId, ProductId, Reply, View};
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::products as shape;
+use livedrop_proto::rest::products as api;
 use livedrop_proto::{input, rest};
 use livedrop_texts::text;
 
@@ -30,8 +30,8 @@ use livedrop_consensus::backend::read_state;
 use livedrop_consensus::format;
 
 /// Create a product.
-#[utoipa::path(post, path = "/v1/products", operation_id = "create_product", tag = "products", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = shape::NewProduct, responses(
-    (status = 201, description = "The product. `Location` has its address.", body = shape::Product),
+#[utoipa::path(post, path = "/v1/products", operation_id = "create_product", tag = "products", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::NewProduct, responses(
+    (status = 201, description = "The product. `Location` has its address.", body = api::Product),
     Problems,
 ))]
 pub async fn create(
@@ -39,7 +39,7 @@ pub async fn create(
     Seller(creator_id): Seller,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-    Json(body): Json<shape::NewProduct>,
+    Json(body): Json<api::NewProduct>,
 ) -> Result<ApiResponse, Problem> {
     let mut validator = Validator::default();
     validator.line(&body.name, 1..=NAME_MAX, "/name");
@@ -71,7 +71,7 @@ pub async fn create(
 
 /// Read a product, retired or not.
 #[utoipa::path(get, path = "/v1/products/{id}", operation_id = "read_product", tag = "products", params(("id" = String, Path, description = "`prd_…`")), responses(
-    (status = 200, description = "The product.", body = shape::Product),
+    (status = 200, description = "The product.", body = api::Product),
     (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -95,13 +95,13 @@ pub async fn read(
 }
 
 /// List the products that are for sale, newest first.
-#[utoipa::path(get, path = "/v1/products", operation_id = "list_products", tag = "products", params(shape::ListProducts), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::Product>),
+#[utoipa::path(get, path = "/v1/products", operation_id = "list_products", tag = "products", params(api::ListProducts), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Product>),
     Problems,
 ))]
 pub async fn list(
     State(state): State<AppState>,
-    Params(query): Params<shape::ListProducts>,
+    Params(query): Params<api::ListProducts>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
@@ -133,8 +133,8 @@ pub async fn list(
 /// `If-Match` must have its current ETag.
 #[utoipa::path(patch, path = "/v1/products/{id}", operation_id = "edit_product", tag = "products", security(("bearer" = [])),
     params(("id" = String, Path, description = "`prd_…`"), ("If-Match" = String, Header, description = "The `ETag` of the version that was read.")),
-    request_body = shape::ChangeProduct, responses(
-    (status = 200, description = "The changed product.", body = shape::Product),
+    request_body = api::ChangeProduct, responses(
+    (status = 200, description = "The changed product.", body = api::Product),
     (status = 412, description = "`changed_since`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 428, description = "`if_match_required`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -145,7 +145,7 @@ pub async fn edit(
     Path(id): Path<String>,
     context: Context,
     headers: HeaderMap,
-    Json(body): Json<shape::ChangeProduct>,
+    Json(body): Json<api::ChangeProduct>,
 ) -> Result<ApiResponse, Problem> {
     let product_id = parse_id(&id)?;
     let expected_version = match if_match(&headers)? {
@@ -304,8 +304,8 @@ fn parse_id(id: &str) -> Result<ProductId, Problem> {
     id.parse().map_err(|_| Problem::not_found("product"))
 }
 
-fn product_shape(product: &Product) -> shape::Product {
-    shape::Product {
+fn product_shape(product: &Product) -> api::Product {
+    api::Product {
         id: product.id.to_string(),
         creator_id: product.creator_id.to_string(),
         name: product.name.clone(),

@@ -5,7 +5,7 @@ use http::HeaderMap;
 use livedrop_domain::profiles::{self, Command, LINK_MAX, LINKS_MAX, Profile, Set, TEXT_MAX};
 use livedrop_domain::{Reply, View};
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::pictures as shape;
+use livedrop_proto::rest::pictures as api;
 use livedrop_proto::{input, rest};
 
 use super::body::Json;
@@ -19,7 +19,7 @@ use super::{AppState, consistency};
 
 /// Read what the page of the caller says.
 #[utoipa::path(get, path = "/v1/me/profile", operation_id = "read_profile", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "The profile; empty before it is set.", body = shape::Profile),
+    (status = 200, description = "The profile; empty before it is set.", body = api::Profile),
     Problems,
 ))]
 pub async fn read(
@@ -35,8 +35,8 @@ pub async fn read(
 /// Set what the page of the caller says.
 ///
 /// What is left out is removed.
-#[utoipa::path(put, path = "/v1/me/profile", operation_id = "set_profile", tag = "creators", security(("bearer" = [])), request_body = shape::Profile, responses(
-    (status = 200, description = "The new profile.", body = shape::Profile),
+#[utoipa::path(put, path = "/v1/me/profile", operation_id = "set_profile", tag = "creators", security(("bearer" = [])), request_body = api::Profile, responses(
+    (status = 200, description = "The new profile.", body = api::Profile),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -44,7 +44,7 @@ pub async fn set(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
-    Json(body): Json<shape::Profile>,
+    Json(body): Json<api::Profile>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let mut validator = Validator::default();
@@ -74,6 +74,6 @@ pub async fn set(
     }
 }
 
-fn profile_shape(Profile { text, links, picture, .. }: Profile) -> shape::Profile {
-    shape::Profile { text, links, picture: picture.map(|id| id.to_string()) }
+fn profile_shape(Profile { text, links, picture, .. }: Profile) -> api::Profile {
+    api::Profile { text, links, picture: picture.map(|id| id.to_string()) }
 }

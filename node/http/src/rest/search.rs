@@ -9,7 +9,7 @@ use axum::extract::{OriginalUri, State};
 use http::{HeaderMap, header};
 use livedrop_domain::{AccountId, Currency, View, accounts, products};
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::search as shape;
+use livedrop_proto::rest::search as api;
 use livedrop_texts::text;
 
 use super::AppState;
@@ -37,8 +37,8 @@ const SUGGESTED_FROM: usize = 20;
 /// Search products.
 ///
 /// Results include the current or next drop of each product.
-#[utoipa::path(get, path = "/v1/search", operation_id = "search_products", tag = "products", params(shape::SearchProducts, shape::SearchAlso), responses(
-    (status = 200, description = "A page.", body = shape::SearchPage),
+#[utoipa::path(get, path = "/v1/search", operation_id = "search_products", tag = "products", params(api::SearchProducts, api::SearchAlso), responses(
+    (status = 200, description = "A page.", body = api::SearchPage),
     (status = 503, description = "`search_rebuilding`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -47,7 +47,7 @@ pub async fn find(
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    let (query, also): (shape::SearchProducts, shape::SearchAlso) = split_params(&uri, "currency")?;
+    let (query, also): (api::SearchProducts, api::SearchAlso) = split_params(&uri, "currency")?;
     let search = search_index(&state)?;
     let page_request = PageRequest::<SearchCursor>::new(query.limit, query.cursor.as_deref())?;
     let read = ParsedSearch::new(&query, &also, page_request.after.as_ref())?;
@@ -80,7 +80,7 @@ pub async fn find(
     let (indexed, total, facets) = first.expect("the index was queried at least once");
     let next_cursor = after.filter(|_| more).map(|after| page_request.cursor_for(&after));
     let link = next_cursor.as_deref().map(|cursor| next_link(&uri, cursor));
-    let page = shape::SearchPage {
+    let page = api::SearchPage {
         items,
         has_more: more,
         next_cursor,
@@ -98,31 +98,31 @@ pub async fn find(
 }
 
 /// Suggest product names for a prefix.
-#[utoipa::path(get, path = "/v1/search/suggest", tag = "products", params(shape::SuggestNames), responses(
-    (status = 200, description = "At most 10 names, best match first.", body = shape::Suggestions),
+#[utoipa::path(get, path = "/v1/search/suggest", tag = "products", params(api::SuggestNames), responses(
+    (status = 200, description = "At most 10 names, best match first.", body = api::Suggestions),
     (status = 503, description = "`search_rebuilding`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn suggest(
     State(state): State<AppState>,
-    Params(query): Params<shape::SuggestNames>,
+    Params(query): Params<api::SuggestNames>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let search = search_index(&state)?;
     wait_indexed(&state, search, &headers, None).await?;
     let (found, indexed) = search.suggest(query.q, SUGGESTED_FROM).await?;
     let names = |view: &dyn View| {
-        let mut names: Vec<shape::Suggestion> = Vec::new();
+        let mut names: Vec<api::Suggestion> = Vec::new();
         for id in found {
             let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { continue };
             if names.len() < SUGGESTIONS && names.iter().all(|one| one.name != product.name) {
-                names.push(shape::Suggestion { name: product.name, product_id: id.to_string() });
+                names.push(api::Suggestion { name: product.name, product_id: id.to_string() });
             }
         }
         Ok(names)
     };
     let read = read_state(&*state.backend, names)?;
-    let suggestions = shape::Suggestions { items: read.value, indexed_index: indexed.into() };
+    let suggestions = api::Suggestions { items: read.value, indexed_index: indexed.into() };
     Ok(ApiResponse::ok(&suggestions).at(read.index.min(indexed)))
 }
 
@@ -156,31 +156,31 @@ async fn wait_indexed(
     }
 }
 
-fn facets_shape(state: &AppState, facets: Facets) -> Result<shape::Facets, Problem> {
+fn facets_shape(state: &AppState, facets: Facets) -> Result<api::Facets, Problem> {
     let named = |view: &dyn View| {
         let name = |(id, count): &(AccountId, u64)| {
             let name = accounts::get(view, *id)?.map(|creator| creator.display_name).unwrap_or_default();
-            Ok(shape::CreatorCount { id: id.to_string(), name, count: *count })
+            Ok(api::CreatorCount { id: id.to_string(), name, count: *count })
         };
         facets.creators.iter().map(name).collect()
     };
-    let price = |(range, count): (usize, u64)| shape::PriceCount {
+    let price = |(range, count): (usize, u64)| api::PriceCount {
         min: PRICE_RANGES[range],
         max: PRICE_RANGES.get(range + 1).map(|next| next - 1),
         count,
     };
-    let currency = |(currency, count, prices): (Currency, u64, Vec<_>)| shape::CurrencyCount {
+    let currency = |(currency, count, prices): (Currency, u64, Vec<_>)| api::CurrencyCount {
         currency: currency.to_string(),
         count,
         price: prices.into_iter().map(price).collect(),
     };
-    Ok(shape::Facets {
+    Ok(api::Facets {
         creator: read_state(&*state.backend, named)?.value,
-        tag: facets.tags.into_iter().map(|(tag, count)| shape::TagCount { tag, count }).collect(),
+        tag: facets.tags.into_iter().map(|(tag, count)| api::TagCount { tag, count }).collect(),
         status: facets
             .statuses
             .into_iter()
-            .map(|(status, count)| shape::StatusCount { status: params::status_shape(status), count })
+            .map(|(status, count)| api::StatusCount { status: params::status_shape(status), count })
             .collect(),
         price: facets.prices.into_iter().map(price).collect(),
         currency: facets.currencies.into_iter().map(currency).collect(),

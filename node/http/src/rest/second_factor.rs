@@ -19,7 +19,7 @@ use livedrop_domain::{AccountId, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::accounts::Session;
-use livedrop_proto::rest::passkeys as shape;
+use livedrop_proto::rest::passkeys as api;
 use livedrop_texts::text;
 
 use super::body::Json;
@@ -36,7 +36,7 @@ use livedrop_workers::mail::links;
 
 /// Read how the caller can sign in.
 #[utoipa::path(get, path = "/v1/me/sign_in_methods", operation_id = "read_sign_in_methods", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "Passkeys, and whether there is a password, an authenticator app and a second step.", body = shape::SignInMethods),
+    (status = 200, description = "Passkeys, and whether there is a password, an authenticator app and a second step.", body = api::SignInMethods),
     Problems,
 ))]
 pub async fn methods(
@@ -47,7 +47,7 @@ pub async fn methods(
     state.require_version(3)?;
     consistency::wait_until_fresh(&state, &headers, None, Consistency::Local).await?;
     let (account, SignInMethods { passkeys, totp }) = load_methods(&state, caller.account_id()).await?;
-    Ok(ApiResponse::ok(&shape::SignInMethods {
+    Ok(ApiResponse::ok(&api::SignInMethods {
         password: !account.password_hash.is_empty(),
         passkeys: passkeys.into_iter().map(passkey_shape).collect(),
         app: totp.is_some(),
@@ -59,7 +59,7 @@ pub async fn methods(
 ///
 /// Nothing is stored before `PUT` brings the secret back, with the code that the app shows for it.
 #[utoipa::path(post, path = "/v1/me/authenticator_app", operation_id = "create_app_secret", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "A secret for the app.", body = shape::AppSecret),
+    (status = 200, description = "A secret for the app.", body = api::AppSecret),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -69,13 +69,13 @@ pub async fn new_app(State(state): State<AppState>, caller: Caller) -> Result<Ap
     let (account, _) = load_methods(&state, caller.account_id()).await?;
     let secret = totp::new_secret();
     let uri = totp::uri(&secret, state.branding.name(), &account.email);
-    Ok(ApiResponse::ok(&shape::AppSecret { secret: BASE32_NOPAD.encode(&secret), uri }))
+    Ok(ApiResponse::ok(&api::AppSecret { secret: BASE32_NOPAD.encode(&secret), uri }))
 }
 
 /// Use an authenticator app.
 ///
 /// It replaces the one before. From now on a password or a mailed code alone does not sign in.
-#[utoipa::path(put, path = "/v1/me/authenticator_app", operation_id = "confirm_app", tag = "accounts", security(("bearer" = [])), request_body = shape::ConfirmApp, responses(
+#[utoipa::path(put, path = "/v1/me/authenticator_app", operation_id = "confirm_app", tag = "accounts", security(("bearer" = [])), request_body = api::ConfirmApp, responses(
     (status = 204, description = "Signing in takes a second step."),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
@@ -85,7 +85,7 @@ pub async fn confirm_app(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-    Json(body): Json<shape::ConfirmApp>,
+    Json(body): Json<api::ConfirmApp>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     caller.ensure_recent(&state).await?;
@@ -135,7 +135,7 @@ pub async fn remove(State(state): State<AppState>, caller: Caller, context: Cont
 ///
 /// The first one was answered with `second_factor_required` and a ticket. Each code and each answer of a passkey is
 /// good once.
-#[utoipa::path(post, path = "/v1/sessions/by_second_factor", operation_id = "sign_in_by_second_factor", tag = "sessions", request_body = shape::SecondFactor, responses(
+#[utoipa::path(post, path = "/v1/sessions/by_second_factor", operation_id = "sign_in_by_second_factor", tag = "sessions", request_body = api::SecondFactor, responses(
     (status = 201, description = "The session.", body = Session),
     (status = 401, description = "`bad_credentials`: try again. `unauthenticated`: the ticket has ended, so begin again.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 403, description = "`account_disabled`", body = rest::Problem, content_type = "application/problem+json"),
@@ -147,7 +147,7 @@ pub async fn sign_in(
     State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
-    Json(body): Json<shape::SecondFactor>,
+    Json(body): Json<api::SecondFactor>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let opened = match (body.code, body.passkey) {
@@ -213,7 +213,7 @@ async fn create_session_by_passkey(
     headers: &HeaderMap,
     Ticket { account, methods, at, .. }: Ticket,
     ticket: &str,
-    answer: &shape::PasskeyAnswer,
+    answer: &api::PasskeyAnswer,
 ) -> Result<Option<ApiResponse>, Problem> {
     let party = state.ensure_relying_party()?;
     let answer = Answer::decode(answer).filter(|answer| answer.challenge == ticket);
@@ -228,7 +228,7 @@ async fn create_session_by_passkey(
 ///
 /// For those who have lost it: they need the password and the mailbox. A password that was itself set by mail does not
 /// count for three days.
-#[utoipa::path(post, path = "/v1/second_factor_resets", operation_id = "request_second_factor_reset", tag = "accounts", request_body = shape::Ticket, responses(
+#[utoipa::path(post, path = "/v1/second_factor_resets", operation_id = "request_second_factor_reset", tag = "accounts", request_body = api::Ticket, responses(
     (status = 202, description = "The account gets a mail with a link, unless one was sent a moment ago."),
     (status = 401, description = "`unauthenticated`: the ticket has ended.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: the shop sends no mail, or the password was not given or was just set by mail.", body = rest::Problem, content_type = "application/problem+json"),
@@ -238,7 +238,7 @@ async fn create_session_by_passkey(
 pub async fn request_reset(
     State(state): State<AppState>,
     context: Context,
-    Json(body): Json<shape::Ticket>,
+    Json(body): Json<api::Ticket>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     state.ensure_mail()?;

@@ -5,7 +5,7 @@ use http::{HeaderMap, HeaderName};
 use livedrop_domain::payments::{self, Command, Payment, Rejection as PaymentRejection, Stage};
 use livedrop_domain::{OrderId, Rejection, Request};
 use livedrop_proto::rest;
-use livedrop_proto::rest::payments as shape;
+use livedrop_proto::rest::payments as api;
 use livedrop_texts::text;
 
 use super::AppState;
@@ -28,7 +28,7 @@ const REFRESHES_MAX: usize = 3;
 /// It must be signed. Events about payments of this shop trigger a refresh of the payment. The response is sent
 /// afterwards, so that Stripe retries events that could not be handled.
 #[utoipa::path(post, path = "/v1/webhooks/stripe", tag = "webhooks", request_body = String, responses(
-    (status = 200, description = "The event was handled.", body = shape::WebhookTaken),
+    (status = 200, description = "The event was handled.", body = api::WebhookTaken),
     (status = 400, description = "`bad_signature`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 503, description = "`no_quorum`, `gateway_unavailable`: Stripe should retry.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -46,7 +46,7 @@ pub async fn take(State(state): State<AppState>, headers: HeaderMap, context: Co
         Some(event) => refresh_payment(&state, stripe, &context, &event).await?,
         None => false,
     };
-    Ok(ApiResponse::ok(&shape::WebhookTaken { looked }))
+    Ok(ApiResponse::ok(&api::WebhookTaken { looked }))
 }
 
 /// Reads a payment from the gateway and proposes what has changed. Returns `false` if the payment is not of this shop,

@@ -7,7 +7,7 @@ use livedrop_domain::waitlist::{self, Command, Join, Leave, Position, QUANTITY_M
 use livedrop_domain::{AccountId, DropId, FatalError, Reply, View, drops};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::waitlist as shape;
+use livedrop_proto::rest::waitlist as api;
 
 use super::AppState;
 use super::body::Json;
@@ -26,8 +26,8 @@ use livedrop_consensus::format;
 /// Units that become available are offered in the order of joining, as orders that are held for at least ten minutes;
 /// other buyers cannot buy them. Repeating the request keeps the position, and returns an open offer of the variant.
 #[utoipa::path(put, path = "/v1/drops/{id}/waitlist", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), request_body = shape::JoinWaitlist, responses(
-    (status = 200, description = "The position or the open offer.", body = shape::WaitlistPlace),
+    params(("id" = String, Path, description = "`drp_…`")), request_body = api::JoinWaitlist, responses(
+    (status = 200, description = "The position or the open offer.", body = api::WaitlistPlace),
     (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`units_available`, `already_waiting`, `limit_reached`, `line_full`, `drop_ended`, `email_not_verified`, `draw_only`, `access_needed`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
@@ -39,7 +39,7 @@ pub async fn join(
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
-    Json(body): Json<shape::JoinWaitlist>,
+    Json(body): Json<api::JoinWaitlist>,
 ) -> Result<ApiResponse, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let quantity = body.quantity.unwrap_or(1);
@@ -61,7 +61,7 @@ pub async fn join(
 /// Read the caller's position on the waitlist, or the open offer.
 #[utoipa::path(get, path = "/v1/drops/{id}/waitlist", operation_id = "read_waitlist_place", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "The position or the open offer.", body = shape::WaitlistPlace),
+    (status = 200, description = "The position or the open offer.", body = api::WaitlistPlace),
     (status = 404, description = "`not_found`: not on the waitlist.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -105,11 +105,7 @@ fn not_waiting() -> Problem {
 }
 
 /// The position or the open offer of an account.
-fn read_place(
-    view: &dyn View,
-    drop_id: DropId,
-    account: AccountId,
-) -> Result<Option<shape::WaitlistPlace>, FatalError> {
+fn read_place(view: &dyn View, drop_id: DropId, account: AccountId) -> Result<Option<api::WaitlistPlace>, FatalError> {
     let Some(status) = waitlist::status(view, drop_id, account)? else { return Ok(None) };
     Ok(Some(match status {
         WaitlistStatus::Waiting { item, quantity, position } => {
@@ -119,11 +115,11 @@ fn read_place(
                 Position::Exact(position) => (clamp(position), None),
                 Position::AtLeast(position) => (None, clamp(position)),
             };
-            shape::WaitlistPlace {
+            api::WaitlistPlace {
                 drop_id: drop_id.to_string(),
                 sku: sku_of(view, drop_id, item)?,
                 quantity,
-                status: shape::WaitlistStatus::Waiting,
+                status: api::WaitlistStatus::Waiting,
                 position,
                 position_at_least,
                 order_id: None,
@@ -139,19 +135,19 @@ fn read_place_or_order(
     view: &dyn View,
     drop_id: DropId,
     account: AccountId,
-) -> Result<Option<shape::WaitlistPlace>, FatalError> {
+) -> Result<Option<api::WaitlistPlace>, FatalError> {
     match read_place(view, drop_id, account)? {
         Some(place) => Ok(Some(place)),
         None => Ok(waitlist::confirmed_offer(view, drop_id, account)?.as_ref().map(offer_shape)),
     }
 }
 
-fn offer_shape(order: &Order) -> shape::WaitlistPlace {
-    shape::WaitlistPlace {
+fn offer_shape(order: &Order) -> api::WaitlistPlace {
+    api::WaitlistPlace {
         drop_id: order.drop_id.to_string(),
         sku: order.sku.clone(),
         quantity: order.quantity,
-        status: shape::WaitlistStatus::Offered,
+        status: api::WaitlistStatus::Offered,
         position: None,
         position_at_least: None,
         order_id: Some(order.id.to_string()),

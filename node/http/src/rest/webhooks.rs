@@ -10,7 +10,7 @@ use livedrop_domain::webhooks::{self, Command, EVENT_NAME_MAX, EVENTS_MAX, Endpo
 use livedrop_domain::{Reply, View, WebhookId};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::webhooks as shape;
+use livedrop_proto::rest::webhooks as api;
 use livedrop_texts::{Text, text};
 
 use super::AppState;
@@ -37,8 +37,8 @@ const KEEP_OLD_SECONDS: u64 = 86_400;
 /// Create a webhook endpoint.
 ///
 /// The response contains the signing secret, which is shown only once.
-#[utoipa::path(post, path = "/v1/webhook_endpoints", operation_id = "create_webhook_endpoint", tag = "webhooks", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = shape::NewWebhookEndpoint, responses(
-    (status = 201, description = "The endpoint, with its secret.", body = shape::WebhookEndpoint),
+#[utoipa::path(post, path = "/v1/webhook_endpoints", operation_id = "create_webhook_endpoint", tag = "webhooks", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::NewWebhookEndpoint, responses(
+    (status = 201, description = "The endpoint, with its secret.", body = api::WebhookEndpoint),
     (status = 409, description = "`too_many_endpoints`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -48,13 +48,13 @@ pub async fn create(
     Seller(creator_id): Seller,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-    Json(body): Json<shape::NewWebhookEndpoint>,
+    Json(body): Json<api::NewWebhookEndpoint>,
 ) -> Result<ApiResponse, Problem> {
-    let shape::NewWebhookEndpoint { url, events, format } = body;
+    let api::NewWebhookEndpoint { url, events, format } = body;
     let url = with_ascii_host(&url).into_owned();
     validate(&state, Some(&url), Some(&events))?;
     let discord = match format {
-        Some(shape::WebhookFormat::Discord) => {
+        Some(api::WebhookFormat::Discord) => {
             state.require_version(3)?;
             Some(true)
         }
@@ -74,7 +74,7 @@ pub async fn create(
 
 /// List the caller's webhook endpoints, oldest first.
 #[utoipa::path(get, path = "/v1/webhook_endpoints", operation_id = "list_webhook_endpoints", tag = "webhooks", security(("bearer" = [])), responses(
-    (status = 200, description = "All endpoints.", body = rest::List<shape::WebhookEndpoint>),
+    (status = 200, description = "All endpoints.", body = rest::List<api::WebhookEndpoint>),
     Problems,
 ))]
 pub async fn list(
@@ -92,7 +92,7 @@ pub async fn list(
 /// Read a webhook endpoint.
 #[utoipa::path(get, path = "/v1/webhook_endpoints/{id}", operation_id = "read_webhook_endpoint", tag = "webhooks", security(("bearer" = [])),
     params(("id" = String, Path, description = "`whk_…`")), responses(
-    (status = 200, description = "The endpoint.", body = shape::WebhookEndpoint),
+    (status = 200, description = "The endpoint.", body = api::WebhookEndpoint),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -112,8 +112,8 @@ pub async fn read(
 
 /// Edit, enable or disable a webhook endpoint.
 #[utoipa::path(patch, path = "/v1/webhook_endpoints/{id}", operation_id = "edit_webhook_endpoint", tag = "webhooks", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`whk_…`")), request_body = shape::EditWebhookEndpoint, responses(
-    (status = 200, description = "The changed endpoint.", body = shape::WebhookEndpoint),
+    params(("id" = String, Path, description = "`whk_…`")), request_body = api::EditWebhookEndpoint, responses(
+    (status = 200, description = "The changed endpoint.", body = api::WebhookEndpoint),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -123,10 +123,10 @@ pub async fn edit(
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
-    Json(body): Json<shape::EditWebhookEndpoint>,
+    Json(body): Json<api::EditWebhookEndpoint>,
 ) -> Result<ApiResponse, Problem> {
     let endpoint_id = parse(&id)?;
-    let shape::EditWebhookEndpoint { url, events, enabled } = body;
+    let api::EditWebhookEndpoint { url, events, enabled } = body;
     let url = url.map(|url| with_ascii_host(&url).into_owned());
     validate(&state, url.as_deref(), events.as_deref())?;
     let command = Command::Edit(webhooks::Edit { endpoint_id, creator_id, url, events, enabled });
@@ -162,8 +162,8 @@ pub async fn delete(
 ///
 /// For a while, deliveries are signed with both secrets, so that none is rejected during the change.
 #[utoipa::path(post, path = "/v1/webhook_endpoints/{id}/rotate", operation_id = "rotate_webhook_secret", tag = "webhooks", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`whk_…`"), OptionalIdempotencyKey), request_body = shape::RotateWebhookSecret, responses(
-    (status = 200, description = "The endpoint, with its new secret.", body = shape::WebhookEndpoint),
+    params(("id" = String, Path, description = "`whk_…`"), OptionalIdempotencyKey), request_body = api::RotateWebhookSecret, responses(
+    (status = 200, description = "The endpoint, with its new secret.", body = api::WebhookEndpoint),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -173,7 +173,7 @@ pub async fn rotate(
     Path(id): Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-    Json(body): Json<shape::RotateWebhookSecret>,
+    Json(body): Json<api::RotateWebhookSecret>,
 ) -> Result<ApiResponse, Problem> {
     let (endpoint_id, secret) = (parse(&id)?, SecretBytes(ids::secret()));
     let seconds = body.keep_old_seconds.unwrap_or(KEEP_OLD_SECONDS);
@@ -225,13 +225,13 @@ fn not_found() -> Problem {
 }
 
 /// An endpoint with its current secret, for the response that shows it.
-fn endpoint_shape_with_secret(endpoint: &Endpoint) -> shape::WebhookEndpoint {
+fn endpoint_shape_with_secret(endpoint: &Endpoint) -> api::WebhookEndpoint {
     let secret = endpoint.secrets.first().map(|secret| format_secret(&secret.bytes.0));
-    shape::WebhookEndpoint { secret, ..endpoint_shape(endpoint) }
+    api::WebhookEndpoint { secret, ..endpoint_shape(endpoint) }
 }
 
 /// An endpoint as a reader may see it. Whoever knows the URL of a chat or an automation service can post there.
-fn endpoint_shape_for(caller: &Caller, endpoint: &Endpoint) -> shape::WebhookEndpoint {
+fn endpoint_shape_for(caller: &Caller, endpoint: &Endpoint) -> api::WebhookEndpoint {
     let mut shown = endpoint_shape(endpoint);
     if !rights::holds(&caller.0, Right::Sell) {
         shown.url = masked_url::mask(&shown.url, shown.format.is_some());
@@ -239,8 +239,8 @@ fn endpoint_shape_for(caller: &Caller, endpoint: &Endpoint) -> shape::WebhookEnd
     shown
 }
 
-fn endpoint_shape(endpoint: &Endpoint) -> shape::WebhookEndpoint {
-    shape::WebhookEndpoint {
+fn endpoint_shape(endpoint: &Endpoint) -> api::WebhookEndpoint {
+    api::WebhookEndpoint {
         id: endpoint.id.to_string(),
         url: endpoint.url.clone(),
         events: endpoint.events.clone(),
@@ -249,6 +249,6 @@ fn endpoint_shape(endpoint: &Endpoint) -> shape::WebhookEndpoint {
         failing_since: endpoint.failing_since.map(format::time),
         created_at: format::time(endpoint.created_at),
         secret: None,
-        format: endpoint.discord.filter(|is_set| *is_set).map(|_| shape::WebhookFormat::Discord),
+        format: endpoint.discord.filter(|is_set| *is_set).map(|_| api::WebhookFormat::Discord),
     }
 }

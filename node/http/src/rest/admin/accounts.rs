@@ -7,7 +7,7 @@ use livedrop_domain::accounts::{
 use livedrop_domain::{AccountId, Reply, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts as accounts_shape;
-use livedrop_proto::rest::admin as shape;
+use livedrop_proto::rest::admin as api;
 use livedrop_proto::rest::list::Page;
 
 use crate::auth::PASSWORD_LENGTH;
@@ -27,7 +27,7 @@ use crate::rest::validation::Validator;
 use livedrop_consensus::format;
 
 /// Create an account with any role.
-#[utoipa::path(post, path = "/v1/admin/accounts", operation_id = "create_any_account", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = shape::AdminCreateAccount, responses(
+#[utoipa::path(post, path = "/v1/admin/accounts", operation_id = "create_any_account", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::AdminCreateAccount, responses(
     (status = 201, description = "The account.", body = accounts_shape::Account),
     (status = 409, description = "`email_taken`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -37,16 +37,16 @@ pub async fn create(
     Operator(by): Operator,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-    Json(body): Json<shape::AdminCreateAccount>,
+    Json(body): Json<api::AdminCreateAccount>,
 ) -> Result<ApiResponse, Problem> {
-    let shape::AdminCreateAccount { email, password, display_name, role } = body;
+    let api::AdminCreateAccount { email, password, display_name, role } = body;
     let new = NewAccount { email, password, display_name, role: role_of(role), language: None };
     register(&state, &context, context.wait_limit(), Some(by), idempotency, new).await
 }
 
 /// List all accounts, oldest first.
 #[utoipa::path(get, path = "/v1/admin/accounts", tag = "operations", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::AdminAccount>),
+    (status = 200, description = "A page.", body = rest::List<api::AdminAccount>),
     Problems,
 ))]
 pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<AccountId>) -> Result<ApiResponse, Problem> {
@@ -58,7 +58,7 @@ pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<Accou
 
 /// Read an account.
 #[utoipa::path(get, path = "/v1/admin/accounts/{id}", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 200, description = "The account.", body = shape::AdminAccount),
+    (status = 200, description = "The account.", body = api::AdminAccount),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -71,8 +71,8 @@ pub async fn read(State(state): State<AppState>, _: Operator, Path(id): Path<Str
 /// Change the role of an account.
 ///
 /// Closes its sessions, unless it has the role already.
-#[utoipa::path(put, path = "/v1/admin/accounts/{id}/role", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), request_body = shape::SetRole, responses(
-    (status = 200, description = "The changed account.", body = shape::AdminAccount),
+#[utoipa::path(put, path = "/v1/admin/accounts/{id}/role", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), request_body = api::SetRole, responses(
+    (status = 200, description = "The changed account.", body = api::AdminAccount),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -81,14 +81,14 @@ pub async fn set_role(
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
-    Json(body): Json<shape::SetRole>,
+    Json(body): Json<api::SetRole>,
 ) -> Result<ApiResponse, Problem> {
     let (account_id, role) = (find_open_account(&state, &id).await?.id, role_of(body.role));
     change_response(&state, &context, &operator, Command::SetRole(SetRole { account_id, role })).await
 }
 
 /// Set a new password and close all sessions of an account.
-#[utoipa::path(put, path = "/v1/admin/accounts/{id}/password", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), request_body = shape::SetPassword, responses(
+#[utoipa::path(put, path = "/v1/admin/accounts/{id}/password", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), request_body = api::SetPassword, responses(
     (status = 204, description = "Changed."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`, `weak_password`", body = rest::Problem, content_type = "application/problem+json"),
@@ -99,7 +99,7 @@ pub async fn set_password(
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
-    Json(body): Json<shape::SetPassword>,
+    Json(body): Json<api::SetPassword>,
 ) -> Result<ApiResponse, Problem> {
     let mut validator = Validator::default();
     validator.length(&body.password, PASSWORD_LENGTH, "/password");
@@ -158,7 +158,7 @@ pub async fn sign_out(
 ///
 /// It can no longer sign in or do anything. Its drops and orders stay as they are.
 #[utoipa::path(post, path = "/v1/admin/accounts/{id}/disable", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 200, description = "The changed account.", body = shape::AdminAccount),
+    (status = 200, description = "The changed account.", body = api::AdminAccount),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -174,7 +174,7 @@ pub async fn disable(
 
 /// Enable a disabled account.
 #[utoipa::path(post, path = "/v1/admin/accounts/{id}/enable", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 200, description = "The changed account.", body = shape::AdminAccount),
+    (status = 200, description = "The changed account.", body = api::AdminAccount),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -246,8 +246,8 @@ async fn find_open_account(state: &AppState, id: &str) -> Result<Account, Proble
     if account.closed_at.is_some() { Err(Problem::not_found("account")) } else { Ok(account) }
 }
 
-fn account_shape(account: &Account) -> shape::AdminAccount {
-    shape::AdminAccount {
+fn account_shape(account: &Account) -> api::AdminAccount {
+    api::AdminAccount {
         id: account.id.to_string(),
         email: account.email.clone(),
         display_name: account.display_name.clone(),

@@ -6,7 +6,7 @@ use livedrop_domain::View;
 use livedrop_domain::audit::{self, Record};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::audit as shape;
+use livedrop_proto::rest::audit as api;
 
 use crate::rest::AppState;
 use crate::rest::body::Params;
@@ -24,14 +24,14 @@ const SCAN_MAX: usize = 1_000;
 /// List the audit trail, oldest record first.
 ///
 /// Orders are not included; each order has its buyer and time.
-#[utoipa::path(get, path = "/v1/admin/audit", operation_id = "list_audit_records", tag = "operations", security(("bearer" = [])), params(shape::ReadAudit), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::AuditRecord>),
+#[utoipa::path(get, path = "/v1/admin/audit", operation_id = "list_audit_records", tag = "operations", security(("bearer" = [])), params(api::ReadAudit), responses(
+    (status = 200, description = "A page.", body = rest::List<api::AuditRecord>),
     Problems,
 ))]
 pub async fn list(
     State(state): State<AppState>,
     _: Operator,
-    Params(query): Params<shape::ReadAudit>,
+    Params(query): Params<api::ReadAudit>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
@@ -48,10 +48,10 @@ pub async fn list(
 /// The matching records of a page, and the last record scanned if there may be more.
 fn page(
     records: &[Record],
-    query: &shape::ReadAudit,
+    query: &api::ReadAudit,
     limit: usize,
     looked_for: usize,
-) -> (Vec<shape::AuditRecord>, Option<AuditCursor>) {
+) -> (Vec<api::AuditRecord>, Option<AuditCursor>) {
     let (mut items, mut last) = (Vec::new(), None);
     for record in records {
         if items.len() == limit {
@@ -66,9 +66,9 @@ fn page(
     (items, last.filter(|_| records.len() == looked_for))
 }
 
-fn record_shape(record: &Record) -> shape::AuditRecord {
+fn record_shape(record: &Record) -> api::AuditRecord {
     let hex = |hash: [u8; 32]| blake3::Hash::from(hash).to_hex().to_string();
-    shape::AuditRecord {
+    api::AuditRecord {
         number: record.number.into(),
         at: format::time(record.at),
         at_ms: record.at.0,

@@ -5,7 +5,7 @@ use livedrop_domain::accounts::{self, IMPORT_MAX, Import};
 use livedrop_domain::{AccountId, Reply, follows};
 use livedrop_proto::input;
 use livedrop_proto::rest;
-use livedrop_proto::rest::admin as shape;
+use livedrop_proto::rest::admin as api;
 use livedrop_proto::rest::follows as follows_shape;
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -37,8 +37,8 @@ pub struct ImportedFrom {
 /// Import accounts.
 ///
 /// Accounts whose id or e-mail address exists are skipped, so an import can be repeated.
-#[utoipa::path(post, path = "/v1/admin/accounts/import", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey, ImportedFrom), request_body = shape::ImportAccounts, responses(
-    (status = 200, description = "The number of imported and skipped entries.", body = shape::ImportedAccounts),
+#[utoipa::path(post, path = "/v1/admin/accounts/import", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey, ImportedFrom), request_body = api::ImportAccounts, responses(
+    (status = 200, description = "The number of imported and skipped entries.", body = api::ImportedAccounts),
     (status = 422, description = "`invalid_request`: nothing was imported.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -48,7 +48,7 @@ pub async fn accounts(
     idempotency: OptionalIdempotencyKey,
     Params(query): Params<ImportedFrom>,
     context: Context,
-    Json(body): Json<shape::ImportAccounts>,
+    Json(body): Json<api::ImportAccounts>,
 ) -> Result<ApiResponse, Problem> {
     let verified = query.verified.filter(|is_known| *is_known);
     if verified.is_some() {
@@ -66,7 +66,7 @@ pub async fn accounts(
     match idempotency.propose_as(&state, &context, by, accounts::Command::Import(Import { accounts, verified })).await?
     {
         (Reply::Accounts(accounts::Reply::Imported { added, taken }), index) => {
-            Ok(ApiResponse::ok(&shape::ImportedAccounts { added, taken: taken + known }).at(index))
+            Ok(ApiResponse::ok(&api::ImportedAccounts { added, taken: taken + known }).at(index))
         }
         (other, _) => Err(Problem::unexpected(&other)),
     }
@@ -131,9 +131,9 @@ fn validate_account(
     state: &AppState,
     validator: &mut Validator,
     at: usize,
-    account: shape::ImportedAccount,
+    account: api::ImportedAccount,
 ) -> Option<accounts::ImportedAccount> {
-    let shape::ImportedAccount { id, email, display_name, role, password_hash } = account;
+    let api::ImportedAccount { id, email, display_name, role, password_hash } = account;
     let pointer = |field: &str| format!("/accounts/{at}/{field}");
     let email = validate_names(validator, &email, &display_name, |field| pointer(field));
     let hash_fits = password_hash.as_deref().is_none_or(is_hash);

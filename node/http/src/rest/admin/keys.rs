@@ -5,7 +5,7 @@ use http::StatusCode;
 use livedrop_domain::Reply;
 use livedrop_domain::accounts::{self, Command, RevokeSigningKey, RotateSigningKey, SigningKey};
 use livedrop_proto::rest;
-use livedrop_proto::rest::admin as shape;
+use livedrop_proto::rest::admin as api;
 
 use crate::auth::generate_signing_key;
 use crate::rest::AppState;
@@ -20,21 +20,21 @@ use livedrop_consensus::format;
 
 /// List the valid signing keys.
 #[utoipa::path(get, path = "/v1/admin/keys", operation_id = "list_signing_keys", tag = "operations", security(("bearer" = [])), responses(
-    (status = 200, description = "The keys, without private parts.", body = shape::SigningKeys),
+    (status = 200, description = "The keys, without private parts.", body = api::SigningKeys),
     Problems,
 ))]
 pub async fn list(State(state): State<AppState>, _: Operator) -> Result<ApiResponse, Problem> {
     state.backend.linearizable().await?;
     let read = read_state(&*state.backend, accounts::signing_keys)?;
     let keys = read.value.iter().map(key_shape).collect();
-    Ok(ApiResponse::ok(&shape::SigningKeys { keys }).at(read.index))
+    Ok(ApiResponse::ok(&api::SigningKeys { keys }).at(read.index))
 }
 
 /// Rotate the signing key.
 ///
 /// The previous key stays valid until its last token has expired.
 #[utoipa::path(post, path = "/v1/admin/keys", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey), responses(
-    (status = 201, description = "The new signing key.", body = shape::SigningKey),
+    (status = 201, description = "The new signing key.", body = api::SigningKey),
     (status = 409, description = "`too_many_keys`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -84,8 +84,8 @@ async fn reload_keys(state: &AppState, committed: (Reply, CommitInfo)) -> Result
     }
 }
 
-fn key_shape(key: &SigningKey) -> shape::SigningKey {
-    shape::SigningKey {
+fn key_shape(key: &SigningKey) -> api::SigningKey {
+    api::SigningKey {
         id: key.id.clone(),
         signs: key.signs(),
         added_at: key.added_at.map(format::time),

@@ -7,7 +7,7 @@ use livedrop_domain::{MailId, Reply, View};
 use livedrop_proto::input;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::messaging as shape;
+use livedrop_proto::rest::messaging as api;
 
 use crate::rest::AppState;
 use crate::rest::body::{Json, Params};
@@ -26,14 +26,14 @@ const SCAN_MAX: usize = 1_000;
 /// List the mails to single people, newest first.
 ///
 /// They are kept for thirty days, without their texts. Mails to all followers of a creator are only counted.
-#[utoipa::path(get, path = "/v1/admin/mail", operation_id = "list_mail", tag = "operations", security(("bearer" = [])), params(shape::ListMail), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::AdminMail>),
+#[utoipa::path(get, path = "/v1/admin/mail", operation_id = "list_mail", tag = "operations", security(("bearer" = [])), params(api::ListMail), responses(
+    (status = 200, description = "A page.", body = rest::List<api::AdminMail>),
     Problems,
 ))]
 pub async fn list(
     State(state): State<AppState>,
     _: Operator,
-    Params(query): Params<shape::ListMail>,
+    Params(query): Params<api::ListMail>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
@@ -51,7 +51,7 @@ pub async fn list(
 /// It keeps its id, so that a mail program can recognize a second copy.
 #[utoipa::path(post, path = "/v1/admin/mail/{id}/resend", operation_id = "resend_mail", tag = "operations", security(("bearer" = [])),
     params(("id" = String, Path, description = "`msg_…`")), responses(
-    (status = 202, description = "The mail, which will be sent in a moment.", body = shape::AdminMail),
+    (status = 202, description = "The mail, which will be sent in a moment.", body = api::AdminMail),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: it is being sent already.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -75,8 +75,8 @@ pub async fn resend(
 /// Send a test mail.
 ///
 /// Answers when the relay has answered. The mail is not listed.
-#[utoipa::path(post, path = "/v1/admin/mail/test", operation_id = "test_mail", tag = "operations", security(("bearer" = [])), request_body = shape::TestMail, responses(
-    (status = 200, description = "What the relay has answered.", body = shape::MailTested),
+#[utoipa::path(post, path = "/v1/admin/mail/test", operation_id = "test_mail", tag = "operations", security(("bearer" = [])), request_body = api::TestMail, responses(
+    (status = 200, description = "What the relay has answered.", body = api::MailTested),
     (status = 409, description = "`wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -84,7 +84,7 @@ pub async fn resend(
 pub async fn test(
     State(state): State<AppState>,
     _: Operator,
-    Json(body): Json<shape::TestMail>,
+    Json(body): Json<api::TestMail>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let mailer = state.ensure_mail()?;
@@ -95,10 +95,10 @@ pub async fn test(
 /// The matching mails of a page, and the last one that was looked at if there may be more.
 fn page(
     mails: &[Mail],
-    state: Option<shape::MailState>,
+    state: Option<api::MailState>,
     limit: usize,
     scanned: usize,
-) -> (Vec<shape::AdminMail>, Option<MailId>) {
+) -> (Vec<api::AdminMail>, Option<MailId>) {
     let (mut items, mut last) = (Vec::new(), None);
     for mail in mails {
         if items.len() == limit {
@@ -112,10 +112,10 @@ fn page(
     (items, last.filter(|_| mails.len() == scanned))
 }
 
-fn mail_shape(mail: &Mail) -> shape::AdminMail {
+fn mail_shape(mail: &Mail) -> api::AdminMail {
     // While it is sent, the time is that of the end of the try.
     let next_try_at = mail.due_at.filter(|_| mail.state == messaging::MailState::Pending);
-    shape::AdminMail {
+    api::AdminMail {
         id: mail.id.to_string(),
         kind: mail.kind.name().to_owned(),
         state: state_shape(mail.state),
@@ -128,13 +128,13 @@ fn mail_shape(mail: &Mail) -> shape::AdminMail {
     }
 }
 
-fn state_shape(state: messaging::MailState) -> shape::MailState {
+fn state_shape(state: messaging::MailState) -> api::MailState {
     match state {
-        messaging::MailState::Pending => shape::MailState::Pending,
-        messaging::MailState::Sending => shape::MailState::Sending,
-        messaging::MailState::Sent => shape::MailState::Sent,
-        messaging::MailState::Failed => shape::MailState::Failed,
-        messaging::MailState::Unknown => shape::MailState::Unknown,
-        messaging::MailState::Dropped => shape::MailState::Dropped,
+        messaging::MailState::Pending => api::MailState::Pending,
+        messaging::MailState::Sending => api::MailState::Sending,
+        messaging::MailState::Sent => api::MailState::Sent,
+        messaging::MailState::Failed => api::MailState::Failed,
+        messaging::MailState::Unknown => api::MailState::Unknown,
+        messaging::MailState::Dropped => api::MailState::Dropped,
     }
 }

@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use livedrop_domain::OperatorIdentity;
 use livedrop_proto::operate::{PromoteRequest, TransferLeaderRequest};
-use livedrop_proto::rest::admin as shape;
+use livedrop_proto::rest::admin as api;
 use tonic::Code;
 
 use super::super::AppState;
@@ -18,11 +18,11 @@ use livedrop_consensus::raft::{OperatorCommand, is_outcome_unknown};
 ///
 /// Their state is from the last poll, about a second old.
 #[utoipa::path(get, path = "/v1/admin/nodes", operation_id = "list_nodes", tag = "operations", security(("bearer" = [])), responses(
-    (status = 200, description = "The members.", body = shape::Nodes),
+    (status = 200, description = "The members.", body = api::Nodes),
     Problems,
 ))]
 pub async fn list(State(state): State<AppState>, _: Operator) -> ApiResponse {
-    ApiResponse::ok(&shape::Nodes { nodes: state.backend.members() })
+    ApiResponse::ok(&api::Nodes { nodes: state.backend.members() })
 }
 
 /// Transfer leadership to a node.
@@ -30,7 +30,7 @@ pub async fn list(State(state): State<AppState>, _: Operator) -> ApiResponse {
 /// It must be a voter and up to date. Has no effect if it leads already.
 #[utoipa::path(post, path = "/v1/admin/nodes/{id}/lead", tag = "operations", security(("bearer" = [])),
     params(("id" = String, Path, description = "The node's id.", example = "2")), responses(
-    (status = 200, description = "It leads.", body = shape::Changed),
+    (status = 200, description = "It leads.", body = api::Changed),
     (status = 409, description = "`wrong_status`: the node is not a voter, is behind or does not respond.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -47,7 +47,7 @@ pub async fn lead(
 /// Has no effect if it votes already.
 #[utoipa::path(post, path = "/v1/admin/nodes/{id}/promote", tag = "operations", security(("bearer" = [])),
     params(("id" = String, Path, description = "The node's id.", example = "4")), responses(
-    (status = 200, description = "It votes.", body = shape::Changed),
+    (status = 200, description = "It votes.", body = api::Changed),
     (status = 409, description = "`wrong_status`: the node is not a member or has not caught up.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -88,5 +88,5 @@ async fn change_members(
         };
         Problem::new(code, detail)
     })?;
-    Ok(ApiResponse::ok(&shape::Changed { said: message }))
+    Ok(ApiResponse::ok(&api::Changed { said: message }))
 }

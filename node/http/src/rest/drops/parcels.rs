@@ -10,7 +10,7 @@ use livedrop_proto::input::InputError;
 use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, parcels_csv};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::delivery as shape;
+use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::list::Page;
 
 use super::super::AppState;
@@ -41,7 +41,7 @@ const COMMAND_BYTES: usize = 32 << 10;
 /// is `local`. With `Accept: text/csv`, the response is that of `GET /v1/drops/{id}/shipments.csv`.
 #[utoipa::path(get, path = "/v1/drops/{id}/shipments", operation_id = "list_parcels", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::Parcel>),
+    (status = 200, description = "A page.", body = rest::List<api::Parcel>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -144,10 +144,10 @@ pub async fn has_parcels_to_send(state: &AppState, drop: &Drop) -> Result<bool, 
 }
 
 /// Decrypts the addresses. Not done while the state is read, because a key may be on other nodes.
-async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec<shape::Parcel>, Problem> {
+async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec<api::Parcel>, Problem> {
     let mut parcels = Vec::with_capacity(orders.len());
     for (order, address) in orders {
-        parcels.push(shape::Parcel {
+        parcels.push(api::Parcel {
             order_id: order.id.to_string(),
             quantity: order.units_left(),
             ordered_at: format::time(order.created_at),
@@ -189,8 +189,8 @@ fn csv(state: &AppState, drop: DropId) -> ApiResponse {
 /// encoding (`charset`).
 #[utoipa::path(post, path = "/v1/drops/{id}/shipments", operation_id = "ship_parcels", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`")),
-    request_body(content((shape::ShipParcels = "application/json"), (String = "text/csv"))), responses(
-    (status = 200, description = "What became of the parcels.", body = shape::ParcelsShipped),
+    request_body(content((api::ShipParcels = "application/json"), (String = "text/csv"))), responses(
+    (status = 200, description = "What became of the parcels.", body = api::ParcelsShipped),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`: the body cannot be read. Nothing was recorded.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -218,18 +218,18 @@ struct SentParcels {
     valid: Vec<(NewParcel, (EntryLocation, String))>,
     invalid: Failures,
     /// What is known before they are recorded.
-    summary: shape::ParcelsShipped,
+    summary: api::ParcelsShipped,
 }
 
 /// The first parcels that were not recorded.
 #[derive(Default)]
-struct Failures(Vec<(EntryLocation, shape::ParcelError)>);
+struct Failures(Vec<(EntryLocation, api::ParcelError)>);
 
 impl Failures {
     /// Texts are only made for those that the answer may name.
     fn add(&mut self, place: EntryLocation, order_id: Option<String>, detail: impl FnOnce() -> String) {
         if self.0.len() < ERRORS_MAX {
-            self.0.push((place, shape::ParcelError { place: body::place(place), order_id, detail: detail() }));
+            self.0.push((place, api::ParcelError { place: body::place(place), order_id, detail: detail() }));
         }
     }
 }
@@ -243,7 +243,7 @@ impl SentParcels {
             read.summary.encoding = file.guessed_encoding().map(str::to_owned);
             return Ok(read);
         }
-        let shape::ShipParcels { parcels } = body::parse(headers, &context.body)?;
+        let api::ShipParcels { parcels } = body::parse(headers, &context.body)?;
         if parcels.len() > LIST_MAX {
             return Err(Problem::field("/parcels", list_of(LIST_MAX)));
         }
@@ -254,7 +254,7 @@ impl SentParcels {
     }
 
     /// `None` is a row of a parcel that was not sent yet.
-    fn add(&mut self, place: EntryLocation, row: Result<Option<shape::NewParcel>, InputError>) {
+    fn add(&mut self, place: EntryLocation, row: Result<Option<api::NewParcel>, InputError>) {
         match row {
             Ok(None) => self.summary.skipped += 1,
             Ok(Some(parcel)) => {
@@ -275,7 +275,7 @@ async fn record(
     context: &Context,
     creator_id: AccountId,
     SentParcels { valid, invalid: Failures(mut failed), mut summary }: SentParcels,
-) -> Result<(shape::ParcelsShipped, u64), Problem> {
+) -> Result<(api::ParcelsShipped, u64), Problem> {
     let (mut refused, mut index) = (Failures::default(), state.backend.applied());
     let mut valid = valid.into_iter().peekable();
     while valid.peek().is_some() {

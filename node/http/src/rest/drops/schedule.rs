@@ -9,7 +9,7 @@ use livedrop_domain::{DropId, Reply, Timestamp};
 use livedrop_proto::input::zone;
 use livedrop_proto::rest;
 use livedrop_proto::rest::draws::DropMode;
-use livedrop_proto::rest::drops as shape;
+use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 
@@ -40,8 +40,8 @@ const OFFER_MS: u64 = 86_400_000;
 ///
 /// It is live at once unless it has a later start. With `mode` `draw`, people enter until `draw_at`, and a public number
 /// that comes ten minutes later decides in which order they may buy.
-#[utoipa::path(post, path = "/v1/drops", operation_id = "create_drop", tag = "drops", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = shape::NewDrop, responses(
-    (status = 201, description = "The drop. `Location` has its address.", body = shape::Drop),
+#[utoipa::path(post, path = "/v1/drops", operation_id = "create_drop", tag = "drops", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::NewDrop, responses(
+    (status = 201, description = "The drop. `Location` has its address.", body = api::Drop),
     (status = 404, description = "`not_found`: no such product.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -51,7 +51,7 @@ pub async fn create(
     Seller(creator_id): Seller,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-    Json(body): Json<shape::NewDrop>,
+    Json(body): Json<api::NewDrop>,
 ) -> Result<ApiResponse, Problem> {
     let product_id = body.product_id.parse().map_err(|_| Problem::not_found("product"))?;
     let mut validator = Validator::default();
@@ -64,7 +64,7 @@ pub async fn create(
         (Some(items), None) => checked_items(&mut validator, items),
         (None, Some(stock)) => {
             validator.ensure((1..=STOCK_MAX).contains(&stock), "/stock", from_to(1, STOCK_MAX));
-            vec![NewItem { sku: shape::DEFAULT_SKU.into(), stock }]
+            vec![NewItem { sku: api::DEFAULT_SKU.into(), stock }]
         }
         (given, _) => {
             let detail = if given.is_some() { "field-stock-and-items" } else { "field-stock-or-items" };
@@ -128,8 +128,8 @@ pub async fn create(
 /// `per_customer_limit` can be raised. Units that are held already stay held as long as before.
 #[utoipa::path(patch, path = "/v1/drops/{id}", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), ("If-Match" = Option<String>, Header, description = "The `ETag` of the version that was read.")),
-    request_body = shape::ChangeDrop, responses(
-    (status = 200, description = "The changed drop.", body = shape::Drop),
+    request_body = api::ChangeDrop, responses(
+    (status = 200, description = "The changed drop.", body = api::Drop),
     (status = 409, description = "`wrong_status`: the drop is over, or this can only change before it starts.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 412, description = "`changed_since`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
@@ -141,7 +141,7 @@ pub async fn edit(
     Path(id): Path<String>,
     context: Context,
     headers: HeaderMap,
-    Json(body): Json<shape::ChangeDrop>,
+    Json(body): Json<api::ChangeDrop>,
 ) -> Result<ApiResponse, Problem> {
     let drop_id = parse_id(&id)?;
     let expected_version = match if_match(&headers)? {
@@ -232,7 +232,7 @@ async fn current_version(state: &AppState, id: DropId) -> Result<u64, Problem> {
     Ok(read.value.ok_or_else(|| Problem::not_found("drop"))?.version)
 }
 
-fn checked_items(validator: &mut Validator, items: Vec<shape::NewItem>) -> Vec<NewItem> {
+fn checked_items(validator: &mut Validator, items: Vec<api::NewItem>) -> Vec<NewItem> {
     validator.ensure((1..=ITEMS_MAX).contains(&items.len()), "/items", text("field-items").with("most", ITEMS_MAX));
     for (position, item) in items.iter().enumerate() {
         validator.line(&item.sku, 1..=SKU_MAX, &format!("/items/{position}/sku"));
@@ -241,7 +241,7 @@ fn checked_items(validator: &mut Validator, items: Vec<shape::NewItem>) -> Vec<N
         let stock = (1..=STOCK_MAX).contains(&item.stock);
         validator.ensure(stock, &format!("/items/{position}/stock"), from_to(1, STOCK_MAX));
     }
-    items.into_iter().map(|shape::NewItem { sku, stock }| NewItem { sku, stock }).collect()
+    items.into_iter().map(|api::NewItem { sku, stock }| NewItem { sku, stock }).collect()
 }
 
 fn checked_hold(validator: &mut Validator, seconds: u32) -> u64 {

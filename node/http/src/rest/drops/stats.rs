@@ -7,7 +7,7 @@ use livedrop_domain::orders::{self, DropStats, MinuteBucket};
 use livedrop_domain::{FatalError, Money, View, drops, waitlist};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::drops as shape;
+use livedrop_proto::rest::drops as api;
 
 use super::super::AppState;
 use super::super::body::Params;
@@ -29,7 +29,7 @@ const MINUTE_MS: u64 = 60_000;
 /// Units sold, revenue, and the share of holds that were paid. The drop must be the caller's own.
 #[utoipa::path(get, path = "/v1/drops/{id}/stats", operation_id = "read_drop_stats", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), ReadDrop), responses(
-    (status = 200, description = "The statistics.", body = shape::DropStats),
+    (status = 200, description = "The statistics.", body = api::DropStats),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -57,13 +57,13 @@ pub async fn read(
     ensure_owner(drop, creator_id)?;
     let (Some(stock), Some(currency)) = (stock, currency) else { return Err(Problem::not_found("drop")) };
     let money = |amount| format::money(Money { amount, currency });
-    let minute = |(minute, sold): (u64, MinuteBucket)| shape::SalesMinute {
+    let minute = |(minute, sold): (u64, MinuteBucket)| api::SalesMinute {
         minute: format::time(livedrop_domain::Timestamp(minute * MINUTE_MS)),
         orders: sold.confirmed_orders,
         units: sold.confirmed_units,
         revenue: money(sold.revenue),
     };
-    let stats = shape::DropStats {
+    let stats = api::DropStats {
         drop_id: id.to_string(),
         items: stock.0.iter().map(item_shape).collect(),
         waiting,

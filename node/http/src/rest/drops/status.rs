@@ -6,7 +6,7 @@ use livedrop_domain::drops::{self, ChangeStatus, STOCK_MAX, TERMS_TEXT_MAX};
 use livedrop_domain::{AccountId, DropId, Reply, draws};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest;
-use livedrop_proto::rest::drops as shape;
+use livedrop_proto::rest::drops as api;
 use livedrop_texts::text;
 
 use super::super::AppState;
@@ -24,8 +24,8 @@ use livedrop_consensus::backend::read_state;
 
 /// Add units of a variant.
 #[utoipa::path(post, path = "/v1/drops/{id}/restock", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = shape::Restock, responses(
-    (status = 200, description = "The changed drop.", body = shape::Drop),
+    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::Restock, responses(
+    (status = 200, description = "The changed drop.", body = api::Drop),
     Problems,
 ))]
 pub async fn restock(
@@ -34,7 +34,7 @@ pub async fn restock(
     Path(id): Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-    Json(body): Json<shape::Restock>,
+    Json(body): Json<api::Restock>,
 ) -> Result<ApiResponse, Problem> {
     let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
     let sku = given_or_only_sku(&state, drop_id, body.sku).await?;
@@ -47,8 +47,8 @@ pub async fn restock(
 
 /// Take available units of a variant off sale.
 #[utoipa::path(post, path = "/v1/drops/{id}/withdraw", operation_id = "withdraw_units", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = shape::Withdraw, responses(
-    (status = 200, description = "The changed drop.", body = shape::Drop),
+    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::Withdraw, responses(
+    (status = 200, description = "The changed drop.", body = api::Drop),
     (status = 409, description = "`sold_out`: fewer units are available. `wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -58,7 +58,7 @@ pub async fn withdraw(
     Path(id): Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-    Json(body): Json<shape::Withdraw>,
+    Json(body): Json<api::Withdraw>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
@@ -71,8 +71,8 @@ pub async fn withdraw(
 ///
 /// All buyers who wait for a parcel are notified, with the reason.
 #[utoipa::path(post, path = "/v1/drops/{id}/delay", operation_id = "delay_drop", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = shape::DelayDrop, responses(
-    (status = 200, description = "The changed drop.", body = shape::Drop),
+    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::DelayDrop, responses(
+    (status = 200, description = "The changed drop.", body = api::Drop),
     (status = 409, description = "`wrong_status`: the drop was cancelled, or needs no parcels.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -83,7 +83,7 @@ pub async fn delay(
     Path(id): Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-    Json(body): Json<shape::DelayDrop>,
+    Json(body): Json<api::DelayDrop>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let drop_id = parse_id(&id)?;
@@ -100,7 +100,7 @@ pub async fn delay(
 /// Pause sales.
 #[utoipa::path(post, path = "/v1/drops/{id}/pause", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = shape::Drop),
+    (status = 200, description = "The changed drop.", body = api::Drop),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -117,7 +117,7 @@ pub async fn pause(
 /// Resume sales.
 #[utoipa::path(post, path = "/v1/drops/{id}/resume", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = shape::Drop),
+    (status = 200, description = "The changed drop.", body = api::Drop),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -134,7 +134,7 @@ pub async fn resume(
 /// End sales for good.
 #[utoipa::path(post, path = "/v1/drops/{id}/end", operation_id = "end_drop", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = shape::Drop),
+    (status = 200, description = "The changed drop.", body = api::Drop),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -154,7 +154,7 @@ pub async fn end(
 /// Each order shows its progress.
 #[utoipa::path(post, path = "/v1/drops/{id}/cancel", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = shape::Drop),
+    (status = 200, description = "The changed drop.", body = api::Drop),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]

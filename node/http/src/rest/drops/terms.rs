@@ -8,7 +8,7 @@ use livedrop_domain::orders::{self, Command, Unlock};
 use livedrop_domain::{Country, Money, Reply, Timestamp};
 use livedrop_proto::input::{self, country};
 use livedrop_proto::rest;
-use livedrop_proto::rest::delivery as shape;
+use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::draws;
 use livedrop_proto::rest::drops::DropAccess;
 use livedrop_texts::text;
@@ -31,7 +31,7 @@ const CODE_LENGTH: RangeInclusive<usize> = 6..=64;
 
 /// The terms in a request. Absent ones do not change.
 pub struct RequestedTerms {
-    pub ships_to: Option<Vec<shape::Destination>>,
+    pub ships_to: Option<Vec<api::Destination>>,
     pub ships_by: Option<String>,
     pub tax_percent: Option<String>,
     pub seller: Option<String>,
@@ -96,11 +96,11 @@ impl RequestedTerms {
 fn checked_destination(
     state: &AppState,
     validator: &mut Validator,
-    destination: &shape::Destination,
+    destination: &api::Destination,
     pointer: &str,
     price: Money,
 ) -> Option<Destination> {
-    let shape::Destination { country: code, postage, tax_percent } = destination;
+    let api::Destination { country: code, postage, tax_percent } = destination;
     let country: Option<Country> = code.parse().ok();
     let country = country.filter(|found| *found == Country::OTHER || country::name(code).is_some());
     let country = validator.require(country, &format!("{pointer}/country"), text("field-destination"));
@@ -180,8 +180,8 @@ pub fn access_shape(terms: &SaleTerms) -> Option<DropAccess> {
 }
 
 /// The countries that a drop ships to, with postage in the currency of `price`.
-pub fn destination_shapes(terms: &SaleTerms, price: Money) -> Vec<shape::Destination> {
-    let destination = |to: &Destination| shape::Destination {
+pub fn destination_shapes(terms: &SaleTerms, price: Money) -> Vec<api::Destination> {
+    let destination = |to: &Destination| api::Destination {
         country: to.country.to_string(),
         postage: format::money(Money { amount: to.postage, ..price }),
         tax_percent: to.tax_rate.map(input::format_percent),

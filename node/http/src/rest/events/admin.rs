@@ -3,7 +3,7 @@
 use axum::extract::State;
 use livedrop_domain::FatalError;
 use livedrop_proto::rest;
-use livedrop_proto::rest::events as shape;
+use livedrop_proto::rest::events as api;
 
 use super::super::AppState;
 use super::super::body::Params;
@@ -34,19 +34,19 @@ struct EventPage {
 /// List all public events, oldest first.
 ///
 /// As far as this node has applied them.
-#[utoipa::path(get, path = "/v1/admin/events", operation_id = "list_events", tag = "operations", security(("bearer" = [])), params(shape::ListEvents), responses(
-    (status = 200, description = "A page.", body = shape::Events),
+#[utoipa::path(get, path = "/v1/admin/events", operation_id = "list_events", tag = "operations", security(("bearer" = [])), params(api::ListEvents), responses(
+    (status = 200, description = "A page.", body = api::Events),
     (status = 400, description = "`bad_request`: the event id is invalid.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn list(
     State(state): State<AppState>,
     _: Operator,
-    Params(query): Params<shape::ListEvents>,
+    Params(query): Params<api::ListEvents>,
 ) -> Result<ApiResponse, Problem> {
     let limit = query.limit.unwrap_or(LIMIT);
-    if !(1..=shape::PAGE_MAX).contains(&limit) {
-        return Err(Problem::field("limit", format!("must be 1 to {}", shape::PAGE_MAX)));
+    if !(1..=api::PAGE_MAX).contains(&limit) {
+        return Err(Problem::field("limit", format!("must be 1 to {}", api::PAGE_MAX)));
     }
     let after = match query.after.as_deref() {
         None => (0, 0),
@@ -57,7 +57,7 @@ pub async fn list(
     let index = state.backend.applied();
     let read = tokio::task::spawn_blocking(move || read_page(&state, after, limit as usize)).await;
     let page = read.unwrap_or_else(|error| Err(FatalError::new("reading the event log", error)))?;
-    Ok(ApiResponse::ok(&shape::Events {
+    Ok(ApiResponse::ok(&api::Events {
         items: page.items,
         has_more: page.has_more,
         next_after: event_schema::id(page.through),

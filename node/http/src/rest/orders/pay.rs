@@ -6,7 +6,7 @@ use livedrop_domain::accounts::Role;
 use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
 use livedrop_domain::{AccountId, Money, OrderId, Rejection, Reply, drops, orders};
 use livedrop_proto::rest;
-use livedrop_proto::rest::orders as shape;
+use livedrop_proto::rest::orders as api;
 use livedrop_texts::text;
 
 use super::super::AppState;
@@ -58,9 +58,9 @@ pub fn invalid_method() -> Problem {
 ///
 /// The payment continues in the background; `GET /v1/orders/{id}?wait=10s` returns its result.
 #[utoipa::path(post, path = "/v1/orders/{id}/pay", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255), shape::HowToPay),
-    request_body = shape::PayOrder, responses(
-    (status = 202, description = "The payment was started. The response is the changed order.", body = shape::Order),
+    params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255), api::HowToPay),
+    request_body = api::PayOrder, responses(
+    (status = 202, description = "The payment was started. The response is the changed order.", body = api::Order),
     (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`, `hold_ended`, `address_required`", body = rest::Problem, content_type = "application/problem+json"),
@@ -81,7 +81,7 @@ pub async fn pay(
     let path = format!("/v1/orders/{id}/pay{}", if hold_on_decline_requested { "?hold_on_decline=true" } else { "" });
     let idempotency = required_key(&headers, buyer_id, "POST", &path, &context.body)?;
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
-    let body: shape::PayOrder = body::parse(&headers, &context.body)?;
+    let body: api::PayOrder = body::parse(&headers, &context.body)?;
     // Older nodes do not know the option, so it is ignored until all are upgraded: a decline then ends the order.
     let hold_on_decline = (hold_on_decline_requested && state.is_upgraded()).then_some(true);
     let terms = PaymentTerms { hold_on_decline, ..payment_terms(&state, body.payment_method)? };
@@ -91,7 +91,7 @@ pub async fn pay(
 
 /// The options of a payment. The first release ignored all parameters here, so a wrong one is refused only if it begins
 /// as its option does.
-fn how_to_pay(uri: &Uri) -> Result<shape::HowToPay, Problem> {
+fn how_to_pay(uri: &Uri) -> Result<api::HowToPay, Problem> {
     let is_option = |pair: &&str| pair.get(..4).is_some_and(|begin| begin.eq_ignore_ascii_case("hold"));
     let options: Vec<&str> = uri.query().unwrap_or_default().split('&').filter(is_option).collect();
     body::parse_pairs(&options)
@@ -103,7 +103,7 @@ fn how_to_pay(uri: &Uri) -> Result<shape::HowToPay, Problem> {
 /// becomes `confirmed` if it was charged already.
 #[utoipa::path(post, path = "/v1/orders/{id}/cancel", operation_id = "cancel_order", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 200, description = "The changed order.", body = shape::Order),
+    (status = 200, description = "The changed order.", body = api::Order),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -129,8 +129,8 @@ pub async fn cancel(
 /// with everything that is left, postage included.
 #[utoipa::path(post, path = "/v1/orders/{id}/refund", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255)),
-    request_body = shape::RefundRequest, responses(
-    (status = 202, description = "The refund was started. The response is the changed order.", body = shape::Order),
+    request_body = api::RefundRequest, responses(
+    (status = 202, description = "The refund was started. The response is the changed order.", body = api::Order),
     (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 403, description = "`forbidden`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
@@ -148,7 +148,7 @@ pub async fn refund(
     let requested_by = caller.account_id();
     let idempotency = required_key(&headers, requested_by, "POST", &format!("/v1/orders/{id}/refund"), &context.body)?;
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
-    let body: shape::RefundRequest = body::parse(&headers, &context.body)?;
+    let body: api::RefundRequest = body::parse(&headers, &context.body)?;
     let is_operator = match caller.0.role {
         Role::Operator => true,
         Role::Creator => false,
@@ -156,7 +156,7 @@ pub async fn refund(
             return Err(Problem::new(&error_codes::FORBIDDEN, text("detail-refund-forbidden")));
         }
     };
-    let shape::RefundRequest { amount, restock, units } = body;
+    let api::RefundRequest { amount, restock, units } = body;
     if units.is_some() {
         state.require_version(3)?;
         if amount.is_some() {

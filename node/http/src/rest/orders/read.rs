@@ -11,7 +11,7 @@ use livedrop_domain::{FatalError, OrderId, Reply, View, drops, idempotency_recor
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::orders as shape;
+use livedrop_proto::rest::orders as api;
 use livedrop_texts::text;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
@@ -46,8 +46,8 @@ type OrderWithPayment = (Order, Option<Payment>);
 /// With `wait`, the response is delayed until the order changes or the time is over. With the ETag of the last response
 /// in `If-None-Match`, no change between two requests is missed.
 #[utoipa::path(get, path = "/v1/orders/{id}", operation_id = "read_order", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`"), ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the last response."), shape::ReadOrder), responses(
-    (status = 200, description = "The order.", body = shape::Order),
+    params(("id" = String, Path, description = "`ord_…`"), ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the last response."), api::ReadOrder), responses(
+    (status = 200, description = "The order.", body = api::Order),
     (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -56,7 +56,7 @@ pub async fn read(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
-    Params(query): Params<shape::ReadOrder>,
+    Params(query): Params<api::ReadOrder>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
@@ -148,8 +148,8 @@ fn etag((order, payment): &OrderWithPayment) -> HeaderValue {
 /// Find the result of an idempotency key.
 ///
 /// Returns the order as it is now, or the problem that the request was rejected with.
-#[utoipa::path(get, path = "/v1/orders", tag = "orders", security(("bearer" = [])), params(shape::FindOrder), responses(
-    (status = 200, description = "The order.", body = shape::Order),
+#[utoipa::path(get, path = "/v1/orders", tag = "orders", security(("bearer" = [])), params(api::FindOrder), responses(
+    (status = 200, description = "The order.", body = api::Order),
     (status = 404, description = "`not_found`: no request with this key was processed.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "The request with this key was rejected with this problem.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -157,7 +157,7 @@ fn etag((order, payment): &OrderWithPayment) -> HeaderValue {
 pub async fn find(
     State(state): State<AppState>,
     caller: Caller,
-    Params(query): Params<shape::FindOrder>,
+    Params(query): Params<api::FindOrder>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let (account, key) = (caller.account_id(), KeyDigest::parse(query.idempotency_key.as_bytes())?);
@@ -210,7 +210,7 @@ fn load_with_payment(view: &dyn View, id: OrderId) -> Result<Option<OrderWithPay
 
 /// List the caller's orders, newest first.
 #[utoipa::path(get, path = "/v1/me/orders", tag = "orders", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::Order>),
+    (status = 200, description = "A page.", body = rest::List<api::Order>),
     Problems,
 ))]
 pub async fn mine(

@@ -6,7 +6,7 @@ use livedrop_domain::webhooks::{self, Command, Delivery, Position};
 use livedrop_domain::{Reply, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::webhooks as shape;
+use livedrop_proto::rest::webhooks as api;
 
 use super::super::AppState;
 use super::super::consistency;
@@ -27,7 +27,7 @@ use livedrop_workers::webhooks::{message_id, parse_message_id};
 /// They are kept for seven days.
 #[utoipa::path(get, path = "/v1/webhook_endpoints/{id}/deliveries", operation_id = "list_deliveries", tag = "webhooks", security(("bearer" = [])),
     params(("id" = String, Path, description = "`whk_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<shape::Delivery>),
+    (status = 200, description = "A page.", body = rest::List<api::Delivery>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -52,7 +52,7 @@ pub async fn list(
 /// Send a delivery again.
 #[utoipa::path(post, path = "/v1/webhook_endpoints/{id}/deliveries/{delivery}/resend", tag = "webhooks", security(("bearer" = [])),
     params(("id" = String, Path, description = "`whk_…`"), ("delivery" = String, Path, description = "`evt_…`"), OptionalIdempotencyKey), responses(
-    (status = 202, description = "The delivery was scheduled. The response is its new state.", body = shape::Delivery),
+    (status = 202, description = "The delivery was scheduled. The response is its new state.", body = api::Delivery),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: the endpoint is disabled.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -85,20 +85,20 @@ pub async fn resend(
         .at(CommitInfo { index: read.index.max(decided.index), ..decided }))
 }
 
-fn delivery_shape(position: Position, delivery: &Delivery) -> shape::Delivery {
-    let attempt = |attempt: &webhooks::Attempt| shape::DeliveryTry {
+fn delivery_shape(position: Position, delivery: &Delivery) -> api::Delivery {
+    let attempt = |attempt: &webhooks::Attempt| api::DeliveryTry {
         at: format::time(attempt.at),
         status: attempt.status,
         error: attempt.error.clone(),
         duration_ms: attempt.duration_ms,
     };
-    shape::Delivery {
+    api::Delivery {
         id: message_id(position),
         kind: delivery.kind.clone(),
         state: match delivery.state {
-            webhooks::State::Pending => shape::DeliveryState::Pending,
-            webhooks::State::Delivered => shape::DeliveryState::Delivered,
-            webhooks::State::Failed => shape::DeliveryState::Failed,
+            webhooks::State::Pending => api::DeliveryState::Pending,
+            webhooks::State::Delivered => api::DeliveryState::Delivered,
+            webhooks::State::Failed => api::DeliveryState::Failed,
         },
         created_at: format::time(delivery.created_at),
         next_try_at: delivery.due_at.map(format::time),
