@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use clap::{Arg, Command};
 use livedrop_config::NodeConfig;
 use livedrop_domain::Timestamp;
+use livedrop_schema::event_schema::{self, Audience};
 use livedrop_testing::reference::{Page, config_sections, doc_comment};
-use livedrop_workers::event_schema::{self, Audience};
 use serde_json::json;
 
 use super::released::{events, metrics};
@@ -65,7 +65,7 @@ fn page_of_events_is_up_to_date() {
                    `units`. An endpoint whose events are no longer stored gets `deliveries.missed`, with the range of log \
                    entries.";
     page.section(2, "In a webhook", webhook);
-    let (kind, time) = (event_schema::kind(example), livedrop_consensus::format::time(at));
+    let (kind, time) = (event_schema::kind(example), livedrop_schema::format::time(at));
     let body = json!({ "type": kind, "timestamp": time, "data": event_schema::fields(example) });
     page.code("json", &format!("{body:#}"));
     page.check(PACKAGE);

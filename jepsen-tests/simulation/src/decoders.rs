@@ -19,7 +19,7 @@ use livedrop_http::auth::webauthn::{self, Assertion, RelyingParty};
 use livedrop_http::auth::{self, ApiKeyToken, Auth, Purpose, RefreshToken};
 use livedrop_proto::input::file::{ImportFile, PARCEL_COLUMNS, PEOPLE_COLUMNS};
 use livedrop_proto::{input, proof, rest};
-use livedrop_workers::event_schema::parse_id;
+use livedrop_schema::event_schema::parse_id;
 use livedrop_workers::payments::signature::{Secrets, verify};
 use serde_json::{Value, json};
 

@@ -13,8 +13,8 @@ use futures_util::future::{BoxFuture, join_all};
 use livedrop_store::Reader;
 use tokio_util::sync::CancellationToken;
 
-use crate::format::hex;
 use crate::raft::{Consensus, OnFatal};
+use livedrop_schema::format::hex;
 
 /// Interval between comparisons.
 const COMPARE_INTERVAL: Duration = Duration::from_secs(10);

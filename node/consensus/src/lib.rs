@@ -4,7 +4,6 @@
 //! the other nodes), [`backend`] (the node as the layers above see it). Only `raft` depends on openraft, and only
 //! `clock` reads the time.
 
-pub mod address_keys;
 pub mod backend;
 pub mod backoff;
 pub mod clock;
@@ -13,13 +12,10 @@ pub mod consistent_reader;
 pub mod disk;
 pub mod divergence;
 pub mod exposition;
-pub mod format;
 pub mod health;
 pub mod join;
 pub mod listen;
 pub mod members;
-pub mod pictures;
-pub mod private_file;
 pub mod propose;
 pub mod raft;
 pub mod readiness;

@@ -6,9 +6,6 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use crate::address_keys::AddressKeys;
-use crate::format;
-use crate::pictures::PictureFiles;
 use crate::raft::{
     Consensus, ConsensusSettings, ForwardOutcome, ForwardedBatch, Forwarder, Identity, Incarnation, PeerServices,
     ProposeForwarded, Refusal, Registration, StartError, StartParams, WriteError, serve,
@@ -16,7 +13,10 @@ use crate::raft::{
 use bytes::Bytes;
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::{Outcome, Request, Timestamp, codec, members};
+use livedrop_files::address_keys::AddressKeys;
+use livedrop_files::pictures::PictureFiles;
 use livedrop_proto::backup::backup_client::BackupClient;
+use livedrop_schema::format;
 use livedrop_store::types::Member;
 use livedrop_store::{Options, Reader, StoreError};
 use tempfile::TempDir;

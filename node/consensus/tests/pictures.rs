@@ -3,7 +3,7 @@ use livedrop_domain::pictures::{Add, Command, Confirm, PictureFile};
 use livedrop_domain::{AccountId, PictureId, Request, codec};
 use livedrop_proto::backup::PicturesRequest;
 
-use crate::pictures::{CONTENT_MAX, Size, join_sizes};
+use livedrop_files::pictures::{CONTENT_MAX, Size, join_sizes};
 
 use super::cluster::Cluster;
 use super::proxy::LinkState;

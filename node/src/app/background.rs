@@ -10,12 +10,12 @@ use tokio::runtime::Runtime;
 use tokio_util::sync::CancellationToken;
 
 use super::settings;
-use livedrop_consensus::address_keys::{ADDRESS_KEYS_FILE, AddressKeys};
 use livedrop_consensus::backend::NodeBackend;
-use livedrop_consensus::pictures::{PICTURES_FOLDER, PictureFiles};
 use livedrop_consensus::propose::Proposer;
 use livedrop_consensus::raft::{Consensus, abort_process};
 use livedrop_consensus::{clock, disk, divergence, retention, upgrade};
+use livedrop_files::address_keys::{ADDRESS_KEYS_FILE, AddressKeys};
+use livedrop_files::pictures::{PICTURES_FOLDER, PictureFiles};
 use livedrop_http::auth::Auth;
 use livedrop_http::{key_rotation, session_cache_sync};
 use livedrop_workers::pictures::{Converter, Pictures};

@@ -8,10 +8,10 @@ use std::sync::mpsc;
 use anyhow::{Context, bail};
 use bytes::Bytes;
 use livedrop_config::NodeConfig;
-use livedrop_consensus::address_keys::{ADDRESS_KEYS_FILE, write_keys};
-use livedrop_consensus::format::{hex, unhex};
-use livedrop_consensus::pictures::{PICTURES_FOLDER, copy_pictures};
+use livedrop_files::address_keys::{ADDRESS_KEYS_FILE, write_keys};
+use livedrop_files::pictures::{PICTURES_FOLDER, copy_pictures};
 use livedrop_proto::backup_file::{self, BackupFileError, KeyFile, Manifest, Needs, Part};
+use livedrop_schema::format::{hex, unhex};
 use livedrop_store::{INDEX_JUMP, RestoreRequest, RestoreSummary, StoreError};
 
 use crate::app;
@@ -214,7 +214,7 @@ fn print_next_steps(manifest: &Manifest, to: &mut impl Write) -> std::io::Result
 
 #[cfg(test)]
 mod tests {
-    use livedrop_consensus::address_keys::{AddressKeys, count_keys};
+    use livedrop_files::address_keys::{AddressKeys, count_keys};
 
     use super::*;
 

@@ -5,16 +5,13 @@
 pub mod address_retention;
 pub mod cdn;
 pub mod draws;
-pub mod event_schema;
 mod http_client;
 mod http_response;
 pub mod mail;
-pub mod order_json;
 pub mod payments;
 pub mod pictures;
 pub mod push;
 pub mod search;
-pub mod text;
 pub mod webhooks;
 mod wording;
 

@@ -1,12 +1,11 @@
 //! What mails and alerts have in common: the language of their reader, times and amounts.
 
-use jiff::tz::TimeZone;
 use livedrop_domain::Timestamp;
 use livedrop_domain::accounts::Account;
 use livedrop_domain::drops::Drop;
-use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::money::minor_digits;
+use livedrop_schema::format::time_zone;
 use livedrop_texts::{Language, TimeStyle};
 
 /// The language that the owner of an account reads; English if it is unknown.
@@ -18,13 +17,6 @@ pub fn language_of(account: &Account) -> Language {
 pub fn moment(at: Timestamp, drop: &Drop, style: TimeStyle) -> String {
     let (zone, place) = time_zone(drop);
     format!("{} ({place})", livedrop_texts::time(&instant(at).to_zoned(zone), style))
-}
-
-/// The time zone in which a drop was planned, with its name; UTC if none is known.
-pub fn time_zone(drop: &Drop) -> (TimeZone, String) {
-    let zone = drop.time_zone.as_deref().and_then(find_time_zone).unwrap_or(TimeZone::UTC);
-    let place = zone.iana_name().unwrap_or("UTC").to_owned();
-    (zone, place)
 }
 
 pub fn instant(at: Timestamp) -> jiff::Timestamp {

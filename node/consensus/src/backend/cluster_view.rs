@@ -7,11 +7,11 @@ use livedrop_proto::rest::health::{ClusterHealth, NodeHealth};
 
 use super::NodeBackend;
 use crate::backend::Backend;
-use crate::format::time as rfc3339;
 use crate::health::MemberHealth;
 use crate::raft::{self, MemberStatus, Role};
 use crate::readiness::Check;
 use crate::{clock, resources};
+use livedrop_schema::format::time as rfc3339;
 
 impl NodeBackend {
     /// Committed entries that this node has not applied yet.

@@ -19,8 +19,9 @@ use tonic::{Request, Response, Status};
 use super::operator_auth::{self, OperatorRole};
 use super::peer_services::PeerServices;
 use super::picture_service;
-use crate::address_keys::{ADDRESS_KEYS_FILE, KeyError};
-use crate::{clock, format};
+use crate::clock;
+use livedrop_files::address_keys::{ADDRESS_KEYS_FILE, KeyError};
+use livedrop_schema::format;
 
 /// Parts buffered for the connection.
 const PARTS_BUFFERED: usize = 2;

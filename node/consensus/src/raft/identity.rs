@@ -12,7 +12,7 @@ use tonic::metadata::{Ascii, MetadataMap, MetadataValue};
 use tonic::service::Interceptor;
 use tonic::{Code, Request, Status};
 
-use crate::format::{hex, unhex};
+use livedrop_schema::format::{hex, unhex};
 
 const CLUSTER: &str = "livedrop-cluster";
 const NODE: &str = "livedrop-node";

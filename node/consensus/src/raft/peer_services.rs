@@ -28,11 +28,11 @@ use super::peers::{Connector, Link, Peers};
 use super::read_index::ReadIndex;
 use super::trace_service::TraceLookup;
 use super::{accept, peer_client};
-use crate::address_keys::AddressKeys;
 use crate::disk::DiskHealth;
 use crate::health::Health;
-use crate::pictures::PictureFiles;
 use crate::tls::PeerTls;
+use livedrop_files::address_keys::AddressKeys;
+use livedrop_files::pictures::PictureFiles;
 
 /// Shared by the gRPC services and by the startup code, which provides their backends one after the other.
 #[derive(Clone)]

@@ -5,8 +5,8 @@ use livedrop_proto::rest::admin::{self, MomentKind};
 
 use super::consensus::Consensus;
 use super::peer_client::{PeerCallError, call_peer};
-use crate::format::time_micros as rfc3339_micros;
 use crate::telemetry::{RecordKind, Telemetry, TraceRecord};
+use livedrop_schema::format::time_micros as rfc3339_micros;
 
 /// Returns the recorded spans and log messages of a request.
 pub trait TraceLookup: Send + Sync + 'static {

@@ -24,7 +24,7 @@ use super::validation::Validator;
 use super::{AppState, consistency, error_codes, ids};
 use crate::auth::{PASSWORD_LENGTH, PasswordError, WaitLimit};
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Create an account.
 #[utoipa::path(post, path = "/v1/accounts", tag = "accounts", params(OptionalIdempotencyKey, WaitLimit), request_body = api::CreateAccount, responses(

@@ -22,7 +22,7 @@ use super::validation::Validator;
 use super::{AppState, consistency, ids};
 use crate::auth::ApiKeyToken;
 use crate::limits::Policy;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// The longest life of a key with an end, in days.
 const DAYS_MAX: u32 = 3_650;

@@ -13,7 +13,7 @@ use super::consistency;
 use super::openapi::Problems;
 use super::problem::Problem;
 use super::response::{ApiResponse, JSON};
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Read a creator.
 #[utoipa::path(get, path = "/v1/creators/{id}", operation_id = "read_creator", tag = "creators", params(("id" = String, Path, description = "`usr_…`")), responses(

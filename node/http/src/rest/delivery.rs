@@ -28,8 +28,8 @@ use super::response::ApiResponse;
 use super::validation::Validator;
 use super::{AppState, error_codes, into_reply};
 use crate::auth::Identity;
-use livedrop_consensus::format;
-use livedrop_workers::order_json::receipt_shape;
+use livedrop_schema::format;
+use livedrop_schema::order_json::receipt_shape;
 
 /// Set the address of an order.
 ///

@@ -30,7 +30,7 @@ use super::openapi::Problems;
 use super::problem::{Problem, from_to};
 use super::response::ApiResponse;
 use livedrop_consensus::backend::{Versioned, read_state};
-use livedrop_consensus::format;
+use livedrop_schema::format;
 pub use places::Places;
 
 /// Entrants per read of the state. Applying waits meanwhile.

@@ -36,7 +36,7 @@ use super::response::ApiResponse;
 use cache::CachedDrop;
 pub use cache::DropCache;
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// A drop with its stock, its product and its draw.
 struct DropDetails {

@@ -31,7 +31,7 @@ use super::server::{Connection, Streaming};
 use super::web::INTERNAL_CLIENT;
 use crate::event_streams::{self as streams, Origin, Position, SubscribeError, SubscribeRequest, Topic};
 
-use livedrop_workers::event_schema;
+use livedrop_schema::event_schema;
 
 /// Tells proxies not to buffer the response.
 const ACCEL_BUFFERING: HeaderName = HeaderName::from_static("x-accel-buffering");

@@ -19,7 +19,7 @@ use super::openapi::Problems;
 use super::pagination::Paged;
 use super::problem::Problem;
 use super::response::ApiResponse;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// List the followers of a creator, in no particular order.
 #[utoipa::path(get, path = "/v1/creators/{id}/followers", operation_id = "list_followers", tag = "creators",

@@ -23,8 +23,8 @@ use super::problem::{Problem, list_of};
 use super::response::ApiResponse;
 use super::validation::Validator;
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
-use livedrop_workers::event_schema;
+use livedrop_schema::event_schema;
+use livedrop_schema::format;
 
 /// List the caller's notifications, newest first.
 ///

@@ -36,7 +36,7 @@ use super::webhooks::address_detail;
 use super::{AppState, error_codes, ids};
 use crate::auth::{PASSWORD_LENGTH, RefreshToken};
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 use livedrop_workers::mail::links::{self, Purpose};
 use livedrop_workers::push;
 use livedrop_workers::webhooks::address::Address;

@@ -26,7 +26,7 @@ use super::messaging::optional_kinds;
 use super::problem::Problem;
 use super::response::ApiResponse;
 use super::{AppState, ROUTES, error_codes, inbox, rights};
-use livedrop_workers::event_schema;
+use livedrop_schema::event_schema;
 
 #[derive(OpenApi)]
 #[openapi(

@@ -28,8 +28,8 @@ use super::problem::{Problem, from_to};
 use super::response::{ApiResponse, CommitInfo, JSON};
 use super::{AppState, body, consistency, ids, rights};
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_workers::order_json::write_order;
-use livedrop_workers::text::Text;
+use livedrop_schema::order_json::write_order;
+use livedrop_schema::text::Text;
 
 /// Place an order.
 ///

@@ -26,7 +26,7 @@ use super::response::ApiResponse;
 use super::validation::Validator;
 use super::{AppState, consistency, error_codes, ids};
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 use livedrop_workers::mail::links::{self, Purpose};
 
 /// The most sessions of a list.

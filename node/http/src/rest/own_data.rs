@@ -30,8 +30,8 @@ use super::{
     webhooks,
 };
 use crate::auth::Identity;
-use livedrop_consensus::format;
-use livedrop_workers::order_json::embedded_order;
+use livedrop_schema::format;
+use livedrop_schema::order_json::embedded_order;
 
 /// Reads a part of the document, or a page of it.
 type Read = fn(InternalCall) -> BoxFuture<'static, Result<ApiResponse, Problem>>;

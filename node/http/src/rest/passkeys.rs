@@ -33,7 +33,7 @@ use super::{AppState, consistency, error_codes};
 use crate::auth::webauthn::{self, Credential, WebAuthnError};
 use crate::auth::{KeyRing, Purpose, RelyingParty};
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Begin to sign in by a passkey.
 ///

@@ -19,7 +19,7 @@ use super::response::ApiResponse;
 use super::validation::Validator;
 use super::{AppState, error_codes};
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 use livedrop_workers::payments::audit::{self, ListedCharge};
 use livedrop_workers::payments::worker::waits_since;
 

@@ -28,8 +28,8 @@ use super::response::ApiResponse;
 use super::validation::Validator;
 use super::{AppState, consistency, error_codes, ids};
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
-use livedrop_consensus::pictures::Size;
+use livedrop_files::pictures::Size;
+use livedrop_schema::format;
 use livedrop_workers::pictures::Converted;
 
 /// How long the address of an upload is valid.

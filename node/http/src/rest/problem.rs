@@ -14,9 +14,9 @@ use livedrop_texts::{Language, Text, TimeStyle, Value, t, text};
 
 use super::error_codes::{self, ErrorCode};
 use crate::auth::{Overloaded, QueueTooLong};
-use livedrop_consensus::address_keys::KeyError;
-use livedrop_consensus::format;
 use livedrop_consensus::propose::ProposeError;
+use livedrop_files::address_keys::KeyError;
+use livedrop_schema::format;
 use livedrop_workers::pictures::PictureError;
 
 /// An error response. Its language is that of the request, which is looked at only when there is a problem.

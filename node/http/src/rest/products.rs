@@ -27,7 +27,7 @@ use super::problem::{Problem, input_detail, list_of};
 use super::response::{ApiResponse, JSON};
 use super::validation::Validator;
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Create a product.
 #[utoipa::path(post, path = "/v1/products", operation_id = "create_product", tag = "products", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::NewProduct, responses(

@@ -18,7 +18,7 @@ use super::identity::bearer;
 use super::problem::Problem;
 use crate::auth::{Identity, KnownCaller};
 use crate::limits::{ClusterLimiter, Policy, Subject, Verdict};
-use livedrop_workers::text::Text;
+use livedrop_schema::text::Text;
 
 const RATE_LIMIT: HeaderName = HeaderName::from_static("ratelimit");
 const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");

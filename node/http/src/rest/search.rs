@@ -22,7 +22,7 @@ use super::problem::Problem;
 use super::response::ApiResponse;
 use join::join;
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 use livedrop_workers::search::{Facets, PRICE_RANGES, Search, SearchError, SearchRequest};
 use params::{ParsedSearch, SearchCursor};
 

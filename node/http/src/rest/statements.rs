@@ -36,7 +36,7 @@ use super::response::{ApiResponse, JSON};
 use super::sessions::jwk;
 use crate::auth::{Overloaded, PublicKey};
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 use livedrop_workers::mail::links;
 
 /// The `typ` of a statement, which tells it from other kinds of tokens.

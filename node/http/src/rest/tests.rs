@@ -74,10 +74,10 @@ use super::{AppState, Backend, BodyCache, ClusterLimiter, HttpService, Parts, Pa
 use crate::auth::{Auth, Options, RelyingParty};
 use crate::event_streams::{self, Hub};
 use crate::limits::{Options as CallerOptions, Rate};
-use livedrop_consensus::address_keys::AddressKeys;
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::pictures::PictureFiles;
 use livedrop_consensus::raft::OwnerClient;
+use livedrop_files::address_keys::AddressKeys;
+use livedrop_files::pictures::PictureFiles;
 use livedrop_pages::Branding;
 use livedrop_testing::FakeBackend;
 use livedrop_texts::Language;

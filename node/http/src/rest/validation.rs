@@ -6,7 +6,7 @@ use livedrop_texts::{Text, text};
 
 use super::PaymentConfig;
 use super::problem::{InvalidField, Problem, from_to, input_detail};
-use livedrop_consensus::format;
+use livedrop_schema::format;
 use livedrop_workers::payments::stripe::amounts::AmountError;
 
 /// The most invalid fields or entries that an answer names: as many as the entries of the longest import. A small body

@@ -19,7 +19,7 @@ use super::ids;
 use super::openapi::Problems;
 use super::problem::{Problem, from_to};
 use super::response::ApiResponse;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Join the waitlist of a sold-out drop.
 ///

@@ -25,8 +25,8 @@ use super::problem::{Problem, list_of};
 use super::response::ApiResponse;
 use super::rights;
 use super::validation::Validator;
-use livedrop_consensus::format;
-use livedrop_workers::event_schema::KINDS;
+use livedrop_schema::event_schema::KINDS;
+use livedrop_schema::format;
 use livedrop_workers::webhooks::address::{Address, AddressError, with_ascii_host};
 use livedrop_workers::webhooks::sign::format_secret;
 

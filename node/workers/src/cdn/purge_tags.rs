@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 
 use livedrop_domain::{Event, accounts, drops, products};
 
-use crate::event_schema::draw_event_parts;
+use livedrop_schema::event_schema::draw_event_parts;
 
 /// Tags in one request: Cloudflare accepts no more, and a longer header would exceed Varnish's limit (8 KiB).
 pub(super) const TAGS_PER_REQUEST: usize = 100;

@@ -5,12 +5,12 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use http::header::LOCATION;
 use livedrop_config::{Draws, Flags, NodeConfig};
-use livedrop_consensus::format::hex;
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::drops::Schedule;
 use livedrop_domain::{AccountId, Timestamp, messaging};
 use livedrop_jepsen::wait;
 use livedrop_proto::beacon::{self, DEMO_SECRET, QUICKNET_KEY, QUICKNET_URL, quicknet_time};
+use livedrop_schema::format::hex;
 use livedrop_testing::FakeBackend;
 use serde_json::json;
 

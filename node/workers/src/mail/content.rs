@@ -15,10 +15,10 @@ use livedrop_texts::{Language, Text, TimeStyle, decimal, t, text};
 
 use super::ShopIdentity;
 use super::links::{self, Purpose};
-use crate::order_json::receipt_shape;
 use crate::push::{Relevance, relevance};
 use crate::wording::{self, instant, language_of, money};
-use livedrop_consensus::format;
+use livedrop_schema::format;
+use livedrop_schema::order_json::receipt_shape;
 
 /// The longest name in a subject or greeting, in characters.
 const NAME_MAX: usize = 60;

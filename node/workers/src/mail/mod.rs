@@ -38,7 +38,8 @@ pub use self::worker::MailWorker;
 use self::content::MailContent;
 use self::outbox::Outbox;
 use self::relay::{Delivery, ReadyConnection, Relay, RelayError};
-use livedrop_consensus::{clock, format};
+use livedrop_consensus::clock;
+use livedrop_schema::format;
 
 /// The time limit for a test mail.
 const TEST_TIMEOUT: Duration = Duration::from_secs(20);

@@ -25,10 +25,10 @@ use super::content::{self, Recipient};
 use super::pace::{Pace, Priority};
 use super::relay::{Delivery, RelayError};
 use super::{Connection, Mailer, OutgoingMail, Sender, metrics};
-use livedrop_consensus::address_keys::AddressKeys;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
+use livedrop_files::address_keys::AddressKeys;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// The results of a moment, and the tries that begin then, share a log entry.

@@ -9,7 +9,7 @@ use std::process::{ExitCode, Stdio};
 use std::time::Duration;
 
 use bytes::Bytes;
-use livedrop_consensus::pictures::{CONTENT_MAX, JPEGS_MAX, join_sizes};
+use livedrop_files::pictures::{CONTENT_MAX, JPEGS_MAX, join_sizes};
 use livedrop_pictures::{Converted, Unusable};
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
 use livedrop_texts::text;

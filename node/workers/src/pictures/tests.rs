@@ -5,13 +5,13 @@ use std::sync::atomic::AtomicUsize;
 
 use axum::response::IntoResponse;
 use http::StatusCode;
-use livedrop_consensus::address_keys::KeyPeers;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
-use livedrop_consensus::pictures::{PicturePeers, Size};
 use livedrop_domain::pictures::{
     self, Add, Command, Confirm, PENDING_MS, Picture, PictureState, REMOVING_MS, UNUSED_MS,
 };
+use livedrop_files::address_keys::KeyPeers;
+use livedrop_files::pictures::{PicturePeers, Size};
 use livedrop_jepsen::photos::photo;
 use livedrop_testing::{CREATOR, FakeBackend};
 use tempfile::TempDir;

@@ -2,11 +2,11 @@
 
 use http::header::{CONTENT_ENCODING, CONTENT_TYPE};
 use http::{HeaderMap, HeaderName, HeaderValue};
-use livedrop_consensus::format;
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{Broadcast, Kind};
 use livedrop_domain::{FatalError, Timestamp, View, products};
 use livedrop_proto::input::single_line;
+use livedrop_schema::format;
 use livedrop_texts::{Language, TimeStyle, t, text};
 use serde_json::{Value, json};
 

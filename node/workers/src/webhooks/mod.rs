@@ -16,7 +16,7 @@ pub mod sign;
 
 use livedrop_domain::webhooks::Position;
 
-use crate::event_schema;
+use livedrop_schema::event_schema;
 
 pub use self::dispatcher::Dispatcher;
 

@@ -9,11 +9,11 @@ use livedrop_domain::{AccountId, DropId, Event, FatalError, Timestamp, View, dro
 use livedrop_proto::input::single_line;
 use serde_json::{Value, json};
 
-use crate::event_schema::{
+use livedrop_schema::event_schema::{
     Audience, add_refund, audience, draw_event_parts, drop_event_parts, fields, kind, order_event_parts,
 };
-use crate::order_json::embedded_order;
-use livedrop_consensus::format::time as rfc3339;
+use livedrop_schema::format::time as rfc3339;
+use livedrop_schema::order_json::embedded_order;
 
 /// Caches the creators of drops.
 #[derive(Default)]
@@ -150,7 +150,7 @@ mod tests {
     use livedrop_testing::{CREATOR, FakeBackend};
 
     use super::*;
-    use crate::event_schema::KINDS;
+    use livedrop_schema::event_schema::KINDS;
 
     const DROP: DropId = DropId::from_u128(7);
 

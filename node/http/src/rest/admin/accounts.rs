@@ -24,7 +24,7 @@ use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Create an account with any role.
 #[utoipa::path(post, path = "/v1/admin/accounts", operation_id = "create_any_account", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::AdminCreateAccount, responses(

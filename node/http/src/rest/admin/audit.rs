@@ -16,7 +16,7 @@ use crate::rest::openapi::Problems;
 use crate::rest::pagination::{AuditCursor, PageRequest};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Records scanned per page when a filter is set.
 const SCAN_MAX: usize = 1_000;

@@ -16,7 +16,7 @@ use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::{ApiResponse, CommitInfo};
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// List the valid signing keys.
 #[utoipa::path(get, path = "/v1/admin/keys", operation_id = "list_signing_keys", tag = "operations", security(("bearer" = [])), responses(

@@ -18,7 +18,7 @@ use crate::rest::openapi::Problems;
 use crate::rest::pagination::PageRequest;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Mails that are looked at for a page of one state.
 const SCAN_MAX: usize = 1_000;

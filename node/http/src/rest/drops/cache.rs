@@ -14,7 +14,7 @@ use super::super::body_cache::BodyCache;
 use super::super::caching::{Tags, cacheable};
 use super::super::response::{ApiResponse, JSON};
 use super::DropDetails;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Few drops are read by many clients at a time; the others are read from the state.
 const CACHED_DROPS: usize = 256;

@@ -25,7 +25,7 @@ use super::super::statements::{StatementKey, moment};
 use super::super::{AppState, error_codes};
 use super::{item_shape, parse_id};
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format::{self, Rfc3339};
+use livedrop_schema::format::{self, Rfc3339};
 
 /// Rows of orders per read of the state. Each has those of a log entry, which can be hundreds.
 const ROWS_PER_READ: usize = 8;

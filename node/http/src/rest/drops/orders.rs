@@ -24,8 +24,8 @@ use super::super::response::ApiResponse;
 use super::parse_id;
 use super::status::ensure_owner;
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format::{self, Rfc3339};
-use livedrop_workers::order_json::embedded_order;
+use livedrop_schema::format::{self, Rfc3339};
+use livedrop_schema::order_json::embedded_order;
 
 /// List the orders of a drop, newest first.
 ///

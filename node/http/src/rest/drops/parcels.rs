@@ -27,7 +27,7 @@ use super::orders::{CHUNK_ORDERS, csv_response, wants_csv};
 use super::parse_id;
 use super::status::ensure_owner;
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// The most parcels of a list. A table may have more.
 const LIST_MAX: usize = 1_000;

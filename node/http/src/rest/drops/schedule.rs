@@ -29,7 +29,7 @@ use super::status::ensure_owner;
 use super::terms::RequestedTerms;
 use super::{DropDetails, load_product, parse_id};
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Default hold time, in seconds.
 const HOLD_SECONDS: u32 = 600;

@@ -18,7 +18,7 @@ use super::super::problem::Problem;
 use super::super::response::ApiResponse;
 use super::status::ensure_owner;
 use super::{ReadDrop, item_shape, parse_id};
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Number of minutes in the response.
 const MINUTES: usize = 120;

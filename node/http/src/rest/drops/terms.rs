@@ -24,7 +24,7 @@ use super::super::problem::Problem;
 use super::super::response::ApiResponse;
 use super::super::validation::Validator;
 use super::parse_id;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// The length of an access code, in characters.
 const CODE_LENGTH: RangeInclusive<usize> = 6..=64;

@@ -14,7 +14,7 @@ use super::super::problem::Problem;
 use super::super::response::ApiResponse;
 use crate::event_streams::Position;
 use livedrop_consensus::backend::read_event_log;
-use livedrop_workers::event_schema;
+use livedrop_schema::event_schema;
 
 /// Default page size.
 const LIMIT: u32 = 100;

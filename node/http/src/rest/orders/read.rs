@@ -30,7 +30,7 @@ use super::super::rights;
 use super::order_response;
 use crate::auth::Identity;
 use livedrop_consensus::backend::read_state;
-use livedrop_workers::order_json::embedded_order;
+use livedrop_schema::order_json::embedded_order;
 
 /// Maximum wait, in seconds.
 const WAIT_SECONDS_MAX: u64 = 30;

@@ -11,7 +11,7 @@ use crate::rest::AppState;
 use crate::rest::drops::item_shape;
 use crate::rest::problem::Problem;
 use livedrop_consensus::backend::{Versioned, read_state};
-use livedrop_consensus::format;
+use livedrop_schema::format;
 use livedrop_workers::search::{Filters, Highlighter, SearchResults, Status, current_drop, price};
 
 /// Products per read of the state. Applying waits meanwhile.

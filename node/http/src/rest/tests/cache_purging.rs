@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{NOW, Node, TestResponse};
-use livedrop_consensus::format;
+use livedrop_schema::format;
 use livedrop_workers::cdn::{PurgeRequest, PurgeSet};
 
 const STARTS_IN_MS: u64 = 60_000;

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::messaging::with_mail;
 use super::{NOW, Node, RequestBuilder, caller_limits};
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// Entries close this long after the opening.
 const OPEN_MS: u64 = 60_000;

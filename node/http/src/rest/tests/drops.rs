@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{NOW, Node, items};
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 #[tokio::test]
 async fn a_drop_without_a_start_is_live_at_once() {

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::{NOW, Node, OPERATOR_TOKEN, items};
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 #[tokio::test]
 async fn a_purchase_holds_units_until_its_hold_expires() {

@@ -9,7 +9,7 @@ use tempfile::TempDir;
 
 use super::messaging::with_mail;
 use super::{NOW, Node, caller_limits, items};
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 /// An index, and the folder that it is in.
 struct Index(Indexed, #[expect(dead_code, reason = "removes the directory when dropped")] TempDir);

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::messaging::with_mail;
 use super::{NOW, Node, RequestBuilder, caller_limits};
-use livedrop_consensus::format;
+use livedrop_schema::format;
 
 fn ask<'a>(node: &'a Node, token: &str, body: Value, key: &str) -> RequestBuilder<'a> {
     node.post("/v1/statements", body).token(token).header("idempotency-key", key)

@@ -19,7 +19,7 @@ use super::super::problem::Problem;
 use super::super::response::{ApiResponse, CommitInfo};
 use super::{not_found, parse};
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::format;
+use livedrop_schema::format;
 use livedrop_workers::webhooks::{message_id, parse_message_id};
 
 /// List the deliveries of a webhook endpoint, newest event first.

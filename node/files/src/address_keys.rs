@@ -26,8 +26,8 @@ use livedrop_domain::shipping::SealedAddress;
 use livedrop_store::run_blocking;
 use tokio::sync::Mutex as AsyncMutex;
 
-use crate::format::{hex, unhex};
 use crate::private_file;
+use livedrop_schema::format::{hex, unhex};
 
 /// The file in a data directory: a line for each key, with the day, the id and the secret.
 pub const ADDRESS_KEYS_FILE: &str = "address.keys";
@@ -188,7 +188,7 @@ impl AddressKeys {
     }
 
     /// All keys that a majority has, for backups.
-    pub(crate) async fn export(&self) -> Result<String, KeyError> {
+    pub async fn export(&self) -> Result<String, KeyError> {
         self.share(false).await?;
         Ok(self.0.ring.load().to_text())
     }

@@ -2,8 +2,9 @@
 
 use std::fmt;
 
+use jiff::tz::TimeZone;
 use livedrop_domain::{Timestamp, accounts, draws, drops, orders};
-use livedrop_proto::input::{InputError, parse_timestamp};
+use livedrop_proto::input::{InputError, find_time_zone, parse_timestamp};
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::orders::OrderStatus;
@@ -38,6 +39,13 @@ pub fn unhex<const N: usize>(digits: &str) -> Option<[u8; N]> {
         *byte = u8::from_str_radix(&digits[2 * at..2 * at + 2], 16).ok()?;
     }
     Some(bytes)
+}
+
+/// The time zone in which a drop was planned, with its name; UTC if none is known.
+pub fn time_zone(drop: &drops::Drop) -> (TimeZone, String) {
+    let zone = drop.time_zone.as_deref().and_then(find_time_zone).unwrap_or(TimeZone::UTC);
+    let place = zone.iana_name().unwrap_or("UTC").to_owned();
+    (zone, place)
 }
 
 /// Parses RFC 3339 with any offset. A time without an offset is rejected, because it is ambiguous.

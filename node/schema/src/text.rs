@@ -1,8 +1,8 @@
 //! Text that is put together from pieces. Every purchase is answered with some, and copying the pieces takes less time
 //! than `write!`.
 
+use crate::format::Rfc3339;
 use bytes::Bytes;
-use livedrop_consensus::format::Rfc3339;
 use livedrop_domain::{Money, Timestamp};
 use serde::Serialize;
 use ulid::Ulid;

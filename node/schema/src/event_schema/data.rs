@@ -5,7 +5,7 @@ use livedrop_proto::input::format_day;
 use serde_json::{Map, Value, json};
 
 use super::{Audience, audience, id, kind, order_event_parts};
-use livedrop_consensus::format::{draw_failure, hex, money, time as rfc3339};
+use crate::format::{draw_failure, hex, money, time as rfc3339};
 
 /// Most variants that an event lists. With the longest names they still fit into a webhook delivery and the buffer of a
 /// stream.

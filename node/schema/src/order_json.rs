@@ -9,9 +9,8 @@ use livedrop_proto::rest::delivery::Receipt;
 use livedrop_proto::rest::orders as api;
 use serde_json::value::RawValue;
 
+use crate::format;
 use crate::text::Text;
-use crate::wording;
-use livedrop_consensus::format;
 
 /// Enough for an order with a long SKU.
 const TYPICAL_BYTES: usize = 640;
@@ -103,7 +102,7 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
     let money = |amount| Money { amount, ..payment.amount };
     let drop = drops::get(view, order.drop_id)?;
     let drop = drop.ok_or_else(|| FatalError::new("reading a receipt", format!("{} has no drop", order.id)))?;
-    let (_, time_zone) = wording::time_zone(&drop);
+    let (_, time_zone) = format::time_zone(&drop);
     let seller = names::seller(view, order, &drop)?;
     let terms = drop.terms.unwrap_or_default();
     let rate = terms.tax_rate(order.shipping.as_ref().and_then(|shipping| shipping.country));

@@ -1,0 +1,7 @@
+//! The domain's values as clients receive them: the JSON of orders and events, and times, amounts and statuses as text.
+//! The API, webhooks and event streams share it, so that they agree.
+
+pub mod event_schema;
+pub mod format;
+pub mod order_json;
+pub mod text;
