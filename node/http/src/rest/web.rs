@@ -38,8 +38,8 @@ pub const INTERNAL_CLIENT: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);
 /// Adds the pages to the API routes. `body_bytes` is the maximum body size of the requests that pages send.
 pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> Router {
     let rate_limiter = state.limits.clone().map(RateLimiter::new).map(Arc::new);
-    let state = PageApiState { state: state.clone(), rate_limiter, body_bytes };
-    let api_service = api.clone().layer(from_fn_with_state(state, serve_api_call));
+    let api_state = PageApiState { state: state.clone(), rate_limiter, body_bytes };
+    let api_service = api.clone().layer(from_fn_with_state(api_state, serve_api_call));
     let settings = Settings {
         now,
         session_s: state.auth.options.session_ms / 1_000,
