@@ -14,11 +14,11 @@ bin := $(CARGO_TARGET_DIR)/release
 quick := $(CARGO_TARGET_DIR)/quick/release
 dist := $(CARGO_TARGET_DIR)/dist
 # What is only tried or tested is compiled quickly.
-with-settings = settings=$$(.ci/env $(config)) && eval "$$settings"
+with-settings = settings=$$(scripts/env $(config)) && eval "$$settings"
 cargo = $(with-settings) && cargo
 config =
-simulation-build simulation-test: config = .ci/quick.toml .ci/simulation.toml
-demo: config = .ci/quick.toml .ci/demo.toml
+simulation-build simulation-test: config = scripts/quick.toml scripts/simulation.toml
+demo: config = scripts/quick.toml scripts/demo.toml
 # What `make bin` prints: the folder of the build that was asked for last.
 last := $(CARGO_TARGET_DIR)/last
 remember = mkdir -p $(CARGO_TARGET_DIR) && ln -sfn $(1) $(last)
@@ -27,7 +27,7 @@ help: ## what there is
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
 
 set-up: ## installs what a build needs and the machine lacks (libclang, by apt)
-	@.ci/set-up build
+	@scripts/set-up build
 
 build: set-up ## livedropd and livedropctl, in the target folder
 	@$(cargo) build --release --locked --package livedrop-node --package livedrop-client --bins
@@ -35,7 +35,7 @@ build: set-up ## livedropd and livedropctl, in the target folder
 	@echo "built $(bin)/livedropd and $(bin)/livedropctl"
 
 profile: set-up ## measures a run of purchases, for all later `make dist`; takes LLVM's llvm-profdata
-	@CARGO_TARGET_DIR=$(CARGO_TARGET_DIR) .ci/profile $(profiles)
+	@CARGO_TARGET_DIR=$(CARGO_TARGET_DIR) scripts/profile $(profiles)
 
 # The newest one, if there is any.
 profiles := $(CARGO_TARGET_DIR)/profile
@@ -47,7 +47,7 @@ dist: set-up ## the same for packages: each program optimised as a whole, which 
 	@echo "built $(dist)/livedropd and $(dist)/livedropctl"
 
 dist-test: dist ## the tests that start real nodes, with the binaries for packages
-	@LIVEDROPD=$(dist)/livedropd LIVEDROPCTL=$(dist)/livedropctl .ci/check cluster
+	@LIVEDROPD=$(dist)/livedropd LIVEDROPCTL=$(dist)/livedropctl scripts/check cluster
 
 # With the programs above: alone, cargo would compile half of the dependencies again, with fewer features.
 harness: set-up
@@ -63,20 +63,20 @@ demo: set-up ## three nodes with a seeded shop on 8081, 8082, 8083; DEMO="--empt
 	@exec $(quick)/livedropd demo $(DEMO)
 
 package: dist ## a Debian package of the binaries; TO=DIR says where to
-	@.ci/set-up package
+	@scripts/set-up package
 	@cluster-config/debian/build $(dist) $(or $(TO),$(bin))
 
 check: set-up ## formatting, clippy and unit tests of what changed and what depends on it; ONLY="CRATE TEST" runs one
-	@.ci/check $(ONLY)
+	@scripts/check $(ONLY)
 
 lint: set-up ## the rules for dependencies, scripts, and files for containers
-	@.ci/lint
+	@scripts/lint
 
 # What tests need is installed while they compile. Without localstripe, Varnish, HAProxy, nginx, promtool, Chromium, moto,
 # http_ece, drand's clients, fido2, generators of clients, LibreOffice, Redocly, Spectral or a systemd to try the package
 # with, their tests are counted as ignored, with the reason; REQUIRE_ALL=1 makes them fail.
 test: set-up ## everything that a change must pass
-	@.ci/check --all
+	@scripts/check --all
 
 proto: ## the Rust code of the peer protocol from proto/proto/*.proto, after a change there
 	@cp Cargo.lock proto/generate/Cargo.lock
@@ -122,7 +122,7 @@ injected-bugs: set-up ## injects bugs into the simulation, and prints which inva
 	@$(call simulate) --features fault-injection -- injected-bugs
 
 # What measures has a workspace of its own, with the drivers of other stores: nothing of it is released.
-measure = $(with-settings) && cd client/bench && cargo run --profile $(2) --quiet --locked -- $(1) \
+measure = $(with-settings) && cd bench && cargo run --profile $(2) --quiet --locked -- $(1) \
 	--bin $(CARGO_TARGET_DIR)/$(2) --to $(CARGO_TARGET_DIR)/bench --commit $$(git describe --always --dirty) --when $$(date -u +%FT%TZ)
 
 bench: build ## every workload on a new cluster, in three rounds: a table, JSON and a plot; BENCH="--help" says how
@@ -130,6 +130,6 @@ bench: build ## every workload on a new cluster, in three rounds: a table, JSON 
 
 # What is missing is found before minutes of compiling.
 bench-peers: ## purchases beside the same shop on Postgres, Redis and etcd: rate, processor time, latency; PEERS="--help" says how
-	@.ci/set-up peers
+	@scripts/set-up peers
 	@$(MAKE) --no-print-directory dist
 	@$(call measure,peers,dist) $(PEERS)

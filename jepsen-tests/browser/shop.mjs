@@ -9,7 +9,7 @@ const { chromium } = require("playwright-core");
 export const axe = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 
 export const nodes = process.env.NODES.split(" ");
-/// A timeout, longer where `LIVEDROP_TIME_FACTOR` says so: `.ci/check` sets it for tests that share a machine.
+/// A timeout, longer where `LIVEDROP_TIME_FACTOR` says so: `scripts/check` sets it for tests that share a machine.
 export const stretched = (ms) => ms * Number(process.env.LIVEDROP_TIME_FACTOR ?? 1);
 /// For states that are reached in a second or two on an idle machine.
 export const TIMEOUT_MS = stretched(20_000);

@@ -26,7 +26,7 @@ pub struct Bucket {
 /// What is missing here to start one.
 pub fn missing_requirement() -> Option<String> {
     let is_there = tools("bucket").join("bin/moto_server").is_file();
-    (!is_there).then(|| "moto is not installed; `.ci/set-up bucket` does it".to_owned())
+    (!is_there).then(|| "moto is not installed; `scripts/set-up bucket` does it".to_owned())
 }
 
 impl Bucket {

@@ -192,7 +192,7 @@ impl PushService {
 /// What is missing here to open messages.
 pub fn missing_requirement() -> Option<String> {
     let is_there = is_installed("node") && tools("push").join("versions").is_file();
-    (!is_there).then(|| "http_ece is not installed; `.ci/set-up push` does it".to_owned())
+    (!is_there).then(|| "http_ece is not installed; `scripts/set-up push` does it".to_owned())
 }
 
 fn serve(listener: TcpListener, router: Router, stopped: oneshot::Receiver<()>) -> Result<()> {

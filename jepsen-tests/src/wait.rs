@@ -52,7 +52,7 @@ pub async fn delay(gap: Duration) {
     tokio::time::sleep(gap).await;
 }
 
-/// A time limit, longer where `LIVEDROP_TIME_FACTOR` says so: `.ci/check` sets it for tests that share a machine.
+/// A time limit, longer where `LIVEDROP_TIME_FACTOR` says so: `scripts/check` sets it for tests that share a machine.
 pub fn stretched(limit: Duration) -> Duration {
     let factor = std::env::var("LIVEDROP_TIME_FACTOR").ok().and_then(|factor| factor.parse().ok());
     limit * factor.unwrap_or(1)

@@ -19,7 +19,7 @@ pub struct NotInstalled(pub String);
 
 impl std::fmt::Display for NotInstalled {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{} is not installed; `.ci/set-up` does it where apt is: `edge`, `watch` or `mail`", self.0)
+        write!(f, "{} is not installed; `scripts/set-up` does it where apt is: `edge`, `watch` or `mail`", self.0)
     }
 }
 

@@ -39,7 +39,10 @@ impl ControlPlane {
     /// Checks that its programs are installed.
     pub fn require() -> Result<()> {
         for name in PROGRAMS {
-            ensure!(programs().join(name).is_file(), "{name} is not installed; `.ci/set-up kubernetes` installs it");
+            ensure!(
+                programs().join(name).is_file(),
+                "{name} is not installed; `scripts/set-up kubernetes` installs it"
+            );
         }
         Ok(())
     }

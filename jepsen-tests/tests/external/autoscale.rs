@@ -31,7 +31,7 @@ pub fn tests() -> Vec<Trial> {
     let missing = ["curl", "jq", "flock"].into_iter().find(|tool| !is_installed(tool));
     vec![external_test(
         "the_autoscaler_changes_a_real_cluster_only_with_readings_and_all_voters",
-        missing.map(|tool| format!("{tool} is not installed; `.ci/set-up autoscale` does it where apt is")),
+        missing.map(|tool| format!("{tool} is not installed; `scripts/set-up autoscale` does it where apt is")),
         async || scale().await.unwrap(),
     )]
 }

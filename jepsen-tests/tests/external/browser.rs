@@ -50,9 +50,9 @@ pub fn missing_requirement() -> Option<String> {
     let missing: Vec<&str> = ["chromium", "node"].into_iter().filter(|name| !is_installed(name)).collect();
     match (missing.is_empty(), tools("browser").join("versions").is_file()) {
         (true, true) => None,
-        (true, false) => Some("playwright-core is not installed; `.ci/set-up browser` does it".to_owned()),
+        (true, false) => Some("playwright-core is not installed; `scripts/set-up browser` does it".to_owned()),
         (false, _) => {
-            Some(format!("{} is not installed; `.ci/set-up browser` does it where apt is", missing.join(", ")))
+            Some(format!("{} is not installed; `scripts/set-up browser` does it where apt is", missing.join(", ")))
         }
     }
 }

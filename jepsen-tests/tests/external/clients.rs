@@ -26,7 +26,7 @@ pub fn tests() -> Vec<Trial> {
 fn lacks_generators() -> Option<String> {
     let has_python = tools("openapi-python-client").join("bin/python").is_file();
     let are_there = is_installed("node") && tools("clients").join("versions").is_file() && has_python;
-    (!are_there).then(|| "the generators of clients are not installed; `.ci/set-up clients` does it".to_owned())
+    (!are_there).then(|| "the generators of clients are not installed; `scripts/set-up clients` does it".to_owned())
 }
 
 async fn clients_buy() {

@@ -74,7 +74,7 @@ pub fn tests() -> Vec<Trial> {
 
 fn lacks_beacons() -> Option<String> {
     let are_there = is_installed("node") && tools("draws").join("versions").is_file() && python().is_file();
-    (!are_there).then(|| "drand's clients are not installed; `.ci/set-up draws` does it".to_owned())
+    (!are_there).then(|| "drand's clients are not installed; `scripts/set-up draws` does it".to_owned())
 }
 
 /// The one that has drand-verify.

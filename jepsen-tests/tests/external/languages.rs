@@ -30,7 +30,7 @@ const NEW_YEAR_S: i64 = 1_798_826_700;
 const DAY_S: i64 = 86_400;
 
 pub fn tests() -> Vec<Trial> {
-    let lacks = (!is_installed("node")).then(|| "node is not installed; `.ci/set-up browser` does it".to_owned());
+    let lacks = (!is_installed("node")).then(|| "node is not installed; `scripts/set-up browser` does it".to_owned());
     vec![external_test(TEST, lacks, compare)]
 }
 

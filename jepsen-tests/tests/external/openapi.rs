@@ -18,7 +18,7 @@ pub fn tests() -> Vec<Trial> {
 
 fn lacks() -> Option<String> {
     let is_there = tools("openapi").join("versions").is_file();
-    (!is_there).then(|| "Redocly and Spectral are not installed; `.ci/set-up openapi` does it".to_owned())
+    (!is_there).then(|| "Redocly and Spectral are not installed; `scripts/set-up openapi` does it".to_owned())
 }
 
 async fn recommended_rules() {

@@ -32,7 +32,7 @@ pub fn tests() -> Vec<Trial> {
 /// The missing requirement for building or testing the package.
 fn missing_requirement() -> Option<String> {
     if Command::new("dpkg-shlibdeps").arg("--version").output().is_err() {
-        return Some("dpkg-dev is not installed; `.ci/set-up package` does it where apt is".to_owned());
+        return Some("dpkg-dev is not installed; `scripts/set-up package` does it where apt is".to_owned());
     }
     let able = script("debian/test").output().unwrap();
     (able.status.code() == Some(EXIT_MISSING_REQUIREMENT))

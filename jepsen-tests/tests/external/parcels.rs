@@ -26,7 +26,7 @@ const MACRO: [(&str, &str); 2] = [
 
 pub fn tests() -> Vec<Trial> {
     let lacks = (!is_installed("soffice"))
-        .then(|| "LibreOffice Calc is not installed; `.ci/set-up office` does it where apt is".to_owned());
+        .then(|| "LibreOffice Calc is not installed; `scripts/set-up office` does it where apt is".to_owned());
     vec![external_test(TEST, lacks, parcels_pass_through_a_spreadsheet)]
 }
 

@@ -38,7 +38,7 @@ fn python() -> PathBuf {
 }
 
 fn lacks_library() -> Option<String> {
-    (!python().is_file()).then(|| "fido2 is not installed; `.ci/set-up passkeys` does it".to_owned())
+    (!python().is_file()).then(|| "fido2 is not installed; `scripts/set-up passkeys` does it".to_owned())
 }
 
 /// A running `passkeys/device.py`.

@@ -53,13 +53,13 @@ fn released_programs_have_no_fault_injection() {
 #[test]
 fn every_crate_has_a_quick_profile_for_its_tests() {
     let top = source::top();
-    let quick = std::fs::read_to_string(top.join(".ci/quick.toml")).unwrap();
+    let quick = std::fs::read_to_string(top.join("scripts/quick.toml")).unwrap();
     let manifest = std::fs::read_to_string(top.join("Cargo.toml")).unwrap();
     let members = manifest.lines().find_map(|line| line.strip_prefix("members = ")).unwrap();
     for member in members.split('"').skip(1).step_by(2) {
         let manifest = std::fs::read_to_string(top.join(member).join("Cargo.toml")).unwrap();
         let name = manifest.split("name = \"").nth(1).and_then(|rest| rest.split('"').next()).unwrap();
-        assert!(quick.contains(&format!("[profile.release.package.{name}]")), "{name} is not in .ci/quick.toml");
+        assert!(quick.contains(&format!("[profile.release.package.{name}]")), "{name} is not in scripts/quick.toml");
     }
 }
 

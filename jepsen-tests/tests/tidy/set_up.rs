@@ -1,4 +1,4 @@
-//! What `.ci/set-up` makes of an installation that was killed.
+//! What `scripts/set-up` makes of an installation that was killed.
 
 use std::fs::Permissions;
 use std::os::unix::fs::PermissionsExt;
@@ -29,7 +29,7 @@ fn an_installation_that_was_killed_is_not_taken_for_complete() {
             std::fs::set_permissions(&program, Permissions::from_mode(0o755)).unwrap();
         }
         let set_up = || {
-            let mut script = Command::new(top().join(".ci/set-up"));
+            let mut script = Command::new(top().join("scripts/set-up"));
             script.arg(kind).env("XDG_CACHE_HOME", folder.path());
             script.env("PATH", format!("{}:{path}", folder.path().display()));
             let is_done = script.output().unwrap().status.success();

@@ -89,13 +89,15 @@ fn collect(folder: &Path, ends: &[&str], files: &mut Vec<Source>) {
     }
 }
 
-const TOP_LEVEL_ENTRIES: [&str; 19] = [
+const TOP_LEVEL_ENTRIES: [&str; 21] = [
     "node",
     "raft-store",
     "client",
     "proto",
     "cluster-config",
     "jepsen-tests",
+    "bench",
+    "scripts",
     "docs",
     "Cargo.toml",
     "Cargo.lock",

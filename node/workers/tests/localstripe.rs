@@ -29,13 +29,13 @@ use currencies::new_orders_are_paid_beside_refused_refunds_and_its_books_agree_i
 const KEY: &str = "sk_test_of_this_test";
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Each test has its own localstripe. `.ci/check --all` runs them where it is installed.
+/// Each test has its own localstripe. `scripts/check --all` runs them where it is installed.
 macro_rules! with_localstripe {
     ($($name:ident),+ $(,)?) => {
         mod with_localstripe {
             $(
                 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-                #[ignore = "needs localstripe, which `.ci/set-up stripe` installs"]
+                #[ignore = "needs localstripe, which `scripts/set-up stripe` installs"]
                 async fn $name() {
                     super::$name(super::Localstripe::start().await).await;
                 }

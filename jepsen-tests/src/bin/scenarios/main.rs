@@ -306,7 +306,7 @@ enum Scenario {
     /// All of the above in sequence, each with its defaults.
     All,
     /// Installs a cluster and replaces its first voter as the guide says, with a real Kubernetes control plane. Not part
-    /// of `all`; needs `.ci/set-up kubernetes` and namespaces.
+    /// of `all`; needs `scripts/set-up kubernetes` and namespaces.
     Kubernetes {
         /// The checkout whose guide and files are used.
         #[arg(long, value_name = "DIR", default_value = ".")]
