@@ -24,8 +24,8 @@ pub struct Context {
     pub body: Bytes,
     /// The client address, as reported by trusted proxies.
     pub client: IpAddr,
-    /// The caller, if this node had verified the token before. [`Caller`](super::identity::Caller) checks that the
-    /// session was not closed meanwhile.
+    /// The caller, if this node had verified the token before. [`Caller`](super::middleware::identity::Caller)
+    /// checks that the session was not closed meanwhile.
     pub caller: Option<KnownCaller>,
     /// When the request arrived, by this node's clock.
     pub arrived_at: Timestamp,

@@ -6,65 +6,29 @@
 //!                 problems, metrics
 //! ```
 //!
-//! A handler parses the request, calls the backend and builds the response. Business rules are in the domain;
-//! [`problem`] maps its rejections to status codes.
+//! [`handlers`] has a module for each resource, and [`middleware`] has what applies to many routes. The other modules
+//! are the server and the parts of requests and responses that both use.
 
-mod accounts;
-mod admin;
-mod api_keys;
 mod body;
 mod body_cache;
 mod caching;
-mod client_address;
-mod compression;
 mod consistency;
 mod context;
-mod cors;
-mod creators;
-mod delivery;
-mod draws;
-mod drops;
 mod error_codes;
-mod events;
-mod follows;
-mod health;
-mod idempotency;
-mod identity;
+mod handlers;
 mod ids;
-mod inbox;
-mod invitations;
-mod login_throttle;
-mod messaging;
-mod metrics;
+mod middleware;
 mod openapi;
 mod operator_token;
-mod orders;
-mod own_account;
-mod own_data;
 mod pagination;
-mod passkeys;
-mod payments;
-mod pictures;
 mod problem;
-mod products;
-mod profiles;
-mod rate_limit;
 mod response;
-mod rights;
-mod search;
-mod second_factor;
 pub mod server;
-mod sessions;
 pub mod starting;
-mod statements;
-mod stripe;
 #[cfg(test)]
 mod tests;
 mod validation;
-mod wait_limit;
-mod waitlist;
 mod web;
-mod webhooks;
 
 use std::ops::Deref;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -81,15 +45,21 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 pub use body_cache::BodyCache;
-pub use client_address::{TrustedProxies, subnet};
 pub use livedrop_workers::payments::PaymentConfig;
-pub use metrics::install as install_metrics;
+pub use middleware::client_address::{TrustedProxies, subnet};
+pub use middleware::metrics::install as install_metrics;
 pub use operator_token::{OPERATOR_TOKEN_FILE, OperatorToken, load_or_create_operator_token};
 pub use server::{HttpService, RequestLimits};
 
 use crate::auth::{Auth, RelyingParty};
 use crate::event_streams::Hub;
 use crate::limits::ClusterLimiter;
+use handlers::statements::StatementKey;
+use handlers::{
+    accounts, admin, api_keys, creators, delivery, draws, drops, events, follows, health, inbox, invitations,
+    messaging, orders, own_account, own_data, passkeys, payments, pictures, products, profiles, search, second_factor,
+    sessions, statements, stripe, waitlist, webhooks,
+};
 use livedrop_consensus::backend::Backend;
 use livedrop_consensus::exposition::Exposition;
 use livedrop_consensus::propose::ProposeError;
@@ -102,9 +72,8 @@ use livedrop_workers::payments::{StripeWebhooks, is_version_active};
 use livedrop_workers::pictures::Pictures;
 use livedrop_workers::push::PushSender;
 use livedrop_workers::search::Search;
-use metrics::HttpMetrics;
+use middleware::metrics::HttpMetrics;
 use problem::Problem;
-use statements::StatementKey;
 
 /// Shared state of all handlers.
 #[derive(Clone)]
@@ -212,7 +181,7 @@ impl AppState {
     /// The metrics of this node in the Prometheus text format; `None` if metrics are disabled.
     pub fn exposition(&self) -> Option<String> {
         let metrics = self.metrics.as_ref()?;
-        metrics::collect_process();
+        middleware::metrics::collect_process();
         ::metrics::gauge!("livedrop_http_requests_in_flight").set(self.0.in_flight.load(Ordering::Relaxed) as f64);
         ::metrics::gauge!("livedrop_sign_ins_waiting").set(self.auth.passwords.waiting() as f64);
         let mut collected = Exposition::default();

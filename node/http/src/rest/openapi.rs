@@ -22,10 +22,12 @@ use utoipa::{IntoResponses, Modify, OpenApi, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_swagger_ui::{Config, SwaggerUi};
 
-use super::messaging::optional_kinds;
+use super::handlers::inbox;
+use super::handlers::messaging::optional_kinds;
+use super::middleware::rights;
 use super::problem::Problem;
 use super::response::ApiResponse;
-use super::{AppState, ROUTES, error_codes, inbox, rights};
+use super::{AppState, ROUTES, error_codes};
 use livedrop_schema::event_schema;
 
 #[derive(OpenApi)]
@@ -52,7 +54,7 @@ struct Api;
 
 /// Operations with a suffix after a path parameter. The router cannot match these, so another handler calls them.
 #[derive(OpenApi)]
-#[openapi(paths(super::drops::calendar::read))]
+#[openapi(paths(super::handlers::drops::calendar::read))]
 struct Unrouted;
 
 struct BearerScheme;

@@ -365,7 +365,7 @@ fn account(rejection: accounts::Rejection) -> Problem {
         AccountNotFound => Problem::unauthenticated(text("detail-account-gone")),
         SessionEnded => Problem::unauthenticated(text("detail-session-ended")),
         BadField => bad_field("/display_name"),
-        Disabled => super::accounts::account_disabled(),
+        Disabled => super::handlers::accounts::account_disabled(),
         ChangedSince => Problem::new(&error_codes::ACCOUNT_CHANGED, text("detail-account-changed")),
         KeyNotFound => Problem::not_found("key"),
         TooManyKeys => Problem::new(
@@ -548,7 +548,7 @@ fn payment(rejection: payments::Rejection) -> Problem {
         NotFound => Problem::not_found("order"),
         WrongStatus { status } => order_is(status),
         HoldOver => Problem::new(&error_codes::HOLD_ENDED, text("detail-hold-ended")),
-        BadMethod => super::orders::pay::invalid_method(),
+        BadMethod => super::handlers::orders::pay::invalid_method(),
         BadAmount { left } => Problem::field("/amount", text("field-refund-left").with("left", left)),
         RestockNeedsAll => Problem::field("/restock", text("field-restock")),
         WrongGateway => Problem::new(&error_codes::GATEWAY_UNAVAILABLE, text("detail-wrong-gateway")),

@@ -56,15 +56,17 @@ use tower::Service;
 
 pub use timeouts::{Connection, ConnectionTimer, Streaming, TimedOut};
 
-use super::client_address::TrustedProxies;
 use super::context::{Context, RequestId, TRACEPARENT, Traceparent};
-use super::cors::CrossOrigin;
-use super::identity::bearer;
-use super::metrics::{HttpMetrics, Route};
+use super::handlers::{drops, events, orders, pictures};
+use super::middleware::client_address::TrustedProxies;
+use super::middleware::cors::CrossOrigin;
+use super::middleware::identity::bearer;
+use super::middleware::metrics::{HttpMetrics, Route};
+use super::middleware::rate_limit::{IncomingRequest, RateLimitStatus, RateLimiter};
+use super::middleware::{compression, cors};
 use super::problem::{Problem, at_most_bytes, language_of};
-use super::rate_limit::{IncomingRequest, RateLimitStatus, RateLimiter};
 use super::response::{INDEX, LEADER, NODE, REQUEST_ID};
-use super::{AppState, compression, cors, drops, error_codes, events, orders, pictures};
+use super::{AppState, error_codes};
 use crate::auth::TokenHash;
 use crate::event_streams;
 use error_rewriter::{HTTP2, ProblemRewriter, refuse_http2};

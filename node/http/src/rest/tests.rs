@@ -253,7 +253,7 @@ impl Node {
     /// Applies committed events to the caches, as a running node does.
     fn apply_events(&self, events: &[Event]) {
         for event in events {
-            super::identity::load_keys(&self.state).expect("the fake backend does not fail");
+            super::middleware::identity::load_keys(&self.state).expect("the fake backend does not fail");
             self.state.auth.apply_event(event);
         }
     }

@@ -21,14 +21,14 @@ use livedrop_pages::{ForwardedExtensions, Settings};
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
 use super::AppState;
-use super::client_address::subnet;
 use super::context::{Context, RequestId};
-use super::identity::bearer;
+use super::middleware::client_address::subnet;
+use super::middleware::identity::bearer;
+use super::middleware::rate_limit::RateLimiter;
+use super::middleware::wait_limit::PREFER;
 use super::problem::{Problem, requested_language};
-use super::rate_limit::RateLimiter;
 use super::response::{INDEX, NODE, REQUEST_ID};
 use super::server::{Connection, ConnectionTimer, InFlightGuard, Streaming, body_limit, body_too_large, take_problem};
-use super::wait_limit::PREFER;
 use crate::auth::TokenHash;
 use livedrop_consensus::clock;
 

@@ -8,9 +8,9 @@ use livedrop_domain::payments::{Command, Outcome, Report};
 use serde_json::{Value, json};
 use tonic::Code;
 
-use super::super::rights::needed;
 use super::Node;
 use crate::auth::ApiKeyToken;
+use crate::rest::middleware::rights::needed;
 use livedrop_consensus::raft::OperatorAuth;
 
 /// Routes that need a token and that no key may use, besides those of operators.

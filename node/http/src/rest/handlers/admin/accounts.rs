@@ -1,0 +1,267 @@
+//! Account management for operators.
+
+use axum::extract::{Path, State};
+use livedrop_domain::accounts::{
+    self, Account, ChangePassword, Command, Disable, Enable, Role, SetRole, SetSecondFactor, SignOutEverywhere,
+};
+use livedrop_domain::{AccountId, Reply, View};
+use livedrop_proto::rest;
+use livedrop_proto::rest::accounts as accounts_shape;
+use livedrop_proto::rest::admin as api;
+use livedrop_proto::rest::list::Page;
+
+use crate::auth::PASSWORD_LENGTH;
+use crate::rest::AppState;
+use crate::rest::body::Json;
+use crate::rest::consistency;
+use crate::rest::context::Context;
+use crate::rest::handlers::accounts::{NewAccount, hash_password, register};
+use crate::rest::handlers::own_account::close_account;
+use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
+use crate::rest::middleware::identity::Operator;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::Paged;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use livedrop_schema::format;
+
+/// Create an account with any role.
+#[utoipa::path(post, path = "/v1/admin/accounts", operation_id = "create_any_account", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::AdminCreateAccount, responses(
+    (status = 201, description = "The account.", body = accounts_shape::Account),
+    (status = 409, description = "`email_taken`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn create(
+    State(state): State<AppState>,
+    Operator(by): Operator,
+    idempotency: OptionalIdempotencyKey,
+    context: Context,
+    Json(body): Json<api::AdminCreateAccount>,
+) -> Result<ApiResponse, Problem> {
+    let api::AdminCreateAccount { email, password, display_name, role } = body;
+    let new = NewAccount { email, password, display_name, role: role_of(role), language: None };
+    register(&state, &context, context.wait_limit(), Some(by), idempotency, new).await
+}
+
+/// List all accounts, oldest first.
+#[utoipa::path(get, path = "/v1/admin/accounts", tag = "operations", security(("bearer" = [])), params(Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::AdminAccount>),
+    Problems,
+))]
+pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<AccountId>) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| accounts::list(view, paged.request.after, paged.request.fetch_limit());
+    let read = paged.read(&state, get).await?;
+    let found = read.value.iter().map(|account| (account.id, account_shape(account))).collect();
+    Ok(paged.respond(found).at(read.index))
+}
+
+/// Read an account.
+#[utoipa::path(get, path = "/v1/admin/accounts/{id}", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
+    (status = 200, description = "The account.", body = api::AdminAccount),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read(State(state): State<AppState>, _: Operator, Path(id): Path<String>) -> Result<ApiResponse, Problem> {
+    state.backend.linearizable().await?;
+    let account = find_account(&state, &id).await?;
+    Ok(ApiResponse::ok(&account_shape(&account)))
+}
+
+/// Change the role of an account.
+///
+/// Closes its sessions, unless it has the role already.
+#[utoipa::path(put, path = "/v1/admin/accounts/{id}/role", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), request_body = api::SetRole, responses(
+    (status = 200, description = "The changed account.", body = api::AdminAccount),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn set_role(
+    State(state): State<AppState>,
+    operator: Operator,
+    context: Context,
+    Path(id): Path<String>,
+    Json(body): Json<api::SetRole>,
+) -> Result<ApiResponse, Problem> {
+    let (account_id, role) = (find_open_account(&state, &id).await?.id, role_of(body.role));
+    change_response(&state, &context, &operator, Command::SetRole(SetRole { account_id, role })).await
+}
+
+/// Set a new password and close all sessions of an account.
+#[utoipa::path(put, path = "/v1/admin/accounts/{id}/password", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), request_body = api::SetPassword, responses(
+    (status = 204, description = "Changed."),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`, `weak_password`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn set_password(
+    State(state): State<AppState>,
+    operator: Operator,
+    context: Context,
+    Path(id): Path<String>,
+    Json(body): Json<api::SetPassword>,
+) -> Result<ApiResponse, Problem> {
+    let mut validator = Validator::default();
+    validator.length(&body.password, PASSWORD_LENGTH, "/password");
+    validator.finish()?;
+    let account = find_open_account(&state, &id).await?;
+    let (wait_limit, name) = (context.wait_limit(), &account.display_name);
+    let password_hash = hash_password(&state, wait_limit, body.password, &account.email, name).await?;
+    let change =
+        ChangePassword { account_id: account.id, password_hash, keep: None, password_check: None, by_mail: None };
+    let (_, index) = change_account(&state, &context, &operator, Command::ChangePassword(change)).await?;
+    // Earlier failures say nothing about the new password, and its owner should not have to wait.
+    state.reset_login_failures(&account.email).await;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// Switch the second step of an account off.
+///
+/// For owners who have lost it. The authenticator app is removed, and passkeys stay. The owner hears of it by mail.
+#[utoipa::path(delete, path = "/v1/admin/accounts/{id}/second_factor", operation_id = "remove_any_second_factor", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
+    (status = 204, description = "A password signs in."),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn remove_second_factor(
+    State(state): State<AppState>,
+    operator: Operator,
+    context: Context,
+    Path(id): Path<String>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let account_id = find_open_account(&state, &id).await?.id;
+    let command = SetSecondFactor { account_id, required: false, totp: None };
+    let (_, index) = change_account(&state, &context, &operator, Command::SetSecondFactor(command)).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// Close all sessions of an account.
+#[utoipa::path(delete, path = "/v1/admin/accounts/{id}/sessions", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
+    (status = 204, description = "Signed out everywhere."),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn sign_out(
+    State(state): State<AppState>,
+    operator: Operator,
+    context: Context,
+    Path(id): Path<String>,
+) -> Result<ApiResponse, Problem> {
+    let account_id = find_open_account(&state, &id).await?.id;
+    let everywhere = Command::SignOutEverywhere(SignOutEverywhere { account_id, except: None });
+    let (_, index) = change_account(&state, &context, &operator, everywhere).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// Disable an account.
+///
+/// It can no longer sign in or do anything. Its drops and orders stay as they are.
+#[utoipa::path(post, path = "/v1/admin/accounts/{id}/disable", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
+    (status = 200, description = "The changed account.", body = api::AdminAccount),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn disable(
+    State(state): State<AppState>,
+    operator: Operator,
+    context: Context,
+    Path(id): Path<String>,
+) -> Result<ApiResponse, Problem> {
+    let account_id = find_open_account(&state, &id).await?.id;
+    change_response(&state, &context, &operator, Command::Disable(Disable { account_id })).await
+}
+
+/// Enable a disabled account.
+#[utoipa::path(post, path = "/v1/admin/accounts/{id}/enable", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
+    (status = 200, description = "The changed account.", body = api::AdminAccount),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn enable(
+    State(state): State<AppState>,
+    operator: Operator,
+    context: Context,
+    Path(id): Path<String>,
+) -> Result<ApiResponse, Problem> {
+    let account_id = find_open_account(&state, &id).await?.id;
+    change_response(&state, &context, &operator, Command::Enable(Enable { account_id })).await
+}
+
+/// Close an account, as its owner can.
+///
+/// For owners who ask for it. The account stays in the list, without the person, because of its orders.
+#[utoipa::path(delete, path = "/v1/admin/accounts/{id}", operation_id = "close_any_account", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
+    (status = 204, description = "The account is closed."),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: it has drops that have not ended, or parcels to send.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn close(
+    State(state): State<AppState>,
+    Operator(by): Operator,
+    context: Context,
+    Path(id): Path<String>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let account_id = find_account(&state, &id).await?.id;
+    close_account(&state, &context, Some(by), account_id).await
+}
+
+async fn change_response(
+    state: &AppState,
+    context: &Context,
+    operator: &Operator,
+    command: Command,
+) -> Result<ApiResponse, Problem> {
+    let (account, index) = change_account(state, context, operator, command).await?;
+    Ok(ApiResponse::ok(&account_shape(&account)).at(index))
+}
+
+/// Changes an account and drops its cached tokens on this node. Other nodes do so when they apply the event.
+async fn change_account(
+    state: &AppState,
+    context: &Context,
+    Operator(by): &Operator,
+    command: Command,
+) -> Result<(Account, u64), Problem> {
+    match state.propose_as(&context.request_id, Some(by.clone()), command).await? {
+        (Reply::Accounts(accounts::Reply::Changed(account)), index) => {
+            state.auth.invalidate_account(account.id);
+            Ok((account, index))
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+async fn find_account(state: &AppState, id: &str) -> Result<Account, Problem> {
+    let missing = || Problem::not_found("account");
+    let id: AccountId = id.parse().map_err(|_| missing())?;
+    consistency::read_existing(state, |view| accounts::get(view, id)).await?.ok_or_else(missing)
+}
+
+/// An account that can be changed: a closed one stays as it is.
+async fn find_open_account(state: &AppState, id: &str) -> Result<Account, Problem> {
+    let account = find_account(state, id).await?;
+    if account.closed_at.is_some() { Err(Problem::not_found("account")) } else { Ok(account) }
+}
+
+fn account_shape(account: &Account) -> api::AdminAccount {
+    api::AdminAccount {
+        id: account.id.to_string(),
+        email: account.email.clone(),
+        display_name: account.display_name.clone(),
+        role: format::role_shape(account.role),
+        created_at: format::time(account.created_at),
+        disabled_at: account.disabled_at.map(format::time),
+        closed_at: account.closed_at.map(format::time),
+    }
+}
+
+pub fn role_of(role: accounts_shape::Role) -> Role {
+    match role {
+        accounts_shape::Role::Buyer => Role::Buyer,
+        accounts_shape::Role::Creator => Role::Creator,
+        accounts_shape::Role::Operator => Role::Operator,
+    }
+}

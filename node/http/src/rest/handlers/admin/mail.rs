@@ -1,0 +1,140 @@
+//! Mails to single people, and a test of the relay.
+
+use axum::extract::{OriginalUri, Path, State};
+use http::{HeaderMap, StatusCode};
+use livedrop_domain::messaging::{self, Command, Mail, Resend};
+use livedrop_domain::{MailId, Reply, View};
+use livedrop_proto::input;
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::messaging as api;
+
+use crate::rest::AppState;
+use crate::rest::body::{Json, Params};
+use crate::rest::consistency;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::Operator;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::PageRequest;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use livedrop_schema::format;
+
+/// Mails that are looked at for a page of one state.
+const SCAN_MAX: usize = 1_000;
+
+/// List the mails to single people, newest first.
+///
+/// They are kept for thirty days, without their texts. Mails to all followers of a creator are only counted.
+#[utoipa::path(get, path = "/v1/admin/mail", operation_id = "list_mail", tag = "operations", security(("bearer" = [])), params(api::ListMail), responses(
+    (status = 200, description = "A page.", body = rest::List<api::AdminMail>),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    _: Operator,
+    Params(query): Params<api::ListMail>,
+    OriginalUri(uri): OriginalUri,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let page_request = PageRequest::<MailId>::new(query.limit, query.cursor.as_deref())?;
+    let scanned = if query.state.is_none() { page_request.fetch_limit() } else { SCAN_MAX };
+    let get = |view: &dyn View| messaging::mails(view, page_request.after, scanned);
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
+    let (items, next) = page(&read.value, query.state, page_request.limit, scanned);
+    Ok(page_request.respond_until(&uri, items, next).at(read.index))
+}
+
+/// Send a mail again.
+///
+/// It keeps its id, so that a mail program can recognize a second copy.
+#[utoipa::path(post, path = "/v1/admin/mail/{id}/resend", operation_id = "resend_mail", tag = "operations", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`msg_…`")), responses(
+    (status = 202, description = "The mail, which will be sent in a moment.", body = api::AdminMail),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: it is being sent already.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn resend(
+    State(state): State<AppState>,
+    Operator(by): Operator,
+    Path(id): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let id = id.parse().map_err(|_| Problem::not_found("mail or invitation"))?;
+    match state.propose_as(&context.request_id, Some(by), Command::Resend(Resend { id })).await? {
+        (Reply::Messaging(messaging::Reply::Resent(mail)), index) => {
+            Ok(ApiResponse::json(StatusCode::ACCEPTED, &mail_shape(&mail)).at(index))
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Send a test mail.
+///
+/// Answers when the relay has answered. The mail is not listed.
+#[utoipa::path(post, path = "/v1/admin/mail/test", operation_id = "test_mail", tag = "operations", security(("bearer" = [])), request_body = api::TestMail, responses(
+    (status = 200, description = "What the relay has answered.", body = api::MailTested),
+    (status = 409, description = "`wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn test(
+    State(state): State<AppState>,
+    _: Operator,
+    Json(body): Json<api::TestMail>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let mailer = state.ensure_mail()?;
+    let to = input::normalize_email(&body.to).map_err(|why| Problem::field("/to", why.to_string()))?;
+    Ok(ApiResponse::ok(&mailer.send_test(&to).await))
+}
+
+/// The matching mails of a page, and the last one that was looked at if there may be more.
+fn page(
+    mails: &[Mail],
+    state: Option<api::MailState>,
+    limit: usize,
+    scanned: usize,
+) -> (Vec<api::AdminMail>, Option<MailId>) {
+    let (mut items, mut last) = (Vec::new(), None);
+    for mail in mails {
+        if items.len() == limit {
+            return (items, last);
+        }
+        last = Some(mail.id);
+        if state.is_none_or(|state| state == state_shape(mail.state)) {
+            items.push(mail_shape(mail));
+        }
+    }
+    (items, last.filter(|_| mails.len() == scanned))
+}
+
+fn mail_shape(mail: &Mail) -> api::AdminMail {
+    // While it is sent, the time is that of the end of the try.
+    let next_try_at = mail.due_at.filter(|_| mail.state == messaging::MailState::Pending);
+    api::AdminMail {
+        id: mail.id.to_string(),
+        kind: mail.kind.name().to_owned(),
+        state: state_shape(mail.state),
+        account_id: mail.account_id.to_string(),
+        order_id: mail.order_id.map(|id| id.to_string()),
+        tries: mail.tries,
+        created_at: format::time(mail.created_at),
+        next_try_at: next_try_at.map(format::time),
+        answer: mail.answer.clone(),
+    }
+}
+
+fn state_shape(state: messaging::MailState) -> api::MailState {
+    match state {
+        messaging::MailState::Pending => api::MailState::Pending,
+        messaging::MailState::Sending => api::MailState::Sending,
+        messaging::MailState::Sent => api::MailState::Sent,
+        messaging::MailState::Failed => api::MailState::Failed,
+        messaging::MailState::Unknown => api::MailState::Unknown,
+        messaging::MailState::Dropped => api::MailState::Dropped,
+    }
+}

@@ -1,0 +1,92 @@
+//! The members of the cluster, and the changes that need only a node id. `livedropctl member` has the others.
+
+use axum::extract::{Path, State};
+use livedrop_domain::OperatorIdentity;
+use livedrop_proto::operate::{PromoteRequest, TransferLeaderRequest};
+use livedrop_proto::rest::admin as api;
+use tonic::Code;
+
+use crate::rest::AppState;
+use crate::rest::error_codes;
+use crate::rest::middleware::identity::Operator;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use livedrop_consensus::raft::{OperatorCommand, is_outcome_unknown};
+
+/// List the members of the cluster.
+///
+/// Their state is from the last poll, about a second old.
+#[utoipa::path(get, path = "/v1/admin/nodes", operation_id = "list_nodes", tag = "operations", security(("bearer" = [])), responses(
+    (status = 200, description = "The members.", body = api::Nodes),
+    Problems,
+))]
+pub async fn list(State(state): State<AppState>, _: Operator) -> ApiResponse {
+    ApiResponse::ok(&api::Nodes { nodes: state.backend.members() })
+}
+
+/// Transfer leadership to a node.
+///
+/// It must be a voter and up to date. Has no effect if it leads already.
+#[utoipa::path(post, path = "/v1/admin/nodes/{id}/lead", tag = "operations", security(("bearer" = [])),
+    params(("id" = String, Path, description = "The node's id.", example = "2")), responses(
+    (status = 200, description = "It leads.", body = api::Changed),
+    (status = 409, description = "`wrong_status`: the node is not a voter, is behind or does not respond.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn lead(
+    State(state): State<AppState>,
+    Operator(by): Operator,
+    Path(id): Path<String>,
+) -> Result<ApiResponse, Problem> {
+    change_members(&state, by, OperatorCommand::TransferLeader(TransferLeaderRequest { to: parse_node_id(&id)? })).await
+}
+
+/// Promote a learner to a voter.
+///
+/// Has no effect if it votes already.
+#[utoipa::path(post, path = "/v1/admin/nodes/{id}/promote", tag = "operations", security(("bearer" = [])),
+    params(("id" = String, Path, description = "The node's id.", example = "4")), responses(
+    (status = 200, description = "It votes.", body = api::Changed),
+    (status = 409, description = "`wrong_status`: the node is not a member or has not caught up.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn promote(
+    State(state): State<AppState>,
+    Operator(by): Operator,
+    Path(id): Path<String>,
+) -> Result<ApiResponse, Problem> {
+    change_members(&state, by, OperatorCommand::Promote(PromoteRequest { node_id: parse_node_id(&id)? })).await
+}
+
+/// Node ids start at 1; 0 stands for any node in the peer protocol.
+fn parse_node_id(id: &str) -> Result<u64, Problem> {
+    id.parse().ok().filter(|id| *id > 0).ok_or_else(|| Problem::not_found("node"))
+}
+
+async fn change_members(
+    state: &AppState,
+    by: OperatorIdentity,
+    change: OperatorCommand,
+) -> Result<ApiResponse, Problem> {
+    let message = state.backend.operate(by, change).await.map_err(|status| {
+        let code = match status.code() {
+            _ if is_outcome_unknown(&status) => &error_codes::OUTCOME_UNKNOWN,
+            // The last is of a node that has not caught up.
+            Code::FailedPrecondition
+            | Code::NotFound
+            | Code::InvalidArgument
+            | Code::Aborted
+            | Code::DeadlineExceeded => &error_codes::WRONG_STATUS,
+            Code::Cancelled => &error_codes::OUTCOME_UNKNOWN,
+            _ => &error_codes::NO_QUORUM,
+        };
+        // An unknown outcome is no rejection.
+        let detail = match code.status {
+            409 => format!("The leader rejected it: {}.", status.message()),
+            _ => format!("The change was not confirmed: {}.", status.message()),
+        };
+        Problem::new(code, detail)
+    })?;
+    Ok(ApiResponse::ok(&api::Changed { said: message }))
+}

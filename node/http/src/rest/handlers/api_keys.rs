@@ -1,0 +1,274 @@
+//! API keys of an account, and the sites on which a creator sells.
+
+use axum::extract::{Path, State};
+use http::{HeaderMap, StatusCode};
+use livedrop_domain::accounts::{
+    self, AddApiKey, ApiKey, KEY_NAME_MAX, ORIGIN_MAX, RevokeApiKey, Right, SITES_MAX, SetSites,
+};
+use livedrop_domain::{AccountId, ApiKeyId, Reply, Timestamp, View};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::api_keys as api;
+use livedrop_texts::text;
+use url::Host;
+
+use crate::auth::ApiKeyToken;
+use crate::limits::Policy;
+use crate::rest::body::Json;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::{Caller, Seller};
+use crate::rest::openapi::Problems;
+use crate::rest::problem::{Problem, from_to, list_of};
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use crate::rest::{AppState, consistency, ids};
+use livedrop_schema::format;
+
+/// The longest life of a key with an end, in days.
+const DAYS_MAX: u32 = 3_650;
+const DAY_MS: u64 = 86_400_000;
+/// The most requests per minute of a key in a shop without rate limits, as of any account in the configuration.
+const PER_MINUTE_MAX: u32 = 100_000_000;
+const RIGHTS: [(Right, api::Right); 4] = [
+    (Right::Read, api::Right::Read),
+    (Right::Buy, api::Right::Buy),
+    (Right::Sell, api::Right::Sell),
+    (Right::Fulfil, api::Right::Fulfil),
+];
+
+/// List the caller's API keys, oldest first.
+#[utoipa::path(get, path = "/v1/me/api_keys", operation_id = "list_api_keys", tag = "accounts", security(("bearer" = [])), responses(
+    (status = 200, description = "All keys, without their secrets.", body = rest::List<api::ApiKey>),
+    Problems,
+))]
+pub async fn list(State(state): State<AppState>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| accounts::api_keys(view, caller.account_id());
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let items: Vec<_> = read.value.iter().map(key_shape).collect();
+    Ok(ApiResponse::ok(&rest::List { items, has_more: false, next_cursor: None }).at(read.index))
+}
+
+/// Create an API key.
+///
+/// A program sends it as `Authorization: Bearer ldk_…`, and may do with it what its rights say. It is shown only once.
+/// Needs a sign-in of the last hour, but for a key with a `site`: that one can only place orders.
+#[utoipa::path(post, path = "/v1/me/api_keys", operation_id = "create_api_key", tag = "accounts", security(("bearer" = [])), request_body = api::NewApiKey, responses(
+    (status = 201, description = "The key, with its secret.", body = api::ApiKey),
+    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`too_many_keys`, `wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn create(
+    State(state): State<AppState>,
+    caller: Caller,
+    context: Context,
+    Json(body): Json<api::NewApiKey>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    if body.site.is_none() {
+        caller.ensure_recent(&state).await?;
+    }
+    let account_id = caller.account_id();
+    let token = ApiKeyToken::generate(account_id, ids::api_key(state.now()));
+    let command = accounts::Command::AddApiKey(validate(&state, body, &token).await?);
+    match state.propose(&context.request_id, command).await? {
+        (Reply::Accounts(accounts::Reply::ApiKey(key)), index) => {
+            let created = api::ApiKey { key: Some(token.encode()), ..key_shape(&key) };
+            Ok(ApiResponse::json(StatusCode::CREATED, &created).at(index))
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Revoke an API key.
+///
+/// It is rejected on every node from now on.
+#[utoipa::path(delete, path = "/v1/me/api_keys/{id}", operation_id = "revoke_api_key", tag = "accounts", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`key_…`")), responses(
+    (status = 204, description = "The key was revoked."),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn revoke(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let key_id: ApiKeyId = id.parse().map_err(|_| Problem::not_found("key"))?;
+    let command = accounts::Command::RevokeApiKey(RevokeApiKey { account_id: caller.account_id(), key_id });
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    state.auth.invalidate_session(key_id.session());
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// List the sites on which the caller sells.
+#[utoipa::path(get, path = "/v1/me/sites", operation_id = "read_sites", tag = "creators", security(("bearer" = [])), responses(
+    (status = 200, description = "Their origins.", body = api::Sites),
+    Problems,
+))]
+pub async fn sites(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| accounts::get(view, creator_id);
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let origins = read.value.and_then(|account| account.sites).unwrap_or_default();
+    Ok(ApiResponse::ok(&api::Sites { origins }).at(read.index))
+}
+
+/// Set the sites on which the caller sells.
+///
+/// Pages there may show the caller's drops, and place orders with the API key that a visitor has allowed. The list
+/// replaces the one before.
+#[utoipa::path(put, path = "/v1/me/sites", operation_id = "set_sites", tag = "creators", security(("bearer" = [])), request_body = api::Sites, responses(
+    (status = 200, description = "The origins, as browsers write them.", body = api::Sites),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn set_sites(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    context: Context,
+    Json(body): Json<api::Sites>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let (mut validator, mut origins) = (Validator::default(), Vec::<String>::new());
+    validator.ensure(body.origins.len() <= SITES_MAX, "/origins", list_of(SITES_MAX));
+    for (place, typed) in body.origins.iter().enumerate().take(SITES_MAX) {
+        let origin = parse_origin(typed).filter(|origin| !origins.contains(origin));
+        origins.extend(validator.require(origin, &format!("/origins/{place}"), text("field-origin")));
+    }
+    validator.finish()?;
+    match state.propose(&context.request_id, accounts::Command::SetSites(SetSites { creator_id, origins })).await? {
+        (Reply::Accounts(accounts::Reply::Changed(creator)), index) => {
+            Ok(ApiResponse::ok(&api::Sites { origins: creator.sites.unwrap_or_default() }).at(index))
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Checks all fields of a new key. `token` is what its owner will get.
+async fn validate(state: &AppState, body: api::NewApiKey, token: &ApiKeyToken) -> Result<AddApiKey, Problem> {
+    let api::NewApiKey { name, rights, expires_in_days, per_minute, site } = body;
+    let mut validator = Validator::default();
+    let creator_id = match &site {
+        Some(site) => {
+            validator.ensure(rights == [api::Right::Buy], "/rights", text("field-rights-of-site"));
+            let owner = site_owner(state, site).await?;
+            validator.require(owner, "/site", text("field-site"))
+        }
+        None => {
+            validator.ensure(!rights.is_empty(), "/rights", text("field-rights"));
+            None
+        }
+    };
+    let name =
+        name.unwrap_or_else(|| site.iter().flat_map(|site| site.origin.chars()).take(KEY_NAME_MAX).collect::<String>());
+    validator.line(&name, 1..=KEY_NAME_MAX, "/name");
+    let is_life = expires_in_days.is_none_or(|days| (1..=DAYS_MAX).contains(&days));
+    validator.ensure(is_life, "/expires_in_days", from_to(1, DAYS_MAX));
+    let most = state.limits.as_ref().map_or(PER_MINUTE_MAX, |limits| limits.rate(Policy::Account).per_minute);
+    let per_minute = per_minute.unwrap_or(most);
+    validator.ensure((1..=most).contains(&per_minute), "/per_minute", from_to(1, most));
+    validator.finish()?;
+    let granted = RIGHTS.iter().filter(|(_, shown)| rights.contains(shown));
+    Ok(AddApiKey {
+        account_id: token.account_id,
+        key_id: token.key_id,
+        name,
+        secret_hash: token.digest(),
+        rights: granted.fold(0, |bits, (right, _)| bits | right.bit()),
+        per_minute,
+        lifetime_ms: expires_in_days.map(|days| u64::from(days) * DAY_MS),
+        creator_id,
+    })
+}
+
+/// The creator of a site, if they sell there.
+async fn site_owner(state: &AppState, site: &api::KeySite) -> Result<Option<AccountId>, Problem> {
+    let Ok(creator_id) = site.creator_id.parse::<AccountId>() else { return Ok(None) };
+    consistency::read_existing(state, |view| {
+        let sites = accounts::get(view, creator_id)?.and_then(|creator| creator.sites).unwrap_or_default();
+        Ok(sites.contains(&site.origin).then_some(creator_id))
+    })
+    .await
+}
+
+/// What browsers send in `Origin` for the pages at an address: `https`, a name and an unusual port. To try it, the local
+/// machine does without `https`.
+fn parse_origin(text: &str) -> Option<String> {
+    let text = text.trim_end_matches('/').to_ascii_lowercase();
+    let (scheme, host) = text.split_once("://")?;
+    let (name, port) = match host.split_once(':') {
+        Some((name, port)) => (name, Some(port.parse::<u16>().ok()?)),
+        None => (host, None),
+    };
+    // Browsers write letters beyond ASCII as `xn--…`.
+    let name = Host::parse(name).ok()?.to_string();
+    let is_letter = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
+    let is_name = name.split('.').all(|label| !label.is_empty() && label.bytes().all(is_letter));
+    let usual_port = match scheme {
+        "https" => 443,
+        "http" if name == "localhost" => 80,
+        _ => return None,
+    };
+    let port = port.filter(|port| *port != usual_port).map(|port| format!(":{port}")).unwrap_or_default();
+    Some(format!("{scheme}://{name}{port}")).filter(|origin| is_name && origin.len() <= ORIGIN_MAX)
+}
+
+fn key_shape(key: &ApiKey) -> api::ApiKey {
+    api::ApiKey {
+        id: key.id.to_string(),
+        name: key.name.clone(),
+        rights: RIGHTS.iter().filter(|(right, _)| key.has(*right)).map(|(_, shown)| *shown).collect(),
+        per_minute: key.per_minute,
+        created_at: format::time(key.created_at),
+        expires_at: Some(key.expires_at).filter(|at| *at != Timestamp::NEVER).map(format::time),
+        last_used_at: key.last_used_at.map(format::time),
+        creator_id: key.creator_id.map(|id| id.to_string()),
+        key: None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn origins_are_written_as_browsers_do() {
+        for (typed, origin) in [
+            ("https://cora.example", "https://cora.example"),
+            ("HTTPS://Cora.Example/", "https://cora.example"),
+            ("https://cora.example:443", "https://cora.example"),
+            ("https://cora.example:8443", "https://cora.example:8443"),
+            ("http://localhost:8000", "http://localhost:8000"),
+            ("http://localhost:80", "http://localhost"),
+            ("https://MÜLLER.example", "https://xn--mller-kva.example"),
+        ] {
+            assert_eq!(parse_origin(typed).as_deref(), Some(origin), "{typed}");
+        }
+        for wrong in [
+            "",
+            "null",
+            "*",
+            "cora.example",
+            "https://",
+            "https://*.example",
+            "https://cora..example",
+            "https://cora.example/shop",
+            "https://cora@shop.example",
+            "https://cora.example:99999",
+            "https://cora.example:",
+            "http://cora.example",
+            "http://localhost.example",
+            "ftp://cora.example",
+            &format!("https://{}", "x".repeat(ORIGIN_MAX)),
+        ] {
+            assert_eq!(parse_origin(wrong), None, "{wrong}");
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! Public profiles of creators.
+
+use axum::extract::{Path, State};
+use http::{HeaderMap, StatusCode};
+use livedrop_domain::accounts::{self, Role};
+use livedrop_domain::{AccountId, follows, profiles};
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::creators::Creator;
+
+use crate::rest::AppState;
+use crate::rest::caching::{CACHE_MINUTE, Tags, cacheable, weak_etag};
+use crate::rest::consistency;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::{ApiResponse, JSON};
+use livedrop_schema::format;
+
+/// Read a creator.
+#[utoipa::path(get, path = "/v1/creators/{id}", operation_id = "read_creator", tag = "creators", params(("id" = String, Path, description = "`usr_…`")), responses(
+    (status = 200, description = "The creator.", body = Creator),
+    (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
+    (status = 404, description = "`not_found`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let id: AccountId = id.parse().map_err(|_| Problem::not_found("creator"))?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, |view| {
+        let account = accounts::get(view, id)?.filter(|account| account.role == Role::Creator);
+        let Some(account) = account else { return Ok(None) };
+        Ok(Some((account, follows::counts(view, id)?.followers, profiles::get(view, id)?)))
+    })
+    .await?;
+    let (account, follower_count, profile) = read.value.ok_or_else(|| Problem::not_found("creator").at(read.index))?;
+    let etag = weak_etag(account.version.max(profile.version), &follower_count.to_be_bytes());
+    let response = cacheable(&headers, etag.clone(), CACHE_MINUTE, &Tags::new(&[format!("creator-{id}")]), || {
+        let shape = || Creator {
+            id: account.id.to_string(),
+            display_name: account.display_name.clone(),
+            follower_count,
+            created_at: format::time(account.created_at),
+            text: Some(profile.text.clone()).filter(|text| !text.is_empty()),
+            links: profile.links.clone(),
+            picture: profile.picture.map(|id| id.to_string()),
+            sites: account.sites().to_vec(),
+        };
+        ApiResponse::from_bytes(
+            StatusCode::OK,
+            JSON,
+            state.body_cache.get_or_render(u128::from_be_bytes(id.bytes()), &etag, shape),
+        )
+    });
+    Ok(response.at(read.index))
+}

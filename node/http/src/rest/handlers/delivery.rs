@@ -1,0 +1,350 @@
+//! Delivery of orders: addresses, shipments and receipts.
+//!
+//! An address is encrypted before it is proposed, so the log and the state never have its text. The state machine knows
+//! the country, from which the postage follows.
+
+use axum::extract::{Path, State};
+use http::{HeaderMap, StatusCode};
+use livedrop_domain::orders::{self, Order, Status};
+use livedrop_domain::shipping::{self, NewParcel, Reply, SetAddress, Ship, ShipResult, StoredAddress, TRACKING_MAX};
+use livedrop_domain::{
+    AccountId, Country, FatalError, OrderId, Outcome, Rejection, Reply as AnyReply, Request, View, drops, payments,
+};
+use livedrop_proto::input::{country, trim_invisible};
+use livedrop_proto::rest;
+use livedrop_proto::rest::delivery as api;
+use livedrop_proto::rest::{Consistency, List};
+use livedrop_texts::{Text, text};
+
+use super::orders::order_response;
+use super::orders::read::may_see;
+use crate::auth::Identity;
+use crate::rest::body::Json;
+use crate::rest::consistency;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::{Caller, Seller};
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use crate::rest::{AppState, error_codes, into_reply};
+use livedrop_schema::format;
+use livedrop_schema::order_json::receipt_shape;
+
+/// Set the address of an order.
+///
+/// It is needed before an order that needs a parcel can be paid, and decides the postage. It can be replaced until the
+/// first parcel is sent, after the payment was started only within the country. Only the buyer, operators and, once the
+/// order is paid, the creator of the drop can read it. It is deleted some time after the parcel was sent.
+#[utoipa::path(put, path = "/v1/orders/{id}/address", operation_id = "set_order_address", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`")), request_body = api::Address, responses(
+    (status = 200, description = "The changed order.", body = rest::orders::Order),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the order is over, was sent or needs no parcel.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn set_address(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    context: Context,
+    Json(body): Json<api::Address>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
+    let (address, country) = checked_address(body)?;
+    let plain = serde_json::to_vec(&address).expect("API types serialize to JSON");
+    let mut outcome = propose_address(&state, &context, (order_id, buyer_id), country, &plain).await?;
+    if outcome.result == Err(Rejection::Shipping(shipping::Rejection::KeyDestroyed)) {
+        outcome = propose_address(&state, &context, (order_id, buyer_id), country, &plain).await?;
+    }
+    match into_reply(Ok(outcome))? {
+        (AnyReply::Shipping(Reply::AddressSet(order)), index) => {
+            let payment =
+                consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
+            Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Read the address of an order.
+///
+/// Only for the buyer, operators and, once the order is paid, the creator of the drop.
+#[utoipa::path(get, path = "/v1/orders/{id}/address", operation_id = "read_order_address", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`")), responses(
+    (status = 200, description = "The address.", body = api::Address),
+    (status = 404, description = "`not_found`: there is none, or it was deleted.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: it is not paid, and the caller is the creator.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn address(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View, order: &Order| shipping::address(view, order);
+    let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
+    // Creators need no addresses of orders that are given up.
+    if !is_paid(&order) && !may_see(&caller.0, &order) {
+        return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-address-later")).at(index));
+    }
+    let address = decrypt(&state, order.id, stored).await?.ok_or_else(|| Problem::not_found("address").at(index))?;
+    Ok(ApiResponse::ok(&address).at(index))
+}
+
+/// Read the address that the caller has given last, for the next order.
+#[utoipa::path(get, path = "/v1/me/address", operation_id = "read_latest_address", tag = "orders", security(("bearer" = [])), responses(
+    (status = 200, description = "The address.", body = api::Address),
+    (status = 404, description = "`not_found`: there is none, or it was deleted.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn latest_address(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let get = |view: &dyn View| shipping::latest_address(view, caller.account_id());
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let address = match read.value {
+        Some((order, stored)) => decrypt(&state, order, Some(stored)).await?,
+        None => None,
+    };
+    let address = address.ok_or_else(|| Problem::not_found("address").at(read.index))?;
+    Ok(ApiResponse::ok(&address).at(read.index))
+}
+
+/// Record a parcel that was sent.
+///
+/// The same carrier and number are recorded once, so the request can be repeated; a new link replaces the recorded one.
+/// An order can have several parcels.
+#[utoipa::path(post, path = "/v1/orders/{id}/shipments", operation_id = "ship_order", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`")), request_body = api::NewShipment, responses(
+    (status = 200, description = "All parcels of the order.", body = List<api::Shipment>),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the order is not paid, was refunded or needs no parcel.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn ship(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    context: Context,
+    Json(body): Json<api::NewShipment>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let order_id = parse_id(&id)?;
+    let api::NewShipment { carrier, number, link } = body;
+    let parcel = checked_parcel(api::NewParcel { order_id: id, carrier, number, link })?;
+    let (results, index) = propose_parcels(&state, &context, creator_id, vec![parcel]).await?;
+    match results[..] {
+        [ShipResult::Recorded | ShipResult::Known] => {}
+        [] | [ShipResult::NotFound] => return Err(Problem::not_found("order").at(index)),
+        [refused, ..] => {
+            let detail = refused_parcel("detail-nothing-recorded", refused);
+            return Err(Problem::new(&error_codes::WRONG_STATUS, detail).at(index));
+        }
+    }
+    let sent = consistency::read_own_change(&state, index, |view| shipping::shipments(view, order_id)).await?;
+    Ok(shipments_response(sent.value).at(index))
+}
+
+/// List the parcels of an order, in the order in which they were sent.
+///
+/// Only for the buyer, the creator of the drop and operators.
+#[utoipa::path(get, path = "/v1/orders/{id}/shipments", operation_id = "list_shipments", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`")), responses(
+    (status = 200, description = "All parcels.", body = List<api::Shipment>),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn shipments(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View, order: &Order| shipping::shipments(view, order.id);
+    let (_, sent, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
+    Ok(shipments_response(sent).at(index))
+}
+
+/// Read the receipt of an order.
+///
+/// Only for the buyer, the creator of the drop and operators. The address is not part of it.
+#[utoipa::path(get, path = "/v1/orders/{id}/receipt", operation_id = "read_receipt", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`")), responses(
+    (status = 200, description = "The receipt.", body = api::Receipt),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: it is not paid.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn receipt(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View, order: &Order| match payments::get(view, order.id)? {
+        Some(payment) if is_paid(order) => receipt_shape(view, order, &payment).map(Some),
+        _ => Ok(None),
+    };
+    let (order, receipt, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
+    let not_paid = || {
+        let detail = text("detail-no-receipt").with("status", format::order_status(order.status));
+        Problem::new(&error_codes::WRONG_STATUS, detail).at(index)
+    };
+    Ok(ApiResponse::ok(&receipt.ok_or_else(not_paid)?).at(index))
+}
+
+/// Encrypts an address with a key that exists until the order may have been sent for long enough, and proposes it.
+async fn propose_address(
+    state: &AppState,
+    context: &Context,
+    (order_id, buyer_id): (OrderId, AccountId),
+    country: Country,
+    plain: &[u8],
+) -> Result<Outcome, Problem> {
+    let day = state.now().day() + state.address_keys.keep_days();
+    let address = state.address_keys.seal(order_id.bytes(), day, plain).await?;
+    let command = shipping::Command::SetAddress(SetAddress { order_id, buyer_id, country, address });
+    let request = Request::new(context.request_id.as_str(), command);
+    Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
+}
+
+/// Whether an order was paid, even if the money went back since.
+fn is_paid(order: &Order) -> bool {
+    matches!(order.status, Status::Confirmed | Status::Refunding | Status::Refunded)
+}
+
+fn parse_id(id: &str) -> Result<OrderId, Problem> {
+    id.parse().map_err(|_| Problem::not_found("order"))
+}
+
+/// Reads an order and something of it, if the caller is its buyer, the creator of its drop or an operator. Returns both
+/// with the log index of the read.
+async fn read_order<T>(
+    state: &AppState,
+    caller: &Identity,
+    id: &str,
+    headers: &HeaderMap,
+    get: impl FnOnce(&dyn View, &Order) -> Result<T, FatalError>,
+) -> Result<(Order, T, u64), Problem> {
+    state.require_version(3)?;
+    let id = parse_id(id)?;
+    let get = |view: &dyn View| {
+        let Some(order) = orders::get(view, id)? else { return Ok(None) };
+        let is_creator = |drop: drops::Drop| drop.creator_id == caller.account_id;
+        if !may_see(caller, &order) && !drops::get(view, order.drop_id)?.is_some_and(is_creator) {
+            return Ok(None);
+        }
+        let value = get(view, &order)?;
+        Ok(Some((order, value)))
+    };
+    let read = consistency::read(state, headers, None, Consistency::Linearizable, get).await?;
+    let (order, value) = read.value.ok_or_else(|| Problem::not_found("order").at(read.index))?;
+    Ok((order, value, read.index))
+}
+
+/// Decrypts an address. `None` if there is none, or if its key was destroyed.
+pub async fn decrypt(
+    state: &AppState,
+    order: OrderId,
+    stored: Option<StoredAddress>,
+) -> Result<Option<api::Address>, Problem> {
+    let Some(stored) = stored else { return Ok(None) };
+    let Some(plain) = state.address_keys.unseal(order.bytes(), &stored.address).await? else { return Ok(None) };
+    let address = serde_json::from_slice(&plain).map_err(|error| FatalError::new("reading an address", error))?;
+    Ok(Some(address))
+}
+
+/// Trims and checks an address.
+fn checked_address(body: api::Address) -> Result<(api::Address, Country), Problem> {
+    let trimmed = |text: String| trim_invisible(&text).to_owned();
+    let optional = |text: Option<String>| text.map(trimmed).filter(|text| !text.is_empty());
+    let address = api::Address {
+        name: trimmed(body.name),
+        line1: trimmed(body.line1),
+        line2: optional(body.line2),
+        postal_code: trimmed(body.postal_code),
+        city: trimmed(body.city),
+        region: optional(body.region),
+        country: body.country,
+    };
+    let mut validator = Validator::default();
+    let (line2, region) = (address.line2.as_deref(), address.region.as_deref());
+    for (pointer, typed, characters) in [
+        ("/name", address.name.as_str(), 1..=100),
+        ("/line1", address.line1.as_str(), 1..=200),
+        ("/line2", line2.unwrap_or_default(), 0..=200),
+        ("/postal_code", address.postal_code.as_str(), 0..=20),
+        ("/city", address.city.as_str(), 1..=100),
+        ("/region", region.unwrap_or_default(), 0..=100),
+    ] {
+        validator.line(typed, characters, pointer);
+    }
+    let country: Option<Country> = address.country.parse().ok().filter(|_| country::name(&address.country).is_some());
+    let country = validator.require(country, "/country", text("field-country"));
+    validator.finish()?;
+    Ok((address, country.expect("unknown countries were rejected")))
+}
+
+/// Trims and checks a parcel that was sent.
+pub fn checked_parcel(parcel: api::NewParcel) -> Result<NewParcel, Problem> {
+    let trimmed = |text: Option<String>| text.map(|text| trim_invisible(&text).to_owned());
+    let api::NewParcel { order_id, carrier, number, link } = parcel;
+    let (carrier, number, link) = (trim_invisible(&carrier).to_owned(), trimmed(number), trimmed(link));
+    let mut validator = Validator::default();
+    let order_id = validator.require(order_id.parse().ok(), "/order_id", text("field-order-id"));
+    for (pointer, text) in [("/carrier", Some(&carrier)), ("/number", number.as_ref()), ("/link", link.as_ref())] {
+        if let Some(text) = text {
+            validator.line(text, 1..=TRACKING_MAX, pointer);
+        }
+    }
+    // Pages show it as a link, so it must not be a script.
+    let is_web = |link: &String| {
+        let scheme = link.split_once("://").map(|(scheme, _)| scheme.to_ascii_lowercase());
+        matches!(scheme.as_deref(), Some("http" | "https"))
+    };
+    validator.ensure(link.as_ref().is_none_or(is_web), "/link", text("field-tracking-link"));
+    validator.finish()?;
+    Ok(NewParcel { order_id: order_id.expect("invalid ids were rejected"), carrier, number, link })
+}
+
+/// Records parcels. Returns a result for each, and the log index.
+pub async fn propose_parcels(
+    state: &AppState,
+    context: &Context,
+    creator_id: AccountId,
+    parcels: Vec<NewParcel>,
+) -> Result<(Vec<ShipResult>, u64), Problem> {
+    match state.propose(&context.request_id, shipping::Command::Ship(Ship { creator_id, parcels })).await? {
+        (AnyReply::Shipping(Reply::Shipped(results)), index) => Ok((results, index)),
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Why a parcel was not recorded. The text is `detail-parcel-refused`, or contains that.
+pub fn refused_parcel(detail: &'static str, result: ShipResult) -> Text {
+    let why = match result {
+        ShipResult::NotFound => "order",
+        ShipResult::WrongStatus => "status",
+        ShipResult::NeedsNoParcel => "needless",
+        ShipResult::TooMany | ShipResult::Recorded | ShipResult::Known => "full",
+    };
+    text(detail).with("why", why).with("most", shipping::SHIPMENTS_MAX)
+}
+
+fn shipments_response(sent: Vec<shipping::Shipment>) -> ApiResponse {
+    let shipment = |sent: shipping::Shipment| api::Shipment {
+        carrier: sent.carrier,
+        number: sent.number,
+        link: sent.link,
+        sent_at: format::time(sent.sent_at),
+    };
+    ApiResponse::ok(&List { items: sent.into_iter().map(shipment).collect(), has_more: false, next_cursor: None })
+}

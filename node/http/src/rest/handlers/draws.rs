@@ -1,0 +1,362 @@
+//! Draws: entering and leaving, the file with which anybody can repeat a draw, and the beacon that decides it.
+
+mod places;
+
+use std::fmt::Write;
+use std::future::ready;
+
+use axum::extract::{Path, State};
+use http::HeaderMap;
+use livedrop_domain::draws::{self, Command, Draw, Enter, Entrant, EntrantStatus, Stage};
+use livedrop_domain::drops::{self, Drop};
+use livedrop_domain::orders::{self, Status};
+use livedrop_domain::waitlist::QUANTITY_MAX;
+use livedrop_domain::{AccountId, AliasId, DropId, FatalError, Reply, View, accounts};
+use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::draws as api;
+use livedrop_texts::text;
+
+use super::drops::parse_id;
+use crate::rest::AppState;
+use crate::rest::body::Json;
+use crate::rest::consistency;
+use crate::rest::context::Context;
+use crate::rest::error_codes;
+use crate::rest::ids;
+use crate::rest::middleware::identity::Caller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::{Problem, from_to};
+use crate::rest::response::ApiResponse;
+use livedrop_consensus::backend::{Versioned, read_state};
+use livedrop_schema::format;
+pub use places::Places;
+
+/// Entrants per read of the state. Applying waits meanwhile.
+const ENTRANTS_PER_READ: usize = 1_000;
+/// An earlier purchase is looked for among this many of the newest orders.
+const ORDERS_SEARCHED: usize = 20;
+
+/// Enter the draw of a drop.
+///
+/// Each account has one entry, and all have the same chance. Until entries close, the request can be repeated to change
+/// the variant or the quantity.
+#[utoipa::path(put, path = "/v1/drops/{id}/entry", operation_id = "enter_draw", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), request_body = api::EnterDraw, responses(
+    (status = 200, description = "The entry, with a statement that proves it.", body = api::DrawEntry),
+    (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`draw_closed`, `drop_paused`, `drop_ended`, `limit_reached`, `email_not_verified`, `access_needed`, `line_full`; `wrong_status`: nothing is drawn in this drop.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 425, description = "`drop_not_open`, with `opens_at`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn enter(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+    context: Context,
+    Json(body): Json<api::EnterDraw>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
+    let quantity = body.quantity.unwrap_or(1);
+    if !(1..=QUANTITY_MAX).contains(&quantity) {
+        return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
+    }
+    let alias = state.statement_key()?.alias(drop_id, account_id);
+    let get = |view: &dyn View| Ok((accounts::is_email_verified(view, account_id)?, has_bought(view, account_id)?));
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let (is_verified, is_returning) = read.value;
+    let order_id = ids::order(state.now());
+    let enter = Enter { drop_id, alias, account_id, sku: body.sku, quantity, order_id, is_verified, is_returning };
+    match state.propose(&context.request_id, Command::Enter(enter)).await? {
+        (Reply::Draws(draws::Reply::Entered(_)), index) => {
+            let read = consistency::read_own_change(&state, index, |view| load_entry(view, drop_id, alias)).await?;
+            entry_response(&state, drop_id, alias, read).await
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Read the caller's entry in the draw of a drop.
+///
+/// After the draw it has the number with which the caller was drawn.
+#[utoipa::path(get, path = "/v1/drops/{id}/entry", operation_id = "read_draw_entry", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), responses(
+    (status = 200, description = "The entry, with a statement that proves it.", body = api::DrawEntry),
+    (status = 404, description = "`not_found`: the caller has not entered.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let drop_id = parse_id(&id)?;
+    let alias = state.statement_key()?.alias(drop_id, caller.account_id());
+    let get = |view: &dyn View| load_entry(view, drop_id, alias);
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
+    entry_response(&state, drop_id, alias, read).await
+}
+
+/// Leave the draw of a drop, before entries close.
+///
+/// Has no effect if the caller has not entered.
+#[utoipa::path(delete, path = "/v1/drops/{id}/entry", operation_id = "leave_draw", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), responses(
+    (status = 204, description = "The account takes no part."),
+    (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`draw_closed`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn leave(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
+    let alias = state.statement_key()?.alias(drop_id, account_id);
+    let command = Command::Leave(draws::Leave { drop_id, alias, account_id });
+    match state.propose(&context.request_id, command).await? {
+        (Reply::Draws(draws::Reply::Left), index) => Ok(ApiResponse::no_content().at(index)),
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Read the list of entrants of a draw, with everything that is needed to repeat it.
+///
+/// The list never changes. `livedropctl draw verify` checks the file, and so does the page of the draw.
+#[utoipa::path(get, path = "/v1/drops/{id}/draw", operation_id = "read_draw", tag = "drops",
+    params(("id" = String, Path, description = "`drp_…`")), responses(
+    (status = 200, description = "The file.", body = api::DrawProof),
+    (status = 404, description = "`not_found`: nothing is drawn there.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the list is not fixed yet.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn proof(
+    State(state): State<AppState>,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let no_draw = || Problem::not_found("draw");
+    let id: DropId = id.parse().map_err(|_| no_draw())?;
+    let get = |view: &dyn View| {
+        let Some(terms) = drops::get(view, id)?.and_then(|drop| drop.draw) else { return Ok(None) };
+        Ok(Some((terms, draws::get(view, id)?, drops::stock(view, id)?)))
+    };
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let (terms, draw, stock) = read.value.ok_or_else(no_draw)?;
+    let Some((root, draw)) = draw.and_then(|draw| Some((format::hex(&draw.root?), draw))) else {
+        return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-draw-open")).at(read.index));
+    };
+    let key = state.statement_key()?;
+    let closed_at = terms.closed_at.unwrap_or(terms.closes_at);
+    let statement = api::Statement {
+        iss: state.public_url.clone(),
+        kind: api::StatementKind::Draw,
+        drop_id: id.to_string(),
+        log_index: draw.sealed_index.unwrap_or_default().into(),
+        at: draw.sealed_at.map(format::time),
+        sku: None,
+        quantity: None,
+        alias: None,
+        root: Some(root.clone()),
+    };
+    let file = api::DrawProof {
+        drop_id: id.to_string(),
+        closed_at: format::time(closed_at),
+        public_key: format::hex(&terms.public_key),
+        round: terms.round,
+        skus: stock.0.into_iter().map(|item| item.sku).collect(),
+        root,
+        signature: draw.signature.map(|signature| format::hex(&signature)),
+        statement: key.sign(&statement),
+        statement_key: key.public().x,
+        entries: Vec::new(),
+    };
+    let file = serde_json::to_string(&file).expect("API types serialize to JSON");
+    // The entries are last, and there may be a million.
+    let start = file.strip_suffix("]}").expect("the last field is a list").to_owned();
+    let reader = state.clone();
+    let next = move |progress| ready(read_entries(&reader, id, progress));
+    Ok(state.public_file(&format!("{id}-draw.json"), (start, None), next).at(read.index))
+}
+
+/// The next part of a file so far, and the entrant up to whom it was written.
+type Progress = (String, Option<AliasId>);
+
+/// Appends the next entries, or the last ones with the end of the file. They need no escaping.
+fn read_entries(
+    state: &AppState,
+    drop: DropId,
+    (mut text, after): Progress,
+) -> Result<(String, Option<Progress>), Problem> {
+    let entrants = read_state(&*state.backend, |view| draws::entrants(view, drop, after, ENTRANTS_PER_READ))?.value;
+    for (at, (alias, entrant)) in entrants.iter().enumerate() {
+        let comma = if at > 0 || after.is_some() { "," } else { "" };
+        write!(text, "{comma}\"{}\"", entrant.line(*alias)).expect("writing to memory cannot fail");
+    }
+    match entrants.last() {
+        Some((last, _)) if entrants.len() == ENTRANTS_PER_READ => Ok((text, Some((String::new(), Some(*last))))),
+        _ => Ok((text + "]}", None)),
+    }
+}
+
+/// Hand in the beacon that decides a draw.
+///
+/// The nodes fetch it themselves. If they cannot, anybody may bring it: a round has one valid signature, so that who
+/// brings it decides nothing. If it comes while entries are open, the clock of the shop is late, and the draw fails.
+#[utoipa::path(post, path = "/v1/drops/{id}/beacon", operation_id = "hand_in_beacon", tag = "drops",
+    params(("id" = String, Path, description = "`drp_…`")), request_body = api::HandIn, responses(
+    (status = 204, description = "The draw takes its course."),
+    (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: no draw waits for it.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`: it is not that of the round that decides.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn hand_in(
+    State(state): State<AppState>,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+    context: Context,
+    Json(body): Json<api::HandIn>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let drop_id = parse_id(&id)?;
+    let get = |view: &dyn View| Ok((drops::get(view, drop_id)?, draws::get(view, drop_id)?));
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
+    let (drop, draw) = read.value;
+    let drop = drop.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
+    // Checked first, because a node computes for some milliseconds below.
+    let waits = matches!(status(&drop, draw.as_ref()), (api::DrawStatus::Open | api::DrawStatus::Closed, _))
+        && draw.is_none_or(|draw| draw.signature.is_none());
+    let Some(terms) = drop.draw.filter(|_| waits) else {
+        return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-no-beacon-needed")).at(read.index));
+    };
+    let wrong = || Problem::field("/signature", text("field-round").with("round", terms.round.to_string()));
+    let signature: [u8; 48] = format::unhex(&body.signature).ok_or_else(wrong)?;
+    let (public_key, round) = (terms.public_key, terms.round);
+    let checked = tokio::task::spawn_blocking(move || beacon::verify(&public_key, round, &signature)).await;
+    if !checked.map_err(|error| FatalError::new("checking a beacon", error))? {
+        return Err(wrong());
+    }
+    let command = Command::HandIn(draws::HandIn { drop_id, round, signature });
+    match state.propose(&context.request_id, command).await? {
+        (Reply::Draws(draws::Reply::HandedIn(_)), index) => Ok(ApiResponse::no_content().at(index)),
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// An entry with what its response needs besides.
+struct FoundEntry {
+    entrant: Entrant,
+    sku: String,
+    /// Decides the places, once there has been a draw.
+    seed: Option<[u8; 32]>,
+}
+
+fn load_entry(view: &dyn View, drop: DropId, alias: AliasId) -> Result<Option<FoundEntry>, FatalError> {
+    let Some(entrant) = draws::entrant(view, drop, alias)? else { return Ok(None) };
+    let item = drops::stock(view, drop)?.0.into_iter().nth(entrant.item.into());
+    let item = item.ok_or_else(|| FatalError::new("reading an entrant", format!("{drop} has no such variant")))?;
+    let draw = draws::get(view, drop)?.filter(|draw| draw.stage == Stage::Drawn);
+    let seed = draw.and_then(|draw| Some(draws::seed(drop, &draw.root?, &draws::randomness(&draw.signature?))));
+    Ok(Some(FoundEntry { entrant, sku: item.sku, seed }))
+}
+
+async fn entry_response(
+    state: &AppState,
+    drop_id: DropId,
+    alias: AliasId,
+    read: Versioned<Option<FoundEntry>>,
+) -> Result<ApiResponse, Problem> {
+    let found = read.value.ok_or_else(|| Problem::missing("detail-no-draw-entry").at(read.index))?;
+    let FoundEntry { entrant, sku, seed } = found;
+    let place = match seed.filter(|_| entrant.status == EntrantStatus::In) {
+        Some(seed) => Some(state.places().number(state, drop_id, &seed, (alias, entrant.item)).await?),
+        None => None,
+    };
+    let statement = || api::Statement {
+        iss: state.public_url.clone(),
+        kind: api::StatementKind::Entry,
+        drop_id: drop_id.to_string(),
+        log_index: entrant.index.into(),
+        at: Some(format::time(entrant.at)),
+        sku: Some(sku.clone()),
+        quantity: Some(entrant.quantity),
+        alias: Some(alias.to_string()),
+        root: None,
+    };
+    let key = state.statement_key()?;
+    let statement = (entrant.status == EntrantStatus::In).then(|| key.sign(&statement()));
+    let entry = api::DrawEntry {
+        drop_id: drop_id.to_string(),
+        alias: alias.to_string(),
+        sku,
+        quantity: entrant.quantity,
+        standing: status_name(entrant.status).to_owned(),
+        place,
+        statement,
+    };
+    Ok(ApiResponse::ok(&entry).at(read.index))
+}
+
+fn status_name(status: EntrantStatus) -> &'static str {
+    match status {
+        EntrantStatus::In => "in",
+        EntrantStatus::Left => "left",
+        EntrantStatus::Disabled => "disabled",
+    }
+}
+
+/// Whether an account has bought something before.
+fn has_bought(view: &dyn View, account: AccountId) -> Result<bool, FatalError> {
+    let newest = orders::of_buyer(view, account, None, ORDERS_SEARCHED)?;
+    Ok(newest.iter().any(|order| order.status == Status::Confirmed))
+}
+
+/// How far the draw of a drop has come, and why it failed.
+fn status(drop: &Drop, draw: Option<&Draw>) -> (api::DrawStatus, Option<&'static str>) {
+    let stage = match draw.map_or(Stage::Open, |draw| draw.stage) {
+        Stage::Drawn => return (api::DrawStatus::Drawn, None),
+        // The next step would notice it, but there may be none.
+        Stage::Open | Stage::Sealing | Stage::Sealed | Stage::Placing if drop.stage() == drops::Stage::Ended => {
+            Stage::Ended
+        }
+        other => other,
+    };
+    match format::draw_failure(stage) {
+        Some(why) => (api::DrawStatus::Failed, Some(why)),
+        None if stage == Stage::Open => (api::DrawStatus::Open, None),
+        None => (api::DrawStatus::Closed, None),
+    }
+}
+
+/// The draw of a drop in the API. `None` if those who come first get the units.
+pub fn draw_shape(drop: &Drop, draw: Option<&Draw>) -> Option<api::DropDraw> {
+    let terms = drop.draw.as_deref()?;
+    let (status, failed_because) = status(drop, draw);
+    let count = |of: fn(&Draw) -> u64| draw.map_or(0, of);
+    Some(api::DropDraw {
+        status,
+        draw_at: format::time(terms.closes_at),
+        round: terms.round,
+        round_at: format::time(terms.round_at),
+        beacon: match &terms.public_key {
+            key if *key == QUICKNET_KEY => api::BeaconName::Quicknet,
+            key if *key == DEMO_KEY => api::BeaconName::Demo,
+            _ => api::BeaconName::Other,
+        },
+        entrants: count(|draw| draw.entrants),
+        left_out: count(|draw| draw.left_out),
+        verified: count(|draw| draw.verified),
+        returning: count(|draw| draw.returning),
+        root: draw.and_then(|draw| draw.root).map(|root| format::hex(&root)),
+        failed_because: failed_because.map(str::to_owned),
+    })
+}

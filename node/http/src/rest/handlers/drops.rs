@@ -1,0 +1,227 @@
+//! Drops: timed sales of limited stock.
+
+mod cache;
+pub mod calendar;
+pub mod ledger;
+pub mod orders;
+pub mod parcels;
+pub mod schedule;
+pub mod stats;
+pub mod status;
+pub mod terms;
+
+use axum::extract::{OriginalUri, Path, State};
+use http::{HeaderMap, HeaderValue, Uri};
+use livedrop_domain::draws::{self, Draw};
+use livedrop_domain::drops::{self, Drop, Filter, Item, Stage, Stock};
+use livedrop_domain::products::{self, Product};
+use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View, codec};
+use livedrop_proto::input::{format_day, format_percent};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::drops as api;
+use livedrop_texts::text;
+use serde::Deserialize;
+use utoipa::IntoParams;
+
+use super::draws::draw_shape;
+use crate::rest::AppState;
+use crate::rest::body::{Params, split_params};
+use crate::rest::caching::{CACHE_SECOND, NO_STORE, cacheable_list, weak_etag};
+use crate::rest::consistency;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::PageRequest;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use cache::CachedDrop;
+pub use cache::DropCache;
+use livedrop_consensus::backend::read_state;
+use livedrop_schema::format;
+
+/// A drop with its stock, its product and its draw.
+struct DropDetails {
+    drop: Drop,
+    stock: Stock,
+    product: Product,
+    /// Also absent until the first person enters.
+    draw: Option<Draw>,
+}
+
+/// Query parameters of single drops.
+#[derive(Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+pub struct ReadDrop {
+    /// `linearizable` by default.
+    #[param(inline)]
+    consistency: Option<Consistency>,
+}
+
+/// Read a drop with its stock.
+#[utoipa::path(get, path = "/v1/drops/{id}", operation_id = "read_drop", tag = "drops",
+    params(("id" = String, Path, description = "`drp_…`"), ReadDrop), responses(
+    (status = 200, description = "The drop.", body = api::Drop),
+    (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    Path(id): Path<String>,
+    uri: Uri,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    // The router cannot match a suffix.
+    match id.strip_suffix(".ics") {
+        Some(id) => calendar::read(&state, id).await,
+        None => read_unrouted(&state, &id, &uri, &headers).await,
+    }
+}
+
+/// The drop id in the path of [`read`]. [`HttpService`](crate::rest::HttpService) uses it to bypass the router, which saves a
+/// route lookup and a boxed future on the most frequent read.
+pub fn id_in_path(path: &str) -> Option<&str> {
+    path.strip_prefix("/v1/drops/").filter(|id| id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_'))
+}
+
+/// Reads a drop without the router.
+pub async fn read_unrouted(state: &AppState, id: &str, uri: &Uri, headers: &HeaderMap) -> Result<ApiResponse, Problem> {
+    let Params(query) = Params::<ReadDrop>::from_uri(uri)?;
+    let id = parse_id(id)?;
+    consistency::wait_until_fresh(state, headers, query.consistency, Consistency::Linearizable).await?;
+    let cached = match state.drop_cache().get(id, state.backend.applied()) {
+        Some(cached) => cached,
+        None => {
+            let read = read_state(&*state.backend, |view| {
+                drops::get(view, id)?.map(|drop| load_details(view, drop)).transpose()
+            })?;
+            let details = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
+            state.drop_cache().insert(id, CachedDrop::new(&details, &state.body_cache, read.index))
+        }
+    };
+    let policy = if query.consistency == Some(Consistency::Linearizable) { NO_STORE } else { CACHE_SECOND };
+    Ok(cached.respond(headers, policy, state.now()))
+}
+
+/// Another query parameter of lists of drops.
+#[derive(Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+pub struct OfProduct {
+    /// `prd_…`: those of one product, whatever their status when none is given.
+    product_id: Option<String>,
+}
+
+/// List drops, newest first.
+#[utoipa::path(get, path = "/v1/drops", operation_id = "list_drops", tag = "drops", params(api::ListDrops, OfProduct), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Drop>),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    OriginalUri(uri): OriginalUri,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let (query, OfProduct { product_id }): (api::ListDrops, _) = split_params(&uri, "product_id")?;
+    let page_request = PageRequest::<DropId>::new(query.limit, query.cursor.as_deref())?;
+    let creator: Option<AccountId> = match &query.creator_id {
+        Some(id) => Some(id.parse().map_err(|_| Problem::field("creator_id", text("field-account-id")))?),
+        None => None,
+    };
+    let product: Option<ProductId> = match product_id {
+        Some(id) => Some(id.parse().map_err(|_| Problem::field("product_id", text("field-product-id")))?),
+        None => None,
+    };
+    let stage = query.status.map(|stage| match stage {
+        api::DropStage::Upcoming => Stage::Upcoming,
+        api::DropStage::Live => Stage::Live,
+        api::DropStage::Ended => Stage::Ended,
+    });
+    let is_of_all = creator.is_none() && product.is_none();
+    let filter = Filter { stage: stage.or(is_of_all.then_some(Stage::Live)), creator, product };
+    let get = |view: &dyn View| {
+        let drops = drops::list(view, filter, page_request.after, page_request.fetch_limit())?;
+        drops.into_iter().map(|drop| load_details(view, drop)).collect::<Result<Vec<_>, _>>()
+    };
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
+    let now = state.now();
+    let found = read.value.iter().map(|details| (details.drop.id, details.shape(now))).collect();
+    Ok(cacheable_list(page_request.respond(&uri, found), query.consistency, "drops", creator).at(read.index))
+}
+
+pub(super) fn parse_id(id: &str) -> Result<DropId, Problem> {
+    id.parse().map_err(|_| Problem::not_found("drop"))
+}
+
+/// Loads the stock and the product of a drop. Both always exist.
+fn load_details(view: &dyn View, drop: Drop) -> Result<DropDetails, FatalError> {
+    let product = products::get(view, drop.product_id)?;
+    let product = product.ok_or_else(|| FatalError::new("reading a drop", format!("{} has no product", drop.id)))?;
+    // Most drops have no draw, and need no lookup.
+    let draw = if drop.draw.is_some() { draws::get(view, drop.id)? } else { None };
+    Ok(DropDetails { stock: drops::stock(view, drop.id)?, drop, product, draw })
+}
+
+async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Problem> {
+    let product = consistency::read_existing(state, |view| products::get(view, id)).await?;
+    product.ok_or_else(|| Problem::not_found("product"))
+}
+
+impl DropDetails {
+    /// Changes with everything in the response except the server time.
+    fn etag(&self) -> HeaderValue {
+        // The waitlist flags are not part of the response.
+        let mut parts = codec::encode(&Drop { waitlisted_items: None, ..self.drop.clone() });
+        codec::encode_into(&self.stock, &mut parts);
+        if let Some(draw) = &self.draw {
+            codec::encode_into(draw, &mut parts);
+        }
+        parts.extend_from_slice(&self.product.version.to_be_bytes());
+        weak_etag(self.drop.version, &parts)
+    }
+
+    fn shape(&self, now: Timestamp) -> api::Drop {
+        self.shape_at(format::time(now))
+    }
+
+    fn shape_at(&self, server_time: String) -> api::Drop {
+        let DropDetails { drop, stock, product, draw } = self;
+        let terms = drop.terms.as_deref();
+        api::Drop {
+            id: drop.id.to_string(),
+            product: api::DropProduct {
+                id: product.id.to_string(),
+                name: product.name.clone(),
+                image_url: product.image_url.clone(),
+                price: format::money(drop.unit_price),
+                pictures: product.pictures().iter().map(ToString::to_string).collect(),
+            },
+            creator_id: drop.creator_id.to_string(),
+            status: format::drop_status_shape(drop.status()),
+            starts_at: format::time(drop.starts_at),
+            ends_at: Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time),
+            items: stock.0.iter().map(item_shape).collect(),
+            per_customer_limit: drop.per_customer_limit,
+            hold_seconds: u32::try_from(drop.hold_ms / 1_000).unwrap_or(u32::MAX),
+            low_stock_threshold: drop.low_stock_threshold,
+            time_zone: drop.time_zone.clone(),
+            created_at: format::time(drop.created_at),
+            ships_to: terms.map(|terms| terms::destination_shapes(terms, drop.unit_price)).unwrap_or_default(),
+            ships_by: terms.and_then(|terms| terms.ships_by).map(format_day),
+            delay_reason: terms.and_then(|terms| terms.delay_reason.clone()),
+            tax_percent: terms.and_then(|terms| terms.tax_rate).map(format_percent),
+            seller: terms.and_then(|terms| terms.seller.clone()),
+            offer_seconds: drop.offer_ms.map(|ms| u32::try_from(ms / 1_000).unwrap_or(u32::MAX)),
+            verified_email: drop.needs_verified_email().then_some(true),
+            draw: draw_shape(drop, draw.as_ref()),
+            set_aside: drop.set_aside,
+            access: terms.and_then(terms::access_shape),
+            server_time,
+        }
+    }
+}
+
+pub fn item_shape(item: &Item) -> api::Item {
+    let Item { sku, stock, available, held, sold } = item;
+    api::Item { sku: sku.clone(), stock: *stock, available: *available, held: *held, sold: *sold }
+}

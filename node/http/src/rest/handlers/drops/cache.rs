@@ -1,0 +1,95 @@
+//! Cache of rendered drops per log index.
+//!
+//! When a drop opens, thousands of clients read it between two log entries. Their responses differ only in the server
+//! time, so the rest is rendered once.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+use http::{HeaderMap, HeaderValue, StatusCode};
+use livedrop_domain::{DropId, Timestamp};
+use quick_cache::sync::Cache;
+
+use super::DropDetails;
+use crate::rest::body_cache::BodyCache;
+use crate::rest::caching::{Tags, cacheable};
+use crate::rest::response::{ApiResponse, JSON};
+use livedrop_schema::format;
+
+/// Few drops are read by many clients at a time; the others are read from the state.
+const CACHED_DROPS: usize = 256;
+/// The end of a drop's JSON without the server time, which is the last field.
+const SUFFIX_WITHOUT_TIME: &[u8] = b"\"}";
+
+/// A drop as of log index `index`.
+pub struct CachedDrop {
+    index: u64,
+    etag: HeaderValue,
+    tags: Tags,
+    /// The JSON up to the server time.
+    body: Bytes,
+}
+
+impl CachedDrop {
+    pub(super) fn new(details: &DropDetails, body_cache: &BodyCache, index: u64) -> Self {
+        let DropDetails { drop, .. } = details;
+        let etag = details.etag();
+        let body =
+            body_cache.get_or_render(u128::from_be_bytes(drop.id.bytes()), &etag, || details.shape_at(String::new()));
+        CachedDrop {
+            index,
+            tags: Tags::new(&[
+                format!("drop-{}", drop.id),
+                format!("product-{}", drop.product_id),
+                format!("creator-{}", drop.creator_id),
+            ]),
+            body: body.slice(..body.len() - SUFFIX_WITHOUT_TIME.len()),
+            etag,
+        }
+    }
+
+    pub fn respond(&self, headers: &HeaderMap, policy: &'static str, now: Timestamp) -> ApiResponse {
+        let body = || [&self.body, format::time(now).as_bytes(), SUFFIX_WITHOUT_TIME].concat();
+        let response = || ApiResponse::from_bytes(StatusCode::OK, JSON, body());
+        cacheable(headers, self.etag.clone(), policy, &self.tags, response).at(self.index)
+    }
+}
+
+/// The most recently read drops.
+pub struct DropCache(Cache<DropId, Arc<CachedDrop>>);
+
+impl Default for DropCache {
+    fn default() -> Self {
+        DropCache(Cache::new(CACHED_DROPS))
+    }
+}
+
+impl DropCache {
+    /// The cached drop, if `applied`, the last applied index of this node, has not changed since.
+    pub fn get(&self, id: DropId, applied: u64) -> Option<Arc<CachedDrop>> {
+        self.0.get(&id).filter(|cached| cached.index == applied)
+    }
+
+    pub fn insert(&self, id: DropId, cached: CachedDrop) -> Arc<CachedDrop> {
+        let cached = Arc::new(cached);
+        self.0.insert(id, cached.clone());
+        cached
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn entries_older_than_the_applied_index_are_not_served() {
+        let cache = DropCache::default();
+        let id = DropId::from_bytes([7; 16]);
+        let tags = Tags::new(&[]);
+        let cached = CachedDrop { index: 41, etag: HeaderValue::from_static("W/\"1\""), tags, body: Bytes::new() };
+        assert!(cache.get(id, 41).is_none());
+        cache.insert(id, cached);
+        assert!(cache.get(id, 41).is_some());
+        assert!(cache.get(id, 42).is_none());
+    }
+}

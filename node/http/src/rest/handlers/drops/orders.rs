@@ -1,0 +1,155 @@
+//! The orders of a drop, for its creator: as a list, or as a CSV export (RFC 4180) that is read and sent in chunks.
+
+use std::fmt::Write;
+use std::future::ready;
+
+use axum::extract::{Path, State};
+use http::{HeaderMap, header};
+use livedrop_domain::orders::{self, Order, Position, Status};
+use livedrop_domain::payments::{self, Payment};
+use livedrop_domain::{DropId, FatalError, View, accounts, drops};
+use livedrop_proto::input::file::quoted_cell;
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::orders as api;
+
+use super::parse_id;
+use super::status::ensure_owner;
+use crate::rest::AppState;
+use crate::rest::consistency;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::Paged;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use livedrop_consensus::backend::read_state;
+use livedrop_schema::format::{self, Rfc3339};
+use livedrop_schema::order_json::embedded_order;
+
+/// List the orders of a drop, newest first.
+///
+/// The drop must be the caller's own. With `Accept: text/csv`, the response is that of `GET /v1/drops/{id}/orders.csv`.
+#[utoipa::path(get, path = "/v1/drops/{id}/orders", operation_id = "list_drop_orders", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`"), Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Order>),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    paged: Paged<Position>,
+) -> Result<ApiResponse, Problem> {
+    let id = parse_id(&id)?;
+    let get = |view: &dyn View| {
+        let drop = drops::get(view, id)?;
+        let found = orders::of_drop(view, id, paged.request.after, paged.request.fetch_limit())?.into_iter();
+        let with_payment =
+            |(place, order): (Position, Order)| Ok::<_, FatalError>((place, payment(view, &order)?, order));
+        Ok((drop, found.map(with_payment).collect::<Result<Vec<_>, FatalError>>()?))
+    };
+    let read = paged.read(&state, get).await?;
+    let (drop, found) = read.value;
+    ensure_owner(drop, creator_id)?;
+    if wants_csv(&paged.headers) {
+        return Ok(csv(&state, id).at(read.index));
+    }
+    let json = |(place, payment, order): &(Position, Option<Payment>, Order)| {
+        (*place, embedded_order(order, payment.as_ref()))
+    };
+    let found = found.iter().map(json).collect();
+    Ok(paged.respond(found).at(read.index))
+}
+
+/// Download all orders of a drop as CSV, newest first.
+///
+/// The drop must be the caller's own.
+#[utoipa::path(get, path = "/v1/drops/{id}/orders.csv", operation_id = "export_drop_orders", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), responses(
+    (status = 200, description = "A header row, and a row for each order.", body = String, content_type = "text/csv"),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn export(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let id = parse_id(&id)?;
+    let read =
+        consistency::read(&state, &headers, None, Consistency::Linearizable, |view| drops::get(view, id)).await?;
+    ensure_owner(read.value, creator_id)?;
+    Ok(csv(&state, id).at(read.index))
+}
+
+/// The payment of an order, if the creator sees it. Most orders need no lookup.
+fn payment(view: &dyn View, order: &Order) -> Result<Option<Payment>, FatalError> {
+    if order.status != Status::Confirmed {
+        return Ok(None);
+    }
+    Ok(payments::get(view, order.id)?.filter(|payment| is_for_creator(order, payment)))
+}
+
+/// Whether the creator of a drop sees the payment of an order: one with refunds or a dispute. Others have nothing to
+/// show.
+pub fn is_for_creator(order: &Order, payment: &Payment) -> bool {
+    order.status == Status::Confirmed && (!payment.refunds.is_empty() || payment.dispute.is_some())
+}
+
+pub fn wants_csv(headers: &HeaderMap) -> bool {
+    let accepted = headers.get(header::ACCEPT).and_then(|accepted| accepted.to_str().ok());
+    accepted.is_some_and(|accepted| accepted.split([',', ';']).any(|kind| kind.trim().eq_ignore_ascii_case("text/csv")))
+}
+
+/// `amount` is in minor units, `total` is the same as a decimal number. Clients rely on the position of columns, so new
+/// ones are appended.
+const HEADER: &str = "id,buyer_id,product_id,sku,quantity,amount,currency,status,created_at,hold_expires_at,log_index,\
+                      total,buyer_name\r\n";
+/// Orders read at once.
+pub const CHUNK_ORDERS: usize = 500;
+
+/// Newest first. Orders placed during the export are not included; changes during the export may be.
+fn csv(state: &AppState, drop: DropId) -> ApiResponse {
+    let state = state.clone();
+    csv_response(format!("{drop}-orders.csv"), move |after| ready(read_chunk(&state, drop, after)))
+}
+
+/// A table that is read and sent in chunks. `chunk` returns the rows after a position and, if there may be more, the
+/// position of the last order that it has read.
+pub fn csv_response<F>(file: String, chunk: impl Fn(Option<Position>) -> F + Send + 'static) -> ApiResponse
+where
+    F: Future<Output = Result<(String, Option<Position>), Problem>> + Send + 'static,
+{
+    ApiResponse::file("text/csv; charset=utf-8", &file, None, move |after| {
+        let rows = chunk(after);
+        async move { rows.await.map(|(rows, last)| (rows, last.map(Some))) }
+    })
+}
+
+fn read_chunk(state: &AppState, drop: DropId, after: Option<Position>) -> Result<(String, Option<Position>), Problem> {
+    let found = read_state(&*state.backend, |view| {
+        let orders = orders::of_drop(view, drop, after, CHUNK_ORDERS)?.into_iter();
+        let named = orders.map(|(position, order)| {
+            let buyer = accounts::get(view, order.buyer_id)?;
+            Ok((position, order, buyer.map(|buyer| buyer.display_name).unwrap_or_default()))
+        });
+        named.collect::<Result<Vec<_>, FatalError>>()
+    })?;
+    let (found, mut lines) = (found.value, if after.is_none() { HEADER.to_owned() } else { String::new() });
+    for (_, order, buyer) in &found {
+        write_row(&mut lines, order, buyer).expect("writing to memory cannot fail");
+    }
+    Ok((lines, found.last().filter(|_| found.len() == CHUNK_ORDERS).map(|(position, ..)| *position)))
+}
+
+fn write_row(lines: &mut String, order: &Order, buyer: &str) -> std::fmt::Result {
+    let Order { id, buyer_id, product_id, sku, quantity, created_at, placed_index, .. } = order;
+    let (amount, sku, status) = (order.amount(), quoted_cell(sku), format::order_status(order.status));
+    write!(lines, "{id},{buyer_id},{product_id},{sku},{quantity},{},{},{status},", amount.amount, amount.currency)?;
+    let total = format::money(amount).decimal();
+    write!(lines, "{},{},{placed_index},", Rfc3339(*created_at), Rfc3339(order.held_until()))?;
+    write!(lines, "{total},{}\r\n", quoted_cell(buyer))
+}

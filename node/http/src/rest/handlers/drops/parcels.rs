@@ -1,0 +1,313 @@
+//! The parcels of a drop, for its creator: what is to be sent, as a list or a table, and what was sent.
+
+use axum::extract::{Path, State};
+use http::HeaderMap;
+use livedrop_domain::drops::Drop;
+use livedrop_domain::orders::{self, Order, Position, Status};
+use livedrop_domain::shipping::{self, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
+use livedrop_domain::{AccountId, DropId, FatalError, View, drops, names};
+use livedrop_proto::input::InputError;
+use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, parcels_csv};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::delivery as api;
+use livedrop_proto::rest::list::Page;
+
+use super::orders::{CHUNK_ORDERS, csv_response, wants_csv};
+use super::parse_id;
+use super::status::ensure_owner;
+use crate::rest::AppState;
+use crate::rest::context::Context;
+use crate::rest::handlers::delivery::{checked_parcel, decrypt, propose_parcels, refused_parcel};
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::Paged;
+use crate::rest::problem::{Problem, input_detail, list_of, requested_language};
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::ERRORS_MAX;
+use crate::rest::{body, consistency};
+use livedrop_consensus::backend::read_state;
+use livedrop_schema::format;
+
+/// The most parcels of a list. A table may have more.
+const LIST_MAX: usize = 1_000;
+/// The most text of a command, in bytes.
+const COMMAND_BYTES: usize = 32 << 10;
+
+/// List the parcels of a drop that are to be sent, newest order first.
+///
+/// These are the orders that are paid and neither sent nor refunded. The drop must be the caller's own. A page may have
+/// fewer than `limit` entries although there is a next one. Unlike other lists it is linearizable, unless `consistency`
+/// is `local`. With `Accept: text/csv`, the response is that of `GET /v1/drops/{id}/shipments.csv`.
+#[utoipa::path(get, path = "/v1/drops/{id}/shipments", operation_id = "list_parcels", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`"), Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Parcel>),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    paged: Paged<Position>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let id = parse_id(&id)?;
+    let as_table = wants_csv(&paged.headers);
+    let get = |view: &dyn View| {
+        let Some(drop) = drops::get(view, id)? else { return Ok(None) };
+        let page = match as_table {
+            true => Default::default(),
+            false => to_send(view, id, paged.request.after, paged.request.limit)?,
+        };
+        Ok(Some((drop, page)))
+    };
+    // A parcel must not be sent twice, nor after a refund, because this node lags.
+    let read = paged.read_latest(&state, get).await?;
+    let (drop, (found, next)) = read.value.ok_or_else(|| Problem::not_found("drop"))?;
+    ensure_owner(Some(drop), creator_id)?;
+    if as_table {
+        return Ok(csv(&state, id).at(read.index));
+    }
+    Ok(paged.respond_until(parcel_shapes(&state, found).await?, next).at(read.index))
+}
+
+/// Download all parcels of a drop that are to be sent as CSV.
+///
+/// The drop must be the caller's own. With carriers filled in, the table is the body for `POST /v1/drops/{id}/shipments`.
+#[utoipa::path(get, path = "/v1/drops/{id}/shipments.csv", operation_id = "export_parcels", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), responses(
+    (status = 200, description = "A header row, and a row for each parcel.", body = String, content_type = "text/csv"),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn export(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let id = parse_id(&id)?;
+    let read =
+        consistency::read(&state, &headers, None, Consistency::Linearizable, |view| drops::get(view, id)).await?;
+    ensure_owner(read.value, creator_id)?;
+    Ok(csv(&state, id).at(read.index))
+}
+
+type OrderToSend = (Order, Option<StoredAddress>);
+
+/// At most `limit` orders that are to be sent, of a part of the drop's orders, and the position of the last one of that
+/// part if there may be more.
+fn to_send(
+    view: &dyn View,
+    drop: DropId,
+    after: Option<Position>,
+    limit: usize,
+) -> Result<(Vec<OrderToSend>, Option<Position>), FatalError> {
+    let (mut found, mut last) = (Vec::new(), None);
+    let orders = orders::of_drop(view, drop, after, CHUNK_ORDERS)?;
+    let is_all = orders.len() < CHUNK_ORDERS;
+    for (position, order) in orders {
+        if found.len() == limit {
+            return Ok((found, last));
+        }
+        last = Some(position);
+        if order.status == Status::Confirmed && order.awaits_parcel() && order.units_left() > 0 {
+            let address = shipping::address(view, &order)?;
+            found.push((order, address));
+        }
+    }
+    Ok((found, last.filter(|_| !is_all)))
+}
+
+/// Whether any order of a drop that is over is to be sent, or may still be paid.
+pub async fn has_parcels_to_send(state: &AppState, drop: &Drop) -> Result<bool, Problem> {
+    if !drop.ships() {
+        return Ok(false);
+    }
+    // Read first: an order that is paid meanwhile is found below.
+    let stock = read_state(&*state.backend, |view| drops::stock(view, drop.id))?.value;
+    if stock.0.iter().any(|item| item.held > 0) {
+        return Ok(true);
+    }
+    let mut after = None;
+    loop {
+        let (found, next) = read_state(&*state.backend, |view| to_send(view, drop.id, after, 1))?.value;
+        if !found.is_empty() || next.is_none() {
+            return Ok(!found.is_empty());
+        }
+        after = next;
+        // Lets other tasks, such as applying, run between two reads.
+        tokio::task::yield_now().await;
+    }
+}
+
+/// Decrypts the addresses. Not done while the state is read, because a key may be on other nodes.
+async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec<api::Parcel>, Problem> {
+    let mut parcels = Vec::with_capacity(orders.len());
+    for (order, address) in orders {
+        parcels.push(api::Parcel {
+            order_id: order.id.to_string(),
+            quantity: order.units_left(),
+            ordered_at: format::time(order.created_at),
+            address: decrypt(state, order.id, address).await?,
+            sku: order.sku,
+        });
+    }
+    Ok(parcels)
+}
+
+fn csv(state: &AppState, drop: DropId) -> ApiResponse {
+    let state = state.clone();
+    csv_response(format!("{drop}-parcels.csv"), move |after| {
+        let state = state.clone();
+        async move {
+            let read = read_state(&*state.backend, |view| {
+                let (found, next) = to_send(view, drop, after, CHUNK_ORDERS)?;
+                let products = found.iter().map(|(order, _)| names::product(view, order));
+                let products = products.collect::<Result<Vec<_>, FatalError>>()?;
+                Ok((found, products, next))
+            })?;
+            let (found, products, next) = read.value;
+            // The header, before the first chunk.
+            let mut rows = parcels_csv("", &[], after.is_none());
+            for (parcel, product) in parcel_shapes(&state, found).await?.into_iter().zip(products) {
+                rows += &parcels_csv(&product, &[parcel], false);
+            }
+            Ok::<_, Problem>((rows, next))
+        }
+    })
+}
+
+/// Record parcels that were sent.
+///
+/// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`: that of the parcels to be sent, with
+/// carriers filled in. Columns may be in any order; `order_id` and `carrier` are needed, `tracking_number` and `tracking_link`
+/// are optional. The same parcel is recorded once, so the request can be repeated; a new link replaces the recorded
+/// one. The orders must be of drops of the caller. If a table is not in Unicode, the media type should name its
+/// encoding (`charset`).
+#[utoipa::path(post, path = "/v1/drops/{id}/shipments", operation_id = "ship_parcels", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")),
+    request_body(content((api::ShipParcels = "application/json"), (String = "text/csv"))), responses(
+    (status = 200, description = "What became of the parcels.", body = api::ParcelsShipped),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`: the body cannot be read. Nothing was recorded.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn ship(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let id = parse_id(&id)?;
+    ensure_owner(consistency::read_existing(&state, |view| drops::get(view, id)).await?, creator_id)?;
+    let language = requested_language(&headers);
+    let parcels = language.within(|| SentParcels::read(&headers, &context))?;
+    let (summary, index) = language.scope(record(&state, &context, creator_id, parcels)).await?;
+    Ok(ApiResponse::ok(&summary).at(index))
+}
+
+/// The parcels of a request. Errors are in the language of this task, here and in [`record`].
+#[derive(Default)]
+struct SentParcels {
+    /// Each with its place in the request, and the order id that it has there.
+    valid: Vec<(NewParcel, (EntryLocation, String))>,
+    invalid: Failures,
+    /// What is known before they are recorded.
+    summary: api::ParcelsShipped,
+}
+
+/// The first parcels that were not recorded.
+#[derive(Default)]
+struct Failures(Vec<(EntryLocation, api::ParcelError)>);
+
+impl Failures {
+    /// Texts are only made for those that the answer may name.
+    fn add(&mut self, place: EntryLocation, order_id: Option<String>, detail: impl FnOnce() -> String) {
+        if self.0.len() < ERRORS_MAX {
+            self.0.push((place, api::ParcelError { place: body::place(place), order_id, detail: detail() }));
+        }
+    }
+}
+
+impl SentParcels {
+    fn read(headers: &HeaderMap, context: &Context) -> Result<Self, Problem> {
+        let mut read = SentParcels::default();
+        if body::is_csv(headers) {
+            let file = body::parse_table(headers, &context.body, PARCEL_COLUMNS)?;
+            file.parcels().for_each(|row| read.add(row.location, row.result));
+            read.summary.encoding = file.guessed_encoding().map(str::to_owned);
+            return Ok(read);
+        }
+        let api::ShipParcels { parcels } = body::parse(headers, &context.body)?;
+        if parcels.len() > LIST_MAX {
+            return Err(Problem::field("/parcels", list_of(LIST_MAX)));
+        }
+        for (at, parcel) in parcels.into_iter().enumerate() {
+            read.add(EntryLocation::Entry(at as u64 + 1), Ok(Some(parcel)));
+        }
+        Ok(read)
+    }
+
+    /// `None` is a row of a parcel that was not sent yet.
+    fn add(&mut self, place: EntryLocation, row: Result<Option<api::NewParcel>, InputError>) {
+        match row {
+            Ok(None) => self.summary.skipped += 1,
+            Ok(Some(parcel)) => {
+                let order_id = parcel.order_id.clone();
+                match checked_parcel(parcel) {
+                    Ok(parcel) => self.valid.push((parcel, (place, order_id))),
+                    Err(why) => self.invalid.add(place, Some(order_id), || why.summary()),
+                }
+            }
+            Err(why) => self.invalid.add(place, None, || input_detail(&why).to_string()),
+        }
+    }
+}
+
+/// Records the parcels with as few commands as possible, in order. Returns the log index of the last command.
+async fn record(
+    state: &AppState,
+    context: &Context,
+    creator_id: AccountId,
+    SentParcels { valid, invalid: Failures(mut failed), mut summary }: SentParcels,
+) -> Result<(api::ParcelsShipped, u64), Problem> {
+    let (mut refused, mut index) = (Failures::default(), state.backend.applied());
+    let mut valid = valid.into_iter().peekable();
+    while valid.peek().is_some() {
+        let (mut parcels, mut places, mut bytes) = (Vec::new(), Vec::new(), 0);
+        while let Some((parcel, place)) = valid.next_if(|(parcel, _)| {
+            parcels.is_empty() || parcels.len() < PARCELS_MAX && bytes + text_bytes(parcel) <= COMMAND_BYTES
+        }) {
+            bytes += text_bytes(&parcel);
+            parcels.push(parcel);
+            places.push(place);
+        }
+        let failed = |problem: Problem| if summary.shipped == 0 { problem } else { problem.after_change() };
+        let (results, applied) = propose_parcels(state, context, creator_id, parcels).await.map_err(failed)?;
+        index = applied;
+        for (result, (place, order_id)) in results.into_iter().zip(places) {
+            match result {
+                ShipResult::Recorded => summary.shipped += 1,
+                ShipResult::Known => summary.known += 1,
+                other => {
+                    let why = || refused_parcel("detail-parcel-refused", other).to_string();
+                    refused.add(place, Some(order_id), why);
+                }
+            }
+        }
+    }
+    failed.extend(refused.0);
+    failed.sort_by_key(|(place, _)| *place);
+    summary.failed = failed.into_iter().map(|(_, failure)| failure).take(ERRORS_MAX).collect();
+    Ok((summary, index))
+}
+
+fn text_bytes(parcel: &NewParcel) -> usize {
+    let optional = [&parcel.number, &parcel.link].into_iter().flatten().map(String::len);
+    parcel.carrier.len() + optional.sum::<usize>()
+}

@@ -1,0 +1,238 @@
+//! Changes to a running drop: restock, withdraw, pause, resume, end, cancel and delay.
+
+use axum::extract::{Path, State};
+use http::header;
+use livedrop_domain::drops::{self, ChangeStatus, STOCK_MAX, TERMS_TEXT_MAX};
+use livedrop_domain::{AccountId, DropId, Reply, draws};
+use livedrop_proto::input::trim_invisible;
+use livedrop_proto::rest;
+use livedrop_proto::rest::drops as api;
+use livedrop_texts::text;
+
+use super::terms::checked_day;
+use super::{DropDetails, load_product, parse_id};
+use crate::rest::AppState;
+use crate::rest::body::Json;
+use crate::rest::context::{Context, RequestId};
+use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::{Problem, from_to};
+use crate::rest::response::{ApiResponse, CommitInfo};
+use crate::rest::validation::Validator;
+use livedrop_consensus::backend::read_state;
+
+/// Add units of a variant.
+#[utoipa::path(post, path = "/v1/drops/{id}/restock", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::Restock, responses(
+    (status = 200, description = "The changed drop.", body = api::Drop),
+    Problems,
+))]
+pub async fn restock(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    idempotency: OptionalIdempotencyKey,
+    context: Context,
+    Json(body): Json<api::Restock>,
+) -> Result<ApiResponse, Problem> {
+    let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
+    let sku = given_or_only_sku(&state, drop_id, body.sku).await?;
+    let command = drops::Command::Restock(drops::Restock { drop_id, creator_id, sku, quantity });
+    // Not checked before: the repetition of a restock that has reached the limit must get its first response.
+    let too_many =
+        |problem: Problem| problem.explain_bad_field("/quantity", text("field-stock-full").with("most", STOCK_MAX));
+    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await.map_err(too_many)?).await
+}
+
+/// Take available units of a variant off sale.
+#[utoipa::path(post, path = "/v1/drops/{id}/withdraw", operation_id = "withdraw_units", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::Withdraw, responses(
+    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 409, description = "`sold_out`: fewer units are available. `wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn withdraw(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    idempotency: OptionalIdempotencyKey,
+    context: Context,
+    Json(body): Json<api::Withdraw>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
+    let sku = given_or_only_sku(&state, drop_id, body.sku).await?;
+    let command = drops::Command::Withdraw(drops::Withdraw { drop_id, creator_id, sku, quantity });
+    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
+}
+
+/// Promise a later day by which everything is sent.
+///
+/// All buyers who wait for a parcel are notified, with the reason.
+#[utoipa::path(post, path = "/v1/drops/{id}/delay", operation_id = "delay_drop", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::DelayDrop, responses(
+    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 409, description = "`wrong_status`: the drop was cancelled, or needs no parcels.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn delay(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    idempotency: OptionalIdempotencyKey,
+    context: Context,
+    Json(body): Json<api::DelayDrop>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let drop_id = parse_id(&id)?;
+    let mut validator = Validator::default();
+    let ships_by = checked_day(&mut validator, &body.ships_by, state.now());
+    let reason = trim_invisible(&body.reason).to_owned();
+    validator.length(&reason, 1..=TERMS_TEXT_MAX, "/reason");
+    validator.finish()?;
+    let ships_by = ships_by.expect("invalid days were rejected");
+    let command = drops::Command::Delay(drops::Delay { drop_id, creator_id, ships_by, reason });
+    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
+}
+
+/// Pause sales.
+#[utoipa::path(post, path = "/v1/drops/{id}/pause", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
+    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn pause(
+    state: State<AppState>,
+    seller: Seller,
+    id: Path<String>,
+    idempotency: OptionalIdempotencyKey,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    change_status(state, seller, id, (idempotency, context), drops::Command::Pause).await
+}
+
+/// Resume sales.
+#[utoipa::path(post, path = "/v1/drops/{id}/resume", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
+    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn resume(
+    state: State<AppState>,
+    seller: Seller,
+    id: Path<String>,
+    idempotency: OptionalIdempotencyKey,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    change_status(state, seller, id, (idempotency, context), drops::Command::Resume).await
+}
+
+/// End sales for good.
+#[utoipa::path(post, path = "/v1/drops/{id}/end", operation_id = "end_drop", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
+    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn end(
+    state: State<AppState>,
+    seller: Seller,
+    id: Path<String>,
+    idempotency: OptionalIdempotencyKey,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    change_status(state, seller, id, (idempotency, context), drops::Command::End).await
+}
+
+/// Cancel a drop.
+///
+/// Held units are released, payments in progress are cancelled, and confirmed orders are refunded one after the other.
+/// Each order shows its progress.
+#[utoipa::path(post, path = "/v1/drops/{id}/cancel", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
+    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn cancel(
+    state: State<AppState>,
+    seller: Seller,
+    id: Path<String>,
+    idempotency: OptionalIdempotencyKey,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    change_status(state, seller, id, (idempotency, context), drops::Command::Cancel).await
+}
+
+async fn change_status(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    (once, context): (OptionalIdempotencyKey, Context),
+    command: fn(ChangeStatus) -> drops::Command,
+) -> Result<ApiResponse, Problem> {
+    let command = command(ChangeStatus { drop_id: parse_id(&id)?, creator_id });
+    drop_response(&state, once.propose(&state, &context, creator_id, command).await?).await
+}
+
+/// Proposes a command and responds with the drop as it is afterwards.
+pub async fn propose_change(
+    state: &AppState,
+    request_id: &RequestId,
+    command: drops::Command,
+) -> Result<ApiResponse, Problem> {
+    let (reply, index) = state.propose(request_id, command).await?;
+    drop_response(state, (reply, index.into())).await
+}
+
+async fn drop_response(state: &AppState, committed: (Reply, CommitInfo)) -> Result<ApiResponse, Problem> {
+    match committed {
+        (Reply::Drops(drops::Reply::Changed(drop, stock)), at) => {
+            let product = load_product(state, drop.product_id).await.map_err(Problem::after_change)?;
+            let draw = match drop.draw {
+                Some(_) => {
+                    // The change is made. After an error it would be made again, so a node that lags answers with older
+                    // counts of entrants.
+                    let _late = state.backend.wait_applied(at.index).await;
+                    read_state(&*state.backend, |view| draws::get(view, drop.id))?.value
+                }
+                None => None,
+            };
+            let details = DropDetails { drop, stock, product, draw };
+            Ok(ApiResponse::ok(&details.shape(state.now())).at(at).with(header::ETAG, details.etag()))
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+fn checked_quantity(units: u64) -> Result<u64, Problem> {
+    match (1..=STOCK_MAX).contains(&units) {
+        true => Ok(units),
+        false => Err(Problem::field("/quantity", from_to(1, STOCK_MAX))),
+    }
+}
+
+/// The variant of a request, which may be omitted if the drop has only one.
+async fn given_or_only_sku(state: &AppState, id: DropId, given: Option<String>) -> Result<String, Problem> {
+    if let Some(sku) = given {
+        return Ok(sku);
+    }
+    state.backend.linearizable().await?;
+    let stock = read_state(&*state.backend, |view| match drops::get(view, id)? {
+        Some(drop) => drops::stock(view, drop.id).map(Some),
+        None => Ok(None),
+    })?;
+    match &stock.value.ok_or_else(|| Problem::not_found("drop"))?.0[..] {
+        [only] => Ok(only.sku.clone()),
+        _ => Err(Problem::field("/sku", text("field-variant-several"))),
+    }
+}
+
+/// Rejects drops of other creators as not found.
+pub fn ensure_owner(drop: Option<drops::Drop>, creator_id: AccountId) -> Result<drops::Drop, Problem> {
+    drop.filter(|drop| drop.creator_id == creator_id).ok_or_else(|| Problem::not_found("drop"))
+}

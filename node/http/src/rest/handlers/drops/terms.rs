@@ -1,0 +1,190 @@
+//! The sale terms of a drop: where it is sent, by which day, who may buy, and what buyers read on receipts.
+
+use std::ops::RangeInclusive;
+
+use axum::extract::{Path, State};
+use livedrop_domain::drops::{DESTINATIONS_MAX, Destination, NewTerms, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
+use livedrop_domain::orders::{self, Command, Unlock};
+use livedrop_domain::{Country, Money, Reply, Timestamp};
+use livedrop_proto::input::{self, country};
+use livedrop_proto::rest;
+use livedrop_proto::rest::delivery as api;
+use livedrop_proto::rest::draws;
+use livedrop_proto::rest::drops::DropAccess;
+use livedrop_texts::text;
+
+use super::parse_id;
+use crate::rest::AppState;
+use crate::rest::body::Json;
+use crate::rest::context::Context;
+use crate::rest::error_codes;
+use crate::rest::middleware::idempotency::digest;
+use crate::rest::middleware::identity::Caller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use livedrop_schema::format;
+
+/// The length of an access code, in characters.
+const CODE_LENGTH: RangeInclusive<usize> = 6..=64;
+
+/// The terms in a request. Absent ones do not change.
+pub struct RequestedTerms {
+    pub ships_to: Option<Vec<api::Destination>>,
+    pub ships_by: Option<String>,
+    pub tax_percent: Option<String>,
+    pub seller: Option<String>,
+    pub verified_email: Option<bool>,
+    pub access_code: Option<String>,
+    pub followers_since: Option<String>,
+}
+
+impl RequestedTerms {
+    pub fn is_empty(&self) -> bool {
+        let RequestedTerms { ships_to, ships_by, tax_percent, seller, verified_email, access_code, followers_since } =
+            self;
+        let texts = [ships_by, tax_percent, seller, access_code, followers_since];
+        ships_to.is_none() && verified_email.is_none() && texts.into_iter().all(Option::is_none)
+    }
+
+    /// Checks the terms of a drop with this unit price. `None` if there are none.
+    pub fn checked(self, state: &AppState, price: Money) -> Result<Option<NewTerms>, Problem> {
+        if self.is_empty() {
+            return Ok(None);
+        }
+        state.require_version(3)?;
+        let mut validator = Validator::default();
+        let ships_to = self.ships_to.map(|destinations| {
+            let fits = destinations.len() <= DESTINATIONS_MAX;
+            validator.ensure(fits, "/ships_to", text("field-destinations").with("most", DESTINATIONS_MAX));
+            let mut checked: Vec<Destination> = Vec::with_capacity(destinations.len());
+            for (at, destination) in destinations.iter().enumerate().take(DESTINATIONS_MAX) {
+                let pointer = format!("/ships_to/{at}");
+                let found = checked_destination(state, &mut validator, destination, &pointer, price);
+                let is_new = |new: &Destination| checked.iter().all(|known| known.country != new.country);
+                let once = found.as_ref().is_none_or(is_new);
+                validator.ensure(once, &format!("{pointer}/country"), text("field-unique"));
+                checked.extend(found);
+            }
+            checked
+        });
+        let ships_by = self.ships_by.and_then(|text| match text.is_empty() {
+            // Removes the day.
+            true => Some(0),
+            false => checked_day(&mut validator, &text, state.now()),
+        });
+        let tax_rate = self.tax_percent.and_then(|text| checked_rate(&mut validator, &text, "/tax_percent"));
+        let seller = self.seller.map(|text| input::trim_invisible(&text).to_owned());
+        validator.length(seller.as_deref().unwrap_or_default(), 0..=TERMS_TEXT_MAX, "/seller");
+        let code = self.access_code.map(|text| match text.is_empty() {
+            // Removes the code.
+            true => [0; 16],
+            false => checked_code(&mut validator, &text),
+        });
+        let followers_since = self.followers_since.and_then(|text| match text.is_empty() {
+            // Removes the date.
+            true => Some(Timestamp(0)),
+            false => validator.time(Some(&text), "/followers_since"),
+        });
+        validator.finish()?;
+        let verified_email = self.verified_email;
+        Ok(Some(NewTerms { ships_to, ships_by, tax_rate, seller, verified_email, code, followers_since }))
+    }
+}
+
+fn checked_destination(
+    state: &AppState,
+    validator: &mut Validator,
+    destination: &api::Destination,
+    pointer: &str,
+    price: Money,
+) -> Option<Destination> {
+    let api::Destination { country: code, postage, tax_percent } = destination;
+    let country: Option<Country> = code.parse().ok();
+    let country = country.filter(|found| *found == Country::OTHER || country::name(code).is_some());
+    let country = validator.require(country, &format!("{pointer}/country"), text("field-destination"));
+    let postage = validator.postage(postage, &format!("{pointer}/postage"), price, &state.payments);
+    let tax_rate =
+        tax_percent.as_deref().and_then(|text| checked_rate(validator, text, &format!("{pointer}/tax_percent")));
+    Some(Destination { country: country?, postage: postage?, tax_rate })
+}
+
+/// The day by which everything is sent.
+pub fn checked_day(validator: &mut Validator, typed: &str, now: Timestamp) -> Option<u32> {
+    let day = validator.require(input::parse_day(typed).ok(), "/ships_by", text("field-day"))?;
+    let is_near = day <= now.day() + SHIPS_BY_DAYS_MAX;
+    validator.ensure(is_near, "/ships_by", text("field-day-far"));
+    Some(day)
+}
+
+fn checked_rate(validator: &mut Validator, typed: &str, pointer: &str) -> Option<u32> {
+    validator.require(input::parse_percent(typed).ok(), pointer, text("field-percent"))
+}
+
+fn checked_code(validator: &mut Validator, text: &str) -> [u8; 16] {
+    validator.length(input::trim_invisible(text), CODE_LENGTH, "/access_code");
+    code_digest(text)
+}
+
+/// What is stored of an access code. People write it in upper or lower case.
+fn code_digest(text: &str) -> [u8; 16] {
+    digest(input::trim_invisible(text).to_uppercase().as_bytes())
+}
+
+/// Open a drop for the caller by its code.
+///
+/// It stays open for the account. Repeating the request has no effect. Guesses are limited as those of passwords.
+#[utoipa::path(put, path = "/v1/drops/{id}/access", operation_id = "unlock_drop", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), request_body = draws::Unlock, responses(
+    (status = 204, description = "The account may order."),
+    (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`: the code is wrong.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 429, description = "`too_many_requests`: too many wrong codes.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn unlock(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    context: Context,
+    Json(body): Json<draws::Unlock>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
+    let mut attempt = state.begin_unlocking(drop_id, account_id, context.client).await?;
+    attempt.check_begins();
+    let command = Command::Unlock(Unlock { drop_id, account_id, code: code_digest(&body.code) });
+    match state.propose(&context.request_id, command).await {
+        Ok((Reply::Orders(orders::Reply::Unlocked), index)) => {
+            attempt.succeeded().await;
+            Ok(ApiResponse::no_content().at(index))
+        }
+        Ok((other, _)) => Err(Problem::unexpected(&other)),
+        Err(problem) if *problem.code() == error_codes::INVALID_REQUEST => {
+            attempt.failed().await;
+            Err(problem)
+        }
+        Err(problem) => {
+            attempt.aborted().await;
+            Err(problem)
+        }
+    }
+}
+
+/// Who may order, if not everybody.
+pub fn access_shape(terms: &SaleTerms) -> Option<DropAccess> {
+    let followers_since = terms.followers_since.map(format::time);
+    let is_limited = terms.code.is_some() || followers_since.is_some();
+    is_limited.then(|| DropAccess { code: terms.code.is_some(), followers_since })
+}
+
+/// The countries that a drop ships to, with postage in the currency of `price`.
+pub fn destination_shapes(terms: &SaleTerms, price: Money) -> Vec<api::Destination> {
+    let destination = |to: &Destination| api::Destination {
+        country: to.country.to_string(),
+        postage: format::money(Money { amount: to.postage, ..price }),
+        tax_percent: to.tax_rate.map(input::format_percent),
+    };
+    terms.ships_to.iter().map(destination).collect()
+}

@@ -1,0 +1,169 @@
+//! Followers of creators.
+
+use axum::extract::{Path, State};
+use http::HeaderMap;
+use livedrop_domain::accounts::{self, Role};
+use livedrop_domain::follows::{self, Command, Edge, Follow, Unfollow};
+use livedrop_domain::{AccountId, FatalError, Reply, View};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::follows as api;
+use livedrop_proto::rest::list::Page;
+
+use crate::rest::AppState;
+use crate::rest::body::Params;
+use crate::rest::consistency;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::Caller;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::Paged;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use livedrop_schema::format;
+
+/// List the followers of a creator, in no particular order.
+#[utoipa::path(get, path = "/v1/creators/{id}/followers", operation_id = "list_followers", tag = "creators",
+    params(("id" = String, Path, description = "`usr_…`"), Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Followed>),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn followers(
+    State(state): State<AppState>,
+    Path(id): Path<String>,
+    paged: Paged<AccountId>,
+) -> Result<ApiResponse, Problem> {
+    let creator = parse_creator_id(&id)?;
+    let get = |view: &dyn View| {
+        if accounts::get(view, creator)?.is_none_or(|account| account.role != Role::Creator) {
+            return Ok(None);
+        }
+        let ids = follows::followers(view, creator, paged.request.after, paged.request.fetch_limit())?.into_iter();
+        let of = |id| Ok(follows::edge(view, id, creator)?.map(|edge| (id, edge)));
+        let found: Vec<_> = ids.filter_map(|id| of(id).transpose()).collect::<Result<_, FatalError>>()?;
+        open_accounts(view, found, paged.request.limit).map(Some)
+    };
+    let read = paged.read(&state, get).await?;
+    let (found, next) = read.value.ok_or_else(|| not_found().at(read.index))?;
+    Ok(paged.respond_until(found, next).at(read.index))
+}
+
+/// List the creators that the caller follows, by id.
+#[utoipa::path(get, path = "/v1/me/following", tag = "creators", security(("bearer" = [])), params(Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Followed>),
+    Problems,
+))]
+pub async fn following(
+    State(state): State<AppState>,
+    caller: Caller,
+    paged: Paged<AccountId>,
+) -> Result<ApiResponse, Problem> {
+    let follower = caller.account_id();
+    let get = |view: &dyn View| {
+        let found = follows::following(view, follower, paged.request.after, paged.request.fetch_limit())?;
+        open_accounts(view, found, paged.request.limit)
+    };
+    let read = paged.read(&state, get).await?;
+    let (found, next) = read.value;
+    Ok(paged.respond_until(found, next).at(read.index))
+}
+
+/// Check whether the caller follows a creator.
+#[utoipa::path(get, path = "/v1/me/following/{creator_id}", tag = "creators", security(("bearer" = [])),
+    params(("creator_id" = String, Path, description = "`usr_…`"), api::ReadFollowing), responses(
+    (status = 204, description = "Yes."),
+    (status = 404, description = "`not_found`: no.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn follows(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(creator_id): Path<String>,
+    Params(query): Params<api::ReadFollowing>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let creator = parse_creator_id(&creator_id)?;
+    let get = |view: &dyn View| {
+        Ok(follows::edge(view, caller.account_id(), creator)?.is_some() && accounts::is_open(view, creator)?)
+    };
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
+    match read.value {
+        true => Ok(ApiResponse::no_content().at(read.index)),
+        false => Err(Problem::missing("detail-not-following").at(read.index)),
+    }
+}
+
+/// Follow a creator.
+///
+/// Has no effect if the caller follows the creator already.
+#[utoipa::path(put, path = "/v1/me/following/{creator_id}", tag = "creators", security(("bearer" = [])),
+    params(("creator_id" = String, Path, description = "`usr_…`")), responses(
+    (status = 204, description = "The caller follows the creator."),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`too_many_followed`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`: an account cannot follow itself.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn follow(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(creator_id): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    let follow = Follow { follower_id: caller.account_id(), creator_id: parse_creator_id(&creator_id)? };
+    match state.propose(&context.request_id, Command::Follow(follow)).await? {
+        (Reply::Follows(follows::Reply::Followed(_)), index) => Ok(ApiResponse::no_content().at(index)),
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Unfollow a creator.
+///
+/// Has no effect if the caller does not follow the creator.
+#[utoipa::path(delete, path = "/v1/me/following/{creator_id}", tag = "creators", security(("bearer" = [])),
+    params(("creator_id" = String, Path, description = "`usr_…`")), responses(
+    (status = 204, description = "The caller does not follow the creator."),
+    (status = 404, description = "`not_found`: the id is invalid.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn unfollow(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(creator_id): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    let unfollow = Unfollow { follower_id: caller.account_id(), creator_id: parse_creator_id(&creator_id)? };
+    match state.propose(&context.request_id, Command::Unfollow(unfollow)).await? {
+        (Reply::Follows(follows::Reply::Unfollowed), index) => Ok(ApiResponse::no_content().at(index)),
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// The public view of at most `limit` accounts, without their e-mail addresses, and the last id that was looked at if
+/// there are more. Closed accounts are left out; what they follow is deleted some time later.
+fn open_accounts(
+    view: &dyn View,
+    mut found: Vec<(AccountId, Edge)>,
+    limit: usize,
+) -> Result<(Vec<api::Followed>, Option<AccountId>), FatalError> {
+    let has_more = found.len() > limit;
+    found.truncate(limit);
+    let next = found.last().filter(|_| has_more).map(|(id, _)| *id);
+    let mut open = Vec::with_capacity(found.len());
+    for (id, edge) in found {
+        let account = accounts::get(view, id)?;
+        if account.as_ref().is_none_or(|account| account.closed_at.is_none()) {
+            let display_name = account.map(|account| account.display_name);
+            open.push(api::Followed { id: id.to_string(), display_name, followed_at: format::time(edge.at) });
+        }
+    }
+    Ok((open, next))
+}
+
+fn parse_creator_id(id: &str) -> Result<AccountId, Problem> {
+    id.parse().map_err(|_| not_found())
+}
+
+fn not_found() -> Problem {
+    Problem::not_found("creator")
+}

@@ -1,0 +1,242 @@
+//! Notifications of an account, and its notification preferences.
+
+use axum::extract::State;
+use http::HeaderMap;
+use livedrop_domain::notifications::{
+    self, Command, Inbox, InboxQuery, KINDS, Kind, MUTED_MAX, Notification, Position,
+};
+use livedrop_domain::{AccountId, Event, Reply, View, drops, orders, waitlist};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::notifications as api;
+use livedrop_texts::text;
+
+use crate::rest::AppState;
+use crate::rest::body::Json;
+use crate::rest::consistency;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::Caller;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::{Cursor, Paged};
+use crate::rest::problem::{Problem, list_of};
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use livedrop_consensus::backend::read_state;
+use livedrop_schema::event_schema;
+use livedrop_schema::format;
+
+/// List the caller's notifications, newest first.
+///
+/// They are about the caller's orders, about drops whose parcels the caller waits for, and about drops of followed
+/// creators since the caller follows them. A page may have fewer than `limit` entries although there is a next one.
+#[utoipa::path(get, path = "/v1/me/notifications", operation_id = "list_notifications", tag = "notifications", security(("bearer" = [])), params(Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Notification>),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    caller: Caller,
+    paged: Paged<InboxCursor>,
+) -> Result<ApiResponse, Problem> {
+    let before = paged.request.after.as_ref().map(|InboxCursor(position)| *position);
+    let begin = |view: &dyn View| InboxQuery::new(view, caller.account_id(), before, paged.request.limit);
+    let mut read = paged.read(&state, begin).await?;
+    let notifications::Page { notifications, read_through, next } = loop {
+        if let Some(page) = read_state(&*state.backend, |view| read.value.step(view))?.value {
+            break page;
+        }
+        // Lets other tasks, such as applying, run between two reads.
+        tokio::task::yield_now().await;
+    };
+    let items = notifications
+        .iter()
+        .filter_map(|(position, notice)| notification_shape(*position, notice, read_through))
+        .collect();
+    Ok(paged.respond_until::<api::Notification>(items, next.map(InboxCursor)).at(read.index))
+}
+
+/// Mark a notification and all older ones as read.
+#[utoipa::path(post, path = "/v1/me/notifications/read", tag = "notifications", security(("bearer" = [])), request_body = api::MarkRead, responses(
+    (status = 204, description = "The notifications are marked as read."),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn mark_read(
+    State(state): State<AppState>,
+    caller: Caller,
+    context: Context,
+    Json(body): Json<api::MarkRead>,
+) -> Result<ApiResponse, Problem> {
+    let through = event_schema::parse_id(&body.through)
+        .ok_or_else(|| Problem::field("/through", text("field-notification-id")))?;
+    let command = notifications::MarkRead { account_id: caller.account_id(), through };
+    let (_, index) = change_inbox(&state, &context, Command::MarkRead(command)).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// Read the notification preferences.
+#[utoipa::path(get, path = "/v1/me/notifications/preferences", tag = "notifications", security(("bearer" = [])), responses(
+    (status = 200, description = "The preferences.", body = api::Preferences),
+    Problems,
+))]
+pub async fn preferences(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| notifications::inbox(view, caller.account_id());
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    Ok(ApiResponse::ok(&preferences_of(&read.value)).at(read.index))
+}
+
+/// Replace the notification preferences.
+///
+/// Everything that is not listed is enabled.
+#[utoipa::path(put, path = "/v1/me/notifications/preferences", tag = "notifications", security(("bearer" = [])), request_body = api::Preferences, responses(
+    (status = 200, description = "The new preferences.", body = api::Preferences),
+    (status = 409, description = "`wrong_status`: not every node knows one of the types yet.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn set_preferences(
+    State(state): State<AppState>,
+    caller: Caller,
+    context: Context,
+    Json(body): Json<api::Preferences>,
+) -> Result<ApiResponse, Problem> {
+    let mut validator = Validator::default();
+    let fits = body.muted_creators.len() <= MUTED_MAX;
+    validator.ensure(fits, "/muted_creators", list_of(MUTED_MAX));
+    let (mut muted, mut disabled_kinds) = (Vec::new(), Vec::<Kind>::new());
+    for (at, id) in body.muted_creators.iter().enumerate().take(MUTED_MAX) {
+        let id = id.parse::<AccountId>().ok();
+        muted.extend(validator.require(id, &format!("/muted_creators/{at}"), text("field-creator-id")));
+    }
+    let fits = body.types_off.len() <= KINDS.len();
+    validator.ensure(fits, "/types_off", list_of(KINDS.len()));
+    let names = KINDS.map(kind_name).join(", ");
+    for (at, given) in body.types_off.iter().enumerate().take(KINDS.len()) {
+        let kind = KINDS.into_iter().find(|kind| kind_name(*kind) == given);
+        let detail = text("field-one-of").with("names", &names);
+        disabled_kinds.extend(validator.require(kind, &format!("/types_off/{at}"), detail));
+    }
+    validator.finish()?;
+    // Older nodes know neither the later kinds nor lists that are longer than theirs.
+    disabled_kinds.sort();
+    disabled_kinds.dedup();
+    if disabled_kinds.iter().any(|kind| *kind >= Kind::DropDelayed) {
+        state.require_version(3)?;
+    }
+    let command = notifications::SetPreferences { account_id: caller.account_id(), muted, disabled_kinds };
+    let (inbox, index) = change_inbox(&state, &context, Command::SetPreferences(command)).await?;
+    Ok(ApiResponse::ok(&preferences_of(&inbox)).at(index))
+}
+
+async fn change_inbox(state: &AppState, context: &Context, command: Command) -> Result<(Inbox, u64), Problem> {
+    match state.propose(&context.request_id, command).await? {
+        (Reply::Notifications(notifications::Reply::Changed(inbox)), index) => Ok((inbox, index)),
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+fn preferences_of(inbox: &Inbox) -> api::Preferences {
+    api::Preferences {
+        muted_creators: inbox.muted.iter().map(ToString::to_string).collect(),
+        types_off: inbox.disabled_kinds.iter().map(|kind| kind_name(*kind).to_owned()).collect(),
+    }
+}
+
+/// The name of a kind, the same as in streams and webhooks.
+pub fn kind_name(kind: Kind) -> &'static str {
+    match kind {
+        Kind::DropScheduled => "drop.scheduled",
+        Kind::DropLive => "drop.live",
+        Kind::DropLowStock => "drop.low_stock",
+        Kind::DropSoldOut => "drop.sold_out",
+        Kind::DropRestocked => "drop.restocked",
+        Kind::DropCancelled => "drop.cancelled",
+        Kind::OrderConfirmed => "order.confirmed",
+        Kind::OrderFailed => "order.failed",
+        Kind::OrderExpired => "order.expired",
+        Kind::OrderCancelled => "order.cancelled",
+        Kind::OrderRefunded => "order.refunded",
+        Kind::WaitlistOffered => "waitlist.offered",
+        Kind::DropRescheduled => "drop.edited",
+        Kind::DropDelayed => "drop.delayed",
+        Kind::OrderShipped => "order.shipped",
+        Kind::OrderPartiallyRefunded => "order.partially_refunded",
+    }
+}
+
+/// The API view of a notification; `None` for events that are not public.
+fn notification_shape(
+    position: Position,
+    notice: &Notification,
+    read_through: Option<Position>,
+) -> Option<api::Notification> {
+    use drops::Event::*;
+    use orders::Event as Order;
+    let kind = event_schema::kind(&notice.event)?;
+    let (drop_id, order_id, creator_id) = match &notice.event {
+        Event::Drops(
+            Scheduled { drop_id, creator_id, .. }
+            | Live { drop_id, creator_id }
+            | LowStock { drop_id, creator_id, .. }
+            | SoldOut { drop_id, creator_id }
+            | Restocked { drop_id, creator_id, .. }
+            | Edited { drop_id, creator_id, .. }
+            | Delayed { drop_id, creator_id, .. }
+            | Cancelled { drop_id, creator_id },
+        ) => (drop_id, None, Some(creator_id)),
+        Event::Orders(
+            Order::Confirmed(order)
+            | Order::Failed(order)
+            | Order::Expired(order)
+            | Order::Cancelled(order)
+            | Order::Refunded(order)
+            | Order::PartiallyRefunded { order, .. }
+            | Order::Shipped(order),
+        ) => (&order.drop_id, Some(order.order_id), None),
+        Event::Waitlist(waitlist::Event::Offered { drop_id, order_id, .. }) => (drop_id, Some(*order_id), None),
+        _ => return None,
+    };
+    Some(api::Notification {
+        id: event_schema::id(position),
+        kind: kind.to_owned(),
+        drop_id: drop_id.to_string(),
+        order_id: order_id.map(|id| id.to_string()),
+        creator_id: creator_id.map(ToString::to_string),
+        created_at: format::time(notice.at),
+        read: read_through.is_some_and(|through| position <= through),
+        reason: match &notice.event {
+            Event::Drops(Delayed { reason, .. }) => Some(reason.clone()),
+            _ => None,
+        },
+    })
+}
+
+/// Position of the last notification on a page.
+pub struct InboxCursor(Position);
+
+impl Cursor for InboxCursor {
+    const KIND: u8 = b'n';
+
+    fn to_bytes(&self) -> Vec<u8> {
+        self.0.to_bytes()
+    }
+
+    fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        Position::from_bytes(bytes).map(InboxCursor)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn kinds_have_the_same_names_as_in_streams_and_webhooks() {
+        assert!(KINDS.iter().all(|kind| event_schema::KINDS.contains(&kind_name(*kind))));
+    }
+}

@@ -1,0 +1,617 @@
+//! Mails that people ask for, the links in them, and the channels by which an account is reached.
+//!
+//! Whether an address has an account shows in no answer, and not in how long it takes: the same command is proposed
+//! either way, without an account for one that does not exist.
+
+use axum::extract::{Path, State};
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use http::{HeaderMap, StatusCode};
+use livedrop_domain::accounts::{self, Account, ChangePassword, PasswordCheck, SignIn, VerifyEmail};
+use livedrop_domain::messaging::{
+    self, AddDevice, Channel, Channels, Command, ENDPOINT_MAX, Kind, RemoveDevices, RequestMail, SetChannels,
+};
+use livedrop_domain::{AccountId, FatalError, Reply, View, drops};
+use livedrop_proto::input::{normalize_char, trim_invisible};
+use livedrop_proto::rest;
+use livedrop_proto::rest::accounts::Session;
+use livedrop_proto::rest::messaging as api;
+use livedrop_proto::rest::{Consistency, List};
+use livedrop_texts::text;
+
+use super::accounts::{account_shape, find_account, hash_password};
+use super::drops::parse_id;
+use super::drops::status::ensure_owner;
+use super::second_factor::{FirstStep, with_ticket};
+use super::sessions::{device_name, session_shape};
+use super::webhooks::address_detail;
+use crate::auth::{PASSWORD_LENGTH, RefreshToken};
+use crate::rest::body::Json;
+use crate::rest::consistency;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::{Caller, Seller};
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use crate::rest::{AppState, error_codes, ids};
+use livedrop_consensus::backend::read_state;
+use livedrop_schema::format;
+use livedrop_workers::mail::links::{self, Purpose};
+use livedrop_workers::push;
+use livedrop_workers::webhooks::address::Address;
+
+/// Ask for a mail that confirms the caller's address.
+#[utoipa::path(post, path = "/v1/me/email/verify", operation_id = "request_email_verification", tag = "accounts", security(("bearer" = [])), responses(
+    (status = 202, description = "A mail is sent, unless the address is confirmed already or one was sent a moment ago."),
+    (status = 409, description = "`wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn request_verification(
+    State(state): State<AppState>,
+    caller: Caller,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    state.ensure_mail()?;
+    propose_mail(&state, &context, caller.account_id(), Kind::VerifyEmail, None).await
+}
+
+/// Read which account the link in a mail confirms.
+///
+/// A stranger may have opened it with this address.
+#[utoipa::path(get, path = "/v1/email_verifications/{token}", operation_id = "read_email_verification", tag = "accounts",
+    params(("token" = String, Path, description = "The last part of the link.")), responses(
+    (status = 200, description = "The account.", body = rest::accounts::Account),
+    (status = 404, description = "`not_found`: the link has ended.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read_verification(
+    State(state): State<AppState>,
+    Path(token): Path<String>,
+) -> Result<ApiResponse, Problem> {
+    let account = open_link(&state, Purpose::VerifyEmail, &token).await?;
+    Ok(ApiResponse::ok(&account_shape(&account)))
+}
+
+/// Say that a stranger has opened the account, by the link in a mail.
+///
+/// For those whose address was used. All sessions and API keys of the account end, and so do its password, its passkeys
+/// and its second step. It can only be entered by mail from then on.
+#[utoipa::path(delete, path = "/v1/email_verifications/{token}", operation_id = "disown_account", tag = "accounts",
+    params(("token" = String, Path, description = "The last part of the link.")), responses(
+    (status = 204, description = "The stranger is out. The address is not confirmed."),
+    (status = 404, description = "`not_found`: the link has ended, or the address was confirmed.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn disown(
+    State(state): State<AppState>,
+    Path(token): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    let account = open_link(&state, Purpose::VerifyEmail, &token).await?;
+    // An old backup can make this link, so it must not lock out an owner who is known.
+    if account.email_verified_at.is_some() {
+        return Err(link_ended());
+    }
+    let command = accounts::Command::ChangePassword(ChangePassword {
+        account_id: account.id,
+        password_hash: String::new(),
+        keep: None,
+        // Otherwise the stranger could stay by changing the password all the time.
+        password_check: None,
+        by_mail: Some(true),
+    });
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    state.auth.invalidate_account(account.id);
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// Confirm an e-mail address by the link in a mail.
+#[utoipa::path(put, path = "/v1/email_verifications/{token}", operation_id = "verify_email", tag = "accounts",
+    params(("token" = String, Path, description = "The last part of the link.")), responses(
+    (status = 204, description = "The address is confirmed."),
+    (status = 404, description = "`not_found`: the link has ended.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn verify_email(
+    State(state): State<AppState>,
+    Path(token): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    let owner = open_link(&state, Purpose::VerifyEmail, &token).await?;
+    let index = confirm_email(&state, &context, owner.id).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// Ask for a mail with a link to set a new password.
+///
+/// The answer is the same whether or not the address has an account.
+#[utoipa::path(post, path = "/v1/password_resets", operation_id = "request_password_reset", tag = "accounts", request_body = api::MailRequest, responses(
+    (status = 202, description = "If there is an account, it gets a mail."),
+    (status = 409, description = "`wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 429, description = "`too_many_requests`: too many mails were asked for.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn request_password_reset(
+    State(state): State<AppState>,
+    context: Context,
+    Json(body): Json<api::MailRequest>,
+) -> Result<ApiResponse, Problem> {
+    request_mail(&state, &context, &body.email, Kind::ResetPassword).await
+}
+
+/// Set a new password by the link in a mail.
+///
+/// Closes all sessions of the account, and ends the link. Passkeys and API keys from before the address was first
+/// confirmed end, too, because a stranger may have opened the account with it.
+#[utoipa::path(put, path = "/v1/password_resets/{token}", operation_id = "reset_password", tag = "accounts",
+    params(("token" = String, Path, description = "The last part of the link.")), request_body = api::NewPassword, responses(
+    (status = 204, description = "The password was changed. Sign in with it."),
+    (status = 404, description = "`not_found`: the link has ended.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`, `weak_password`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn reset_password(
+    State(state): State<AppState>,
+    Path(token): Path<String>,
+    context: Context,
+    Json(body): Json<api::NewPassword>,
+) -> Result<ApiResponse, Problem> {
+    let mut validator = Validator::default();
+    validator.length(&body.new_password, PASSWORD_LENGTH, "/new_password");
+    validator.finish()?;
+    let owner = open_link(&state, Purpose::ResetPassword, &token).await?;
+    let (wait_limit, name) = (context.wait_limit(), &owner.display_name);
+    let password_hash = hash_password(&state, wait_limit, body.new_password, &owner.email, name).await?;
+    let command = accounts::Command::ChangePassword(ChangePassword {
+        account_id: owner.id,
+        password_hash,
+        keep: None,
+        password_check: Some(PasswordCheck { session_epoch: owner.session_epoch }),
+        by_mail: Some(true),
+    });
+    let changed = state.propose(&context.request_id, command).await;
+    let (_, index) = changed.map_err(|problem| match *problem.code() == error_codes::ACCOUNT_CHANGED {
+        true => link_ended(),
+        false => problem,
+    })?;
+    state.auth.invalidate_account(owner.id);
+    // Earlier failures say nothing about the new password, and its owner should not have to wait.
+    state.reset_login_failures(&owner.email).await;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// Ask for a mail with a code to sign in.
+///
+/// The answer is the same whether or not the address has an account.
+#[utoipa::path(post, path = "/v1/sign_in_codes", operation_id = "request_sign_in_code", tag = "sessions", request_body = api::MailRequest, responses(
+    (status = 202, description = "If there is an account, it gets a mail."),
+    (status = 409, description = "`wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 429, description = "`too_many_requests`: too many mails were asked for.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn request_sign_in_code(
+    State(state): State<AppState>,
+    context: Context,
+    Json(body): Json<api::MailRequest>,
+) -> Result<ApiResponse, Problem> {
+    request_mail(&state, &context, &body.email, Kind::SignInCode).await
+}
+
+/// Sign in by the code in a mail.
+///
+/// A code is good for ten minutes and once. After some wrong ones it ends. If the account asks for a second step, the
+/// problem `second_factor_required` has a `ticket` for it.
+///
+/// If it is the first proof of the address, all that has opened the account before ends, since it may be a stranger's:
+/// password, other sessions, API keys, passkeys and second step. `POST /v1/password_resets` helps to a new password.
+#[utoipa::path(post, path = "/v1/sessions/by_code", operation_id = "sign_in_by_code", tag = "sessions", request_body = api::SignInByCode, responses(
+    (status = 201, description = "The session.", body = Session),
+    (status = 401, description = "`bad_credentials`: the code is wrong or has ended. `second_factor_required`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 403, description = "`account_disabled`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 429, description = "`too_many_requests`: too many wrong codes or passwords.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn sign_in_by_code(
+    State(state): State<AppState>,
+    context: Context,
+    headers: HeaderMap,
+    Json(body): Json<api::SignInByCode>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let code = parse_code(&body.code).ok_or_else(|| Problem::field("/code", text("field-mailed-code")))?;
+    let mut attempt = state.begin_login_attempt(&body.email, context.client).await?;
+    attempt.check_begins();
+    match create_session(&state, &context, &headers, &body.email, code).await {
+        Ok(Some(response)) => {
+            attempt.succeeded().await;
+            Ok(response)
+        }
+        Ok(None) => {
+            attempt.failed().await;
+            Err(Problem::new(&error_codes::BAD_CREDENTIALS, text("detail-bad-mailed-code")))
+        }
+        Err(problem) => {
+            attempt.aborted().await;
+            Err(problem)
+        }
+    }
+}
+
+/// Read by which channels the caller hears of what.
+#[utoipa::path(get, path = "/v1/me/channels", operation_id = "read_channels", tag = "notifications", security(("bearer" = [])), responses(
+    (status = 200, description = "What is sent.", body = api::Channels),
+    Problems,
+))]
+pub async fn channels(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let get = |view: &dyn View| messaging::channels(view, caller.account_id());
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    Ok(ApiResponse::ok(&channels_shape(&read.value)).at(read.index))
+}
+
+/// Set by which channels the caller hears of what.
+///
+/// What is left out is not sent any more.
+#[utoipa::path(put, path = "/v1/me/channels", operation_id = "set_channels", tag = "notifications", security(("bearer" = [])), request_body = api::Channels, responses(
+    (status = 200, description = "What is sent from now on.", body = api::Channels),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn set_channels(
+    State(state): State<AppState>,
+    caller: Caller,
+    context: Context,
+    Json(body): Json<api::Channels>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let mut validator = Validator::default();
+    let mail_off = switched_off(&mut validator, Channel::Mail, &body.mail, "/mail");
+    let push_off = switched_off(&mut validator, Channel::Push, &body.push, "/push");
+    validator.finish()?;
+    let command = SetChannels { account_id: caller.account_id(), mail_off, push_off };
+    match state.propose(&context.request_id, Command::SetChannels(command)).await? {
+        (Reply::Messaging(messaging::Reply::Changed(channels)), index) => {
+            Ok(ApiResponse::ok(&channels_shape(&channels)).at(index))
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Stop mails about openings and draws, by the link in one.
+///
+/// The body is ignored: mail programs send a form of their own (RFC 8058).
+#[utoipa::path(post, path = "/v1/unsubscribe/{token}", operation_id = "unsubscribe", tag = "notifications",
+    params(("token" = String, Path, description = "The last part of the link.")), responses(
+    (status = 204, description = "The account gets no more mails about openings, reminders and draws."),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn unsubscribe(
+    State(state): State<AppState>,
+    Path(token): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    let account_id = open_link(&state, Purpose::Unsubscribe, &token).await?.id;
+    let channels = read_state(&*state.backend, |view| messaging::channels(view, account_id))?.value;
+    let mail_off = channels.mail_off | bit(Kind::Opening) | bit(Kind::Reminder) | bit(Kind::Draw);
+    let command = SetChannels { account_id, mail_off, push_off: channels.push_off };
+    let (_, index) = state.propose(&context.request_id, Command::SetChannels(command)).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// Read the key with which browsers subscribe to alerts.
+///
+/// It never changes.
+#[utoipa::path(get, path = "/v1/push_key", operation_id = "read_push_key", tag = "notifications", responses(
+    (status = 200, description = "The key.", body = api::PushKey),
+    (status = 404, description = "`not_found`: there is none yet.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn push_key(State(state): State<AppState>) -> Result<ApiResponse, Problem> {
+    let keys = read_state(&*state.backend, messaging::keys)?;
+    let key = keys.value.as_ref().map(push::public_key).ok_or_else(|| Problem::not_found("key").at(keys.index))?;
+    Ok(ApiResponse::ok(&api::PushKey { key }).at(keys.index))
+}
+
+/// Send alerts to a browser of the caller.
+///
+/// The same browser is added once. An account has at most ten; another one replaces the oldest.
+#[utoipa::path(put, path = "/v1/me/push_subscriptions", operation_id = "add_push_subscription", tag = "notifications", security(("bearer" = [])), request_body = api::PushSubscription, responses(
+    (status = 204, description = "The browser gets alerts."),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn add_device(
+    State(state): State<AppState>,
+    caller: Caller,
+    context: Context,
+    Json(body): Json<api::PushSubscription>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let api::PushSubscription { endpoint, keys, .. } = body;
+    let mut validator = Validator::default();
+    let is_short = endpoint.len() <= ENDPOINT_MAX;
+    validator.ensure(is_short, "/endpoint", text("field-bytes").with("most", ENDPOINT_MAX));
+    // Every node sends requests there, as to a webhook endpoint.
+    if let Err(refusal) = Address::parse(&endpoint, state.private_webhooks) {
+        validator.ensure(false, "/endpoint", address_detail(refusal));
+    }
+    // An uncompressed point of P-256 begins with 4.
+    let public = decode::<65>(&keys.p256dh).filter(|point| point[0] == 4);
+    let keys = validator.require(public.zip(decode::<16>(&keys.auth)), "/keys", text("field-browser-keys"));
+    validator.finish()?;
+    let (p256dh, auth) = keys.expect("invalid keys were rejected");
+    let command = AddDevice { account_id: caller.account_id(), endpoint, p256dh, auth };
+    let (_, index) = state.propose(&context.request_id, Command::AddDevice(command)).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// List the browsers of the caller that get alerts.
+///
+/// Another browser may have ended them for all.
+#[utoipa::path(get, path = "/v1/me/push_subscriptions", operation_id = "list_push_subscriptions", tag = "notifications", security(("bearer" = [])), responses(
+    (status = 200, description = "The browsers, oldest first.", body = List<api::PushDevice>),
+    Problems,
+))]
+pub async fn devices(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| Ok(messaging::channels(view, caller.account_id())?.devices);
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
+    let shown = |messaging::Device { endpoint, added_at, .. }| {
+        let added_at = format::time(added_at);
+        api::PushDevice { endpoint, added_at }
+    };
+    let items = read.value.into_iter().map(shown).collect();
+    Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }).at(read.index))
+}
+
+/// Send no more alerts to any browser of the caller.
+#[utoipa::path(delete, path = "/v1/me/push_subscriptions", operation_id = "remove_push_subscriptions", tag = "notifications", security(("bearer" = [])), responses(
+    (status = 204, description = "No browser gets alerts."),
+    Problems,
+))]
+pub async fn remove_devices(
+    State(state): State<AppState>,
+    caller: Caller,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let command = Command::RemoveDevices(RemoveDevices { account_id: caller.account_id() });
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// Send an alert to all browsers of the caller, to try them.
+#[utoipa::path(post, path = "/v1/me/push_subscriptions/test", operation_id = "test_push_subscriptions", tag = "notifications", security(("bearer" = [])), responses(
+    (status = 200, description = "What became of it, for each browser.", body = List<api::PushTest>),
+    Problems,
+))]
+pub async fn test_devices(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let get = |view: &dyn View| Ok((messaging::keys(view)?, messaging::channels(view, caller.account_id())?.devices));
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
+    let items = match (&state.push, read.value) {
+        (Some(push), (Some(keys), devices)) if !devices.is_empty() => push.send_test(&keys, devices).await,
+        _ => Vec::new(),
+    };
+    Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }).at(read.index))
+}
+
+/// Count the alerts about a drop.
+///
+/// The drop must be the caller's own.
+#[utoipa::path(get, path = "/v1/drops/{id}/alerts", operation_id = "read_drop_alerts", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), responses(
+    (status = 200, description = "How many followers heard of it, for each type and channel.", body = List<api::AlertCounts>),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn alerts(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let id = parse_id(&id)?;
+    let get = |view: &dyn View| {
+        let mut counts = Vec::new();
+        for kind in [Kind::Reminder, Kind::Opening, Kind::SoldOut] {
+            let Some(broadcast) = messaging::broadcast(view, id, kind)? else { continue };
+            for (channel, name) in [(Channel::Mail, "mail"), (Channel::Push, "push")] {
+                let progress = broadcast.progress(channel);
+                if kind.is_optional(channel) {
+                    counts.push(api::AlertCounts {
+                        kind: kind.name().to_owned(),
+                        channel: name.to_owned(),
+                        sent: progress.sent,
+                        failed: progress.failed,
+                        unknown: progress.unknown,
+                        done: progress.is_complete && progress.ranges.is_empty(),
+                    });
+                }
+            }
+        }
+        Ok((drops::get(view, id)?, counts))
+    };
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let (drop, items) = read.value;
+    ensure_owner(drop, creator_id)?;
+    Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }).at(read.index))
+}
+
+/// List the mails of a demo, newest first.
+///
+/// A demo sends none: everybody can read them here.
+#[utoipa::path(get, path = "/v1/outbox", operation_id = "read_outbox", tag = "operations", responses(
+    (status = 200, description = "At most the newest hundred.", body = List<api::OutboxMail>),
+    (status = 404, description = "`not_found`: this is no demo.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn outbox(State(state): State<AppState>) -> Result<ApiResponse, Problem> {
+    let mailer = state.mailer.as_ref().filter(|mailer| mailer.has_outbox());
+    let items = mailer.ok_or_else(|| Problem::not_found("outbox"))?.outbox().await;
+    let items = items.map_err(|error| FatalError::new("reading the outbox", error))?;
+    Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }))
+}
+
+/// Sends a mail to the account with this address, if there is one.
+async fn request_mail(state: &AppState, context: &Context, email: &str, kind: Kind) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    state.ensure_mail()?;
+    state.count_mail_request(context.client).await?;
+    state.backend.linearizable().await?;
+    let account = read_state(&*state.backend, |view| find_account(view, email))?.value;
+    let account_id = account.map_or_else(|| ids::account(state.now()), |account| account.id);
+    propose_mail(state, context, account_id, kind, None).await
+}
+
+/// Asks for a mail to an account. `email` is the new address that it is about, if it is.
+pub async fn propose_mail(
+    state: &AppState,
+    context: &Context,
+    account_id: AccountId,
+    kind: Kind,
+    email: Option<String>,
+) -> Result<ApiResponse, Problem> {
+    let (mail_id, secret) = (ids::mail(state.now()), ids::mail_secret());
+    let command = Command::RequestMail(RequestMail { mail_id, account_id, kind, secret, email });
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::accepted().at(index))
+}
+
+/// The account that the link in a mail belongs to.
+pub async fn open_link(state: &AppState, purpose: Purpose, token: &str) -> Result<Account, Problem> {
+    state.require_version(3)?;
+    state.backend.linearizable().await?;
+    let now = state.now();
+    let account = read_state(&*state.backend, |view| links::open(view, purpose, token, now))?.value;
+    account.ok_or_else(link_ended)
+}
+
+pub fn link_ended() -> Problem {
+    Problem::new(&error_codes::NOT_FOUND, text("detail-link-ended"))
+}
+
+/// Marks the address of an account as confirmed, and returns the log index.
+async fn confirm_email(state: &AppState, context: &Context, account_id: AccountId) -> Result<u64, Problem> {
+    let command = accounts::Command::VerifyEmail(VerifyEmail { account_id });
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    Ok(index)
+}
+
+/// People copy codes with blanks in them, and some type them in the digits of their own script.
+pub fn parse_code(text: &str) -> Option<u32> {
+    let letters = trim_invisible(text).chars().map(normalize_char);
+    let digits: String = letters.filter(|letter| !letter.is_whitespace()).collect();
+    let is_code = digits.len() == 6 && digits.bytes().all(|byte| byte.is_ascii_digit());
+    digits.parse().ok().filter(|_| is_code)
+}
+
+/// Opens a session if the code is right.
+async fn create_session(
+    state: &AppState,
+    context: &Context,
+    headers: &HeaderMap,
+    email: &str,
+    code: u32,
+) -> Result<Option<ApiResponse>, Problem> {
+    state.backend.linearizable().await?;
+    let account = read_state(&*state.backend, |view| find_account(view, email))?.value;
+    let token = RefreshToken::generate(ids::session(state.now()));
+    let sign_in = SignIn {
+        session_id: token.session_id,
+        account_id: account.as_ref().map_or_else(|| ids::account(state.now()), |account| account.id),
+        refresh_hash: token.digest(),
+        lifetime_ms: state.auth.options.session_ms,
+        session_epoch: account.as_ref().and_then(|account| account.session_epoch),
+        device: Some(device_name(headers)),
+    };
+    let command = Command::SignInByCode(messaging::SignInByCode { sign_in, code });
+    let (session, index) = match state.propose(&context.request_id, command).await {
+        Ok((Reply::Messaging(messaging::Reply::SignedIn(session)), index)) => (session, index),
+        Ok((Reply::Messaging(messaging::Reply::WrongCode), _)) => return Ok(None),
+        Ok((other, _)) => return Err(Problem::unexpected(&other)),
+        // The state machine knows no such account.
+        Err(problem) if *problem.code() == error_codes::UNAUTHENTICATED => return Ok(None),
+        Err(problem) => {
+            return Err(match &account {
+                Some(account) => with_ticket(state, context, account, FirstStep::MailedCode, problem).await,
+                None => problem,
+            });
+        }
+    };
+    // The state machine opens no session without an account.
+    let Some(account) = account else { return Ok(None) };
+    if account.email_verified_at.is_none() {
+        // Its other sessions have ended.
+        state.auth.invalidate_account(account.id);
+    }
+    // The code has confirmed the address. That is not read from the state: if this node lagged, an error would use up
+    // the code for nothing.
+    let email_verified_at = account.email_verified_at.or(Some(session.opened_at));
+    let account = Account { email_verified_at, ..account };
+    let response = session_shape(state, &context.request_id, &session, &account, &token, None).await?;
+    Ok(Some(ApiResponse::json(StatusCode::CREATED, &response).at(index)))
+}
+
+/// The kinds that an account can switch off for a channel.
+pub fn optional_kinds(channel: Channel) -> impl Iterator<Item = Kind> {
+    Kind::ALL.into_iter().filter(move |kind| kind.is_optional(channel))
+}
+
+fn channels_shape(channels: &Channels) -> api::Channels {
+    let wanted = |channel: Channel| {
+        let kinds = optional_kinds(channel).filter(|kind| channels.wants(channel, *kind));
+        kinds.map(|kind| kind.name().to_owned()).collect()
+    };
+    api::Channels { mail: wanted(Channel::Mail), push: wanted(Channel::Push) }
+}
+
+/// The kinds that are missing in a list of wanted ones, as the bits of [`Channels`].
+fn switched_off(validator: &mut Validator, channel: Channel, wanted: &[String], pointer: &str) -> u32 {
+    let names: Vec<&str> = optional_kinds(channel).map(Kind::name).collect();
+    for (at, name) in wanted.iter().enumerate() {
+        let is_known = names.contains(&name.as_str());
+        validator.ensure(is_known, &format!("{pointer}/{at}"), text("field-one-of").with("names", names.join(", ")));
+    }
+    optional_kinds(channel).filter(|kind| !wanted.iter().any(|name| name == kind.name())).map(bit).sum()
+}
+
+/// The bit of a kind in [`Channels`].
+fn bit(kind: Kind) -> u32 {
+    1 << kind as u32
+}
+
+/// Decodes base64url without padding.
+fn decode<const N: usize>(text: &str) -> Option<[u8; N]> {
+    BASE64_URL_SAFE_NO_PAD.decode(text).ok()?.try_into().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn codes_are_read_as_people_copy_them() {
+        for typed in ["204815", " 204 815\n", "204\u{a0}815", "\u{200b}204815", "٢٠٤٨١٥", "２０４８１５"] {
+            assert_eq!(parse_code(typed), Some(204_815), "{typed:?}");
+        }
+        assert_eq!(parse_code("000007"), Some(7));
+        for wrong in ["", "20481", "2048150", "+20481", "20481x"] {
+            assert_eq!(parse_code(wrong), None, "{wrong:?}");
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! The handlers of the routes, one module per resource.
+//!
+//! A handler parses the request, calls the backend and builds the response. Business rules are in the domain;
+//! [`problem`](super::problem) maps its rejections to status codes.
+
+pub mod accounts;
+pub mod admin;
+pub mod api_keys;
+pub mod creators;
+pub mod delivery;
+pub mod draws;
+pub mod drops;
+pub mod events;
+pub mod follows;
+pub mod health;
+pub mod inbox;
+pub mod invitations;
+pub mod messaging;
+pub mod orders;
+pub mod own_account;
+pub mod own_data;
+pub mod passkeys;
+pub mod payments;
+pub mod pictures;
+pub mod products;
+pub mod profiles;
+pub mod search;
+pub mod second_factor;
+pub mod sessions;
+pub mod statements;
+pub mod stripe;
+pub mod waitlist;
+pub mod webhooks;

@@ -1,0 +1,55 @@
+//! The names that product and seller had when orders were placed.
+
+use axum::extract::State;
+use http::HeaderMap;
+use livedrop_domain::{FatalError, OrderId, View, drops, names, orders};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::delivery::{OrderNames, ReadOrderNames};
+use livedrop_proto::rest::list::LIMIT_MAX;
+use livedrop_texts::text;
+
+use super::read::may_see;
+use crate::auth::Identity;
+use crate::rest::body::Params;
+use crate::rest::middleware::identity::Caller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::{Problem, list_of};
+use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, consistency};
+
+/// Read the names that product and seller had when orders were placed.
+///
+/// Later renames do not change them. Orders that the caller may not read, or that this node does not have yet, are left
+/// out.
+#[utoipa::path(get, path = "/v1/order_names", operation_id = "read_order_names", tag = "orders", security(("bearer" = [])),
+    params(ReadOrderNames), responses(
+    (status = 200, description = "The names, in the order of `ids`.", body = rest::List<OrderNames>),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    caller: Caller,
+    Params(query): Params<ReadOrderNames>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let ids = query.ids.split(',').map(str::parse).collect::<Result<Vec<OrderId>, _>>();
+    let ids = ids.map_err(|_| Problem::field("ids", text("field-order-id")))?;
+    if ids.len() > LIMIT_MAX as usize {
+        return Err(Problem::field("ids", list_of(LIMIT_MAX as usize)));
+    }
+    let get = |view: &dyn View| {
+        ids.iter().filter_map(|id| load(view, &caller.0, *id).transpose()).collect::<Result<Vec<_>, FatalError>>()
+    };
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    Ok(ApiResponse::ok(&rest::List { items: read.value, has_more: false, next_cursor: None }).at(read.index))
+}
+
+/// The names of an order, if the caller is its buyer, the creator of its drop or an operator.
+fn load(view: &dyn View, caller: &Identity, id: OrderId) -> Result<Option<OrderNames>, FatalError> {
+    let Some(order) = orders::get(view, id)? else { return Ok(None) };
+    let is_allowed = |drop: &drops::Drop| may_see(caller, &order) || drop.creator_id == caller.account_id;
+    let Some(drop) = drops::get(view, order.drop_id)?.filter(is_allowed) else { return Ok(None) };
+    Ok(Some(OrderNames::new(id.to_string(), names::product(view, &order)?, names::seller(view, &order, &drop)?)))
+}

@@ -1,0 +1,201 @@
+//! Payments, cancellations and refunds of orders.
+
+use axum::extract::{OriginalUri, Path, State};
+use http::{HeaderMap, StatusCode, Uri};
+use livedrop_domain::accounts::Role;
+use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
+use livedrop_domain::{AccountId, Money, OrderId, Rejection, Reply, drops, orders};
+use livedrop_proto::rest;
+use livedrop_proto::rest::orders as api;
+use livedrop_texts::text;
+
+use super::order_response;
+use crate::rest::AppState;
+use crate::rest::body;
+use crate::rest::context::Context;
+use crate::rest::error_codes;
+use crate::rest::middleware::idempotency::{propose_idempotent, required_key};
+use crate::rest::middleware::identity::Caller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::{ApiResponse, CommitInfo};
+use crate::rest::validation::amount_detail;
+use livedrop_consensus::backend::read_state;
+use livedrop_workers::payments::stripe::{amounts, is_card_token};
+
+/// The terms of a payment with this method. Rejects malformed methods.
+pub fn payment_terms(state: &AppState, method: String) -> Result<PaymentTerms, Problem> {
+    let allowed = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
+    if !(1..=METHOD_MAX).contains(&method.len()) || !method.bytes().all(allowed) {
+        return Err(invalid_method());
+    }
+    if is_card_token(&method) {
+        state.require_version(3)?;
+    }
+    if method != payments::FREE_METHOD && lacks_shop_settings(state)? {
+        return Err(Rejection::from(payments::Rejection::WrongGateway).into());
+    }
+    Ok(state.payments.terms(method))
+}
+
+/// Whether this node uses the sandbox only by default, in a shop that seems to use Stripe. Once the shop's gateway is
+/// recorded, which needs state version 4, the state machine decides.
+fn lacks_shop_settings(state: &AppState) -> Result<bool, Problem> {
+    if state.payments.is_gateway_named {
+        return Ok(false);
+    }
+    let seen = read_state(&*state.backend, |view| {
+        Ok(payments::shop_gateway(view)?.is_none() && payments::presumed_mode(view)? != payments::GatewayMode::Sandbox)
+    });
+    Ok(seen?.value)
+}
+
+pub fn invalid_method() -> Problem {
+    Problem::field("/payment_method", text("field-payment-method").with("most", METHOD_MAX))
+}
+
+/// Pay a reserved order.
+///
+/// The payment continues in the background; `GET /v1/orders/{id}?wait=10s` returns its result.
+#[utoipa::path(post, path = "/v1/orders/{id}/pay", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255), api::HowToPay),
+    request_body = api::PayOrder, responses(
+    (status = 202, description = "The payment was started. The response is the changed order.", body = api::Order),
+    (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`, `hold_ended`, `address_required`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`, `idempotency_key_reused`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn pay(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    OriginalUri(uri): OriginalUri,
+    headers: HeaderMap,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    let hold_on_decline_requested = how_to_pay(&uri)?.hold_on_decline == Some(true);
+    let buyer_id = caller.account_id();
+    // The option is part of the request, so it belongs to the fingerprint.
+    let path = format!("/v1/orders/{id}/pay{}", if hold_on_decline_requested { "?hold_on_decline=true" } else { "" });
+    let idempotency = required_key(&headers, buyer_id, "POST", &path, &context.body)?;
+    let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
+    let body: api::PayOrder = body::parse(&headers, &context.body)?;
+    // Older nodes do not know the option, so it is ignored until all are upgraded: a decline then ends the order.
+    let hold_on_decline = (hold_on_decline_requested && state.is_upgraded()).then_some(true);
+    let terms = PaymentTerms { hold_on_decline, ..payment_terms(&state, body.payment_method)? };
+    let command = payments::Command::Pay(payments::Pay { order_id, buyer_id, terms });
+    accepted_response(propose_idempotent(&state, &context, idempotency, command).await?)
+}
+
+/// The options of a payment. The first release ignored all parameters here, so a wrong one is refused only if it begins
+/// as its option does.
+fn how_to_pay(uri: &Uri) -> Result<api::HowToPay, Problem> {
+    let is_option = |pair: &&str| pair.get(..4).is_some_and(|begin| begin.eq_ignore_ascii_case("hold"));
+    let options: Vec<&str> = uri.query().unwrap_or_default().split('&').filter(is_option).collect();
+    body::parse_pairs(&options)
+}
+
+/// Cancel an order before it is confirmed.
+///
+/// If a payment has started, it is cancelled first: the order stays `paying` until the gateway has responded, and
+/// becomes `confirmed` if it was charged already.
+#[utoipa::path(post, path = "/v1/orders/{id}/cancel", operation_id = "cancel_order", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`")), responses(
+    (status = 200, description = "The changed order.", body = api::Order),
+    (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn cancel(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
+    let command = payments::Command::Cancel(payments::Cancel { order_id, buyer_id: caller.account_id() });
+    match state.propose(&context.request_id, command).await? {
+        (Reply::Payments(payments::Reply::Cancelled(order, payment)), index) => {
+            Ok(order_response(StatusCode::OK, &order, payment.as_deref()).at(index))
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Refund a confirmed order, in full or in part.
+///
+/// Only for the creator of the drop and for operators. Units go back at the price of a unit; the last of them go back
+/// with everything that is left, postage included.
+#[utoipa::path(post, path = "/v1/orders/{id}/refund", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255)),
+    request_body = api::RefundRequest, responses(
+    (status = 202, description = "The refund was started. The response is the changed order.", body = api::Order),
+    (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 403, description = "`forbidden`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`, `too_many_refunds`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`, `idempotency_key_reused`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn refund(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    let requested_by = caller.account_id();
+    let idempotency = required_key(&headers, requested_by, "POST", &format!("/v1/orders/{id}/refund"), &context.body)?;
+    let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
+    let body: api::RefundRequest = body::parse(&headers, &context.body)?;
+    let is_operator = match caller.0.role {
+        Role::Operator => true,
+        Role::Creator => false,
+        Role::Buyer => {
+            return Err(Problem::new(&error_codes::FORBIDDEN, text("detail-refund-forbidden")));
+        }
+    };
+    let api::RefundRequest { amount, restock, units } = body;
+    if units.is_some() {
+        state.require_version(3)?;
+        if amount.is_some() {
+            return Err(Problem::field("/units", text("field-units-or-amount")));
+        }
+    }
+    if let Some(part) = amount {
+        ensure_refundable(&state, order_id, (requested_by, is_operator), part)?;
+    }
+    let refund = payments::RequestRefund { order_id, requested_by, is_operator, amount, restock, units };
+    let command = payments::Command::Refund(refund);
+    accepted_response(propose_idempotent(&state, &context, idempotency, command).await?)
+}
+
+/// Rejects amounts that the gateway cannot refund. Orders that the caller may not refund are left to the state machine,
+/// which reports them as not found.
+fn ensure_refundable(
+    state: &AppState,
+    id: OrderId,
+    (by, operator): (AccountId, bool),
+    part: u64,
+) -> Result<(), Problem> {
+    let read = read_state(&*state.backend, |view| {
+        let Some(order) = orders::get(view, id)? else { return Ok(None) };
+        let is_allowed = operator || drops::get(view, order.drop_id)?.is_some_and(|drop| drop.creator_id == by);
+        if is_allowed { payments::get(view, id) } else { Ok(None) }
+    })?;
+    match read.value.filter(|payment| payment.gateway == payments::Gateway::Stripe) {
+        Some(payment) => amounts::ensure_divisible(Money { amount: part, ..payment.amount })
+            .map_err(|unfit| Problem::field("/amount", amount_detail(&unfit))),
+        None => Ok(()),
+    }
+}
+
+fn accepted_response((reply, commit): (Reply, CommitInfo)) -> Result<ApiResponse, Problem> {
+    match reply {
+        Reply::Payments(payments::Reply::Changed(order, payment) | payments::Reply::Refunding(order, payment, _)) => {
+            Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
+        }
+        other => Err(Problem::unexpected(&other)),
+    }
+}

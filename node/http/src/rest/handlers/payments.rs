@@ -1,0 +1,171 @@
+//! Payments for operators: every payment with its order, the ledger of the sandbox gateway, and the charges at Stripe.
+
+use axum::extract::{OriginalUri, State};
+use livedrop_domain::orders::Order;
+use livedrop_domain::payments::{self, Payment, Stage};
+use livedrop_domain::sandbox::{self, IntentId, Kind};
+use livedrop_domain::{FatalError, Money, OrderId, View};
+use livedrop_proto::rest;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::payments as api;
+use livedrop_texts::text;
+
+use crate::rest::body::Params;
+use crate::rest::middleware::identity::Operator;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::{Cursor, PageRequest, Paged};
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use crate::rest::{AppState, error_codes};
+use livedrop_consensus::backend::read_state;
+use livedrop_schema::format;
+use livedrop_workers::payments::audit::{self, ListedCharge};
+use livedrop_workers::payments::worker::waits_since;
+
+/// List all payments, oldest order first.
+///
+/// Payments of the sandbox gateway include the sums in its ledger.
+#[utoipa::path(get, path = "/v1/admin/payments", operation_id = "list_payments", tag = "operations", security(("bearer" = [])), params(Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::PaymentLine>),
+    Problems,
+))]
+pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<OrderId>) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| {
+        let found = payments::list(view, paged.request.after, paged.request.fetch_limit())?;
+        found
+            .into_iter()
+            .map(|(payment, order)| payment_line(view, &payment, &order))
+            .collect::<Result<Vec<_>, FatalError>>()
+    };
+    let read = paged.read(&state, get).await?;
+    Ok(paged.respond(read.value).at(read.index))
+}
+
+/// List the ledger of the sandbox gateway, oldest entry first.
+#[utoipa::path(get, path = "/v1/admin/payments/ledger", tag = "operations", security(("bearer" = [])), params(Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Movement>),
+    Problems,
+))]
+pub async fn ledger(
+    State(state): State<AppState>,
+    _: Operator,
+    paged: Paged<sandbox::Position>,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| sandbox::ledger(view, paged.request.after, paged.request.fetch_limit());
+    let read = paged.read(&state, get).await?;
+    let movement = |movement: &sandbox::LedgerEntry| api::Movement {
+        at: format::time(movement.at),
+        kind: match movement.kind {
+            Kind::Charge => api::MovementKind::Charge,
+            Kind::Refund => api::MovementKind::Refund,
+        },
+        intent_id: movement.intent.to_string(),
+        order_id: movement.order_id.to_string(),
+        amount: format::money(movement.amount),
+    };
+    let found = read.value.iter().map(|(position, line)| (*position, movement(line))).collect();
+    Ok(paged.respond(found).at(read.index))
+}
+
+/// The gateway's id of the last payment of a page.
+struct IntentCursor(String);
+
+impl Cursor for IntentCursor {
+    const KIND: u8 = b'$';
+
+    fn to_bytes(&self) -> Vec<u8> {
+        self.0.clone().into_bytes()
+    }
+
+    fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        let is_id = !bytes.is_empty() && bytes.iter().all(|byte| byte.is_ascii_alphanumeric() || *byte == b'_');
+        is_id.then(|| IntentCursor(String::from_utf8_lossy(bytes).into_owned()))
+    }
+}
+
+/// List the charges at Stripe, newest first, each compared with the shop's payments.
+///
+/// Each page is one request to Stripe, and leaves out the payments that were not charged. So a page can be short or empty
+/// although more follow.
+#[utoipa::path(get, path = "/v1/admin/payments/charges", operation_id = "list_gateway_charges", tag = "operations", security(("bearer" = [])), params(api::ListCharges), responses(
+    (status = 200, description = "A page.", body = rest::List<api::GatewayCharge>),
+    (status = 404, description = "`not_found`: this node has no key for Stripe.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 503, description = "`no_quorum`, `gateway_unavailable`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn charges(
+    State(state): State<AppState>,
+    _: Operator,
+    Params(query): Params<api::ListCharges>,
+    OriginalUri(uri): OriginalUri,
+) -> Result<ApiResponse, Problem> {
+    let request = PageRequest::<IntentCursor>::new(query.limit, query.cursor.as_deref())?;
+    let mut validator = Validator::default();
+    let since = validator.time(query.since.as_deref(), "since").unwrap_or_default();
+    validator.finish()?;
+    let gateway = state.stripe_gateway.as_ref().ok_or_else(|| Problem::missing("detail-no-stripe-key"))?;
+    let after = request.after.as_ref().map(|IntentCursor(id)| id.as_str());
+    let page = gateway.charges(since, after, request.limit).await.map_err(|error| {
+        tracing::warn!(%error, "the charges at Stripe could not be listed");
+        Problem::new(&error_codes::GATEWAY_UNAVAILABLE, text("detail-charges-unread"))
+    })?;
+    // After the gateway's response, so that this node has every payment that was charged by then.
+    state.backend.linearizable().await?;
+    let compare = |view: &dyn View| {
+        page.charges.iter().map(|charge| gateway_charge(view, charge)).collect::<Result<Vec<_>, FatalError>>()
+    };
+    let read = read_state(&*state.backend, compare)?;
+    Ok(request.respond_until(&uri, read.value, page.next.map(IntentCursor)).at(read.index))
+}
+
+fn gateway_charge(view: &dyn View, charge: &ListedCharge) -> Result<api::GatewayCharge, FatalError> {
+    Ok(api::GatewayCharge::new(
+        charge.intent_id.clone(),
+        format::time(charge.created_at),
+        charge.order_id.map(|id| id.to_string()),
+        format::money(charge.charged),
+        format::money(Money { amount: charge.refunded, ..charge.charged }),
+        audit::compare(view, charge)?,
+    ))
+}
+
+fn payment_line(view: &dyn View, payment: &Payment, order: &Order) -> Result<(OrderId, api::PaymentLine), FatalError> {
+    let money = |amount| format::money(Money { amount, currency: payment.amount.currency });
+    let id = payment.intent_id.as_deref().and_then(|id| id.parse::<IntentId>().ok());
+    let ledger = match (payment.gateway, id) {
+        (payments::Gateway::Sandbox, Some(id)) => sandbox::get(view, id)?
+            .map(|intent| api::LedgerSums { charged: money(intent.charged()), refunded: money(intent.refunded()) }),
+        _ => None,
+    };
+    let line = api::PaymentLine {
+        order_id: order.id.to_string(),
+        order_status: format::order_status_shape(order.status),
+        amount: format::money(payment.amount),
+        gateway: match payment.gateway {
+            payments::Gateway::Sandbox => "sandbox".to_owned(),
+            payments::Gateway::Stripe => "stripe".to_owned(),
+        },
+        stage: payment_stage(payment.stage),
+        intent_id: payment.intent_id.clone(),
+        charged: money(payment.charged()),
+        refunded: money(payment.refunded()),
+        ledger,
+        open: payment.needs_gateway(),
+        waits_since: Some(payment).filter(|payment| payment.needs_gateway()).and_then(waits_since).map(format::time),
+    };
+    Ok((order.id, line))
+}
+
+fn payment_stage(stage: Stage) -> api::PaymentStage {
+    match stage {
+        Stage::Creating => api::PaymentStage::Creating,
+        Stage::Confirming => api::PaymentStage::Confirming,
+        Stage::RequiresAction => api::PaymentStage::Acting,
+        Stage::Unknown => api::PaymentStage::Unknown,
+        Stage::Cancelling => api::PaymentStage::Cancelling,
+        Stage::Charged => api::PaymentStage::Charged,
+        Stage::Closed | Stage::Declined => api::PaymentStage::Closed,
+        Stage::Abandoned => api::PaymentStage::Abandoned,
+    }
+}

@@ -1,0 +1,320 @@
+//! Products.
+
+use axum::extract::{OriginalUri, Path, State};
+use http::{HeaderMap, StatusCode, header};
+use livedrop_domain::products::{
+    self, Create, DESCRIPTION_MAX, Edit, Filter, IMAGE_URL_MAX, NAME_MAX, PICTURES_MAX, Product, Retire, TAGS_MAX,
+    is_tag,
+};
+use livedrop_domain::{AccountId, PictureId, ProductId, Reply, View};
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::products as api;
+use livedrop_proto::{input, rest};
+use livedrop_texts::text;
+
+use crate::rest::AppState;
+use crate::rest::body::{Json, Params};
+use crate::rest::caching::{CACHE_MINUTE, Tags, cacheable, cacheable_list, etag, if_match};
+use crate::rest::consistency;
+use crate::rest::context::Context;
+use crate::rest::error_codes;
+use crate::rest::ids;
+use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::{PageRequest, Paged};
+use crate::rest::problem::{Problem, input_detail, list_of};
+use crate::rest::response::{ApiResponse, JSON};
+use crate::rest::validation::Validator;
+use livedrop_consensus::backend::read_state;
+use livedrop_schema::format;
+
+/// Create a product.
+#[utoipa::path(post, path = "/v1/products", operation_id = "create_product", tag = "products", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::NewProduct, responses(
+    (status = 201, description = "The product. `Location` has its address.", body = api::Product),
+    Problems,
+))]
+pub async fn create(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    idempotency: OptionalIdempotencyKey,
+    context: Context,
+    Json(body): Json<api::NewProduct>,
+) -> Result<ApiResponse, Problem> {
+    let mut validator = Validator::default();
+    validator.line(&body.name, 1..=NAME_MAX, "/name");
+    validator.length(&body.description, 0..=DESCRIPTION_MAX, "/description");
+    let image_url = body.image_url.map(|url| validate_image_url(&mut validator, &url));
+    validate_tags(&mut validator, &body.tags);
+    let price = validator.price(&body.price, "/price", &state.payments);
+    let pictures = checked_pictures(&state, &mut validator, &body.pictures)?;
+    validator.finish()?;
+    let command = products::Command::Create(Create {
+        product_id: ids::product(state.now()),
+        creator_id,
+        name: body.name,
+        description: body.description,
+        image_url,
+        price: price.expect("invalid prices were rejected"),
+        tags: body.tags,
+        pictures: Some(pictures).filter(|pictures| !pictures.is_empty()),
+    });
+    match idempotency.propose(&state, &context, creator_id, command).await? {
+        (Reply::Products(products::Reply::Created(product)), index) => {
+            let response = ApiResponse::json(StatusCode::CREATED, &product_shape(&product)).at(index);
+            let response = response.with(header::ETAG, etag(product.version));
+            Ok(response.with_text(header::LOCATION, format!("/v1/products/{}", product.id)))
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Read a product, retired or not.
+#[utoipa::path(get, path = "/v1/products/{id}", operation_id = "read_product", tag = "products", params(("id" = String, Path, description = "`prd_…`")), responses(
+    (status = 200, description = "The product.", body = api::Product),
+    (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let id = parse_id(&id)?;
+    let read = consistency::read(&state, &headers, None, Consistency::Local, |view| products::get(view, id)).await?;
+    let product = read.value.ok_or_else(|| Problem::not_found("product").at(read.index))?;
+    let tags = Tags::new(&[format!("product-{id}"), format!("creator-{}", product.creator_id)]);
+    let response = cacheable(&headers, etag(product.version), CACHE_MINUTE, &tags, || {
+        let body = state
+            .body_cache
+            .get_or_render(u128::from_be_bytes(id.bytes()), &etag(product.version), || product_shape(&product));
+        ApiResponse::from_bytes(StatusCode::OK, JSON, body)
+    });
+    Ok(response.at(read.index))
+}
+
+/// List the products that are for sale, newest first.
+#[utoipa::path(get, path = "/v1/products", operation_id = "list_products", tag = "products", params(api::ListProducts), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Product>),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    Params(query): Params<api::ListProducts>,
+    OriginalUri(uri): OriginalUri,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let page_request = PageRequest::<ProductId>::new(query.limit, query.cursor.as_deref())?;
+    let creator: Option<AccountId> = match &query.creator_id {
+        Some(id) => Some(id.parse().map_err(|_| Problem::field("creator_id", text("field-account-id")))?),
+        None => None,
+    };
+    let which = match (creator, &query.tag) {
+        (Some(creator), _) => Filter::ByCreator(creator),
+        (None, Some(tag)) => Filter::ByTag(tag),
+        (None, None) => Filter::All,
+    };
+    if let (Some(_), Some(tag)) = (creator, &query.tag) {
+        consistency::wait_until_fresh(&state, &headers, query.consistency, Consistency::Local).await?;
+        let index = state.backend.applied();
+        let (found, next) = list_tagged(&state, which, tag, &page_request).await?;
+        let page = page_request.respond_until(&uri, found.iter().map(product_shape).collect(), next);
+        return Ok(cacheable_list(page, query.consistency, "products", creator).at(index));
+    }
+    let get = |view: &dyn View| products::list(view, which, page_request.after, page_request.fetch_limit());
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
+    let found = read.value.iter().map(|product| (product.id, product_shape(product))).collect();
+    Ok(cacheable_list(page_request.respond(&uri, found), query.consistency, "products", creator).at(read.index))
+}
+
+/// Edit a product.
+///
+/// `If-Match` must have its current ETag.
+#[utoipa::path(patch, path = "/v1/products/{id}", operation_id = "edit_product", tag = "products", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`prd_…`"), ("If-Match" = String, Header, description = "The `ETag` of the version that was read.")),
+    request_body = api::ChangeProduct, responses(
+    (status = 200, description = "The changed product.", body = api::Product),
+    (status = 412, description = "`changed_since`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 428, description = "`if_match_required`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn edit(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    context: Context,
+    headers: HeaderMap,
+    Json(body): Json<api::ChangeProduct>,
+) -> Result<ApiResponse, Problem> {
+    let product_id = parse_id(&id)?;
+    let expected_version = match if_match(&headers)? {
+        Some(condition) => condition.version(current_version(&state, &headers, product_id)).await?,
+        None => {
+            return Err(Problem::new(&error_codes::IF_MATCH_REQUIRED, text("detail-product-etag")));
+        }
+    };
+    let mut validator = Validator::default();
+    validator.line(body.name.as_deref().unwrap_or("-"), 1..=NAME_MAX, "/name");
+    validator.length(body.description.as_deref().unwrap_or_default(), 0..=DESCRIPTION_MAX, "/description");
+    let image_url =
+        body.image_url.map(|url| if url.is_empty() { url } else { validate_image_url(&mut validator, &url) });
+    validate_tags(&mut validator, body.tags.as_deref().unwrap_or_default());
+    let price = body.price.as_ref().and_then(|price| validator.price(price, "/price", &state.payments));
+    let pictures = body.pictures.map(|ids| checked_pictures(&state, &mut validator, &ids)).transpose()?;
+    validator.finish()?;
+    let command = products::Command::Edit(Edit {
+        product_id,
+        creator_id,
+        expected_version,
+        name: body.name,
+        description: body.description,
+        image_url,
+        price,
+        tags: body.tags,
+        pictures,
+    });
+    match state.propose(&context.request_id, command).await? {
+        (Reply::Products(products::Reply::Edited(product)), index) => {
+            Ok(ApiResponse::ok(&product_shape(&product)).at(index).with(header::ETAG, etag(product.version)))
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+/// Retire a product.
+///
+/// It can no longer be changed or sold. Its drops and orders stay as they are, with the first of its pictures; the others
+/// are removed after a day.
+#[utoipa::path(delete, path = "/v1/products/{id}", tag = "products", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`prd_…`")), responses(
+    (status = 204, description = "Retired."),
+    Problems,
+))]
+pub async fn retire(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    let command = products::Command::Retire(Retire { product_id: parse_id(&id)?, creator_id });
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// A creator's products with a tag, and the position to continue after. A page ends after a thousand products, full or
+/// not, which bounds the time it takes.
+async fn list_tagged(
+    state: &AppState,
+    which: Filter<'_>,
+    tag: &str,
+    page_request: &PageRequest<ProductId>,
+) -> Result<(Vec<Product>, Option<ProductId>), Problem> {
+    const STEP: usize = 100;
+    let (mut found, mut after) = (Vec::new(), page_request.after);
+    for _ in 0..10 {
+        let products_read = read_state(&*state.backend, |view| products::list(view, which, after, STEP))?.value;
+        let more = products_read.len() == STEP;
+        for product in products_read {
+            after = Some(product.id);
+            if product.tags.iter().any(|one| one == tag) {
+                found.push(product);
+                if found.len() == page_request.limit {
+                    return Ok((found, after));
+                }
+            }
+        }
+        if !more {
+            return Ok((found, None));
+        }
+        // Lets other tasks, such as applying, run between two reads.
+        tokio::task::yield_now().await;
+    }
+    Ok((found, after))
+}
+
+/// All products of a creator, also retired ones, which no other list has.
+pub async fn list_with_retired(
+    state: &AppState,
+    creator: AccountId,
+    paged: Paged<ProductId>,
+) -> Result<ApiResponse, Problem> {
+    const STEP: usize = 500;
+    let (mut found, mut after) = (Vec::new(), paged.request.after);
+    loop {
+        let read = read_state(&*state.backend, |view| products::created_by(view, creator, after, STEP))?;
+        let (products_read, next) = read.value;
+        found.extend(products_read.iter().map(product_shape));
+        after = next;
+        if after.is_none() || found.len() >= paged.request.limit {
+            return Ok(paged.respond_until(found, after).at(read.index));
+        }
+        // Lets other tasks, such as applying, run between two reads.
+        tokio::task::yield_now().await;
+    }
+}
+
+async fn current_version(state: &AppState, headers: &HeaderMap, id: ProductId) -> Result<u64, Problem> {
+    let read = consistency::read(state, headers, None, Consistency::Linearizable, |view| products::get(view, id));
+    Ok(read.await?.value.ok_or_else(|| Problem::not_found("product"))?.version)
+}
+
+/// The canonical form of an image URL. Otherwise an error is recorded.
+fn validate_image_url(validator: &mut Validator, typed: &str) -> String {
+    // The first release took addresses without TLS. Pages leave such pictures out, and programs may still send them.
+    let is_older =
+        typed.starts_with("http://") && !typed.contains(|letter: char| letter.is_whitespace() || letter.is_control());
+    match input::parse_image_url(typed) {
+        Err(_) if is_older => {
+            validator.length(typed, 1..=IMAGE_URL_MAX, "/image_url");
+            typed.to_owned()
+        }
+        Ok(address) => {
+            validator.length(&address, 1..=IMAGE_URL_MAX, "/image_url");
+            address
+        }
+        Err(why) => {
+            validator.ensure(false, "/image_url", input_detail(&why));
+            String::new()
+        }
+    }
+}
+
+fn validate_tags(validator: &mut Validator, tags: &[String]) {
+    validator.ensure(tags.len() <= TAGS_MAX, "/tags", list_of(TAGS_MAX));
+    for (place, tag) in tags.iter().enumerate() {
+        validator.ensure(is_tag(tag) && !tag.contains(input::is_control), &format!("/tags/{place}"), text("field-tag"));
+    }
+}
+
+/// The ids of pictures. Invalid ones are recorded as an error.
+fn checked_pictures(state: &AppState, validator: &mut Validator, ids: &[String]) -> Result<Vec<PictureId>, Problem> {
+    if !ids.is_empty() {
+        state.require_version(3)?;
+    }
+    let pictures: Vec<PictureId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
+    let are_valid = ids.len() <= PICTURES_MAX
+        && pictures.len() == ids.len()
+        && pictures.iter().enumerate().all(|(place, id)| !pictures[..place].contains(id));
+    validator.ensure(are_valid, "/pictures", text("field-pictures").with("most", PICTURES_MAX));
+    Ok(pictures)
+}
+
+fn parse_id(id: &str) -> Result<ProductId, Problem> {
+    id.parse().map_err(|_| Problem::not_found("product"))
+}
+
+fn product_shape(product: &Product) -> api::Product {
+    api::Product {
+        id: product.id.to_string(),
+        creator_id: product.creator_id.to_string(),
+        name: product.name.clone(),
+        description: product.description.clone(),
+        image_url: product.image_url.clone(),
+        price: format::money(product.price),
+        tags: product.tags.clone(),
+        retired: product.retired,
+        created_at: format::time(product.created_at),
+        pictures: product.pictures().iter().map(ToString::to_string).collect(),
+    }
+}

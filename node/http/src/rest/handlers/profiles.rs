@@ -1,0 +1,79 @@
+//! What the page of a creator says.
+
+use axum::extract::State;
+use http::HeaderMap;
+use livedrop_domain::profiles::{self, Command, LINK_MAX, LINKS_MAX, Profile, Set, TEXT_MAX};
+use livedrop_domain::{Reply, View};
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::pictures as api;
+use livedrop_proto::{input, rest};
+
+use crate::rest::body::Json;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::{Problem, input_detail, list_of};
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use crate::rest::{AppState, consistency};
+
+/// Read what the page of the caller says.
+#[utoipa::path(get, path = "/v1/me/profile", operation_id = "read_profile", tag = "creators", security(("bearer" = [])), responses(
+    (status = 200, description = "The profile; empty before it is set.", body = api::Profile),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| profiles::get(view, creator_id);
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    Ok(ApiResponse::ok(&profile_shape(read.value)).at(read.index))
+}
+
+/// Set what the page of the caller says.
+///
+/// What is left out is removed.
+#[utoipa::path(put, path = "/v1/me/profile", operation_id = "set_profile", tag = "creators", security(("bearer" = [])), request_body = api::Profile, responses(
+    (status = 200, description = "The new profile.", body = api::Profile),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn set(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    context: Context,
+    Json(body): Json<api::Profile>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let mut validator = Validator::default();
+    let text = input::trim_invisible(&body.text).to_owned();
+    validator.length(&text, 0..=TEXT_MAX, "/text");
+    validator.ensure(body.links.len() <= LINKS_MAX, "/links", list_of(LINKS_MAX));
+    let mut links = Vec::with_capacity(body.links.len());
+    for (place, typed) in body.links.iter().enumerate() {
+        let pointer = format!("/links/{place}");
+        match input::parse_link(typed) {
+            Ok(link) => {
+                validator.length(&link, 1..=LINK_MAX, &pointer);
+                links.push(link);
+            }
+            Err(why) => validator.ensure(false, &pointer, input_detail(&why)),
+        }
+    }
+    let detail = livedrop_texts::text("field-picture-id");
+    let picture = body.picture.and_then(|id| validator.require(id.parse().ok(), "/picture", detail));
+    validator.finish()?;
+    let command = Command::Set(Set { creator_id, text, links, picture });
+    match state.propose(&context.request_id, command).await? {
+        (Reply::Profiles(profiles::Reply::Set(profile)), index) => {
+            Ok(ApiResponse::ok(&profile_shape(profile)).at(index))
+        }
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+fn profile_shape(Profile { text, links, picture, .. }: Profile) -> api::Profile {
+    api::Profile { text, links, picture: picture.map(|id| id.to_string()) }
+}

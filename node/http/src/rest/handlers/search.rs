@@ -1,0 +1,198 @@
+//! Search. The index selects the products; their current data is read from the state.
+
+mod join;
+mod params;
+
+use std::time::Duration;
+
+use axum::extract::{OriginalUri, State};
+use http::{HeaderMap, header};
+use livedrop_domain::{AccountId, Currency, View, accounts, products};
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::search as api;
+use livedrop_texts::text;
+
+use crate::rest::AppState;
+use crate::rest::body::{Params, split_params};
+use crate::rest::consistency;
+use crate::rest::error_codes;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::{PageRequest, next_link};
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use join::join;
+use livedrop_consensus::backend::read_state;
+use livedrop_schema::format;
+use livedrop_workers::search::{Facets, PRICE_RANGES, Search, SearchError, SearchRequest};
+use params::{ParsedSearch, SearchCursor};
+
+/// How long to wait until the index includes what the client has seen.
+const INDEX_TIMEOUT: Duration = Duration::from_secs(2);
+/// How often the index is queried to fill a page, because results that no longer match are dropped.
+const FILLS_MAX: usize = 5;
+/// Maximum number of suggestions, and of products they are taken from: several products may have the same name.
+const SUGGESTIONS: usize = 10;
+const SUGGESTED_FROM: usize = 20;
+
+/// Search products.
+///
+/// Results include the current or next drop of each product.
+#[utoipa::path(get, path = "/v1/search", operation_id = "search_products", tag = "products", params(api::SearchProducts, api::SearchAlso), responses(
+    (status = 200, description = "A page.", body = api::SearchPage),
+    (status = 503, description = "`search_rebuilding`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn find(
+    State(state): State<AppState>,
+    OriginalUri(uri): OriginalUri,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let (query, also): (api::SearchProducts, api::SearchAlso) = split_params(&uri, "currency")?;
+    let search = search_index(&state)?;
+    let page_request = PageRequest::<SearchCursor>::new(query.limit, query.cursor.as_deref())?;
+    let read = ParsedSearch::new(&query, &also, page_request.after.as_ref())?;
+    wait_indexed(&state, search, &headers, query.consistency).await?;
+    let mut items = Vec::with_capacity(page_request.limit);
+    let (mut after, mut first) = (page_request.after.clone(), None);
+    let mut state_index = u64::MAX;
+    let mut more = true;
+    for _ in 0..FILLS_MAX {
+        let request = SearchRequest {
+            text: read.text.clone(),
+            filters: read.filters.clone(),
+            sort: read.sort,
+            after: after.as_ref().map(|after| (after.position, after.forgiving)),
+            limit: page_request.limit - items.len(),
+        };
+        let found = search.find(request).await?;
+        let joined = join(&state, &read, &found)?;
+        state_index = state_index.min(joined.index);
+        items.extend(joined.value);
+        more = found.more;
+        if let Some(place) = found.keys.last() {
+            after = Some(read.cursor(*place, found.fuzzy));
+        }
+        first.get_or_insert((found.index, found.total, found.facets));
+        if !more || items.len() >= page_request.limit {
+            break;
+        }
+    }
+    let (indexed, total, facets) = first.expect("the index was queried at least once");
+    let next_cursor = after.filter(|_| more).map(|after| page_request.cursor_for(&after));
+    let link = next_cursor.as_deref().map(|cursor| next_link(&uri, cursor));
+    let page = api::SearchPage {
+        items,
+        has_more: more,
+        next_cursor,
+        indexed_index: indexed.into(),
+        total,
+        facets: facets.map(|facets| facets_shape(&state, facets)).transpose()?,
+        server_time: format::time(state.now()),
+    };
+    // The rows may be newer than the index, but new products may still be missing from the results.
+    let response = ApiResponse::ok(&page).at(state_index.min(indexed));
+    Ok(match link {
+        Some(link) => response.with_text(header::LINK, link),
+        None => response,
+    })
+}
+
+/// Suggest product names for a prefix.
+#[utoipa::path(get, path = "/v1/search/suggest", tag = "products", params(api::SuggestNames), responses(
+    (status = 200, description = "At most 10 names, best match first.", body = api::Suggestions),
+    (status = 503, description = "`search_rebuilding`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn suggest(
+    State(state): State<AppState>,
+    Params(query): Params<api::SuggestNames>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let search = search_index(&state)?;
+    wait_indexed(&state, search, &headers, None).await?;
+    let (found, indexed) = search.suggest(query.q, SUGGESTED_FROM).await?;
+    let names = |view: &dyn View| {
+        let mut names: Vec<api::Suggestion> = Vec::new();
+        for id in found {
+            let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { continue };
+            if names.len() < SUGGESTIONS && names.iter().all(|one| one.name != product.name) {
+                names.push(api::Suggestion { name: product.name, product_id: id.to_string() });
+            }
+        }
+        Ok(names)
+    };
+    let read = read_state(&*state.backend, names)?;
+    let suggestions = api::Suggestions { items: read.value, indexed_index: indexed.into() };
+    Ok(ApiResponse::ok(&suggestions).at(read.index.min(indexed)))
+}
+
+fn search_index(state: &AppState) -> Result<&Search, Problem> {
+    state.search.as_ref().ok_or_else(|| Problem::new(&error_codes::NOT_FOUND, text("detail-search-disabled")))
+}
+
+/// Waits until the index includes what the client has seen, or everything acknowledged before a linearizable read.
+async fn wait_indexed(
+    state: &AppState,
+    search: &Search,
+    headers: &HeaderMap,
+    requested: Option<Consistency>,
+) -> Result<(), Problem> {
+    let mut index = consistency::min_index(headers)?.unwrap_or(0);
+    if requested == Some(Consistency::Linearizable) {
+        index = index.max(state.backend.linearizable().await?);
+    }
+    if index > search.indexed() + consistency::LAG_MAX {
+        consistency::ensure_index_exists(state, index).await?;
+    }
+    if search.indexed() >= index || search.wait_until_indexed(index, INDEX_TIMEOUT).await {
+        return Ok(());
+    }
+    match search.indexed() {
+        0 => Err(SearchError::IndexMissing.into()),
+        indexed => {
+            let detail = text("detail-search-behind").with("applied", indexed.to_string());
+            Err(Problem::new(&error_codes::BEHIND, detail.with("index", index.to_string())))
+        }
+    }
+}
+
+fn facets_shape(state: &AppState, facets: Facets) -> Result<api::Facets, Problem> {
+    let named = |view: &dyn View| {
+        let name = |(id, count): &(AccountId, u64)| {
+            let name = accounts::get(view, *id)?.map(|creator| creator.display_name).unwrap_or_default();
+            Ok(api::CreatorCount { id: id.to_string(), name, count: *count })
+        };
+        facets.creators.iter().map(name).collect()
+    };
+    let price = |(range, count): (usize, u64)| api::PriceCount {
+        min: PRICE_RANGES[range],
+        max: PRICE_RANGES.get(range + 1).map(|next| next - 1),
+        count,
+    };
+    let currency = |(currency, count, prices): (Currency, u64, Vec<_>)| api::CurrencyCount {
+        currency: currency.to_string(),
+        count,
+        price: prices.into_iter().map(price).collect(),
+    };
+    Ok(api::Facets {
+        creator: read_state(&*state.backend, named)?.value,
+        tag: facets.tags.into_iter().map(|(tag, count)| api::TagCount { tag, count }).collect(),
+        status: facets
+            .statuses
+            .into_iter()
+            .map(|(status, count)| api::StatusCount { status: params::status_shape(status), count })
+            .collect(),
+        price: facets.prices.into_iter().map(price).collect(),
+        currency: facets.currencies.into_iter().map(currency).collect(),
+    })
+}
+
+impl From<SearchError> for Problem {
+    fn from(why: SearchError) -> Self {
+        match why {
+            SearchError::IndexMissing => Problem::new(&error_codes::SEARCH_REBUILDING, text("detail-search-building")),
+            SearchError::Failed => Problem::new(&error_codes::INTERNAL, text("detail-search-failed")),
+            SearchError::Overloaded => Problem::new(&error_codes::OVERLOADED, text("detail-search-busy")),
+        }
+    }
+}

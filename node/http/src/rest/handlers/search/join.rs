@@ -1,0 +1,113 @@
+//! Joins search results with the current state. Results that no longer match are dropped: a lagging index never makes a
+//! sold-out drop appear available.
+
+use livedrop_domain::drops::{self, Drop, Stock};
+use livedrop_domain::products::{self, Product};
+use livedrop_domain::{FatalError, Money, ProductId, Timestamp, View, accounts};
+use livedrop_proto::rest::search::{FoundDrop, FoundProduct, Highlights};
+
+use super::params::{ParsedSearch, status_shape};
+use crate::rest::AppState;
+use crate::rest::handlers::drops::item_shape;
+use crate::rest::problem::Problem;
+use livedrop_consensus::backend::{Versioned, read_state};
+use livedrop_schema::format;
+use livedrop_workers::search::{Filters, Highlighter, SearchResults, Status, current_drop, price};
+
+/// Products per read of the state. Applying waits meanwhile.
+const PRODUCTS_PER_READ: usize = 20;
+
+/// The current data of a product.
+struct ProductDetails {
+    product: Product,
+    creator_name: String,
+    drop: Option<(Drop, Stock)>,
+}
+
+/// The results that still match, in their order, with the oldest log index that they reflect.
+pub fn join(
+    state: &AppState,
+    search: &ParsedSearch,
+    found: &SearchResults,
+) -> Result<Versioned<Vec<FoundProduct>>, Problem> {
+    let mut joined = Versioned { value: Vec::with_capacity(found.keys.len()), index: state.backend.applied() };
+    for chunk in found.keys.chunks(PRODUCTS_PER_READ) {
+        let wholes = |view: &dyn View| {
+            chunk.iter().map(|place| load_details(view, place.product_id())).collect::<Result<Vec<_>, FatalError>>()
+        };
+        let read = read_state(&*state.backend, wholes)?;
+        joined.index = joined.index.min(read.index);
+        let matching = read.value.into_iter().flatten().filter(|whole| whole.matches(&search.filters));
+        joined.value.extend(matching.map(|whole| whole.shape(&found.highlighter)));
+    }
+    Ok(joined)
+}
+
+fn load_details(view: &dyn View, id: ProductId) -> Result<Option<ProductDetails>, FatalError> {
+    let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { return Ok(None) };
+    let creator = accounts::get(view, product.creator_id)?;
+    let drop = match current_drop(view, id)? {
+        Some(drop) => Some((drops::stock(view, drop.id)?, drop)).map(|(stock, drop)| (drop, stock)),
+        None => None,
+    };
+    Ok(Some(ProductDetails {
+        product,
+        creator_name: creator.map(|creator| creator.display_name).unwrap_or_default(),
+        drop,
+    }))
+}
+
+impl ProductDetails {
+    fn status(&self) -> Status {
+        self.drop.as_ref().map_or(Status::None, |(drop, _)| Status::of(drop))
+    }
+
+    fn is_purchasable(&self) -> bool {
+        let can_sell = |(drop, stock): &(Drop, Stock)| stock.available() > 0 && !drop.awaits_draw();
+        self.status() == Status::Live && self.drop.as_ref().is_some_and(can_sell)
+    }
+
+    fn matches(&self, filters: &Filters) -> bool {
+        let Money { amount, currency } = price(&self.product, self.drop.as_ref().map(|(drop, _)| drop));
+        filters.status.is_none_or(|status| status == self.status())
+            && filters.in_stock.is_none_or(|wanted| wanted == self.is_purchasable())
+            && filters.price_min.is_none_or(|min| min <= amount)
+            && filters.price_max.is_none_or(|max| amount <= max)
+            && filters.currency.is_none_or(|wanted| wanted == currency)
+    }
+
+    fn shape(self, highlighter: &Highlighter) -> FoundProduct {
+        let drop = self.drop.as_ref().map(|(drop, stock)| FoundDrop {
+            id: drop.id.to_string(),
+            status: status_shape(Status::of(drop)),
+            purchasable: self.is_purchasable(),
+            price: format::money(drop.unit_price),
+            starts_at: format::time(drop.starts_at),
+            ends_at: Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time),
+            items: stock.0.iter().map(item_shape).collect(),
+            draw_at: drop.draw.as_ref().filter(|_| drop.awaits_draw()).map(|draw| format::time(draw.closes_at)),
+        });
+        let ProductDetails { product, creator_name, .. } = self;
+        let pictures = product.pictures().iter().map(ToString::to_string).collect();
+        let highlights = Highlights {
+            name: highlighter.mark(&product.name),
+            description: highlighter.excerpt(&product.description),
+            creator_name: highlighter.mark(&creator_name),
+            tags: product.tags.iter().filter_map(|tag| highlighter.mark(tag)).collect(),
+        };
+        FoundProduct {
+            id: product.id.to_string(),
+            creator_id: product.creator_id.to_string(),
+            creator_name,
+            name: product.name,
+            description: product.description,
+            image_url: product.image_url,
+            price: format::money(product.price),
+            tags: product.tags,
+            created_at: format::time(product.created_at),
+            drop,
+            highlights,
+            pictures,
+        }
+    }
+}

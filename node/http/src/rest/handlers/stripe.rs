@@ -1,0 +1,148 @@
+//! Stripe's webhooks. An event is only a hint: the payment is always read from Stripe before anything is changed.
+
+use axum::extract::State;
+use http::{HeaderMap, HeaderName};
+use livedrop_domain::payments::{self, Command, Payment, Rejection as PaymentRejection, Stage};
+use livedrop_domain::{OrderId, Rejection, Request};
+use livedrop_proto::rest;
+use livedrop_proto::rest::payments as api;
+use livedrop_texts::text;
+
+use crate::rest::AppState;
+use crate::rest::context::Context;
+use crate::rest::error_codes;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use livedrop_consensus::backend::read_state;
+use livedrop_workers::payments::gateway::{GatewayError, IntentState};
+use livedrop_workers::payments::signature::StripeEvent;
+use livedrop_workers::payments::{StripeWebhooks, is_supported, steps};
+
+const SIGNATURE: HeaderName = HeaderName::from_static("stripe-signature");
+/// How often a payment is read for one event, if it changes meanwhile.
+const REFRESHES_MAX: usize = 3;
+
+/// Receive a Stripe event.
+///
+/// It must be signed. Events about payments of this shop trigger a refresh of the payment. The response is sent
+/// afterwards, so that Stripe retries events that could not be handled.
+#[utoipa::path(post, path = "/v1/webhooks/stripe", tag = "webhooks", request_body = String, responses(
+    (status = 200, description = "The event was handled.", body = api::WebhookTaken),
+    (status = 400, description = "`bad_signature`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 503, description = "`no_quorum`, `gateway_unavailable`: Stripe should retry.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn take(State(state): State<AppState>, headers: HeaderMap, context: Context) -> Result<ApiResponse, Problem> {
+    let Some(stripe) = &state.stripe else {
+        return Err(Problem::missing("detail-no-stripe"));
+    };
+    let signature = headers.get(SIGNATURE).and_then(|header| header.to_str().ok()).unwrap_or_default();
+    let event = stripe.verify(signature, &context.body, state.now()).map_err(|why| {
+        tracing::warn!(%why, "rejected a Stripe webhook");
+        Problem::new(&error_codes::BAD_SIGNATURE, text("detail-event-rejected").with("why", why.to_string()))
+    })?;
+    let looked = match event {
+        Some(event) => refresh_payment(&state, stripe, &context, &event).await?,
+        None => false,
+    };
+    Ok(ApiResponse::ok(&api::WebhookTaken { looked }))
+}
+
+/// Reads a payment from the gateway and proposes what has changed. Returns `false` if the payment is not of this shop,
+/// or not known to the gateway yet.
+async fn refresh_payment(
+    state: &AppState,
+    stripe: &StripeWebhooks,
+    context: &Context,
+    event: &StripeEvent,
+) -> Result<bool, Problem> {
+    let Some(order_id) = find_order(stripe, event).await? else { return Ok(false) };
+    for _ in 0..REFRESHES_MAX {
+        state.backend.linearizable().await?;
+        let payment = read_state(&*state.backend, |view| payments::get(view, order_id))?.value;
+        let is_at_stripe =
+            |payment: &Payment| payment.gateway == payments::Gateway::Stripe && payment.intent_id.is_some();
+        let Some(payment) = payment.filter(is_at_stripe) else { return Ok(false) };
+        let updates = missing_updates(state, stripe, &payment, &event.kind).await;
+        let updates = updates.map_err(|error| gateway_unavailable(event, &error))?;
+        // The charge is recorded first, and then what the event is about.
+        let mut is_outdated = payment.stage != Stage::Charged && !updates.is_empty() && is_after_charge(&event.kind);
+        for command in updates {
+            if !is_supported(&*state.backend, &command) {
+                let error = GatewayError::Unavailable("not all nodes can record this change yet".to_owned());
+                return Err(gateway_unavailable(event, &error));
+            }
+            let is_external = matches!(command, Command::ReportExternalRefunds(_));
+            match state.backend.propose(Request::new(context.request_id.as_str(), command)).await?.result {
+                Ok(_) => {}
+                // Another node or worker has reported the change already. External refunds are also stale after any
+                // other change.
+                Err(Rejection::Payments(PaymentRejection::Stale { .. })) => is_outdated |= is_external,
+                Err(rejection) => return Err(rejection.into()),
+            }
+        }
+        if !is_outdated {
+            return Ok(true);
+        }
+    }
+    Err(gateway_unavailable(event, &GatewayError::Unavailable("the payment keeps changing".to_owned())))
+}
+
+/// Events about a charge after the payment has ended.
+fn is_after_charge(kind: &str) -> bool {
+    is_dispute(kind) || is_refund(kind)
+}
+
+fn is_dispute(kind: &str) -> bool {
+    kind.starts_with("charge.dispute.")
+}
+
+fn is_refund(kind: &str) -> bool {
+    is_new_refund(kind) || matches!(kind, "refund.failed" | "refund.updated" | "charge.refund.updated")
+}
+
+fn is_new_refund(kind: &str) -> bool {
+    matches!(kind, "refund.created" | "charge.refunded")
+}
+
+/// The order of an event. Disputes, and refunds made in Stripe's dashboard, name only the payment.
+async fn find_order(stripe: &StripeWebhooks, event: &StripeEvent) -> Result<Option<OrderId>, Problem> {
+    match (event.order_id, &event.intent_id) {
+        (None, Some(intent_id)) if is_after_charge(&event.kind) => {
+            stripe.gateway.order_of(intent_id).await.map_err(|error| gateway_unavailable(event, &error))
+        }
+        (order_id, _) => Ok(order_id),
+    }
+}
+
+/// The updates that the state machine does not have yet.
+async fn missing_updates(
+    state: &AppState,
+    stripe: &StripeWebhooks,
+    payment: &Payment,
+    kind: &str,
+) -> Result<Vec<Command>, GatewayError> {
+    let gateway = &*stripe.gateway;
+    match (payment.stage, payment.intent_id.as_deref()) {
+        (Stage::Charged, _) if is_dispute(kind) => match state.is_upgraded() {
+            true => Ok(steps::dispute_update(gateway, payment).await?.into_iter().collect()),
+            false => Err(GatewayError::Unavailable("not all nodes support disputes yet".to_owned())),
+        },
+        // Saves a call for each order of a cancelled drop.
+        (Stage::Charged, _) if is_new_refund(kind) && steps::is_all_requested(payment) => Ok(Vec::new()),
+        (Stage::Charged, _) if is_refund(kind) => steps::refund_updates(gateway, payment).await,
+        // The payment has ended. The payment worker takes care of its refunds.
+        (Stage::Charged | Stage::Closed | Stage::Declined, _) | (_, None) => Ok(Vec::new()),
+        (_, Some(intent_id)) => {
+            let intent = gateway.retrieve(intent_id, &steps::charge(payment)).await?;
+            let is_settled = !matches!(intent.state, IntentState::NotConfirmed | IntentState::Processing);
+            Ok(is_settled.then(|| steps::report(payment, steps::outcome(intent.state))).into_iter().collect())
+        }
+    }
+}
+
+fn gateway_unavailable(event: &StripeEvent, error: &GatewayError) -> Problem {
+    tracing::warn!(%error, event = event.id, "could not read the payment of a Stripe webhook");
+    Problem::new(&error_codes::GATEWAY_UNAVAILABLE, text("detail-payment-unread"))
+}

@@ -1,0 +1,161 @@
+//! Waitlists of sold-out drops.
+
+use axum::extract::{Path, State};
+use http::HeaderMap;
+use livedrop_domain::orders::Order;
+use livedrop_domain::waitlist::{self, Command, Join, Leave, Position, QUANTITY_MAX, WaitlistStatus};
+use livedrop_domain::{AccountId, DropId, FatalError, Reply, View, drops};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::waitlist as api;
+
+use super::drops::parse_id;
+use crate::rest::AppState;
+use crate::rest::body::Json;
+use crate::rest::consistency;
+use crate::rest::context::Context;
+use crate::rest::ids;
+use crate::rest::middleware::identity::Caller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::{Problem, from_to};
+use crate::rest::response::ApiResponse;
+use livedrop_schema::format;
+
+/// Join the waitlist of a sold-out drop.
+///
+/// Units that become available are offered in the order of joining, as orders that are held for at least ten minutes;
+/// other buyers cannot buy them. Repeating the request keeps the position, and returns an open offer of the variant.
+#[utoipa::path(put, path = "/v1/drops/{id}/waitlist", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), request_body = api::JoinWaitlist, responses(
+    (status = 200, description = "The position or the open offer.", body = api::WaitlistPlace),
+    (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`units_available`, `already_waiting`, `limit_reached`, `line_full`, `drop_ended`, `email_not_verified`, `draw_only`, `access_needed`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 425, description = "`drop_not_open`, with `opens_at`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn join(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    context: Context,
+    Json(body): Json<api::JoinWaitlist>,
+) -> Result<ApiResponse, Problem> {
+    let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
+    let quantity = body.quantity.unwrap_or(1);
+    if !(1..=QUANTITY_MAX).contains(&quantity) {
+        return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
+    }
+    let join = Join { drop_id, account_id, sku: body.sku, quantity, order_id: ids::order(state.now()) };
+    let (reply, index) = state.propose(&context.request_id, Command::Join(join)).await?;
+    if !matches!(reply, Reply::Waitlist(waitlist::Reply::Waiting { .. } | waitlist::Reply::Offered { .. })) {
+        return Err(Problem::unexpected(&reply));
+    }
+    // The position, or an offer that was made meanwhile, is read from the state.
+    let read =
+        consistency::read_own_change(&state, index, |view| read_place_or_order(view, drop_id, account_id)).await?;
+    let place = read.value.ok_or_else(|| not_waiting().at(read.index))?;
+    Ok(ApiResponse::ok(&place).at(read.index))
+}
+
+/// Read the caller's position on the waitlist, or the open offer.
+#[utoipa::path(get, path = "/v1/drops/{id}/waitlist", operation_id = "read_waitlist_place", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), responses(
+    (status = 200, description = "The position or the open offer.", body = api::WaitlistPlace),
+    (status = 404, description = "`not_found`: not on the waitlist.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
+    let get = |view: &dyn View| read_place(view, drop_id, account_id);
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
+    let place = read.value.ok_or_else(|| not_waiting().at(read.index))?;
+    Ok(ApiResponse::ok(&place).at(read.index))
+}
+
+/// Leave the waitlist.
+///
+/// Has no effect if the caller is not on it. An open offer stays, and is cancelled like any order.
+#[utoipa::path(delete, path = "/v1/drops/{id}/waitlist", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`")), responses(
+    (status = 204, description = "The account is not on the waitlist."),
+    (status = 404, description = "`not_found`: the id is invalid.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn leave(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    let command = Command::Leave(Leave { drop_id: parse_id(&id)?, account_id: caller.account_id() });
+    match state.propose(&context.request_id, command).await? {
+        (Reply::Waitlist(waitlist::Reply::Left), index) => Ok(ApiResponse::no_content().at(index)),
+        (other, _) => Err(Problem::unexpected(&other)),
+    }
+}
+
+fn not_waiting() -> Problem {
+    Problem::missing("detail-no-waitlist-entry")
+}
+
+/// The position or the open offer of an account.
+fn read_place(view: &dyn View, drop_id: DropId, account: AccountId) -> Result<Option<api::WaitlistPlace>, FatalError> {
+    let Some(status) = waitlist::status(view, drop_id, account)? else { return Ok(None) };
+    Ok(Some(match status {
+        WaitlistStatus::Waiting { item, quantity, position } => {
+            // Waitlists are limited to far fewer entries.
+            let clamp = |number: u64| Some(u32::try_from(number).unwrap_or(u32::MAX));
+            let (position, position_at_least) = match position {
+                Position::Exact(position) => (clamp(position), None),
+                Position::AtLeast(position) => (None, clamp(position)),
+            };
+            api::WaitlistPlace {
+                drop_id: drop_id.to_string(),
+                sku: sku_of(view, drop_id, item)?,
+                quantity,
+                status: api::WaitlistStatus::Waiting,
+                position,
+                position_at_least,
+                order_id: None,
+                offer_expires_at: None,
+            }
+        }
+        WaitlistStatus::Offered(order) => offer_shape(&order),
+    }))
+}
+
+/// As [`read_place`], for an account that has just joined: if units were available, it already has an order.
+fn read_place_or_order(
+    view: &dyn View,
+    drop_id: DropId,
+    account: AccountId,
+) -> Result<Option<api::WaitlistPlace>, FatalError> {
+    match read_place(view, drop_id, account)? {
+        Some(place) => Ok(Some(place)),
+        None => Ok(waitlist::confirmed_offer(view, drop_id, account)?.as_ref().map(offer_shape)),
+    }
+}
+
+fn offer_shape(order: &Order) -> api::WaitlistPlace {
+    api::WaitlistPlace {
+        drop_id: order.drop_id.to_string(),
+        sku: order.sku.clone(),
+        quantity: order.quantity,
+        status: api::WaitlistStatus::Offered,
+        position: None,
+        position_at_least: None,
+        order_id: Some(order.id.to_string()),
+        offer_expires_at: Some(format::time(order.held_until())),
+    }
+}
+
+fn sku_of(view: &dyn View, drop_id: DropId, item: u16) -> Result<String, FatalError> {
+    let item = drops::stock(view, drop_id)?.0.into_iter().nth(item.into());
+    Ok(item.ok_or_else(|| FatalError::new("reading a waitlist entry", format!("{drop_id} has no such variant")))?.sku)
+}

@@ -1,0 +1,100 @@
+//! Which pages of other sites may read answers (<https://fetch.spec.whatwg.org/#http-cors-protocol>).
+//!
+//! ```text
+//!  public reads without a token ──► every site
+//!  requests with an API key ──────► the sites that creators have named
+//!  everything else ───────────────► none
+//! ```
+//!
+//! No answer ever allows cookies, so passwords and sessions work on the shop's own pages only.
+
+use http::header::{
+    ACCESS_CONTROL_ALLOW_HEADERS, ACCESS_CONTROL_ALLOW_METHODS, ACCESS_CONTROL_ALLOW_ORIGIN,
+    ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_MAX_AGE, AUTHORIZATION, CACHE_CONTROL, ORIGIN, VARY,
+};
+use http::{HeaderMap, HeaderValue, Method};
+use livedrop_domain::accounts;
+
+use crate::auth::ApiKeyToken;
+use crate::rest::AppState;
+use crate::rest::response::ApiResponse;
+use livedrop_consensus::backend::read_state;
+use livedrop_consensus::raft::bearer_token;
+
+/// Below these paths, reads without a token are the same for everybody.
+const PUBLIC: [&str; 4] = ["/v1/drops", "/v1/products", "/v1/creators", "/v1/search"];
+const ALL: HeaderValue = HeaderValue::from_static("*");
+const BY_ORIGIN: HeaderValue = HeaderValue::from_static("Origin");
+const METHODS: HeaderValue = HeaderValue::from_static("GET, POST, PUT, PATCH, DELETE");
+/// What a page may send and, below, what it may read besides the usual headers.
+const SENT: HeaderValue = HeaderValue::from_static(
+    "authorization, content-type, idempotency-key, if-match, if-none-match, last-event-id, livedrop-min-index, prefer",
+);
+const READ: HeaderValue = HeaderValue::from_static("etag, livedrop-index, location, retry-after, idempotent-replayed");
+/// How long a browser remembers what a site may do, in seconds.
+const MAX_AGE: HeaderValue = HeaderValue::from_static("600");
+
+/// What decides who may read the answer to a request.
+pub struct CrossOrigin {
+    /// The site of the page that sent it. Browsers add it.
+    origin: Option<HeaderValue>,
+    has_token: bool,
+    has_key: bool,
+}
+
+impl CrossOrigin {
+    pub fn of(headers: &HeaderMap) -> CrossOrigin {
+        let authorization = headers.get(AUTHORIZATION);
+        let token = authorization.and_then(|value| bearer_token(value.to_str().ok()?));
+        CrossOrigin {
+            origin: headers.get(ORIGIN).cloned(),
+            has_token: authorization.is_some(),
+            has_key: token.is_some_and(|token| token.starts_with(ApiKeyToken::PREFIX)),
+        }
+    }
+
+    /// Sets the headers that let a page of another site read `answer`, if it may.
+    pub fn allow(&self, state: &AppState, method: &Method, path: &str, answer: &mut HeaderMap) {
+        let is_read = [Method::GET, Method::HEAD].contains(method);
+        // Caches keep one answer for all who ask, with and without a token.
+        let is_shared = || answer.get(CACHE_CONTROL).is_some_and(|policy| policy.as_bytes().starts_with(b"public"));
+        if is_read && is_public(path) && (!self.has_token || is_shared()) {
+            answer.insert(ACCESS_CONTROL_ALLOW_ORIGIN, ALL);
+            answer.insert(ACCESS_CONTROL_EXPOSE_HEADERS, READ);
+        } else if let Some(origin) = self.origin.as_ref().filter(|origin| self.has_key && is_site(state, origin)) {
+            answer.insert(ACCESS_CONTROL_ALLOW_ORIGIN, origin.clone());
+            answer.insert(ACCESS_CONTROL_EXPOSE_HEADERS, READ);
+            answer.append(VARY, BY_ORIGIN);
+        }
+    }
+}
+
+/// The answer to a browser that asks what a page of another site may send.
+pub fn preflight(state: &AppState, headers: &HeaderMap) -> ApiResponse {
+    let answer = ApiResponse::no_content().with(VARY, BY_ORIGIN);
+    match headers.get(ORIGIN).filter(|origin| is_site(state, origin)) {
+        None => answer,
+        Some(origin) => answer
+            .with(ACCESS_CONTROL_ALLOW_ORIGIN, origin.clone())
+            .with(ACCESS_CONTROL_ALLOW_METHODS, METHODS)
+            .with(ACCESS_CONTROL_ALLOW_HEADERS, SENT)
+            .with(ACCESS_CONTROL_MAX_AGE, MAX_AGE),
+    }
+}
+
+fn is_public(path: &str) -> bool {
+    let is_below = |root: &str| path.strip_prefix(root).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
+    PUBLIC.into_iter().any(is_below)
+}
+
+/// Whether a creator sells on a site.
+fn is_site(state: &AppState, origin: &HeaderValue) -> bool {
+    let Ok(origin) = origin.to_str() else { return false };
+    match read_state(&*state.backend, |view| accounts::is_site(view, origin)) {
+        Ok(known) => known.value,
+        Err(fault) => {
+            tracing::error!(%fault, "could not read the sites of creators");
+            false
+        }
+    }
+}

@@ -1,0 +1,272 @@
+//! Idempotent writes, as in draft-ietf-httpapi-idempotency-key-header.
+//!
+//! A write with an `Idempotency-Key` is applied once, however often it is sent, and retries get the first response.
+//! Purchases, payments and refunds require a key ([`required_key`]); for other writes it is optional
+//! ([`OptionalIdempotencyKey`]).
+
+use axum::extract::FromRequestParts;
+use http::request::Parts;
+use http::{HeaderMap, HeaderValue};
+use livedrop_domain::{
+    AccountId, Command, Idempotency, OperatorIdentity, Reply, Request, idempotency_record, state_version,
+};
+use livedrop_texts::text;
+use utoipa::IntoParams;
+use utoipa::openapi::Required;
+use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
+use utoipa::openapi::schema::{ObjectBuilder, Type};
+
+use crate::rest::context::Context;
+use crate::rest::problem::Problem;
+use crate::rest::response::{CommitInfo, IDEMPOTENCY_KEY, REPLAYED};
+use crate::rest::{AppState, error_codes};
+use livedrop_consensus::backend::read_state;
+
+/// Maximum length of a key, in bytes.
+const KEY_BYTES_MAX: usize = 255;
+
+/// The idempotency key of a request, with its account and the fingerprint of the request.
+#[derive(Debug)]
+pub struct IdempotencyKey {
+    digest: KeyDigest,
+    account: AccountId,
+    body_hash: [u8; 16],
+}
+
+/// The digest of a key. The draft sends keys as quoted strings, most clients send them bare; both forms are the same
+/// key.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct KeyDigest {
+    /// Digest of the key as sent.
+    as_sent: [u8; 16],
+    /// Digest of the key without quotes, if it has any.
+    bare: Option<[u8; 16]>,
+}
+
+/// The key of a request that must have one.
+pub fn required_key(
+    headers: &HeaderMap,
+    account: AccountId,
+    method: &str,
+    path: &str,
+    body: &[u8],
+) -> Result<IdempotencyKey, Problem> {
+    let Some(key) = headers.get(IDEMPOTENCY_KEY) else {
+        return Err(Problem::new(&error_codes::IDEMPOTENCY_KEY_REQUIRED, text("detail-key-needed")));
+    };
+    let digest = KeyDigest::parse(key.as_bytes())?;
+    Ok(IdempotencyKey::new(digest, account, fingerprint(&[method.as_bytes(), path.as_bytes(), body])))
+}
+
+impl IdempotencyKey {
+    pub fn account(&self) -> AccountId {
+        self.account
+    }
+
+    pub fn new(digest: KeyDigest, account: AccountId, body_hash: [u8; 16]) -> Self {
+        IdempotencyKey { digest, account, body_hash }
+    }
+
+    /// The value to store in the log.
+    pub fn into_domain(self, state: &AppState) -> Result<Idempotency, Problem> {
+        let IdempotencyKey { digest, account, body_hash } = self;
+        Ok(Idempotency { account, key_hash: digest.stored_digest(state, account)?, body_hash })
+    }
+}
+
+/// A key whose digest is known already.
+impl From<[u8; 16]> for KeyDigest {
+    fn from(digest: [u8; 16]) -> Self {
+        KeyDigest { as_sent: digest, bare: None }
+    }
+}
+
+impl KeyDigest {
+    /// Rejects keys that are not 1 to 255 visible ASCII characters, without quotes.
+    pub fn parse(key: &[u8]) -> Result<Self, Problem> {
+        let bare = unquoted(key);
+        let is_visible = key.iter().all(u8::is_ascii_graphic);
+        match is_visible && (1..=KEY_BYTES_MAX).contains(&bare.as_deref().unwrap_or(key).len()) {
+            true => Ok(KeyDigest { as_sent: digest(key), bare: bare.as_deref().map(digest) }),
+            false => Err(Problem::new(&error_codes::BAD_REQUEST, text("detail-key-malformed"))),
+        }
+    }
+
+    /// The digests under which the key may be stored.
+    pub fn candidates(self) -> impl Iterator<Item = [u8; 16]> {
+        [Some(self.as_sent), self.bare].into_iter().flatten()
+    }
+
+    /// The digest under which the key is stored. Reads the state only for quoted keys.
+    pub fn stored_digest(self, state: &AppState, account: AccountId) -> Result<[u8; 16], Problem> {
+        let Some(bare) = self.bare else { return Ok(self.as_sent) };
+        // Before state version 3 the quotes are part of the key. Keys that were stored that way must still be found.
+        let as_before = read_state(&*state.backend, |view| {
+            Ok(state_version::current(view)? < 3 || idempotency_record(view, account, &self.as_sent)?.is_some())
+        })?;
+        Ok(if as_before.value { self.as_sent } else { bare })
+    }
+}
+
+/// The content of a quoted string (RFC 9651, section 3.3.3). Empty or unbalanced quotes are part of the key.
+fn unquoted(key: &[u8]) -> Option<Vec<u8>> {
+    let inner = key.strip_prefix(b"\"")?.strip_suffix(b"\"").filter(|inner| !inner.is_empty())?;
+    let (mut bare, mut bytes) = (Vec::with_capacity(inner.len()), inner.iter());
+    while let Some(byte) = bytes.next() {
+        bare.push(match byte {
+            b'"' => return None,
+            b'\\' => *bytes.next().filter(|escaped| matches!(escaped, b'"' | b'\\'))?,
+            other => *other,
+        });
+    }
+    Some(bare)
+}
+
+/// Digest of several parts. The lengths are included, so that different parts never give the same input.
+pub fn fingerprint(parts: &[&[u8]]) -> [u8; 16] {
+    let mut all = blake3::Hasher::new();
+    for part in parts {
+        all.update(&(part.len() as u64).to_be_bytes()).update(part);
+    }
+    truncate(all.finalize())
+}
+
+/// Keys are stored as digests: they have a fixed length and do not reveal the key.
+pub fn digest(key: &[u8]) -> [u8; 16] {
+    truncate(blake3::hash(key))
+}
+
+fn truncate(digest: blake3::Hash) -> [u8; 16] {
+    let mut half = [0; 16];
+    half.copy_from_slice(&digest.as_bytes()[..16]);
+    half
+}
+
+/// Proposes a command that is executed once per key. The index is that of the first execution.
+pub async fn propose_idempotent(
+    state: &AppState,
+    context: &Context,
+    key: IdempotencyKey,
+    command: impl Into<Command>,
+) -> Result<(Reply, CommitInfo), Problem> {
+    propose_idempotent_as(state, context, None, key, command).await
+}
+
+/// As [`propose_idempotent`], optionally on behalf of an operator.
+pub async fn propose_idempotent_as(
+    state: &AppState,
+    context: &Context,
+    by: Option<OperatorIdentity>,
+    key: IdempotencyKey,
+    command: impl Into<Command>,
+) -> Result<(Reply, CommitInfo), Problem> {
+    let (request_id, idempotency) = (context.request_id.as_str().to_owned(), Some(key.into_domain(state)?));
+    let request = Request { request_id, idempotency, command: command.into(), operator: by };
+    let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?;
+    match outcome.result {
+        Ok(reply) => Ok((reply, CommitInfo { index: outcome.index, replayed: outcome.replayed })),
+        Err(rejection) => {
+            let problem = state.explain(Problem::from(rejection).at(outcome.index));
+            Err(match outcome.replayed {
+                true => problem.with(REPLAYED, HeaderValue::from_static("true")),
+                false => problem,
+            })
+        }
+    }
+}
+
+/// The key of a request, if it has one, and a fingerprint of the request.
+#[derive(Debug, Default)]
+pub struct OptionalIdempotencyKey(Option<(KeyDigest, [u8; 16])>);
+
+impl<S: Send + Sync> FromRequestParts<S> for OptionalIdempotencyKey {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        let Some(key) = parts.headers.get(IDEMPOTENCY_KEY) else { return Ok(OptionalIdempotencyKey(None)) };
+        let digest = KeyDigest::parse(key.as_bytes())?;
+        let context = parts.extensions.get::<Context>().expect("HttpService adds the context");
+        let request_parts = [parts.method.as_str().as_bytes(), parts.uri.path().as_bytes(), &context.body];
+        Ok(OptionalIdempotencyKey(Some((digest, fingerprint(&request_parts)))))
+    }
+}
+
+impl OptionalIdempotencyKey {
+    /// Replaces the fingerprint, which is stored. It must not be derived from a body that contains a password.
+    pub fn with_fingerprint(self, request_parts: &[&[u8]]) -> Self {
+        OptionalIdempotencyKey(self.0.map(|(digest, _)| (digest, fingerprint(request_parts))))
+    }
+
+    /// Proposes a command on behalf of an account.
+    pub async fn propose(
+        self,
+        state: &AppState,
+        context: &Context,
+        account: AccountId,
+        command: impl Into<Command>,
+    ) -> Result<(Reply, CommitInfo), Problem> {
+        self.submit(state, context, (account, None), command.into()).await
+    }
+
+    /// Proposes a command on behalf of an operator. All users of a node's operator token count as one.
+    pub async fn propose_as(
+        self,
+        state: &AppState,
+        context: &Context,
+        by: OperatorIdentity,
+        command: impl Into<Command>,
+    ) -> Result<(Reply, CommitInfo), Problem> {
+        let account = by.account.unwrap_or(AccountId::from_u128(0));
+        self.submit(state, context, (account, Some(by)), command.into()).await
+    }
+
+    async fn submit(
+        self,
+        state: &AppState,
+        context: &Context,
+        (account, by): (AccountId, Option<OperatorIdentity>),
+        command: Command,
+    ) -> Result<(Reply, CommitInfo), Problem> {
+        let Some((digest, body_hash)) = self.0 else {
+            let (reply, index) = state.propose_as(&context.request_id, by, command).await?;
+            return Ok((reply, index.into()));
+        };
+        propose_idempotent_as(state, context, by, IdempotencyKey::new(digest, account, body_hash), command).await
+    }
+}
+
+impl IntoParams for OptionalIdempotencyKey {
+    fn into_params(_: impl Fn() -> Option<ParameterIn>) -> Vec<Parameter> {
+        let schema = ObjectBuilder::new().schema_type(Type::String).min_length(Some(1)).max_length(Some(255));
+        let about = "Generated by the client, and the same for every attempt of this request. The request is executed once, and \
+                     retries get the first response, with `Idempotent-Replayed: true`.";
+        let key = ParameterBuilder::new().name("Idempotency-Key").parameter_in(ParameterIn::Header);
+        vec![key.required(Required::False).description(Some(about)).schema(Some(schema)).build()]
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn quotes_are_not_part_of_a_key() {
+        let bare = |key: &str| unquoted(key.as_bytes()).map(|bare| String::from_utf8(bare).expect("it was text"));
+        assert_eq!(bare(r#""k-1""#).as_deref(), Some("k-1"));
+        assert_eq!(bare(r#""a\"b\\c""#).as_deref(), Some(r#"a"b\c"#));
+        for another in ["k", "\"", "\"\"", "\"k", "k\"", r#""a"b""#, r#""a\b""#, r#""a\""#] {
+            assert_eq!(bare(another), None, "{another}");
+        }
+    }
+
+    #[test]
+    fn quotes_do_not_count_towards_the_length_of_a_key() {
+        let longest = "x".repeat(KEY_BYTES_MAX);
+        for good in [&longest, &format!("\"{longest}\"")] {
+            assert!(KeyDigest::parse(good.as_bytes()).is_ok());
+        }
+        for wrong in [format!("{longest}x"), format!("\"{longest}x\""), String::new(), "\"a b\"".into()] {
+            assert!(KeyDigest::parse(wrong.as_bytes()).is_err(), "{wrong}");
+        }
+    }
+}
