@@ -52,6 +52,7 @@ fn page_of_events_is_up_to_date() {
     let rows = event_schema::KINDS.iter().map(|kind| {
         let fields: Vec<String> = fields_of[kind].iter().map(|field| code(field)).collect();
         let (meaning, audience) = &row_of[kind];
+        assert!(!meaning.is_empty(), "{kind} has no description: add a doc comment to its variant in the domain");
         [code(kind), meaning.clone(), fields.join(", "), (*audience).to_owned()]
     });
     page.table(["Event", "Meaning", "Fields", "Streamed to"], rows);

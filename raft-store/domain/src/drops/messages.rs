@@ -245,6 +245,7 @@ pub enum Rejection {
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Event {
+    /// The drop was created with a start in the future.
     #[n(0)]
     Scheduled {
         #[n(0)]
@@ -254,6 +255,7 @@ pub enum Event {
         #[n(2)]
         starts_at: Timestamp,
     },
+    /// The drop has opened, or was resumed after a pause.
     #[n(1)]
     Live {
         #[n(0)]
@@ -261,6 +263,8 @@ pub enum Event {
         #[n(1)]
         creator_id: AccountId,
     },
+    /// The available units have fallen to `low_stock_threshold` or below. It is sent again only after they were above
+    /// it.
     #[n(2)]
     LowStock {
         #[n(0)]
@@ -270,6 +274,7 @@ pub enum Event {
         #[n(2)]
         available: u64,
     },
+    /// No unit of any variant is for sale. Held units may still come back.
     #[n(3)]
     SoldOut {
         #[n(0)]
@@ -288,6 +293,7 @@ pub enum Event {
         #[n(2)]
         items: Vec<Item>,
     },
+    /// The sale was paused, by a request or by the restore of a backup. Held units stay held.
     #[n(5)]
     Paused {
         #[n(0)]
@@ -295,6 +301,7 @@ pub enum Event {
         #[n(1)]
         creator_id: AccountId,
     },
+    /// The sale has reached `ends_at`, or was ended early. Held units can still be paid for.
     #[n(6)]
     Ended {
         #[n(0)]
@@ -302,6 +309,7 @@ pub enum Event {
         #[n(1)]
         creator_id: AccountId,
     },
+    /// The drop was cancelled. Its orders are then cancelled or refunded, each with its own event.
     #[n(7)]
     Cancelled {
         #[n(0)]
@@ -309,6 +317,8 @@ pub enum Event {
         #[n(1)]
         creator_id: AccountId,
     },
+    /// The drop was changed, units were withdrawn, or units were added before a draw. Besides `drop_id`, a field is
+    /// present only if its value has changed.
     #[n(8)]
     Edited {
         #[n(0)]

@@ -100,12 +100,16 @@ pub enum Rejection {
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Event {
+    /// The order was placed, and its units are held.
     #[n(0)]
     Reserved(#[n(0)] OrderSummary),
+    /// The order was paid, or costs nothing. Its units are sold.
     #[n(1)]
     Confirmed(#[n(0)] OrderSummary),
+    /// The unpaid order was cancelled, and its units were released.
     #[n(2)]
     Cancelled(#[n(0)] OrderSummary),
+    /// The hold ended before the order was paid, and its units were released.
     #[n(3)]
     Expired(#[n(0)] OrderSummary),
     /// The payment was started.
@@ -114,6 +118,7 @@ pub enum Event {
     /// The payment failed.
     #[n(5)]
     Failed(#[n(0)] OrderSummary),
+    /// All of the money was returned, at once or by the last of several refunds.
     #[n(6)]
     Refunded(#[n(0)] OrderSummary),
     /// A parcel was sent. One event per parcel.
