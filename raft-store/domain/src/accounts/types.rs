@@ -24,7 +24,7 @@ pub const KEY_NAME_MAX: usize = 60;
 pub const SITES_MAX: usize = 5;
 /// The longest origin of a site, in bytes.
 pub const ORIGIN_MAX: usize = 100;
-/// How long the address before the last change still works, in milliseconds: a week.
+/// How long a change of the email address can be undone from the former address.
 pub const FORMER_EMAIL_MS: u64 = 7 * 86_400_000;
 /// The longest code of a language, in bytes.
 pub const LANGUAGE_MAX: usize = 8;
@@ -36,8 +36,8 @@ pub const PASSKEYS_MAX: usize = 10;
 pub const CREDENTIAL_ID_MAX: usize = 1_023;
 /// The longest public key of a passkey, in bytes: an RSA key with 8,192 bits fits.
 pub const PUBLIC_KEY_MAX: usize = 1_100;
-/// How long after a new password by mail a lost second factor cannot be switched off by mail, in milliseconds: three
-/// days. Otherwise the mailbox alone would open the account.
+/// How long after a password reset by mail two-factor authentication cannot be switched off by mail. Otherwise the
+/// mailbox alone would open the account.
 pub const MAIL_RESET_PAUSE_MS: u64 = 3 * 86_400_000;
 
 /// What an account may do.

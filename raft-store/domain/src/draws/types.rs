@@ -7,7 +7,7 @@ use crate::{AccountId, AliasId, OrderId, Timestamp};
 
 /// The maximum number of entrants of a drop: its waitlist takes no more.
 pub const ENTRANTS_MAX: u64 = 1_000_000;
-/// How long a sealed draw waits for its beacon, in milliseconds: one day.
+/// How long a sealed draw waits for its beacon.
 pub const PATIENCE_MS: u64 = 86_400_000;
 
 /// The draw of a drop. Absent until there is an entrant or it is closed.

@@ -4,7 +4,7 @@ use minicbor::{Decode, Encode};
 
 use crate::{AccountId, DropId, Event, Timestamp, drops, orders, waitlist};
 
-/// The retention of notifications: 90 days.
+/// The retention of notifications.
 pub const RETENTION_MS: u64 = 90 * 24 * 60 * 60 * 1_000;
 /// The maximum number of muted creators of an account.
 pub const MUTED_MAX: usize = 500;

@@ -6,7 +6,7 @@ use crate::{AccountId, PictureId, Timestamp};
 
 /// How long an upload may take.
 pub const PENDING_MS: u64 = 3_600_000;
-/// When a picture is removed that nothing shows.
+/// How long a picture is kept that no product or profile shows.
 pub const UNUSED_MS: u64 = 86_400_000;
 /// When the next leader tries to delete a picture again.
 pub const REMOVING_MS: u64 = 600_000;

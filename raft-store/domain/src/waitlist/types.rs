@@ -11,8 +11,7 @@ pub const WAITLIST_MAX: u64 = 1_000_000;
 pub const QUANTITY_MAX: u32 = 10;
 /// The maximum number of offers made by one command; ticks make the others.
 pub const OFFERS_PER_COMMAND: usize = 256;
-/// The minimum duration of an offer, in milliseconds, if the drop does not set one: waiters may be away longer than its
-/// holds last.
+/// The minimum duration of an offer if the drop does not set one: waiters may be away longer than its holds last.
 pub const OFFER_MIN_MS: u64 = 600_000;
 /// The maximum number of waiters counted to determine a position.
 pub const COUNTED_MAX: usize = 1_000;

@@ -29,9 +29,9 @@ pub const ERROR_MAX: usize = 200;
 pub const ATTEMPTS_MAX: u32 = 12;
 /// The number of recent attempts that are stored with a delivery.
 pub const ATTEMPTS_KEPT: usize = 12;
-/// How long an endpoint may fail without a success before it is disabled: 5 days.
+/// How long an endpoint may fail without a success before it is disabled.
 pub const FAILING_MAX_MS: u64 = 5 * 24 * 60 * 60 * 1_000;
-/// The retention of deliveries: 7 days.
+/// The retention of deliveries.
 pub const RETENTION_MS: u64 = 7 * 24 * 60 * 60 * 1_000;
 
 /// A webhook endpoint of a creator.

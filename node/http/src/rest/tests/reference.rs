@@ -143,6 +143,7 @@ async fn page_of_limits_is_up_to_date() {
     let rows = fixed.map(|(module, name, value)| {
         let file = format!("raft-store/domain/src/{module}/types.rs");
         let meaning = doc_comment(&file, "", &format!("pub const {name}"));
+        assert!(!meaning.contains("milliseconds"), "{module}::{name}: the page shows durations in larger units");
         let value = value.as_u64().expect("a limit is a whole number");
         let value = if name.ends_with("_MS") { duration(value) } else { grouped(value) };
         [module.to_owned(), meaning, value]
