@@ -3,6 +3,7 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 /// What an account may do.
@@ -43,6 +44,7 @@ pub struct CreateAccount {
 }
 
 /// An account, as its owner sees it.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Account {
     /// `usr_…`
@@ -54,25 +56,22 @@ pub struct Account {
     #[schema(format = DateTime)]
     pub created_at: String,
     /// When its owner first proved to read mail at its address; absent while the current one is not confirmed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub email_verified_at: Option<String>,
     /// What its pages and mails are written in: `en`, `de`, `fr` or `es`. Absent if it is not known.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "de")]
     pub language: Option<String>,
 }
 
 /// `PATCH /v1/me`. What is absent stays.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct EditAccount {
     /// 1 to 200 characters. Others see it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 200, example = "Ada")]
     pub display_name: Option<String>,
     /// What its pages and mails are written in: `en`, `de`, `fr` or `es`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(pattern = "^(en|de|fr|es)$", example = "de")]
     pub language: Option<String>,
 }

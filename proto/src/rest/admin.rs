@@ -3,6 +3,7 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::Wide;
@@ -261,11 +262,11 @@ pub struct ImportAccounts {
 }
 
 /// One account, as it was elsewhere.
+#[skip_serializing_none]
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ImportedAccount {
     /// `usr_…`; a new one when absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
     /// At most 254 bytes. One address has one account: case, blanks around it, composed letters and the `xn--` form of its
     /// domain make no difference.
@@ -276,7 +277,6 @@ pub struct ImportedAccount {
     pub display_name: String,
     pub role: Role,
     /// An argon2id hash in PHC string format, `$argon2id$v=19$…`. Without it, the account has no password.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 256)]
     pub password_hash: Option<String>,
 }
@@ -306,6 +306,7 @@ pub struct Happened {
 }
 
 /// Something that happened to a request on one node.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Moment {
     /// When it began.
@@ -318,21 +319,16 @@ pub struct Moment {
     /// The message of a line, or the name of a span.
     pub name: String,
     /// Of a line: `ERROR`, `WARN`, `INFO`, `DEBUG` or `TRACE`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub level: Option<String>,
     /// How long it took, in microseconds; of a span.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub took_micros: Option<u64>,
     /// Whether it failed. A rejection is not a failure.
     pub failed: bool,
     /// 32 hexadecimal digits; only of requests that are traced.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trace_id: Option<String>,
     /// 16 hexadecimal digits.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub span_id: Option<String>,
     /// 16 hexadecimal digits: the span that this one is a part of.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub parent_id: Option<String>,
     /// What else is known, by name.
     pub details: std::collections::BTreeMap<String, String>,

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 /// What a key may do.
@@ -20,26 +21,23 @@ pub enum Right {
 }
 
 /// `POST /v1/me/api_keys`.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewApiKey {
     /// 1 to 60 characters. With `site`, its origin by default.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 60, example = "Till at the market")]
     pub name: Option<String>,
     /// At least one.
     #[schema(min_items = 1, max_items = 4)]
     pub rights: Vec<Right>,
     /// 1 to 3,650; no end if absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 3_650)]
     pub expires_in_days: Option<u32>,
     /// Requests per minute, at most those of an account.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1)]
     pub per_minute: Option<u32>,
     /// For a page of a creator: it only places orders for their drops.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub site: Option<KeySite>,
 }
 
@@ -54,6 +52,7 @@ pub struct KeySite {
 }
 
 /// A key of a program.
+#[skip_serializing_none]
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ApiKey {
     /// `key_…`
@@ -65,18 +64,14 @@ pub struct ApiKey {
     #[schema(format = DateTime)]
     pub created_at: String,
     /// Absent if it has no end.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub expires_at: Option<String>,
     /// To the hour; absent before its first use.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub last_used_at: Option<String>,
     /// `usr_…`: it only places orders for drops of this creator.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub creator_id: Option<String>,
     /// The key itself, for `Authorization: Bearer …`. Only in the answer that creates it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key: Option<String>,
 }
 

@@ -1,11 +1,13 @@
 //! The audit trail: who did what, and when.
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::{Consistency, Wide};
 
 /// `GET /v1/admin/audit`.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
@@ -13,23 +15,17 @@ pub struct ReadAudit {
     /// The most records of the page, 1 to 100; 20 when absent. A page may have fewer though there are more: so many
     /// records are looked at for one page, and no more.
     #[param(minimum = 1, maximum = 100, default = 20)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
     /// The `next_cursor` of the page before; the first page when absent.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
     /// Records with greater numbers only.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<u64>,
     /// What this account did: `usr_…`, `operator`, `operator/` and a name, or `system`.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub actor: Option<String>,
     /// What was done to the thing with this id.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub subject: Option<String>,
     /// `linearizable` when absent.
     #[param(inline)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub consistency: Option<Consistency>,
 }
 

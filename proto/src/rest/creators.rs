@@ -1,9 +1,11 @@
 //! Those who sell, as everybody sees them.
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 /// A creator.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Creator {
     /// `usr_…`
@@ -14,13 +16,11 @@ pub struct Creator {
     #[schema(format = DateTime)]
     pub created_at: String,
     /// What they say about themselves.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
     /// `https` addresses of other pages of theirs.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub links: Vec<String>,
     /// `pic_…`: a portrait.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub picture: Option<String>,
     /// Origins on which the creator sells.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -1,11 +1,13 @@
 //! Addresses, parcels and receipts.
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::Money;
 
 /// Where a parcel goes.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Address {
@@ -15,7 +17,6 @@ pub struct Address {
     /// Street and house number, 1 to 200 characters.
     #[schema(min_length = 1, max_length = 200, example = "Hauptstraße 5")]
     pub line1: String,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 200)]
     pub line2: Option<String>,
     /// Empty where there are none.
@@ -26,7 +27,6 @@ pub struct Address {
     #[schema(min_length = 1, max_length = 100, example = "Dresden")]
     pub city: String,
     /// State or province, where addresses have one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 100)]
     pub region: Option<String>,
     /// ISO 3166-1, two upper-case letters: one that the drop ships to.
@@ -51,6 +51,7 @@ pub struct Destination {
 }
 
 /// `POST /v1/orders/{id}/shipments`: a parcel that was sent.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewShipment {
@@ -58,24 +59,21 @@ pub struct NewShipment {
     #[schema(min_length = 1, max_length = 200, example = "DHL")]
     pub carrier: String,
     /// The carrier's number of the parcel.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 200)]
     pub number: Option<String>,
     /// Where the buyer can follow the parcel: a URL with `http` or `https`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 200)]
     pub link: Option<String>,
 }
 
 /// A parcel that was sent.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Shipment {
     pub carrier: String,
     /// The carrier's number of the parcel.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub number: Option<String>,
     /// Where the buyer can follow the parcel.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
     #[schema(format = DateTime)]
     pub sent_at: String,
@@ -91,6 +89,7 @@ pub struct ShipParcels {
 }
 
 /// A parcel that was sent, in a list. Fields as in [`NewShipment`].
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewParcel {
@@ -98,10 +97,8 @@ pub struct NewParcel {
     pub order_id: String,
     #[schema(min_length = 1, max_length = 200, example = "DHL")]
     pub carrier: String,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 200)]
     pub number: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 200)]
     pub link: Option<String>,
 }

@@ -4,6 +4,7 @@
 //! root is that of a Merkle tree over the lines (RFC 6962, section 2.1).
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::Wide;
@@ -45,6 +46,7 @@ pub enum BeaconName {
 }
 
 /// The draw of a drop.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DropDraw {
     pub status: DrawStatus,
@@ -66,29 +68,27 @@ pub struct DropDraw {
     /// Entrants who had bought something before, counted at the same time.
     pub returning: u64,
     /// Of the list of entrants, 64 hex digits; absent until it is fixed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub root: Option<String>,
     /// `late`: the list was not fixed in time. `no_beacon`: the number did not come. `ended`: the drop was over before.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "no_beacon")]
     pub failed_because: Option<String>,
 }
 
 /// `PUT /v1/drops/{id}/entry`.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct EnterDraw {
     /// May be left out when the drop has one variant.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 64)]
     pub sku: Option<String>,
     /// The most units that are wanted, 1 to 10; 1 when absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 10, default = 1)]
     pub quantity: Option<u32>,
 }
 
 /// The caller's entry in a draw.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DrawEntry {
     /// `drp_…`
@@ -102,11 +102,9 @@ pub struct DrawEntry {
     #[schema(example = "in")]
     pub standing: String,
     /// Drawn as number …, among those who want the same variant; absent before the draw, and for those who are left out.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1)]
     pub place: Option<u64>,
     /// A statement that proves the entry; absent for those who do not take part any more.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub statement: Option<String>,
 }
 
@@ -202,6 +200,7 @@ pub enum StatementKind {
 }
 
 /// The claims of a statement: what the shop says and cannot deny later.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Statement {
     /// The shop's address.
@@ -213,18 +212,13 @@ pub struct Statement {
     #[schema(value_type = String)]
     pub log_index: Wide,
     /// The time of that entry; absent if the event log has forgotten it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub at: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sku: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub quantity: Option<u32>,
     /// `als_…`, whom it is about.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub alias: Option<String>,
     /// 64 hex digits.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub root: Option<String>,
 }
 

@@ -1,6 +1,7 @@
 //! Timed sales of a product with limited stock.
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::delivery::Destination;
@@ -39,6 +40,7 @@ pub enum DropStage {
 }
 
 /// `POST /v1/drops`, as the first release sends it; [`NewDrop`] has all fields.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CreateDrop {
@@ -46,19 +48,15 @@ pub struct CreateDrop {
     pub product_id: String,
     /// In the past or absent: live at once. A time may name a place instead of an offset, as
     /// `2027-06-15T18:00[Europe/Berlin]`: it is local time there, and the drop keeps the place as its `time_zone`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub starts_at: Option<String>,
     /// After `starts_at`; absent: never.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
     /// 1 to 100 variants with different skus. Either this or `stock`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 100)]
     pub items: Option<Vec<NewItem>>,
     /// Units of a single variant, whose sku is `default`; 1 to 1,000,000,000. Either this or `items`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
     /// The most units one customer may hold and buy; 0, the default, is no limit.
@@ -66,7 +64,6 @@ pub struct CreateDrop {
     #[schema(minimum = 0, maximum = 4_294_967_295_u32, default = 0)]
     pub per_customer_limit: u32,
     /// How long units are held for an order, in seconds, 1 to 86,400; 600 when absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 86_400, default = 600)]
     pub hold_seconds: Option<u32>,
     /// Followers are notified once when this many units or fewer are left; 0, the default, is never.
@@ -76,6 +73,7 @@ pub struct CreateDrop {
 }
 
 /// `POST /v1/drops`.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewDrop {
@@ -83,19 +81,15 @@ pub struct NewDrop {
     pub product_id: String,
     /// In the past or absent: live at once. A time may name a place instead of an offset, as
     /// `2027-06-15T18:00[Europe/Berlin]`: it is local time there, and the drop keeps the place as its `time_zone`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub starts_at: Option<String>,
     /// After `starts_at`; absent: never.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
     /// 1 to 100 variants with different skus. Either this or `stock`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 100)]
     pub items: Option<Vec<NewItem>>,
     /// Units of a single variant, whose sku is `default`; 1 to 1,000,000,000. Either this or `items`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
     /// The most units one customer may hold and buy; 0, the default, is no limit.
@@ -103,7 +97,6 @@ pub struct NewDrop {
     #[schema(minimum = 0, maximum = 4_294_967_295_u32, default = 0)]
     pub per_customer_limit: u32,
     /// How long units are held for an order, in seconds, 1 to 86,400; 600 when absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 86_400, default = 600)]
     pub hold_seconds: Option<u32>,
     /// Followers are notified once when this many units or fewer are left; 0, the default, is never.
@@ -111,42 +104,32 @@ pub struct NewDrop {
     #[schema(minimum = 0, maximum = 1_000_000_000, default = 0)]
     pub low_stock_threshold: u64,
     /// The countries that it is sent to, each once, at most 60. Absent or empty: the drop needs no parcel.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 60)]
     pub ships_to: Option<Vec<Destination>>,
     /// The day by which everything is sent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, example = "2027-03-14")]
     pub ships_by: Option<String>,
     /// The tax that the price includes, in percent, as in `19`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
     /// Who sells, for receipts: name, address, tax number. The creator's name when absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub seller: Option<String>,
     /// How long an offer of the waitlist lasts, in seconds, 600 to 604,800. When absent, a day in a shop that sends
     /// mail; otherwise `hold_seconds`, at least 600.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 600, maximum = 604_800)]
     pub offer_seconds: Option<u32>,
     /// Whether only accounts with a confirmed e-mail address may order.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub verified_email: Option<bool>,
     /// Who gets the units; `first_come` when absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mode: Option<DropMode>,
     /// With `mode` `draw`: when entries close, after `starts_at`. The draw comes ten minutes later, before `ends_at`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub draw_at: Option<String>,
     /// Only who knows this code may order. Upper and lower case are the same.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 6, max_length = 64)]
     pub access_code: Option<String>,
     /// Only who has followed the creator since then may order. With a code, too, one of them is enough.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub followers_since: Option<String>,
 }
@@ -190,26 +173,21 @@ pub struct NewItem {
 }
 
 /// `PATCH /v1/drops/{id}`, as the first release sends it; [`ChangeDrop`] has all fields.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct EditDrop {
     /// A place that it names instead of an offset becomes the drop's `time_zone`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub starts_at: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
     /// Replaces all variants.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 100)]
     pub items: Option<Vec<NewItem>>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub per_customer_limit: Option<u32>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 86_400)]
     pub hold_seconds: Option<u32>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub low_stock_threshold: Option<u64>,
 }
@@ -218,56 +196,43 @@ pub struct EditDrop {
 ///
 /// While the drop sells, `ends_at`, `hold_seconds`, `offer_seconds` and `low_stock_threshold` can change, and
 /// `per_customer_limit` can be raised.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ChangeDrop {
     /// A place that it names instead of an offset becomes the drop's `time_zone`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub starts_at: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
     /// Replaces all variants.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 100)]
     pub items: Option<Vec<NewItem>>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub per_customer_limit: Option<u32>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 86_400)]
     pub hold_seconds: Option<u32>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub low_stock_threshold: Option<u64>,
     /// The countries that it is sent to. None: the drop needs no parcel.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 60)]
     pub ships_to: Option<Vec<Destination>>,
     /// An empty text removes it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "2027-03-14")]
     pub ships_by: Option<String>,
     /// `0` removes it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
     /// An empty text removes it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 500)]
     pub seller: Option<String>,
     /// For later offers.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 600, maximum = 604_800)]
     pub offer_seconds: Option<u32>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub verified_email: Option<bool>,
     /// An empty text removes it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 64)]
     pub access_code: Option<String>,
     /// An empty text removes it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "2027-03-01T00:00:00Z")]
     pub followers_since: Option<String>,
 }
@@ -473,27 +438,23 @@ pub struct SalesMinute {
 }
 
 /// Which drops are listed, newest first by when they were announced, whenever they start.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct ListDrops {
     /// One of the three lists; `live` when neither this nor `creator_id` is given, all of the creator's when only that is.
     #[param(inline)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub status: Option<DropStage>,
     /// `usr_…`: those of one creator.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub creator_id: Option<String>,
     /// The most entries of the page, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
     /// The `next_cursor` of the page before; the first page when absent.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
     /// `local` when absent.
     #[param(inline)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub consistency: Option<Consistency>,
 }
 

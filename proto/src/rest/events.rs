@@ -1,6 +1,7 @@
 //! What happened, as streams and as a list.
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::Wide;
@@ -23,16 +24,15 @@ pub struct FollowEvents {
 }
 
 /// `GET /v1/admin/events`.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct ListEvents {
     /// The id of the event after which the page begins; the oldest event that is kept when absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
     /// The most events of the page, 1 to 1,000; 100 when absent.
     #[param(minimum = 1, maximum = 1_000, default = 100)]
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
 }
 

@@ -1,6 +1,7 @@
 //! Lists, in pages.
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 /// The entries of one page when `limit` is not given.
@@ -21,19 +22,17 @@ pub struct List<T> {
 }
 
 /// Which page of a list is wanted.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct Page {
     /// The most entries of the page, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
     /// The `next_cursor` of the page before; the first page when absent.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
     /// `local` when absent.
     #[param(inline)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub consistency: Option<super::Consistency>,
 }

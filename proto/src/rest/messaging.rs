@@ -3,6 +3,7 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 /// `POST /v1/password_resets`, `POST /v1/sign_in_codes`.
@@ -180,6 +181,7 @@ pub struct AlertCounts {
 }
 
 /// `GET /v1/admin/mail`: a mail to one person, without its text.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AdminMail {
     /// `msg_…`
@@ -191,18 +193,15 @@ pub struct AdminMail {
     /// `usr_…`: the recipient; of an invitation the creator who asks.
     pub account_id: String,
     /// `ord_…`, if it is about an order.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub order_id: Option<String>,
     /// How many times it was tried.
     pub tries: u32,
     #[schema(format = DateTime)]
     pub created_at: String,
     /// Absent if it will not be tried again.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub next_try_at: Option<String>,
     /// What the relay said last.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub answer: Option<String>,
 }
 
@@ -225,20 +224,18 @@ pub enum MailState {
 }
 
 /// Which mails are listed.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct ListMail {
     /// All when absent.
     #[param(inline)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub state: Option<MailState>,
     /// The most entries of the page, 1 to 100; 20 when absent. A page may have fewer although there is a next one.
     #[param(minimum = 1, maximum = 100, default = 20)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
     /// The `next_cursor` of the page before; the first page when absent.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
 }
 

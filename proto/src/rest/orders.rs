@@ -1,11 +1,13 @@
 //! One buyer's units of a drop.
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::{Consistency, Money, Wide};
 
 /// `POST /v1/orders`, with an `Idempotency-Key` of 1 to 255 visible ASCII characters.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PlaceOrder {
@@ -13,14 +15,12 @@ pub struct PlaceOrder {
     #[schema(example = "drp_01KAS0FJX0D2W8NMC0D3F5H7KA")]
     pub drop_id: String,
     /// Which variant; may be left out when the drop has one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 64)]
     pub sku: Option<String>,
     /// Units, 1 to 1,000.
     #[schema(minimum = 1, maximum = 1_000)]
     pub quantity: u32,
     /// Starts the payment at once, as `POST /v1/orders/{id}/pay` does later.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 255, example = "pm_card_ok")]
     pub payment_method: Option<String>,
 }
@@ -60,18 +60,17 @@ pub struct RefundOrder {
 }
 
 /// `POST /v1/orders/{id}/refund`, with an `Idempotency-Key`.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RefundRequest {
     /// Of the currency's minor unit; all that was not refunded yet when absent. Either this or `units`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0)]
     pub amount: Option<u64>,
     /// Whether the units can be bought again; not with a part by `amount`.
     #[serde(default)]
     pub restock: bool,
     /// How many units go back, 1 to all that were not refunded. The last of them go back with the postage.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 1_000)]
     pub units: Option<u32>,
 }
@@ -190,6 +189,7 @@ pub struct OrderShipping {
 }
 
 /// An order.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Order {
     /// `ord_…`
@@ -218,13 +218,10 @@ pub struct Order {
     pub log_index: Wide,
     /// Absent before a payment began, and in lists. Those of a drop's orders have it where a part was refunded or the
     /// charge is disputed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub payment: Option<Payment>,
     /// Units that were refunded while others were kept.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refunded_units: Option<u32>,
     /// Absent if the order needs no parcel.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shipping: Option<OrderShipping>,
 }
 
@@ -243,17 +240,16 @@ pub struct FindOrder {
 }
 
 /// `GET /v1/orders/{id}`.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct ReadOrder {
     /// Answers at the next change of the order, or after this time: seconds as in `10s`, at most `30s`.
     #[param(pattern = "^[0-9]{1,2}s$", example = "10s")]
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub wait: Option<String>,
     /// `linearizable` when absent.
     #[param(inline)]
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub consistency: Option<Consistency>,
 }
 

@@ -6,6 +6,7 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 /// `POST /v1/passkey_challenges`: for `navigator.credentials.get`. Good for five minutes.
@@ -131,17 +132,16 @@ pub struct ConfirmApp {
 }
 
 /// `POST /v1/sessions/by_second_factor`: a code or a passkey.
+#[skip_serializing_none]
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SecondFactor {
     /// That of the problem `second_factor_required`.
     pub ticket: String,
     /// The six digits that the app shows now. Blanks between them are ignored.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "204 815")]
     pub code: Option<String>,
     /// What `navigator.credentials.get` gives for the ticket as its challenge.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub passkey: Option<PasskeyAnswer>,
 }
 

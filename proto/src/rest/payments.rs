@@ -1,6 +1,7 @@
 //! Payments, as operators see them.
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::Money;
@@ -86,6 +87,7 @@ pub struct Movement {
 }
 
 /// The query of `GET /v1/admin/payments/charges`.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
@@ -93,14 +95,11 @@ pub struct Movement {
 pub struct ListCharges {
     /// Only payments that were created at this time or later; all when absent.
     #[param(format = DateTime)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<String>,
     /// The most entries of the page, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
     /// The `next_cursor` of the page before; the first page when absent.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
 }
 

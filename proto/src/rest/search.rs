@@ -1,6 +1,7 @@
 //! Search over the products.
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::drops::Item;
@@ -41,6 +42,7 @@ pub enum SearchSort {
 }
 
 /// What is searched for.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
@@ -49,41 +51,30 @@ pub struct SearchProducts {
     /// may be the beginning of a word. In scripts without spaces a word is found anywhere. `"a phrase"`, `-without`,
     /// `tag:…` and `creator:…` are understood. When hardly anything is found, words of four letters may have one wrong
     /// letter, and words of eight two. Text after 256 letters or 16 words is ignored.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub q: Option<String>,
     /// Those of one creator.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub creator_id: Option<String>,
     /// Those with this tag, in upper or lower case.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub tag: Option<String>,
     /// Those whose current or next drop stands so.
     #[param(inline)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub status: Option<FoundStatus>,
     /// Those that cost at least so much, in minor units of `currency`; without one, whatever the currency.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub price_min: Option<u64>,
     /// Those that cost at most so much, in the same.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub price_max: Option<u64>,
     /// Those that can be bought now, or those that cannot. The latter include draws that have not taken place.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub in_stock: Option<bool>,
     /// `relevance` when absent.
     #[param(inline)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub sort: Option<SearchSort>,
     /// The most entries of the page, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
     /// The `next_cursor` of the page before, of the same search, from any node; the first page when absent.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub cursor: Option<String>,
     /// `local` when absent.
     #[param(inline)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub consistency: Option<Consistency>,
 }
 
@@ -179,14 +170,12 @@ pub struct FoundDrop {
 }
 
 /// What was searched for, in `<mark>`. Everything else is escaped: the texts are safe to put into a page.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Highlights {
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// A part of the description.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub creator_name: Option<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tags: Vec<String>,

@@ -1,18 +1,18 @@
 //! Waiting lists of sold-out drops.
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 /// `PUT /v1/drops/{id}/waitlist`.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct JoinWaitlist {
     /// May be left out when the drop has one variant.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, max_length = 64)]
     pub sku: Option<String>,
     /// The most units that are wanted, 1 to 10; 1 when absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 10, default = 1)]
     pub quantity: Option<u32>,
 }

@@ -6,6 +6,7 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 /// `POST /v1/webhook_endpoints`, as the first release sends it; [`NewWebhookEndpoint`] has all fields.
@@ -52,17 +53,15 @@ impl From<CreateWebhookEndpoint> for NewWebhookEndpoint {
 }
 
 /// `PATCH /v1/webhook_endpoints/{id}`: what is given changes, the rest stays.
+#[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct EditWebhookEndpoint {
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 2_048)]
     pub url: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 32)]
     pub events: Option<Vec<String>>,
     /// `true` also takes an endpoint back that was switched off because it failed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub enabled: Option<bool>,
 }
 
