@@ -287,8 +287,7 @@ mod tests {
     }
 
     fn golden(bytes: &[u8], expected: Expect) {
-        let text: Vec<String> =
-            bytes.chunks(24).map(|line| line.iter().map(|b| format!("{b:02x}")).collect()).collect();
+        let text: Vec<String> = bytes.chunks(24).map(|line| data_encoding::HEXLOWER.encode(line)).collect();
         expected.assert_eq(&text.join("\n"));
     }
 

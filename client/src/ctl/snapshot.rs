@@ -26,7 +26,7 @@ struct Report {
 pub async fn run(context: &Context, args: SnapshotArgs) -> Result<Exit, CommandError> {
     let call = async |wire| Ok(BackupClient::new(wire).snapshot(pb::SnapshotRequest {}).await?.into_inner());
     let created = args.reach.call_follower(context, "no snapshot was taken", call).await?;
-    let hash: String = created.hash.iter().map(|byte| format!("{byte:02x}")).collect();
+    let hash = data_encoding::HEXLOWER.encode(&created.hash);
     let report = Report { index: created.index.to_string(), bytes: created.bytes, hash };
     let fields =
         vec![("index", report.index.clone()), ("bytes", report.bytes.to_string()), ("hash", report.hash.clone())];

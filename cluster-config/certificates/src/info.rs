@@ -74,7 +74,8 @@ impl CertificateInfo {
             not_after: seconds(certificate.validity().not_after),
             is_authority: certificate.is_ca(),
             purposes: purposes.into_iter().filter(|(_, may)| *may).map(|(purpose, _)| purpose).collect(),
-            fingerprint: hex(aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, der).as_ref()),
+            fingerprint: data_encoding::HEXLOWER
+                .encode(aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, der).as_ref()),
             public_key: certificate.public_key().raw.to_vec(),
         })
     }
@@ -126,8 +127,4 @@ fn ip_address(bytes: &[u8]) -> Option<IpAddr> {
 pub(crate) fn format_time(seconds: u64) -> String {
     let time = i64::try_from(seconds).ok().and_then(|seconds| jiff::Timestamp::from_second(seconds).ok());
     time.map_or_else(|| format!("{seconds} seconds after 1970"), |time| time.to_string())
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }

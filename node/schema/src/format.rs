@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use data_encoding::{HEXLOWER, HEXLOWER_PERMISSIVE};
 use jiff::tz::TimeZone;
 use livedrop_domain::{Timestamp, accounts, draws, drops, orders};
 use livedrop_proto::input::{InputError, find_time_zone, parse_timestamp};
@@ -26,19 +27,12 @@ pub fn money(money: livedrop_domain::Money) -> livedrop_proto::rest::Money {
 
 /// Lower-case hexadecimal digits.
 pub fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+    HEXLOWER.encode(bytes)
 }
 
 /// Parses `N` bytes as [`hex`] formats them, or with upper-case digits.
 pub fn unhex<const N: usize>(digits: &str) -> Option<[u8; N]> {
-    if digits.len() != 2 * N || !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) {
-        return None;
-    }
-    let mut bytes = [0; N];
-    for (at, byte) in bytes.iter_mut().enumerate() {
-        *byte = u8::from_str_radix(&digits[2 * at..2 * at + 2], 16).ok()?;
-    }
-    Some(bytes)
+    HEXLOWER_PERMISSIVE.decode(digits.as_bytes()).ok()?.try_into().ok()
 }
 
 /// The time zone in which a drop was planned, with its name; UTC if none is known.

@@ -11,6 +11,8 @@
 
 use std::path::Path;
 
+use data_encoding::{HEXLOWER, HEXLOWER_PERMISSIVE};
+
 use super::files;
 use crate::StoreError;
 
@@ -68,13 +70,16 @@ pub(super) fn load(path: &Path) -> Result<Option<(Identity, [u8; 16])>, StoreErr
     }
     let cluster_id = field("cluster")?.to_owned();
     let node_id = field("node")?.parse().map_err(|_| corrupt("its node is not a number"))?;
-    let incarnation = from_hex(field("incarnation")?).ok_or_else(|| corrupt("its incarnation is not hexadecimal"))?;
+    let incarnation = HEXLOWER_PERMISSIVE.decode(field("incarnation")?.as_bytes()).ok();
+    let incarnation = incarnation
+        .and_then(|bytes| bytes.try_into().ok())
+        .ok_or_else(|| corrupt("its incarnation is not hexadecimal"))?;
     Ok(Some((Identity { cluster_id, node_id }, incarnation)))
 }
 
 pub(super) fn write(path: &Path, identity: &Identity, incarnation: &[u8; 16]) -> Result<(), StoreError> {
     let Identity { cluster_id, node_id } = identity;
-    let incarnation: String = incarnation.iter().map(|byte| format!("{byte:02x}")).collect();
+    let incarnation = HEXLOWER.encode(incarnation);
     let body =
         format!("{HEADER}\nformat = {FORMAT}\ncluster = {cluster_id}\nnode = {node_id}\nincarnation = {incarnation}\n");
     files::write_atomically(path, format!("{body}{CHECKSUM_PREFIX}{}\n", checksum(&body)).as_bytes())
@@ -82,15 +87,4 @@ pub(super) fn write(path: &Path, identity: &Identity, incarnation: &[u8; 16]) ->
 
 fn checksum(body: &str) -> String {
     format!("{:08x}", crc32c::crc32c(body.as_bytes()))
-}
-
-fn from_hex(text: &str) -> Option<[u8; 16]> {
-    let mut bytes = [0; 16];
-    if text.len() != 32 || !text.is_ascii() {
-        return None;
-    }
-    for (byte, digits) in bytes.iter_mut().zip(text.as_bytes().chunks_exact(2)) {
-        *byte = u8::from_str_radix(str::from_utf8(digits).ok()?, 16).ok()?;
-    }
-    Some(bytes)
 }

@@ -112,8 +112,7 @@ mod tests {
     #[test]
     fn the_encoding_of_a_manifest_is_stable() {
         let bytes = manifest().encode();
-        let lines: Vec<String> =
-            bytes.chunks(32).map(|line| line.iter().map(|b| format!("{b:02x}")).collect()).collect();
+        let lines: Vec<String> = bytes.chunks(32).map(|line| data_encoding::HEXLOWER.encode(line)).collect();
         expect![[r#"
             4c44534e41503031000000016301000000000000000100000000000000020000
             0000000000030000000000000000000909090909090909090909090909090909
