@@ -24,7 +24,7 @@ pub const KEY_NAME_MAX: usize = 60;
 pub const SITES_MAX: usize = 5;
 /// The longest origin of a site, in bytes.
 pub const ORIGIN_MAX: usize = 100;
-/// How long a change of the email address can be undone from the former address.
+/// How long the former email address still works after a change.
 pub const FORMER_EMAIL_MS: u64 = 7 * 86_400_000;
 /// The longest code of a language, in bytes.
 pub const LANGUAGE_MAX: usize = 8;
