@@ -89,7 +89,7 @@ fn collect(folder: &Path, ends: &[&str], files: &mut Vec<Source>) {
     }
 }
 
-const TOP_LEVEL_ENTRIES: [&str; 21] = [
+const TOP_LEVEL_ENTRIES: [&str; 22] = [
     "node",
     "raft-store",
     "client",
@@ -105,6 +105,7 @@ const TOP_LEVEL_ENTRIES: [&str; 21] = [
     "ARCHITECTURE.md",
     "CHANGELOG.md",
     "CONTRIBUTING.md",
+    "SECURITY.md",
     "LICENSE",
     "Makefile",
     "clippy.toml",
