@@ -288,6 +288,17 @@ impl fmt::Debug for ImportedAccount {
     }
 }
 
+/// What is known of the accounts of an import.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ImportedFrom {
+    /// `true` if the e-mail addresses are known to be those of their owners: they need not be confirmed again.
+    pub verified: Option<bool>,
+}
+
 /// The result of an import. The counts add up to the accounts of the request.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ImportedAccounts {

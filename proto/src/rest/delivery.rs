@@ -188,6 +188,12 @@ pub struct ReadOrderNames {
     pub ids: String,
 }
 
+impl ReadOrderNames {
+    pub fn new(order_ids: &[&str]) -> Self {
+        ReadOrderNames { ids: order_ids.join(",") }
+    }
+}
+
 /// The names of product and seller when an order was placed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[non_exhaustive]

@@ -458,6 +458,41 @@ pub struct ListDrops {
     pub consistency: Option<Consistency>,
 }
 
+/// Another query parameter of lists of drops.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct OfProduct {
+    /// `prd_…`: those of one product, whatever their status when none is given.
+    pub product_id: Option<String>,
+}
+
+impl OfProduct {
+    pub fn new(product_id: &str) -> Self {
+        OfProduct { product_id: Some(product_id.to_owned()) }
+    }
+}
+
+/// Query parameters of single drops.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ReadDrop {
+    /// `linearizable` by default.
+    #[param(inline)]
+    pub consistency: Option<Consistency>,
+}
+
+impl ReadDrop {
+    pub fn new(consistency: Option<Consistency>) -> Self {
+        ReadDrop { consistency }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

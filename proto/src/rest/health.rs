@@ -1,7 +1,7 @@
 //! The health of all nodes, from comparing them with each other over time.
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use utoipa::{IntoParams, ToSchema};
 
 /// `GET /v1/cluster/health`: the result of the responding node's last poll of all members, about a second old.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -38,4 +38,24 @@ pub struct NodeHealth {
     /// Each as "name: reason". The names include `unreachable`, `disk`, `replication`, `apply`, `commit` and
     /// `settings`. A node is healthy despite the last two.
     pub alarms: Vec<String>,
+}
+
+/// Query parameters of the liveness check.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[non_exhaustive]
+pub struct CheckLiveness {
+    /// Lists the checks.
+    pub verbose: Option<String>,
+}
+
+/// Query parameters of the readiness check.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[non_exhaustive]
+pub struct CheckReadiness {
+    /// Lists the checks; as JSON if the value is `json`.
+    pub verbose: Option<String>,
+    /// The name of a check to ignore.
+    pub exclude: Option<String>,
 }

@@ -36,3 +36,10 @@ pub struct Page {
     #[param(inline)]
     pub consistency: Option<super::Consistency>,
 }
+
+impl Page {
+    /// The first page, with at most `limit` entries.
+    pub fn first(limit: u32) -> Self {
+        Page { limit: Some(limit), ..Page::default() }
+    }
+}

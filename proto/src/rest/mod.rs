@@ -3,6 +3,8 @@
 //! Plain data, one file per resource. Requests refuse unknown fields; answers may gain fields, so readers ignore what
 //! they do not know. Times are RFC 3339 in UTC with milliseconds (`2026-11-23T13:18:00.000Z`), ids are prefixed ULIDs,
 //! and 64-bit numbers (log indexes, terms) are text: see [`Wide`].
+//!
+//! [`operations`] defines which method and path takes and returns which of these types.
 
 pub mod accounts;
 pub mod admin;
@@ -20,6 +22,7 @@ pub mod list;
 pub mod messaging;
 pub mod money;
 pub mod notifications;
+pub mod operations;
 pub mod orders;
 pub mod passkeys;
 pub mod payments;

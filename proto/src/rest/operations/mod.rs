@@ -1,0 +1,97 @@
+//! One definition of each operation of the REST API: method, path, request and response.
+//!
+//! An operation is a struct that owns its path parameters, query and body, and [`Operation::Response`] is what it
+//! returns. It does not depend on a transport: [`Operation::encode`] turns it into an HTTP request.
+//!
+//! ```
+//! use livedrop_proto::rest::list::Page;
+//! use livedrop_proto::rest::operations::{self as op, Operation};
+//!
+//! let request = op::ListDropOrders::new("drp_1").with_query(Page::first(10)).encode();
+//! assert_eq!(request.path_and_query(), "/v1/drops/drp_1/orders?limit=10");
+//! ```
+//!
+//! A test in `livedrop-http` compares the definitions with the OpenAPI document, which describes headers and errors too.
+
+#[macro_use]
+mod define;
+
+mod accounts;
+mod admin;
+mod cluster;
+mod creators;
+mod drops;
+mod events;
+mod notifications;
+mod orders;
+mod products;
+mod request;
+mod sessions;
+mod webhooks;
+
+pub use accounts::*;
+pub use admin::*;
+pub use cluster::*;
+pub use creators::*;
+#[doc(hidden)]
+pub use define::Signature;
+pub use drops::*;
+pub use events::*;
+pub use notifications::*;
+pub use orders::*;
+pub use products::*;
+pub use request::{Body, Request};
+pub use sessions::*;
+pub use webhooks::*;
+
+use http::Method;
+
+/// An operation of the API, with its arguments.
+///
+/// Generic code is compiled again for each operation. So take [`encode`](Operation::encode) first, and do the work in a
+/// function that is generic over the response at most.
+pub trait Operation: Send + Sync + 'static {
+    const DEFINITION: Definition;
+
+    /// The body of a successful response: a JSON type, `()` without a body, or [`Raw`].
+    type Response: Send + 'static;
+
+    /// The operation as an HTTP request.
+    fn encode(&self) -> Request;
+}
+
+/// Identifies an operation, whatever its arguments.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct Definition {
+    /// The name of the operation's type, such as `ReadDrop`.
+    pub name: &'static str,
+    pub method: Method,
+    /// With its parameters in braces, as in the OpenAPI document: `/v1/drops/{id}`.
+    pub path: &'static str,
+}
+
+/// The response of an operation that does not return JSON: a file, plain text or an event stream.
+#[derive(Debug)]
+#[non_exhaustive]
+pub enum Raw {}
+
+/// The signatures of all operations, for the comparison with the OpenAPI document.
+#[doc(hidden)]
+#[inline] // So that only the test compiles it.
+pub fn signatures() -> impl Iterator<Item = &'static Signature> {
+    let areas = [
+        accounts::SIGNATURES,
+        admin::SIGNATURES,
+        cluster::SIGNATURES,
+        creators::SIGNATURES,
+        drops::SIGNATURES,
+        events::SIGNATURES,
+        notifications::SIGNATURES,
+        orders::SIGNATURES,
+        products::SIGNATURES,
+        sessions::SIGNATURES,
+        webhooks::SIGNATURES,
+    ];
+    areas.into_iter().flatten()
+}
