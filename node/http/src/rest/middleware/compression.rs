@@ -1,5 +1,8 @@
 //! Gzip compression of large responses (RFC 9110, section 8.4.1). Purchases and single drops bypass it: they are small
 //! and latency matters.
+//!
+//! The compression layer of `tower-http` does not fit. It compresses on the runtime's threads, which delays purchases,
+//! drops `Content-Length`, and leaves a strong ETag on bytes that it has changed.
 
 use std::io::Write;
 
