@@ -6,8 +6,8 @@
 //!                 problems, metrics
 //! ```
 //!
-//! [`handlers`] has a module for each resource, and [`middleware`] has what applies to many routes. The other modules
-//! are the server and the parts of requests and responses that both use.
+//! [`routes`] lists the routes with their policies, [`handlers`] has a module for each resource, and [`middleware`] has
+//! what applies to many routes. The other modules are the server and the shared parts of requests and responses.
 
 mod body;
 mod body_cache;
@@ -23,6 +23,7 @@ mod operator_token;
 mod pagination;
 mod problem;
 mod response;
+mod routes;
 pub mod server;
 pub mod starting;
 #[cfg(test)]
@@ -32,17 +33,13 @@ mod web;
 
 use std::ops::Deref;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use std::sync::{Arc, LazyLock, OnceLock};
+use std::sync::{Arc, OnceLock};
 
-use axum::Router;
-use bytes::Bytes;
 use livedrop_domain::{Command, OperatorIdentity, Outcome, Reply, Request, Timestamp};
 use livedrop_pages::{Branding, CardPayments, DemoAccount};
 use livedrop_texts::text;
 use metrics_exporter_prometheus::PrometheusHandle;
 use tokio::sync::Mutex;
-use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use body_cache::BodyCache;
 pub use livedrop_workers::payments::PaymentConfig;
@@ -55,11 +52,7 @@ use crate::auth::{Auth, RelyingParty};
 use crate::event_streams::Hub;
 use crate::limits::ClusterLimiter;
 use handlers::statements::StatementKey;
-use handlers::{
-    accounts, admin, api_keys, creators, delivery, draws, drops, events, follows, health, inbox, invitations,
-    messaging, orders, own_account, own_data, passkeys, payments, pictures, products, profiles, search, second_factor,
-    sessions, statements, stripe, waitlist, webhooks,
-};
+use handlers::{draws, drops, orders};
 use livedrop_consensus::backend::Backend;
 use livedrop_consensus::exposition::Exposition;
 use livedrop_consensus::propose::ProposeError;
@@ -74,6 +67,7 @@ use livedrop_workers::push::PushSender;
 use livedrop_workers::search::Search;
 use middleware::metrics::HttpMetrics;
 use problem::Problem;
+use routes::ROUTES;
 
 /// Shared state of all handlers.
 #[derive(Clone)]
@@ -173,9 +167,9 @@ impl AppState {
 
     /// Builds the service of all routes, for [`server::serve`].
     pub fn service(&self, limits: RequestLimits) -> HttpService {
-        let metrics = HttpMetrics::new(ROUTES.paths.iter().cloned());
+        let metrics = HttpMetrics::new(ROUTES.table.labels());
         let router = web::merge_pages(ROUTES.router.clone().with_state(self.clone()), self, limits.body_bytes);
-        HttpService::new(self.clone(), router, metrics, limits)
+        HttpService::new(self.clone(), router, &ROUTES.table, metrics, limits)
     }
 
     /// The metrics of this node in the Prometheus text format; `None` if metrics are disabled.
@@ -276,160 +270,4 @@ fn into_reply(outcome: Result<Outcome, ProposeError>) -> Result<(Reply, u64), Pr
         Ok(reply) => Ok((reply, index)),
         Err(rejection) => Err(Problem::from(rejection).at(index)),
     }
-}
-
-/// The routes with what is generated from them.
-struct Routes {
-    router: Router<AppState>,
-    paths: Vec<String>,
-    /// Made when it is first read.
-    openapi_json: LazyLock<Bytes, Box<dyn FnOnce() -> Bytes + Send>>,
-}
-
-/// Made once for a process: the document is large, and tests start hundreds of nodes.
-static ROUTES: LazyLock<Routes> = LazyLock::new(|| {
-    let (router, document) = routes().split_for_parts();
-    Routes {
-        router: openapi::with_swagger_ui(router),
-        paths: document.paths.paths.keys().cloned().collect(),
-        openapi_json: LazyLock::new(Box::new(|| openapi::to_json(document))),
-    }
-});
-
-/// All routes of the API. The two most frequent requests, `POST /v1/orders` and `GET /v1/drops/{id}`, are dispatched by
-/// [`HttpService`] without the router.
-fn routes() -> OpenApiRouter<AppState> {
-    openapi::router()
-        .routes(routes!(accounts::create))
-        .routes(routes!(accounts::me, own_account::edit, own_account::close))
-        .routes(routes!(accounts::change_password, accounts::remove_password))
-        .routes(routes!(second_factor::methods))
-        .routes(routes!(passkeys::begin))
-        .routes(routes!(passkeys::add))
-        .routes(routes!(passkeys::remove))
-        .routes(routes!(second_factor::new_app, second_factor::confirm_app))
-        .routes(routes!(second_factor::require, second_factor::remove))
-        .routes(routes!(second_factor::request_reset))
-        .routes(routes!(second_factor::reset))
-        .routes(routes!(own_account::change_email))
-        .routes(routes!(own_account::confirm_email, own_account::undo_email))
-        .routes(routes!(own_data::read))
-        .routes(routes!(api_keys::list, api_keys::create))
-        .routes(routes!(api_keys::revoke))
-        .routes(routes!(api_keys::sites, api_keys::set_sites))
-        .routes(routes!(sessions::sign_in, own_account::sessions, sessions::sign_out_everywhere))
-        .routes(routes!(passkeys::challenge))
-        .routes(routes!(passkeys::sign_in))
-        .routes(routes!(second_factor::sign_in))
-        .routes(routes!(sessions::refresh))
-        .routes(routes!(sessions::sign_out))
-        .routes(routes!(own_account::end_session))
-        .routes(routes!(sessions::jwks))
-        .routes(routes!(messaging::request_verification))
-        .routes(routes!(messaging::read_verification, messaging::verify_email, messaging::disown))
-        .routes(routes!(messaging::request_password_reset))
-        .routes(routes!(messaging::reset_password))
-        .routes(routes!(messaging::request_sign_in_code))
-        .routes(routes!(messaging::sign_in_by_code))
-        .routes(routes!(messaging::channels, messaging::set_channels))
-        .routes(routes!(messaging::unsubscribe))
-        .routes(routes!(messaging::push_key))
-        .routes(routes!(messaging::devices, messaging::add_device, messaging::remove_devices))
-        .routes(routes!(messaging::test_devices))
-        .routes(routes!(messaging::alerts))
-        .routes(routes!(messaging::outbox))
-        .routes(routes!(invitations::counts, invitations::invite))
-        .routes(routes!(invitations::read, invitations::answer))
-        .routes(routes!(creators::read))
-        .routes(routes!(profiles::read, profiles::set))
-        .routes(routes!(follows::followers))
-        .routes(routes!(follows::following))
-        .routes(routes!(follows::follows, follows::follow, follows::unfollow))
-        .routes(routes!(inbox::list))
-        .routes(routes!(inbox::mark_read))
-        .routes(routes!(inbox::preferences, inbox::set_preferences))
-        .routes(routes!(products::create, products::list))
-        .routes(routes!(products::read, products::edit, products::retire))
-        .routes(routes!(pictures::upload))
-        .routes(routes!(pictures::begin_upload))
-        .routes(routes!(pictures::complete_upload))
-        .routes(routes!(pictures::read))
-        .routes(routes!(search::find))
-        .routes(routes!(search::suggest))
-        .routes(routes!(drops::schedule::create, drops::list))
-        .routes(routes!(drops::read, drops::schedule::edit))
-        .routes(routes!(drops::status::restock))
-        .routes(routes!(drops::status::withdraw))
-        .routes(routes!(drops::status::delay))
-        .routes(routes!(drops::status::pause))
-        .routes(routes!(drops::status::resume))
-        .routes(routes!(drops::status::end))
-        .routes(routes!(drops::status::cancel))
-        .routes(routes!(drops::orders::list))
-        .routes(routes!(drops::orders::export))
-        .routes(routes!(drops::parcels::export))
-        .routes(routes!(drops::parcels::list, drops::parcels::ship))
-        .routes(routes!(waitlist::join, waitlist::read, waitlist::leave))
-        .routes(routes!(draws::enter, draws::read, draws::leave))
-        .routes(routes!(draws::proof))
-        .routes(routes!(draws::hand_in))
-        .routes(routes!(drops::terms::unlock))
-        .routes(routes!(drops::ledger::read))
-        .routes(routes!(statements::late_purchase))
-        .routes(routes!(drops::stats::read))
-        .routes(routes!(events::of_drop))
-        .routes(routes!(events::own))
-        .routes(routes!(orders::place, orders::read::find))
-        .routes(routes!(orders::read::read))
-        .routes(routes!(orders::pay::pay))
-        .routes(routes!(orders::pay::cancel))
-        .routes(routes!(orders::pay::refund))
-        .routes(routes!(orders::read::mine))
-        .routes(routes!(orders::names::read))
-        .routes(routes!(statements::sold_out))
-        .routes(routes!(statements::public_key))
-        .routes(routes!(delivery::set_address, delivery::address))
-        .routes(routes!(delivery::latest_address))
-        .routes(routes!(delivery::ship, delivery::shipments))
-        .routes(routes!(delivery::receipt))
-        .routes(routes!(stripe::take))
-        .routes(routes!(webhooks::create, webhooks::list))
-        .routes(routes!(webhooks::read, webhooks::edit, webhooks::delete))
-        .routes(routes!(webhooks::rotate))
-        .routes(routes!(webhooks::deliveries::list))
-        .routes(routes!(webhooks::deliveries::resend))
-        .routes(routes!(health::cluster))
-        .routes(routes!(health::cluster_health))
-        .routes(routes!(admin::status))
-        .routes(routes!(admin::hash))
-        .routes(routes!(admin::nodes::list))
-        .routes(routes!(admin::nodes::lead))
-        .routes(routes!(admin::nodes::promote))
-        .routes(routes!(admin::trace_request))
-        .routes(routes!(admin::begin_drain, admin::end_drain))
-        .routes(routes!(events::admin::list))
-        .routes(routes!(admin::accounts::create, admin::accounts::list))
-        .routes(routes!(admin::accounts::read, admin::accounts::close))
-        .routes(routes!(admin::accounts::set_role))
-        .routes(routes!(admin::accounts::set_password))
-        .routes(routes!(admin::accounts::remove_second_factor))
-        .routes(routes!(admin::accounts::sign_out))
-        .routes(routes!(admin::accounts::disable))
-        .routes(routes!(admin::accounts::enable))
-        .routes(routes!(admin::keys::list, admin::keys::rotate))
-        .routes(routes!(admin::keys::revoke))
-        .routes(routes!(admin::audit::list))
-        .routes(routes!(admin::mail::list))
-        .routes(routes!(admin::mail::resend))
-        .routes(routes!(admin::mail::test))
-        .routes(routes!(admin::import::accounts))
-        .routes(routes!(admin::import::followers))
-        .routes(routes!(payments::list))
-        .routes(routes!(payments::ledger))
-        .routes(routes!(payments::charges))
-        .routes(routes!(health::livez))
-        .routes(routes!(health::readyz))
-        .routes(routes!(health::metrics))
-        .routes(routes!(openapi::problem))
-        .routes(routes!(openapi::document))
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use axum::Router;
 use axum::extract::Path;
 use bytes::Bytes;
-use http::StatusCode;
+use http::{Method, StatusCode};
 use livedrop_domain::messaging::{Channel, Kind};
 use livedrop_domain::notifications;
 use livedrop_proto::rest;
@@ -27,7 +27,8 @@ use super::handlers::messaging::optional_kinds;
 use super::middleware::rights;
 use super::problem::Problem;
 use super::response::ApiResponse;
-use super::{AppState, ROUTES, error_codes};
+use super::routes::ROUTES;
+use super::{AppState, error_codes};
 use livedrop_schema::event_schema;
 
 #[derive(OpenApi)]
@@ -173,14 +174,14 @@ fn complete(document: &mut Document) {
     document.servers = Some(vec![Server::new("/")]);
     for (path, item) in &mut document.paths.paths {
         for (method, operation) in [
-            ("GET", &mut item.get),
-            ("PUT", &mut item.put),
-            ("POST", &mut item.post),
-            ("DELETE", &mut item.delete),
-            ("PATCH", &mut item.patch),
+            (Method::GET, &mut item.get),
+            (Method::PUT, &mut item.put),
+            (Method::POST, &mut item.post),
+            (Method::DELETE, &mut item.delete),
+            (Method::PATCH, &mut item.patch),
         ] {
             if let Some(operation) = operation {
-                complete_operation(&format!("{method} {path}"), operation);
+                complete_operation(&method, path, operation);
             }
         }
     }
@@ -236,10 +237,10 @@ fn name_entries_of_lists(components: &mut Components) {
     }
 }
 
-fn complete_operation(route: &str, operation: &mut Operation) {
+fn complete_operation(method: &Method, template: &str, operation: &mut Operation) {
     // An empty list says that no token is needed; without it, that would be undefined.
     if !operation.security.get_or_insert_default().is_empty() {
-        let keys = match rights::needed(route) {
+        let keys = match rights::needed(method, template) {
             Some(right) => format!("An API key needs the right `{}`.", right.name()),
             None => "Not with an API key.".to_owned(),
         };

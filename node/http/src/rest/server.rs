@@ -16,7 +16,7 @@ mod timeouts;
 
 pub use connection::{Timeouts, serve};
 pub use request::{HttpService, RequestLimits};
-pub(super) use request::{InFlightGuard, body_limit, body_too_large, take_problem};
+pub(super) use request::{InFlightGuard, take_problem};
 #[cfg(test)]
 pub(super) use request::{LARGE_BODIES, PICTURE_BODIES, PREFETCH_IN_FLIGHT, SESSIONS_AT_ONCE};
 pub use timeouts::{Connection, ConnectionTimer, Streaming, TimedOut};

@@ -36,6 +36,7 @@ mod reference;
 mod refresh;
 mod rights;
 mod roles;
+mod route_policies;
 mod search;
 mod second_factor;
 mod session_revocation;

@@ -28,7 +28,8 @@ use super::middleware::rate_limit::RateLimiter;
 use super::middleware::wait_limit::PREFER;
 use super::problem::{Problem, requested_language};
 use super::response::{INDEX, NODE, REQUEST_ID};
-use super::server::{Connection, ConnectionTimer, InFlightGuard, Streaming, body_limit, body_too_large, take_problem};
+use super::routes::ROUTES;
+use super::server::{Connection, ConnectionTimer, InFlightGuard, Streaming, take_problem};
 use crate::auth::TokenHash;
 use livedrop_consensus::clock;
 
@@ -113,10 +114,9 @@ async fn serve_api_call(State(state): State<PageApiState>, request: Request, nex
     {
         return problem.render(request_id.as_str(), language);
     }
-    let path = parts.uri.path();
-    let body_bytes = body_limit(path, body_bytes);
-    let Ok(body) = to_bytes(body, body_bytes).await else {
-        return body_too_large(path, body_bytes).render(request_id.as_str(), language);
+    let limit = ROUTES.table.find(&parts.method, parts.uri.path()).policy.body_limit;
+    let Ok(body) = to_bytes(body, limit.bytes(body_bytes)).await else {
+        return limit.exceeded(body_bytes).render(request_id.as_str(), language);
     };
     let connection = page.get::<Connection>().cloned();
     parts.extensions.insert(connection.unwrap_or_else(|| Connection(Arc::new(ConnectionTimer::detached()))));

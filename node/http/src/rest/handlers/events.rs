@@ -138,11 +138,9 @@ fn open_stream(
 
 /// Whether a browser's `EventSource` asks for a stream. It gives up after an error response, but reconnects after a
 /// stream ends. Programs read the error.
-pub fn is_browser_stream(path: &str, headers: &HeaderMap) -> bool {
+pub fn is_browser_stream(headers: &HeaderMap) -> bool {
     let is_browser = |agent: &HeaderValue| agent.as_bytes().starts_with(b"Mozilla/");
-    (path.ends_with("/events") || path == "/live")
-        && asks_for_stream(headers)
-        && headers.get(header::USER_AGENT).is_some_and(is_browser)
+    asks_for_stream(headers) && headers.get(header::USER_AGENT).is_some_and(is_browser)
 }
 
 fn asks_for_stream(headers: &HeaderMap) -> bool {

@@ -6,6 +6,8 @@
 //!  everything else ───────────────► none
 //! ```
 //!
+//! A route declares that its reads are public with [`Policy::cors_any_origin`].
+//!
 //! No answer ever allows cookies, so passwords and sessions work on the shop's own pages only.
 
 use http::header::{
@@ -18,11 +20,10 @@ use livedrop_domain::accounts;
 use crate::auth::ApiKeyToken;
 use crate::rest::AppState;
 use crate::rest::response::ApiResponse;
+use crate::rest::routes::Policy;
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::raft::bearer_token;
 
-/// Below these paths, reads without a token are the same for everybody.
-const PUBLIC: [&str; 4] = ["/v1/drops", "/v1/products", "/v1/creators", "/v1/search"];
 const ALL: HeaderValue = HeaderValue::from_static("*");
 const BY_ORIGIN: HeaderValue = HeaderValue::from_static("Origin");
 const METHODS: HeaderValue = HeaderValue::from_static("GET, POST, PUT, PATCH, DELETE");
@@ -54,11 +55,11 @@ impl CrossOrigin {
     }
 
     /// Sets the headers that let a page of another site read `answer`, if it may.
-    pub fn allow(&self, state: &AppState, method: &Method, path: &str, answer: &mut HeaderMap) {
+    pub fn allow(&self, state: &AppState, method: &Method, policy: Policy, answer: &mut HeaderMap) {
         let is_read = [Method::GET, Method::HEAD].contains(method);
         // Caches keep one answer for all who ask, with and without a token.
-        let is_shared = || answer.get(CACHE_CONTROL).is_some_and(|policy| policy.as_bytes().starts_with(b"public"));
-        if is_read && is_public(path) && (!self.has_token || is_shared()) {
+        let is_shared = || answer.get(CACHE_CONTROL).is_some_and(|caching| caching.as_bytes().starts_with(b"public"));
+        if is_read && policy.allows_any_origin && (!self.has_token || is_shared()) {
             answer.insert(ACCESS_CONTROL_ALLOW_ORIGIN, ALL);
             answer.insert(ACCESS_CONTROL_EXPOSE_HEADERS, READ);
         } else if let Some(origin) = self.origin.as_ref().filter(|origin| self.has_key && is_site(state, origin)) {
@@ -80,11 +81,6 @@ pub fn preflight(state: &AppState, headers: &HeaderMap) -> ApiResponse {
             .with(ACCESS_CONTROL_ALLOW_HEADERS, SENT)
             .with(ACCESS_CONTROL_MAX_AGE, MAX_AGE),
     }
-}
-
-fn is_public(path: &str) -> bool {
-    let is_below = |root: &str| path.strip_prefix(root).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
-    PUBLIC.into_iter().any(is_below)
 }
 
 /// Whether a creator sells on a site.

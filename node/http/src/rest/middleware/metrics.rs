@@ -7,6 +7,8 @@ use http::{Method, StatusCode};
 use metrics::{Counter, Histogram, Label};
 use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusHandle};
 
+use crate::rest::routes::Route;
+
 /// Histogram buckets for durations, in seconds.
 const DURATION_BUCKETS: [f64; 14] =
     [0.000_5, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
@@ -90,15 +92,10 @@ pub fn collect_process() {
 
 /// Metric handles by route, registered on first use.
 pub struct HttpMetrics {
-    routes: matchit::Router<usize>,
     /// The last one is for requests without a route.
     templates: Vec<String>,
     by_route: Vec<[MethodMetrics; METHODS.len() + 1]>,
 }
-
-/// A route, for its metrics.
-#[derive(Debug, Clone, Copy)]
-pub struct Route(usize);
 
 const METHODS: [Method; 5] = [Method::GET, Method::POST, Method::PATCH, Method::PUT, Method::DELETE];
 const STATUS_CLASSES: [&str; 4] = ["2xx", "3xx", "4xx", "5xx"];
@@ -110,27 +107,20 @@ struct MethodMetrics {
 }
 
 impl HttpMetrics {
-    /// `templates` are the route templates, such as `/v1/orders/{id}`.
-    pub fn new(templates: impl IntoIterator<Item = String>) -> Self {
-        let mut routes = matchit::Router::new();
-        let mut templates: Vec<String> = templates.into_iter().collect();
-        for (place, template) in templates.iter().enumerate() {
-            routes.insert(template.clone(), place).expect("the router has accepted these routes");
-        }
-        templates.push(OTHER_ROUTE.into());
-        let of_route = templates.iter().map(|_| Default::default()).collect();
-        HttpMetrics { routes, templates, by_route: of_route }
-    }
-
-    pub fn route(&self, path: &str) -> Route {
-        Route(self.routes.at(path).map_or(self.templates.len() - 1, |found| *found.value))
+    /// `labels` are the route templates, such as `/v1/orders/{id}`, in the order of [`Route::label`].
+    pub fn new<'a>(labels: impl IntoIterator<Item = Option<&'a str>>) -> Self {
+        let templates: Vec<String> =
+            labels.into_iter().chain([None]).map(|label| label.unwrap_or(OTHER_ROUTE).to_owned()).collect();
+        let by_route = templates.iter().map(|_| Default::default()).collect();
+        HttpMetrics { templates, by_route }
     }
 
     /// Records a response and returns the template of its route.
-    pub fn count(&self, Route(place): Route, method: &Method, status: StatusCode, took: Duration) -> &str {
+    pub fn count(&self, route: Route, method: &Method, status: StatusCode, took: Duration) -> &str {
+        let index = route.label.unwrap_or(self.templates.len() - 1);
         let method = METHODS.iter().position(|known| known == method).unwrap_or(METHODS.len());
         let class = usize::from(status.as_u16() / 100).clamp(2, 5) - 2;
-        let (route, of) = (&self.templates[place], &self.by_route[place][method]);
+        let (route, of) = (&self.templates[index], &self.by_route[index][method]);
         let labels = || vec![Label::new("route", route.clone()), Label::new("method", method_name(method))];
         of.duration
             .get_or_init(|| metrics::histogram!("livedrop_http_request_duration_seconds", labels()))
@@ -159,10 +149,10 @@ mod tests {
         let recorder = builder().build_recorder();
         metrics::with_local_recorder(&recorder, || {
             describe();
-            let metrics = HttpMetrics::new(["/v1/orders/{id}".to_owned()]);
-            let (route, took) = (metrics.route("/v1/orders/ord_1"), Duration::from_millis(3));
+            let metrics = HttpMetrics::new([Some("/v1/orders/{id}")]);
+            let (route, took) = (Route { label: Some(0), ..Route::default() }, Duration::from_millis(3));
             assert_eq!(metrics.count(route, &Method::GET, StatusCode::OK, took), "/v1/orders/{id}");
-            // Set in `server.rs`, and before each exposition.
+            // Set in `server/connection.rs`, and before each exposition.
             metrics::gauge!("livedrop_http_connections").set(1.0);
             metrics::gauge!("livedrop_http_requests_in_flight").set(1.0);
             metrics::gauge!("livedrop_sign_ins_waiting").set(0.0);

@@ -1,8 +1,8 @@
 //! Rate limiting of requests, and the headers that report it (draft-ietf-httpapi-ratelimit-headers-10).
 //!
 //! Authenticated requests count towards the account, or the API key that they use, and the address; others towards the
-//! address only. The limit of an address is high, because many people may share it. Probes, pictures and requests with
-//! the node's operator token do not count.
+//! address only. The limit of an address is high, because many people may share it. Requests with the node's operator
+//! token do not count, nor those to routes whose policy exempts them.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -22,10 +22,6 @@ use livedrop_schema::text::Text;
 
 const RATE_LIMIT: HeaderName = HeaderName::from_static("ratelimit");
 const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
-/// Paths that load balancers and monitoring poll.
-const PROBES: [&str; 3] = ["/livez", "/readyz", "/metrics"];
-/// A page may have a dozen pictures, and has counted itself.
-const PICTURES: &str = "/pictures/";
 
 /// What the limits of a request depend on.
 #[derive(Clone, Copy)]
@@ -63,12 +59,8 @@ impl RateLimiter {
         &self,
         state: &AppState,
         headers: &HeaderMap,
-        path: &str,
         IncomingRequest { at, client, caller }: IncomingRequest,
     ) -> Result<Option<RateLimitStatus>, Problem> {
-        if PROBES.contains(&path) || path.starts_with(PICTURES) {
-            return Ok(None);
-        }
         // The first request with a token that this node has not signed counts towards its address only.
         if caller.is_none() && bearer(headers).is_ok_and(|token| state.is_operator_token(token)) {
             return Ok(None);

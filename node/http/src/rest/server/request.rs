@@ -17,9 +17,7 @@ use http::{HeaderMap, Method, Request, StatusCode, Uri};
 use http_body_util::BodyExt;
 use livedrop_consensus::clock;
 use livedrop_consensus::telemetry::{InlineRequestId, Kind, Span};
-use livedrop_domain::products::DESCRIPTION_MAX;
 use livedrop_pages::UnreadForm;
-use livedrop_proto::rest::pictures::UPLOAD_MAX;
 use livedrop_texts::{Language, text};
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tower::Service;
@@ -28,15 +26,16 @@ use super::head::{has_valid_host, normalize_path};
 use super::timeouts::{Connection, ConnectionTimer};
 use crate::auth::TokenHash;
 use crate::rest::context::{Context, RequestId, TRACEPARENT, Traceparent};
-use crate::rest::handlers::{drops, events, orders, pictures};
+use crate::rest::handlers::{drops, events, orders};
 use crate::rest::middleware::client_address::TrustedProxies;
 use crate::rest::middleware::cors::CrossOrigin;
 use crate::rest::middleware::identity::bearer;
-use crate::rest::middleware::metrics::{HttpMetrics, Route};
+use crate::rest::middleware::metrics::HttpMetrics;
 use crate::rest::middleware::rate_limit::{IncomingRequest, RateLimitStatus, RateLimiter};
 use crate::rest::middleware::{compression, cors};
 use crate::rest::problem::{Problem, at_most_bytes, language_of};
 use crate::rest::response::{INDEX, LEADER, NODE, REQUEST_ID};
+use crate::rest::routes::{BodyLimit, Policy, Route, RouteTable, Wait};
 use crate::rest::{AppState, error_codes};
 
 /// Limits of a single request, and of concurrent requests.
@@ -84,10 +83,19 @@ const DISCARDED_MAX: usize = 64 << 20;
 /// More requests in flight than this are load. Pages that browsers fetch ahead of a click are refused then.
 pub(in crate::rest) const PREFETCH_IN_FLIGHT: usize = 32;
 
+/// What handles a request.
+enum Dispatch<'a> {
+    Purchase,
+    /// With the id of the drop.
+    ReadDrop(&'a str),
+    Router,
+}
+
 /// The HTTP service of a node.
 pub struct HttpService {
     state: AppState,
     router: Router,
+    routes: &'static RouteTable,
     metrics: HttpMetrics,
     limits: RequestLimits,
     rate_limiter: Option<RateLimiter>,
@@ -103,14 +111,21 @@ pub struct HttpService {
 }
 
 impl HttpService {
-    pub fn new(state: AppState, router: Router, metrics: HttpMetrics, limits: RequestLimits) -> Self {
+    pub fn new(
+        state: AppState,
+        router: Router,
+        routes: &'static RouteTable,
+        metrics: HttpMetrics,
+        limits: RequestLimits,
+    ) -> Self {
         let rate_limiter = state.limits.clone().map(RateLimiter::new);
         HttpService {
             node: state.node_id.into(),
-            purchase_route: metrics.route(orders::PATH),
-            drop_route: metrics.route("/v1/drops/id"),
+            purchase_route: routes.find(&Method::POST, orders::PATH),
+            drop_route: routes.find(&Method::GET, "/v1/drops/id"),
             state,
             router,
+            routes,
             metrics,
             limits,
             rate_limiter,
@@ -134,47 +149,45 @@ impl HttpService {
         let (trace, traced) = Traceparent::start(&parts.headers, &self.state.telemetry);
         request_id.span = traced;
         let (method, uri) = (parts.method.clone(), parts.uri.clone());
+        let (dispatch, route) = self.find_route(&method, &uri);
+        let policy = route.policy;
         let _in_work = InFlightGuard::enter(&self.state.0.in_flight);
         let client = self.limits.proxies.client(peer, &parts.headers);
-        let comes_back = events::is_browser_stream(uri.path(), &parts.headers);
+        let comes_back = policy.is_event_stream && events::is_browser_stream(&parts.headers);
         let cross_origin = CrossOrigin::of(&parts.headers);
         let accepted_language = parts.headers.get(header::ACCEPT_LANGUAGE).cloned();
         let language = || accepted_language.as_ref().map(language_of).unwrap_or_default();
         let token = bearer(&parts.headers).ok().map(TokenHash::of);
         let caller = token.and_then(|token| self.state.auth.known_caller(&token, arrived_at));
         let incoming = IncomingRequest { at: started, client, caller };
-        let (mut rate_limit, mut route) = (None, None);
+        let mut rate_limit = None;
         let admitted = match readable {
-            Ok(()) => self.admit(&parts, body, timer, incoming, &mut rate_limit).await,
+            Ok(()) => self.admit(&parts, policy, body, timer, incoming, &mut rate_limit).await,
             Err(problem) => Err(problem),
         };
         let admitted = admitted.and_then(|read| {
             read.or_else(|problem| {
-                let unread = self.unread_form(&parts, &problem).ok_or(problem)?;
+                let unread = self.unread_form(&parts, policy.body_limit, &problem).ok_or(problem)?;
                 parts.extensions.insert(unread);
                 Ok(Bytes::new())
             })
         });
         let admitted = match admitted {
-            Ok(body) => self.session_slot(&parts).await.map(|slot| (body, slot)),
+            Ok(body) => self.session_slot(policy).await.map(|slot| (body, slot)),
             Err(problem) => Err(problem),
         };
         let mut response = match admitted {
             Ok((body, _slot)) => {
                 let context = Context { request_id: request_id.clone(), body, client, caller, arrived_at };
-                match (&method, drops::id_in_path(uri.path())) {
-                    (&Method::POST, _) if uri == orders::PATH => {
-                        route = Some(self.purchase_route);
-                        orders::purchase(&self.state, &parts.headers, &context).await.into_response()
-                    }
-                    (&Method::GET, Some(id)) => {
-                        route = Some(self.drop_route);
+                match dispatch {
+                    Dispatch::Purchase => orders::purchase(&self.state, &parts.headers, &context).await.into_response(),
+                    Dispatch::ReadDrop(id) => {
                         drops::read_unrouted(&self.state, id, &uri, &parts.headers).await.into_response()
                     }
-                    (&Method::OPTIONS, _) if parts.headers.contains_key(header::ACCESS_CONTROL_REQUEST_METHOD) => {
+                    Dispatch::Router if is_preflight(&parts) => {
                         cors::preflight(&self.state, &parts.headers).into_response()
                     }
-                    _ => {
+                    Dispatch::Router => {
                         let unpacks = livedrop_pages::accepts_gzip(&parts.headers);
                         parts.extensions.insert(context);
                         parts.extensions.insert(Connection(timer.clone()));
@@ -200,12 +213,11 @@ impl HttpService {
             status.write_headers(response.headers_mut());
         }
         self.set_common_headers(response.headers_mut(), &request_id, trace);
-        cross_origin.allow(&self.state, &method, uri.path(), response.headers_mut());
+        cross_origin.allow(&self.state, &method, policy, response.headers_mut());
         let took = started.elapsed();
-        let route = route.unwrap_or_else(|| self.metrics.route(uri.path()));
         let route = self.metrics.count(route, &method, response.status(), took);
         let answered = CompletedRequest { method: &method, route, request_id: &request_id, code, took };
-        self.log(&answered, &uri, response.status(), trace);
+        self.log(&answered, policy.wait, &uri, response.status(), trace);
         if traced.is_some() || code.is_some() {
             self.record_span(answered, response.status());
         }
@@ -215,11 +227,21 @@ impl HttpService {
         response
     }
 
+    /// Finds the route of a request. The two most frequent requests need no lookup.
+    fn find_route<'a>(&self, method: &Method, uri: &'a Uri) -> (Dispatch<'a>, Route) {
+        match (method, drops::id_in_path(uri.path())) {
+            (&Method::POST, _) if uri == orders::PATH => (Dispatch::Purchase, self.purchase_route),
+            (&Method::GET, Some(id)) => (Dispatch::ReadDrop(id), self.drop_route),
+            _ => (Dispatch::Router, self.routes.find(method, uri.path())),
+        }
+    }
+
     /// Enforces the limits and reads the body. `rate_limit` is set to the caller's status. The inner error is that of the
     /// body, and may be answered with a page: the request is within all other limits.
     async fn admit<B>(
         &self,
         parts: &Parts,
+        policy: Policy,
         mut body: B,
         timer: &ConnectionTimer,
         incoming: IncomingRequest,
@@ -238,13 +260,11 @@ impl HttpService {
         if header_bytes > limits.header_bytes {
             return Err(Problem::new(&error_codes::HEADER_TOO_LARGE, at_most_bytes(limits.header_bytes)));
         }
-        // Health checks of some balancers have no `Host`.
-        let is_probe = ["/livez", "/readyz", "/metrics"].contains(&uri.path());
-        if !is_probe && !has_valid_host(parts.version, headers) {
+        if !policy.skips_host_check && !has_valid_host(parts.version, headers) {
             return Err(Problem::new(&error_codes::BAD_REQUEST, text("detail-host")));
         }
-        let body_bytes = body_limit(uri.path(), limits.body_bytes);
-        let is_read_on = is_upload(uri.path()) || is_form(parts);
+        let body_bytes = policy.body_limit.bytes(limits.body_bytes);
+        let is_read_on = policy.body_limit == BodyLimit::Pictures || is_form(parts);
         let readable_bytes = if is_read_on { DISCARDED_MAX.max(body_bytes) } else { body_bytes };
         let in_flight = self.state.0.in_flight.load(Ordering::Relaxed);
         // Those who wait in line to sign in take no processor, and do not keep others from buying.
@@ -257,16 +277,18 @@ impl HttpService {
         if is_full || in_flight > PREFETCH_IN_FLIGHT && is_prefetch(headers) {
             return Err(crate::auth::Overloaded.into());
         }
-        if let Some(rate_limiter) = &self.rate_limiter {
-            *rate_limit = rate_limiter.admit(&self.state, headers, uri.path(), incoming).await?;
+        if let Some(rate_limiter) = &self.rate_limiter
+            && !policy.skips_rate_limit
+        {
+            *rate_limit = rate_limiter.admit(&self.state, headers, incoming).await?;
         }
         if declared.is_some_and(|bytes: usize| bytes > readable_bytes) {
-            return Ok(Err(body_too_large(uri.path(), body_bytes)));
+            return Ok(Err(policy.body_limit.exceeded(limits.body_bytes)));
         }
         if body.is_end_stream() {
             return Ok(Ok(Bytes::new()));
         }
-        let read = self.read_body(&mut body, uri.path(), body_bytes, timer).await;
+        let read = self.read_body(&mut body, policy.body_limit, timer).await;
         if is_read_on && read.is_err() {
             discard(&mut body, timer).await;
         }
@@ -275,8 +297,8 @@ impl HttpService {
 
     /// Waits until this request may open or renew a session. `None` for all other requests. Passwords have a queue of
     /// their own.
-    async fn session_slot(&self, parts: &Parts) -> Result<Option<SemaphorePermit<'_>>, Problem> {
-        if parts.method != Method::POST || !parts.uri.path().starts_with("/v1/sessions/") {
+    async fn session_slot(&self, policy: Policy) -> Result<Option<SemaphorePermit<'_>>, Problem> {
+        if policy.wait != Wait::SessionQueue {
             return Ok(None);
         }
         let _waiting = InFlightGuard::enter(&self.waiting_for_session);
@@ -284,16 +306,11 @@ impl HttpService {
         Ok(slot.map_err(|_| crate::auth::Overloaded)?.ok())
     }
 
-    async fn read_body<B>(
-        &self,
-        body: &mut B,
-        path: &str,
-        limit: usize,
-        timer: &ConnectionTimer,
-    ) -> Result<Bytes, Problem>
+    async fn read_body<B>(&self, body: &mut B, body_limit: BodyLimit, timer: &ConnectionTimer) -> Result<Bytes, Problem>
     where
         B: body::HttpBody<Data = Bytes> + Unpin,
     {
+        let limit = body_limit.bytes(self.limits.body_bytes);
         timer.body_begins();
         let (mut first, mut more, mut permit) = (Bytes::new(), BytesMut::new(), None);
         while let Some(frame) = timer.with_body_timeout(body.frame()).await.map_err(|_| body_timeout())? {
@@ -301,10 +318,10 @@ impl HttpService {
             let Ok(data) = frame.map_err(broken)?.into_data() else { continue };
             let bytes = first.len() + more.len() + data.len();
             if bytes > limit {
-                return Err(body_too_large(path, limit));
+                return Err(body_limit.exceeded(self.limits.body_bytes));
             }
             if bytes > self.limits.body_bytes && permit.is_none() {
-                let slots = if is_upload(path) { &self.picture_bodies } else { &self.large_bodies };
+                let slots = if body_limit == BodyLimit::Pictures { &self.picture_bodies } else { &self.large_bodies };
                 permit = Some(slots.try_acquire().map_err(|_full| crate::auth::Overloaded)?);
                 // A buffer that grows step by step takes up to twice the memory.
                 let rest = body.size_hint().upper().map_or(limit, |rest| limit.min(rest as usize));
@@ -329,12 +346,12 @@ impl HttpService {
 
     /// What a page says of a form whose body was refused. `None` for all other requests, which are answered with the
     /// problem.
-    fn unread_form(&self, parts: &Parts, problem: &Problem) -> Option<UnreadForm> {
+    fn unread_form(&self, parts: &Parts, body_limit: BodyLimit, problem: &Problem) -> Option<UnreadForm> {
         let status = StatusCode::from_u16(problem.code().status).ok().filter(|_| is_form(parts))?;
         let why = match status {
             StatusCode::BAD_REQUEST | StatusCode::REQUEST_TIMEOUT => problem.detail().clone(),
             StatusCode::PAYLOAD_TOO_LARGE => {
-                let most = body_limit(parts.uri.path(), self.limits.body_bytes);
+                let most = body_limit.bytes(self.limits.body_bytes);
                 let size = if most < 1 << 20 { format!("{} KiB", most >> 10) } else { format!("{} MiB", most >> 20) };
                 text("detail-form-large").with("size", size)
             }
@@ -360,13 +377,13 @@ impl HttpService {
         }
     }
 
-    fn log(&self, answered: &CompletedRequest, uri: &Uri, status: StatusCode, trace: Option<Traceparent>) {
+    fn log(&self, answered: &CompletedRequest, wait: Wait, uri: &Uri, status: StatusCode, trace: Option<Traceparent>) {
         let CompletedRequest { method, route, request_id, took, .. } = *answered;
         let (ms, status) = (took.as_secs_f64() * 1_000.0, status.as_u16());
         let trace_id = trace.map(|trace| tracing::field::display(format!("{:032x}", trace.id)));
         if status == 500 {
             tracing::error!(%request_id, trace_id, %method, route, status, ms, "answered");
-        } else if status > 500 || self.state.telemetry.is_slow(took) && !is_long_poll(uri) {
+        } else if status > 500 || self.state.telemetry.is_slow(took) && !wait.is_expected(uri.query()) {
             tracing::warn!(%request_id, trace_id, %method, route, status, ms, "answered");
         } else {
             tracing::debug!(%request_id, trace_id, %method, route, status, ms, "answered");
@@ -433,39 +450,9 @@ impl Drop for InFlightGuard<'_> {
     }
 }
 
-/// The least limit for tables of parcels and of people, and for lists of accounts.
-const TABLE_BYTES: usize = 1 << 20;
-
-/// The least limit for the page that takes a creator's followers. Mail tools export a dozen columns for each of them.
-const FOLLOWERS_BYTES: usize = 15 << 20;
-
-/// The least limit for products. Many programs write each letter of a description as `\u0436`, and an emoji as two.
-const PRODUCT_BYTES: usize = DESCRIPTION_MAX * r"\ud83d\ude00".len() + (64 << 10);
-
-/// The least limit for pictures, with what a form has besides.
-const PICTURE_BYTES: usize = UPLOAD_MAX + (64 << 10);
-
-/// The maximum body size of a request. `configured` is that of most.
-pub(in crate::rest) fn body_limit(path: &str, configured: usize) -> usize {
-    let ends = ["/shipments", "/parcels", "/invitations", "/followers", "/accounts/import"];
-    let is_table = ends.into_iter().any(|end| path.ends_with(end));
-    match is_upload(path) {
-        true => configured.max(PICTURE_BYTES),
-        false if matches!(path, "/studio/followers" | "/studio/tables/followers") => configured.max(FOLLOWERS_BYTES),
-        false if is_table => configured.max(TABLE_BYTES),
-        false if path.starts_with("/v1/products") => configured.max(PRODUCT_BYTES),
-        false => configured,
-    }
-}
-
-/// Whether the body may have pictures.
-fn is_upload(path: &str) -> bool {
-    matches!(path, "/v1/pictures" | "/studio/pictures" | "/studio/profile") || path.starts_with("/studio/products/")
-}
-
-/// The problem of a body above its limit.
-pub(in crate::rest) fn body_too_large(path: &str, limit: usize) -> Problem {
-    if is_upload(path) { pictures::too_large() } else { Problem::body_too_large(limit) }
+/// Whether a browser asks what a page of another origin may send.
+fn is_preflight(parts: &Parts) -> bool {
+    parts.method == Method::OPTIONS && parts.headers.contains_key(header::ACCESS_CONTROL_REQUEST_METHOD)
 }
 
 /// Whether a browser sends a form of the pages. Their scripts read problems, and do not accept HTML.
@@ -528,11 +515,4 @@ struct CompletedRequest<'a> {
     /// The error code of the response.
     code: Option<&'static str>,
     took: Duration,
-}
-
-/// Whether the client asked for a delayed response, or waits in line to sign in.
-fn is_long_poll(uri: &Uri) -> bool {
-    uri.path().starts_with("/v1/sessions")
-        || uri.path() == "/v1/accounts"
-        || uri.query().is_some_and(|query| query.split('&').any(|pair| pair.starts_with("wait=")))
 }

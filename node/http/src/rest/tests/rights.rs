@@ -4,13 +4,14 @@ use std::sync::Arc;
 
 use http_body_util::BodyExt;
 use livedrop_domain::AccountId;
+use livedrop_domain::accounts::Right;
 use livedrop_domain::payments::{Command, Outcome, Report};
 use serde_json::{Value, json};
 use tonic::Code;
 
 use super::Node;
 use crate::auth::ApiKeyToken;
-use crate::rest::middleware::rights::needed;
+use crate::rest::middleware::rights;
 use livedrop_consensus::raft::OperatorAuth;
 
 /// Routes that need a token and that no key may use, besides those of operators.
@@ -86,6 +87,12 @@ async fn guarded_routes(node: &Node) -> Vec<String> {
     routes.collect()
 }
 
+/// The scope of a route such as `POST /v1/drops`.
+fn needed(route: &str) -> Option<Right> {
+    let (method, template) = route.split_once(' ').expect("a method and a path");
+    rights::needed(&method.parse().expect("a method"), template)
+}
+
 #[tokio::test]
 async fn every_route_needs_a_right_or_is_closed_to_keys() {
     for route in guarded_routes(&Node::new()).await {
@@ -93,7 +100,7 @@ async fn every_route_needs_a_right_or_is_closed_to_keys() {
         assert_ne!(
             needed(&route).is_some(),
             is_closed,
-            "{route}: give it a right in rest/rights.rs, or add it to the list above"
+            "{route}: give it a scope in rest/routes.rs, or add it to the list above"
         );
     }
 }

@@ -1,0 +1,150 @@
+//! What a route declares about its requests, for the server and the middleware.
+
+use livedrop_domain::accounts::Right;
+use livedrop_domain::products::DESCRIPTION_MAX;
+use livedrop_proto::rest::pictures::UPLOAD_MAX;
+
+use crate::rest::handlers::pictures;
+use crate::rest::problem::Problem;
+
+/// The policy of one method of one path. The default also applies to requests without a route.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Policy {
+    /// The scope that an API key needs. With `None`, no key may authenticate here.
+    pub scope: Option<Right>,
+    pub body_limit: BodyLimit,
+    pub allows_any_origin: bool,
+    pub wait: Wait,
+    pub is_event_stream: bool,
+    pub skips_rate_limit: bool,
+    pub skips_host_check: bool,
+}
+
+impl Policy {
+    /// Opens the route to API keys with this scope.
+    pub fn scope(&mut self, scope: Right) -> &mut Self {
+        self.scope = Some(scope);
+        self
+    }
+
+    /// Accepts larger bodies than the configured limit.
+    pub fn body_limit(&mut self, limit: BodyLimit) -> &mut Self {
+        self.body_limit = limit;
+        self
+    }
+
+    /// Lets pages of every origin read the responses to `GET` requests without a token, including a 401, and the
+    /// responses that shared caches may store.
+    pub fn cors_any_origin(&mut self) -> &mut Self {
+        self.allows_any_origin = true;
+        self
+    }
+
+    /// Declares what requests may wait for, so that they are not logged as slow.
+    pub fn wait(&mut self, wait: Wait) -> &mut Self {
+        self.wait = wait;
+        self
+    }
+
+    /// Declares server-sent events. A browser that is refused temporarily gets a stream that tells it when to retry.
+    pub fn event_stream(&mut self) -> &mut Self {
+        self.is_event_stream = true;
+        self
+    }
+
+    /// Counts requests towards no rate limit.
+    pub fn no_rate_limit(&mut self) -> &mut Self {
+        self.skips_rate_limit = true;
+        self
+    }
+
+    /// Declares that load balancers and monitoring poll the route. It has no rate limit, and needs no `Host` header,
+    /// which the health checks of some load balancers omit.
+    pub fn probe(&mut self) -> &mut Self {
+        self.skips_host_check = true;
+        self.no_rate_limit()
+    }
+}
+
+/// What a body may contain, which decides its maximum size.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum BodyLimit {
+    /// `http.body_bytes`.
+    #[default]
+    Configured,
+    /// A product. Many clients write each letter of a description as `\u0436`, and an emoji as two such escapes.
+    Product,
+    /// A table of shipments or people, or a list of accounts.
+    Table,
+    /// A creator's followers, as exported by a mail tool with a dozen columns for each.
+    Followers,
+    /// Pictures, and the other fields of a form. Fewer of these bodies are read at once than of other large ones.
+    Pictures,
+}
+
+impl BodyLimit {
+    /// The maximum size in bytes, which is never less than the configured limit.
+    pub fn bytes(self, configured: usize) -> usize {
+        const OTHER_FIELDS: usize = 64 << 10;
+        let needed = match self {
+            BodyLimit::Configured => 0,
+            BodyLimit::Product => DESCRIPTION_MAX * r"\ud83d\ude00".len() + OTHER_FIELDS,
+            BodyLimit::Table => 1 << 20,
+            BodyLimit::Followers => 15 << 20,
+            BodyLimit::Pictures => UPLOAD_MAX + OTHER_FIELDS,
+        };
+        configured.max(needed)
+    }
+
+    /// The problem of a body above this limit.
+    pub fn exceeded(self, configured: usize) -> Problem {
+        if self == BodyLimit::Pictures {
+            pictures::too_large()
+        } else {
+            Problem::body_too_large(self.bytes(configured))
+        }
+    }
+}
+
+/// What a request may wait for by design.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Wait {
+    #[default]
+    Never,
+    /// For a change, if the query has the parameter `wait`.
+    LongPoll,
+    /// For its password to be hashed. The handler joins that queue.
+    PasswordQueue,
+    /// For one of the slots for opening or renewing a session. The server holds the slot while the handler runs.
+    SessionQueue,
+}
+
+impl Wait {
+    /// Whether a request with this query is expected to take long.
+    pub fn is_expected(self, query: Option<&str>) -> bool {
+        match self {
+            Wait::Never => false,
+            Wait::LongPoll => query.is_some_and(|query| query.split('&').any(|pair| pair.starts_with("wait="))),
+            Wait::PasswordQueue | Wait::SessionQueue => true,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_route_never_lowers_the_configured_body_limit() {
+        assert_eq!(BodyLimit::Configured.bytes(2_000), 2_000);
+        assert_eq!(BodyLimit::Table.bytes(2_000), 1 << 20);
+        assert_eq!(BodyLimit::Table.bytes(4 << 20), 4 << 20);
+    }
+
+    #[test]
+    fn a_long_poll_waits_only_if_asked_to() {
+        assert!(Wait::LongPoll.is_expected(Some("consistency=local&wait=5s")));
+        assert!(!Wait::LongPoll.is_expected(Some("await=5s")));
+        assert!(!Wait::LongPoll.is_expected(None));
+    }
+}
