@@ -56,7 +56,8 @@ pub static ACCOUNT_DISABLED: ErrorCode = code(
     403,
     named::ACCOUNT_DISABLED,
     "problem-account_disabled",
-    "An operator has disabled the account. Its orders and drops stay as they are. Please contact support.",
+    "An operator has disabled the account. Its drops and paid orders stay; unpaid orders are cancelled. \
+     Please contact support.",
 );
 pub static SIGN_IN_AGAIN: ErrorCode = code(
     403,
