@@ -169,7 +169,7 @@ section! {
     Limits = "limits", own {
         /// Whether rate limits apply (429). Size limits and the deadline always apply.
         enabled: bool = true, Boolean;
-        /// The maximum size of a request's body; a longer one is answered 413.
+        /// The maximum size of a request's body; a longer one gets 413. Products, tables and pictures may be larger.
         body_bytes: usize = 65_536, bytes(1_024..=1_048_576);
         /// The maximum size of a request's header, all fields together; a longer one is answered 431.
         header_bytes: usize = 16_384, bytes(8_192..=262_144);

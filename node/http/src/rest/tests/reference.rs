@@ -14,6 +14,7 @@ use serde_json::Value;
 use super::super::error_codes;
 use super::Node;
 use super::roles::table::TABLE;
+use crate::rest::routes::{BodyLimit, ROUTES};
 
 const PACKAGE: &str = env!("CARGO_PKG_NAME");
 
@@ -110,6 +111,16 @@ async fn page_of_limits_is_up_to_date() {
     });
     page.table(["Option", "Default", "What it limits"], rows);
 
+    let document = document().await;
+    let about = "These routes accept more than the default of `body_bytes`. If the option is set higher than their limit, \
+                 it applies to them too.";
+    page.section(2, "Larger bodies", about);
+    let rows = operations(&document).filter_map(|(route, _)| {
+        let bytes = own_body_limit(&route)?;
+        Some([code(&route), format!("{} bytes", grouped(bytes as u64))])
+    });
+    page.table(["Request", "Maximum size of the body"], rows);
+
     page.section(2, "Counts and times", "");
     let fixed = limits![
         accounts::SIGNING_KEYS_MAX,
@@ -151,7 +162,6 @@ async fn page_of_limits_is_up_to_date() {
     page.table(["Of", "What it limits", "Limit"], rows);
 
     page.section(2, "Fields of requests", "");
-    let document = document().await;
     let mut rows = Vec::new();
     for (route, operation) in operations(&document) {
         for (kind, content) in operation["requestBody"]["content"].as_object().into_iter().flatten() {
@@ -181,6 +191,13 @@ async fn page_of_limits_is_up_to_date() {
     });
     page.table(["Parameter", "Limit", "Of"], rows);
     page.check(PACKAGE);
+}
+
+/// The body limit in bytes that a route such as `POST /v1/products` declares, if any.
+fn own_body_limit(route: &str) -> Option<usize> {
+    let (method, template) = route.split_once(' ').expect("a route has a method and a path");
+    let limit = ROUTES.table.policy(&method.parse().expect("the method is valid"), template).body_limit;
+    (limit != BodyLimit::Configured).then(|| limit.bytes(0))
 }
 
 /// Reports the limit of every field of a schema, with its path.
