@@ -69,7 +69,7 @@ impl Policy {
 /// What a body may contain, which decides its maximum size.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum BodyLimit {
-    /// `http.body_bytes`.
+    /// `limits.body_bytes`.
     #[default]
     Configured,
     /// A product. Many clients write each letter of a description as `\u0436`, and an emoji as two such escapes.
