@@ -34,7 +34,7 @@ pub enum Command {
     },
     /// List all accounts, oldest first (operators)
     List(PageFlags),
-    /// Disable an account: it can no longer sign in, but its drops and orders stay (operators)
+    /// Disable an account: it can no longer sign in, and its unpaid orders are cancelled (operators)
     #[command(alias = "d")]
     Disable { id: String },
     /// Enable a disabled account (operators)
