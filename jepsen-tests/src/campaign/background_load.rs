@@ -8,9 +8,8 @@ use anyhow::{Context, Result};
 
 use crate::checker::{Verdict, charged_once, event_order, followers};
 use crate::cluster::{Cluster, STATE_TIMEOUT};
-use crate::gateway::Gateway;
+use crate::gateway::{self, Gateway};
 use crate::rng::SeededRng;
-use crate::scenario::payments;
 use crate::workload::background_activity::{BackgroundActivity, Pace};
 use crate::workload::event_recorder::EventRecorder;
 use crate::workload::followers::{FollowPeriods, Followers};
@@ -61,8 +60,8 @@ impl BackgroundLoad {
         let readers = StreamReaders::start(&shop.urls, about.collect(), event_recorder.oldest_index.clone(), rng)?;
         readers.wait_connected(STATE_TIMEOUT).await?;
         let activity = BackgroundActivity::start(&shop, &drops, PACE);
-        payments::send_webhooks(gateway, &shop, rng, true);
-        payments::add_random_faults(gateway, rng);
+        gateway::send_webhooks(gateway, &shop, rng, true);
+        gateway::add_random_faults(gateway, rng);
         let paid = shop.open_short_drop(1_000_000, 5).await?;
         let payers = Payers::start(&shop, &paid, PAYERS, PAYMENT_INTERVAL, SeededRng::new(rng.next_u64()));
         let registers = Registers::start(&shop, REGISTERS, CHANGE_INTERVAL, SeededRng::new(rng.next_u64()));

@@ -13,13 +13,12 @@ use crate::api::Api;
 use crate::checker::{UNDER_FAULTS, Verdict};
 use crate::cluster::{Cluster, Options, STATE_TIMEOUT};
 use crate::disks::Disks;
-use crate::gateway::Gateway;
+use crate::gateway::{self, Gateway};
 use crate::history::{History, Record, Recovery};
 use crate::ledger;
-use crate::nemesis::schedule;
 use crate::nemesis::supervisor::Supervisor;
+use crate::nemesis::{Hardware, schedule};
 use crate::rng::SeededRng;
-use crate::scenario::payments;
 use crate::wait;
 use crate::workload::buyer::Purchase;
 use crate::workload::hot_drop::{HotDropLoad, Pace};
@@ -44,17 +43,19 @@ const RECOVERY_TIMEOUT: Duration = Duration::from_secs(30);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 pub async fn run(round: &Round, environment: &Environment, folder: &Path) -> Result<RoundResult> {
-    let mut options =
-        round.nemesis.prepare(Options::of(round.nodes).allow_parallel().on_network(environment.network.clone()));
+    let options = Options::of(round.nodes).allow_parallel().with_topology(environment.network.topology());
+    let mut options = round.nemesis.prepare(options);
+    let mut hardware = Hardware { network: Some(environment.network.clone()), disks: None };
     if environment.has_disks {
-        let disks = Arc::new(Disks::create(round.nodes)?);
-        options =
-            options.on_disks(disks).set("storage", "reserve_bytes", RESERVE).set("storage", "ballast_bytes", BALLAST);
+        let disks = Disks::create(round.nodes)?;
+        options = options.in_folder(disks.folder());
+        options = options.set("storage", "reserve_bytes", RESERVE).set("storage", "ballast_bytes", BALLAST);
+        hardware.disks = Some(Arc::new(disks));
     }
     let (gateway, secrets) = (Gateway::start_at(environment.network.host_address()).await?, tempfile::tempdir()?);
-    options = payments::with_gateway(options, &gateway.url(), secrets.path())?;
+    options = gateway::with_gateway(options, &gateway.url(), secrets.path())?;
     Cluster::with(options, async |cluster: &mut Cluster| {
-        let sold = sell_under_faults(cluster, &gateway, round).await;
+        let sold = sell_under_faults(cluster, &hardware, &gateway, round).await;
         for id in cluster.ids() {
             std::fs::copy(cluster.log_file(id), folder.join(format!("node-{id}.log")))?;
         }
@@ -70,7 +71,12 @@ pub async fn run(round: &Round, environment: &Environment, folder: &Path) -> Res
 /// The history, and the verdicts on the background load.
 type RoundHistory = (History, Vec<(&'static str, Verdict)>);
 
-async fn sell_under_faults(cluster: &mut Cluster, gateway: &Gateway, round: &Round) -> Result<RoundHistory> {
+async fn sell_under_faults(
+    cluster: &mut Cluster,
+    hardware: &Hardware,
+    gateway: &Gateway,
+    round: &Round,
+) -> Result<RoundHistory> {
     let mut rng = SeededRng::new(round.seed);
     let mut shop = Shop::open(cluster, round.seed, BUYERS).await?;
     shop.api = Api::with_timeout(REQUEST_TIMEOUT)?;
@@ -81,7 +87,7 @@ async fn sell_under_faults(cluster: &mut Cluster, gateway: &Gateway, round: &Rou
     let small = SmallDropLoad::start(&shop, SMALL_DROPS, STEP_INTERVAL, "small", SeededRng::new(rng.next_u64()));
     shop.recorder.wait_acknowledged(WARM_UP_PURCHASES, STATE_TIMEOUT).await?;
     let mut supervisor = Supervisor::default();
-    schedule::run(cluster, &shop.recorder, &mut supervisor, round.nemesis, round.duration, &mut rng).await?;
+    schedule::run(cluster, hardware, &shop.recorder, &mut supervisor, round.nemesis, round.duration, &mut rng).await?;
     // One of them may have been replaced by a new one.
     shop.urls = Arc::new(cluster.urls().to_vec());
     recover(cluster, &shop, &mut supervisor, &last_drop).await?;

@@ -81,7 +81,7 @@ fn result_of(outcome: &Outcome) -> Option<(PurchaseResult, u64)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checker::sample::good;
+    use crate::checker::sample::{Edit, good};
 
     #[test]
     fn attempts_with_one_key_are_one_purchase() {

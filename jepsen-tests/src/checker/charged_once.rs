@@ -5,17 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::checker::Verdict;
 use crate::gateway::ledger::{MovementKind, PaymentLedger};
-
-/// An order as the shop reports it at the end. Amounts are in minor units.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct OrderReport {
-    pub order_id: String,
-    /// As in the API: `confirmed`, `failed`, `refunded` …
-    pub status: String,
-    pub amount: u64,
-    /// The refunded amount, by the shop.
-    pub refunded: u64,
-}
+use crate::workload::payments::OrderReport;
 
 /// The totals of one payment in the ledger.
 #[derive(Default)]

@@ -79,7 +79,7 @@ fn mismatches(read: &StockRead, receipts: u64, orders: Option<u64>) -> Vec<Strin
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checker::sample::{good, key_read, stock_read};
+    use crate::checker::sample::{Edit, good, key_read, stock_read};
     use crate::history::Record;
 
     #[test]

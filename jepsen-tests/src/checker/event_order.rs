@@ -7,72 +7,45 @@
 use std::collections::BTreeSet;
 
 use crate::checker::Verdict;
-
-/// Log index and ordinal.
-pub type Position = (u64, u32);
+use crate::workload::event_stream::Position;
+use crate::workload::stream_readers::{ReaderHistory, Reset};
 
 /// The log grows by a few entries while a node determines how far its feed reaches back.
 const INDEX_TOLERANCE: u64 = 200;
 
-/// What one reader received, and what it should have received.
-#[derive(Debug, Clone, Default)]
-pub struct ReaderHistory {
-    pub reader: String,
-    /// All events of the stream between its start and its end, in order.
-    pub expected: Vec<Position>,
-    /// Events that may or may not be received: those of a creator around a follow or unfollow.
-    pub optional: Vec<Position>,
-    /// In the order of arrival.
-    pub received: Vec<Position>,
-    pub resets: Vec<Reset>,
-}
-
-/// A reader received a reset because it missed events.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Reset {
-    /// Its last event before the reset.
-    pub before: Position,
-    /// Where it continued.
-    pub after: Position,
-    /// The beginning of the feed at that time, by the node.
-    pub oldest_index: u64,
-}
-
 /// `keep_entries` is the minimum retention of the feed, in log entries.
 pub fn check(chains: &[ReaderHistory], keep_entries: u64) -> Verdict {
-    let violations = chains.iter().flat_map(|chain| chain.violations(keep_entries)).collect();
+    let violations = chains.iter().flat_map(|chain| violations_of(chain, keep_entries)).collect();
     Verdict::from_violations(violations, chains.iter().map(|chain| chain.received.len()).sum(), "received events")
 }
 
-impl ReaderHistory {
-    fn violations(&self, keep_entries: u64) -> Vec<String> {
-        let (mut violations, received) = (Vec::new(), self.received.iter().collect::<BTreeSet<_>>());
-        let mut say = |what: String| violations.push(format!("{}: {what}", self.reader));
-        for Reset { before: last_before, after: began, oldest_index } in &self.resets {
-            if last_before.0 >= *oldest_index {
-                say(format!("was reset from {last_before:?} to {began:?}, although the feed begins at {oldest_index}"));
-            }
-            if oldest_index + keep_entries > began.0 + INDEX_TOLERANCE {
-                say(format!("was reset at {began:?}, although the feed should begin before {oldest_index}"));
-            }
+fn violations_of(chain: &ReaderHistory, keep_entries: u64) -> Vec<String> {
+    let (mut violations, received) = (Vec::new(), chain.received.iter().collect::<BTreeSet<_>>());
+    let mut say = |what: String| violations.push(format!("{}: {what}", chain.reader));
+    for Reset { before: last_before, after: began, oldest_index } in &chain.resets {
+        if last_before.0 >= *oldest_index {
+            say(format!("was reset from {last_before:?} to {began:?}, although the feed begins at {oldest_index}"));
         }
-        if received.len() < self.received.len() {
-            say(format!("received {} events twice", self.received.len() - received.len()));
+        if oldest_index + keep_entries > began.0 + INDEX_TOLERANCE {
+            say(format!("was reset at {began:?}, although the feed should begin before {oldest_index}"));
         }
-        if let Some(pair) = self.received.windows(2).find(|pair| pair[1] < pair[0]) {
-            say(format!("received {:?} after {:?}", pair[1], pair[0]));
-        }
-        let missed_by_reset = |at: &Position| self.resets.iter().any(|reset| *at > reset.before && *at <= reset.after);
-        let missing = || self.expected.iter().filter(|at| !received.contains(at) && !missed_by_reset(at));
-        if let Some(first) = missing().next() {
-            say(format!("missed {} events without a reset, the first is {first:?}", missing().count()));
-        }
-        let known: BTreeSet<_> = self.expected.iter().chain(&self.optional).collect();
-        if let Some(foreign) = self.received.iter().find(|at| !known.contains(at)) {
-            say(format!("received {foreign:?}, which is not in its stream"));
-        }
-        violations
     }
+    if received.len() < chain.received.len() {
+        say(format!("received {} events twice", chain.received.len() - received.len()));
+    }
+    if let Some(pair) = chain.received.windows(2).find(|pair| pair[1] < pair[0]) {
+        say(format!("received {:?} after {:?}", pair[1], pair[0]));
+    }
+    let missed_by_reset = |at: &Position| chain.resets.iter().any(|reset| *at > reset.before && *at <= reset.after);
+    let missing = || chain.expected.iter().filter(|at| !received.contains(at) && !missed_by_reset(at));
+    if let Some(first) = missing().next() {
+        say(format!("missed {} events without a reset, the first is {first:?}", missing().count()));
+    }
+    let known: BTreeSet<_> = chain.expected.iter().chain(&chain.optional).collect();
+    if let Some(foreign) = chain.received.iter().find(|at| !known.contains(at)) {
+        say(format!("received {foreign:?}, which is not in its stream"));
+    }
+    violations
 }
 
 #[cfg(test)]

@@ -44,7 +44,7 @@ pub fn check(history: &History) -> Verdict {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checker::sample::{attempt, good, key_read, ok};
+    use crate::checker::sample::{Edit, attempt, good, key_read, ok};
 
     #[test]
     fn orders_present_on_every_node_pass() {

@@ -55,7 +55,7 @@ pub fn check(history: &History) -> Verdict {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checker::sample::{attempt, good, ok, stock_read};
+    use crate::checker::sample::{Edit, attempt, good, ok, stock_read};
 
     #[test]
     fn a_sale_within_its_stock_passes() {

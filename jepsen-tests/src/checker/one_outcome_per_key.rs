@@ -77,7 +77,7 @@ fn identity(outcome: &Outcome) -> (&str, &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checker::sample::{attempt, good, key_read, ok};
+    use crate::checker::sample::{Edit, attempt, good, key_read, ok};
 
     #[test]
     fn keys_with_one_outcome_pass() {

@@ -152,7 +152,7 @@ fn order_violations(history: &History, purchases: &[PurchaseAttempts]) -> Vec<St
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checker::sample::{DROP, live_stock_read};
+    use crate::checker::sample::{DROP, Edit, live_stock_read};
     use crate::history::{Offer, Record};
 
     /// Two units, a limit of one: three buyers in sequence, and a read in between.

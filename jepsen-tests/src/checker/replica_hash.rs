@@ -31,7 +31,7 @@ pub fn check(history: &History) -> Verdict {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checker::sample::{good, hash_read};
+    use crate::checker::sample::{Edit, good, hash_read};
 
     #[test]
     fn equal_hashes_pass() {

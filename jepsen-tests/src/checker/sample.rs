@@ -66,14 +66,22 @@ pub(crate) fn hash_read(node: usize, index: u64, hash: &str) -> Record {
     Record::Hash(HashRead { node, index, hash: hash.into() })
 }
 
-impl History {
+/// Makes a faulty history from a sample.
+pub(crate) trait Edit {
     /// The history without the records that match `unwanted`.
-    pub(crate) fn without(mut self, unwanted: impl Fn(&Record) -> bool) -> Self {
+    fn without(self, unwanted: impl Fn(&Record) -> bool) -> Self;
+
+    /// The history with one more record.
+    fn with(self, record: Record) -> Self;
+}
+
+impl Edit for History {
+    fn without(mut self, unwanted: impl Fn(&Record) -> bool) -> Self {
         self.records.retain(|record| !unwanted(record));
         self
     }
 
-    pub(crate) fn with(mut self, record: Record) -> Self {
+    fn with(mut self, record: Record) -> Self {
         self.records.push(record);
         self
     }

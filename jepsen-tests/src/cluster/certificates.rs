@@ -1,5 +1,6 @@
 //! Certificates for a cluster under test, so that its nodes use TLS as in production.
 
+use std::net::IpAddr;
 use std::path::PathBuf;
 
 use anyhow::Result;
@@ -7,7 +8,6 @@ use livedrop_certificates::{CertificateAuthority, CertificateFiles, Role, Validi
 
 use crate::cluster::options::CLUSTER;
 use crate::gateway::now_s;
-use crate::network;
 
 /// Longer than any test.
 const DAYS: u32 = 30;
@@ -18,21 +18,22 @@ pub struct Certificates {
 }
 
 impl Certificates {
-    /// Creates them for the nodes 1 to `nodes` of the default test cluster.
-    pub fn create(folder: PathBuf, nodes: usize) -> Result<Self> {
-        Self::create_for(CLUSTER, folder, nodes)
+    /// Creates them for the default test cluster. `peer_ips` has the IP address of each node, beginning with node 1.
+    pub fn create(folder: PathBuf, peer_ips: &[IpAddr]) -> Result<Self> {
+        Self::create_for(CLUSTER, folder, peer_ips)
     }
 
     /// Creates them for a cluster with any name.
-    pub fn create_for(cluster: &str, folder: PathBuf, nodes: usize) -> Result<Self> {
+    pub fn create_for(cluster: &str, folder: PathBuf, peer_ips: &[IpAddr]) -> Result<Self> {
         std::fs::create_dir_all(&folder)?;
         let period = Validity::from_days(now_s(), DAYS);
         let place = |name: &str| CertificateFiles::in_directory(&folder, name);
         let (authority, pair) = CertificateAuthority::create(cluster, period)?;
         write_pair(&place("authority"), &pair)?;
-        for id in 1..=nodes {
-            let hosts = ["127.0.0.1".to_owned(), network::peer(id).ip().to_string()];
-            let pair = authority.issue_node(None, id as u64, &hosts, period)?;
+        for (id, ip) in (1u64..).zip(peer_ips) {
+            let mut hosts = vec!["127.0.0.1".to_owned(), ip.to_string()];
+            hosts.dedup();
+            let pair = authority.issue_node(None, id, &hosts, period)?;
             write_pair(&place(&format!("node-{id}")), &pair)?;
         }
         write_pair(&place("operator"), &authority.issue_client(None, Role::Operator, "tests", period)?)?;

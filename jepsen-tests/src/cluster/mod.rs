@@ -13,18 +13,16 @@ mod process;
 mod processors;
 mod slow_sync;
 mod status;
+mod topology;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus};
-use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
 use crate::api::Api;
-use crate::disks::Disks;
-use crate::network::Network;
 use crate::wait::GiveUp;
 use certificates::Certificates;
 use machine_lock::MachineLock;
@@ -36,6 +34,7 @@ pub use demo::Demo;
 pub use options::Options;
 pub use ports::Ports;
 pub use process::KilledOnDrop;
+pub use topology::{Machines, Proxies, Topology};
 
 /// The timeout for states that are reached in a second or two on an idle machine.
 pub const STATE_TIMEOUT: Duration = Duration::from_secs(60);
@@ -50,7 +49,6 @@ pub struct Cluster {
     data: PathBuf,
     api: Api,
     placement: Placement,
-    disks: Option<Arc<Disks>>,
     /// The library that gives nodes their own clocks.
     clocks: Option<PathBuf>,
     /// The maximum number of nodes.
@@ -87,10 +85,11 @@ impl Cluster {
     fn prepare(options: &Options) -> Result<Self> {
         let machine = if options.may_run_in_parallel { MachineLock::shared() } else { MachineLock::for_measuring() }?;
         let folder = tempfile::Builder::new().prefix("livedrop-test-").tempdir()?;
-        let site = Placement::reserve(options.network.clone(), options.nodes_max())?;
+        let site = Placement::reserve(options.topology.clone(), options.nodes_max())?;
         let config = folder.path().join("cluster.toml");
         let data = options.folder.clone().unwrap_or_else(|| folder.path().join("data"));
-        let certificates = Certificates::create(folder.path().join("certificates"), options.nodes_max())?;
+        let certificates =
+            Certificates::create(folder.path().join("certificates"), &site.peer_ips(options.nodes_max()))?;
         std::fs::write(&config, options.config_file(&site, &data, &certificates))?;
         let joins = folder.path().join("joining.toml");
         std::fs::write(&joins, options.joining_file(&certificates))?;
@@ -104,7 +103,6 @@ impl Cluster {
             api: Api::new()?,
             folder,
             placement: site,
-            disks: options.disks.clone(),
             clocks,
             nodes_max: options.nodes_max(),
             joining_config: joins,
@@ -163,9 +161,7 @@ impl Cluster {
             None => (&self.config, named.as_slice()),
         };
         let process = Process::start(self.command(id)?, config, own, &self.log_file(id))?;
-        if let Some(network) = self.placement.network() {
-            network.register_process(process.id(), id);
-        }
+        self.placement.register_process(process.id(), id);
         self.nodes[id - 1] = Some(process);
         Ok(())
     }
@@ -217,16 +213,6 @@ impl Cluster {
             }
         }
         Ok(dead)
-    }
-
-    /// The network between the nodes, if there is one to control.
-    pub fn network(&self) -> Option<&Arc<Network>> {
-        self.placement.network()
-    }
-
-    /// The nodes' own disks, if they have any.
-    pub fn disks(&self) -> Option<&Arc<Disks>> {
-        self.disks.as_ref()
     }
 
     /// SIGKILL.

@@ -53,7 +53,7 @@ impl Cluster {
         std::fs::write(&self.config, renamed).context("writing the configuration")?;
         let folder = self.folder().join("certificates");
         std::fs::remove_dir_all(&folder)?;
-        Certificates::create_for(name, folder, self.nodes.len()).map(drop)
+        Certificates::create_for(name, folder, &self.placement.peer_ips(self.nodes.len())).map(drop)
     }
 
     /// The log output of a node.

@@ -3,12 +3,10 @@
 use std::collections::BTreeMap;
 use std::fmt::{Display, Write};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 
 use crate::cluster::certificates::Certificates;
 use crate::cluster::placement::Placement;
-use crate::disks::Disks;
-use crate::network::Network;
+use crate::cluster::topology::Topology;
 
 /// The name of test clusters.
 pub(crate) const CLUSTER: &str = "test";
@@ -24,9 +22,8 @@ pub struct Options {
     pub(super) folder: Option<PathBuf>,
     /// The program to start; that of this build by default.
     pub(super) program: Option<PathBuf>,
-    /// The network of the nodes; plain loopback by default.
-    pub(super) network: Option<Arc<Network>>,
-    pub(super) disks: Option<Arc<Disks>>,
+    /// What is between the nodes; plain loopback by default.
+    pub(super) topology: Topology,
     /// Whether nodes have clocks that can be changed.
     pub(super) own_clocks: bool,
     /// Whether disks can be made slow.
@@ -50,8 +47,7 @@ impl Options {
             folder: None,
             slow_disks: false,
             program: None,
-            network: None,
-            disks: None,
+            topology: Topology::Loopback,
             own_clocks: false,
             may_run_in_parallel: false,
             settings: BTreeMap::new(),
@@ -91,15 +87,9 @@ impl Options {
         self.nodes + self.extra_nodes
     }
 
-    /// Runs each node in a network namespace of its own. Client connections are not encrypted there either.
-    pub fn on_network(self, network: Arc<Network>) -> Self {
-        Self { network: Some(network), ..self }.set("http", "insecure_beyond_loopback", true)
-    }
-
-    /// Gives each node a disk of its own.
-    pub fn on_disks(self, disks: Arc<Disks>) -> Self {
-        let options = self.in_folder(disks.folder());
-        Self { disks: Some(disks), ..options }
+    /// Puts proxies or a network between the nodes. Client connections are not encrypted there either.
+    pub fn with_topology(self, topology: Topology) -> Self {
+        Self { topology, ..self }.set("http", "insecure_beyond_loopback", true)
     }
 
     /// Gives each node a clock of its own, if there is a C compiler.
@@ -172,9 +162,9 @@ mod tests {
 
     #[test]
     fn the_file_names_every_node_and_setting() {
-        let site = Placement::reserve(None, 3).unwrap();
+        let site = Placement::reserve(Topology::Loopback, 3).unwrap();
         let folder = tempfile::tempdir().unwrap();
-        let certificates = Certificates::create(folder.path().to_owned(), 1).unwrap();
+        let certificates = Certificates::create(folder.path().to_owned(), &site.peer_ips(1)).unwrap();
         let file = Options::three().with_a_short_log().set("cluster", "auto_promote", true).config_file(
             &site,
             Path::new("/data"),

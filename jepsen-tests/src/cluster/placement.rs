@@ -1,6 +1,6 @@
 //! Where the nodes run: their addresses, and how programs are started there.
 
-use std::net::{Ipv4Addr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::Path;
 use std::process::Command;
 use std::sync::Arc;
@@ -8,41 +8,51 @@ use std::sync::Arc;
 use anyhow::Result;
 
 use super::ports::Ports;
-use crate::network::{self, Network};
+use super::topology::{Machines, Proxies, Topology};
 
 /// Reserved for this cluster while the value lives.
 pub enum Placement {
     /// On loopback. Each node has its ports in a block: for clients, for peers, and behind a proxy an additional one
     /// for peers.
-    Loopback(Ports, Option<Arc<Network>>),
-    /// Each in a network namespace of its own.
-    Machines(Arc<Network>),
+    Loopback(Ports, Option<Arc<dyn Proxies>>),
+    /// Each with IP addresses of its own.
+    Machines(Arc<dyn Machines>),
 }
 
 impl Placement {
     /// Reserves addresses for `room` nodes.
-    pub fn reserve(network: Option<Arc<Network>>, room: usize) -> Result<Self> {
-        Ok(match network {
-            Some(network) if network.has_namespaces() => Placement::Machines(network),
-            proxies => Placement::Loopback(Ports::reserve(u16::try_from(ports_per_node(&proxies) * room)?)?, proxies),
-        })
+    pub fn reserve(topology: Topology, room: usize) -> Result<Self> {
+        let proxies = match topology {
+            Topology::Machines(machines) => return Ok(Placement::Machines(machines)),
+            Topology::Proxies(proxies) => Some(proxies),
+            Topology::Loopback => None,
+        };
+        let ports = Ports::reserve(u16::try_from(ports_per_node(&proxies) * room)?)?;
+        Ok(Placement::Loopback(ports, proxies))
     }
 
     /// Starts the proxies in front of the nodes, if there are any.
     pub async fn start_proxies(&self, nodes: usize) -> Result<()> {
-        if let Placement::Loopback(ports, Some(network)) = self {
+        if let Placement::Loopback(ports, Some(proxies)) = self {
             for id in 1..=nodes {
-                network.start_proxy(id, self.peer(id), proxied_peer(ports, id)).await?;
+                proxies.start(id, self.peer(id), proxied_peer(ports, id)).await?;
             }
         }
         Ok(())
+    }
+
+    /// Registers the process of a node with the proxies, if there are any.
+    pub fn register_process(&self, process: u32, id: usize) {
+        if let Placement::Loopback(_, Some(proxies)) = self {
+            proxies.register_process(process, id);
+        }
     }
 
     /// The address for clients.
     pub fn http(&self, id: usize) -> SocketAddr {
         match self {
             Placement::Loopback(ports, proxies) => loopback(ports, ports_per_node(proxies) * (id - 1)),
-            Placement::Machines(_) => network::http(id),
+            Placement::Machines(machines) => machines.http(id),
         }
     }
 
@@ -50,8 +60,13 @@ impl Placement {
     pub fn peer(&self, id: usize) -> SocketAddr {
         match self {
             Placement::Loopback(ports, proxies) => loopback(ports, ports_per_node(proxies) * (id - 1) + 1),
-            Placement::Machines(_) => network::peer(id),
+            Placement::Machines(machines) => machines.peer(id),
         }
+    }
+
+    /// The IP addresses at which the nodes 1 to `nodes` reach each other.
+    pub fn peer_ips(&self, nodes: usize) -> Vec<IpAddr> {
+        (1..=nodes).map(|id| self.peer(id).ip()).collect()
     }
 
     pub fn url(&self, id: usize) -> String {
@@ -67,14 +82,7 @@ impl Placement {
                 command.env("LIVEDROP_PEER__LISTEN", proxied_peer(ports, id).to_string());
                 command
             }
-            Placement::Machines(network) => network.command(id, program),
-        }
-    }
-
-    pub fn network(&self) -> Option<&Arc<Network>> {
-        match self {
-            Placement::Loopback(_, network) => network.as_ref(),
-            Placement::Machines(network) => Some(network),
+            Placement::Machines(machines) => machines.command(id, program),
         }
     }
 
@@ -85,7 +93,7 @@ impl Placement {
 }
 
 /// The number of ports of a node.
-fn ports_per_node(proxies: &Option<Arc<Network>>) -> usize {
+fn ports_per_node(proxies: &Option<Arc<dyn Proxies>>) -> usize {
     if proxies.is_some() { 3 } else { 2 }
 }
 

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
+use futures_util::future::join_all;
 
 use super::Cluster;
 use crate::api::Account;
@@ -76,8 +77,16 @@ impl Cluster {
         Ok(state.body["leader"].as_str().and_then(|leader| leader.parse().ok()))
     }
 
+    /// The leader, according to the running node with the newest term. Unlike `wait_leader` it does not wait for
+    /// agreement, which may be impossible during a fault.
+    pub async fn leader_now(&self) -> Option<usize> {
+        let views = join_all(self.running().into_iter().map(|id| self.term_and_leader(id))).await;
+        let newest = views.into_iter().flatten().max_by_key(|(term, _)| *term);
+        newest.and_then(|(_, leader)| leader).filter(|leader| self.running().contains(leader))
+    }
+
     /// The term and the leader that a node knows. None if it does not respond soon.
-    pub(crate) async fn term_and_leader(&self, id: usize) -> Option<(u64, Option<usize>)> {
+    async fn term_and_leader(&self, id: usize) -> Option<(u64, Option<usize>)> {
         let url = format!("{}/v1/cluster", self.url(id));
         let state = tokio::time::timeout(STATUS_TIMEOUT, self.api.get(&url, None)).await.ok()?.ok()?;
         let number = |name: &str| state.body[name].as_str().and_then(|number| number.parse::<u64>().ok());

@@ -22,7 +22,7 @@ pub(crate) struct Daemon {
 }
 
 /// The path of a program. Errors: [`NotInstalled`].
-pub(crate) fn find(name: &'static str) -> Result<PathBuf> {
+pub fn find(name: &'static str) -> Result<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let folders = std::env::split_paths(&path).chain(EXTRA_PATHS.map(PathBuf::from));
     let found = folders.map(|folder| folder.join(name)).find(|path| path.is_file());

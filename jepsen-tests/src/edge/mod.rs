@@ -7,7 +7,8 @@ mod nginx;
 mod stub_backends;
 mod varnish;
 
-pub(crate) use daemon::{Daemon, find};
+pub(crate) use daemon::Daemon;
+pub use daemon::find;
 pub use haproxy::Haproxy;
 pub use nginx::Nginx;
 pub use stub_backends::{StubBackends, StubResponse};

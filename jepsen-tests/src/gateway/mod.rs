@@ -19,6 +19,7 @@ mod limit;
 mod payment_intents;
 mod response;
 mod server;
+mod set_up;
 pub mod webhooks;
 
 use std::collections::BTreeSet;
@@ -36,6 +37,7 @@ use limit::Limit;
 use payment_intents::PaymentIntents;
 pub use server::Connectivity;
 use server::ListenerControl;
+pub use set_up::{WEBHOOK_SECRET, add_random_faults, options, send_webhooks, with_gateway};
 use webhooks::{Delivery, WebhookSender};
 
 /// The mock gateway. Its connections end with it.

@@ -61,7 +61,7 @@ pub async fn full(field: &mut FaultContext<'_>) -> Result<Injection> {
 
 async fn target(field: &mut FaultContext<'_>, target: Target) -> Option<(Arc<Disks>, usize)> {
     let victim = field.choose_nodes(target).await.first().copied();
-    field.cluster.disks().cloned().zip(victim).filter(|(disks, victim)| disks.has(*victim))
+    field.hardware.disks.clone().zip(victim).filter(|(disks, victim)| disks.has(*victim))
 }
 
 fn skipped() -> Injection {
@@ -81,29 +81,27 @@ pub async fn corrupt(field: &mut FaultContext<'_>) -> Result<Injection> {
     Ok(Injection::Done(InjectedFault { what, nodes: vec![victim], active: ActiveFault::Damaged(victim) }))
 }
 
-impl Cluster {
-    /// Whether a node is ready after its disk was corrupted, and has not stopped.
-    pub async fn is_healthy(&mut self, id: usize) -> Result<bool> {
-        wait::until("a damaged node to be ready, or to end", STATE_TIMEOUT, async || {
-            if self.has_ended(id)? {
-                return Ok(false);
-            }
-            ensure!(self.is_ready(id).await, "it runs and is not ready");
-            Ok(true)
-        })
-        .await
-    }
-
-    /// Replaces a broken node by a new one, as an operator does.
-    pub async fn replace(&mut self, id: usize) -> Result<()> {
-        let (_, peer, http) = self.next_node();
-        super::membership::add_member(self, &["member", "replace", &id.to_string(), &peer, "--http", &http]).await?;
-        if self.is_running(id) {
-            self.wait_exit(id).await?;
+/// Whether a node is ready after its disk was corrupted, and has not stopped.
+pub async fn survives_corruption(cluster: &mut Cluster, id: usize) -> Result<bool> {
+    wait::until("a damaged node to be ready, or to end", STATE_TIMEOUT, async || {
+        if cluster.has_ended(id)? {
+            return Ok(false);
         }
-        self.mark_removed(id);
-        Ok(())
+        ensure!(cluster.is_ready(id).await, "it runs and is not ready");
+        Ok(true)
+    })
+    .await
+}
+
+/// Replaces a broken node by a new one, as an operator does.
+pub async fn replace_node(cluster: &mut Cluster, id: usize) -> Result<()> {
+    let (_, peer, http) = cluster.next_node();
+    super::membership::add_member(cluster, &["member", "replace", &id.to_string(), &peer, "--http", &http]).await?;
+    if cluster.is_running(id) {
+        cluster.wait_exit(id).await?;
     }
+    cluster.mark_removed(id);
+    Ok(())
 }
 
 /// Corrupts one file of a random kind, and describes it.

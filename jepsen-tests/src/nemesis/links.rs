@@ -32,7 +32,7 @@ pub async fn partition(field: &mut FaultContext<'_>, split: Split) -> Result<Inj
     let Some((ways, apart)) = links_to_cut(split, leader, &others) else {
         return Ok(Injection::Skipped(format!("{split:?} needs more nodes")));
     };
-    let Some(network) = field.cluster.network() else { return Ok(Injection::Skipped(NO_NETWORK.to_owned())) };
+    let Some(network) = &field.hardware.network else { return Ok(Injection::Skipped(NO_NETWORK.to_owned())) };
     let faults = network.add_faults(ways.into_iter().map(|way| (way, LinkQuality::CUT)).collect());
     let what = format!("node {leader} leads, isolated: {apart:?}");
     Ok(Injection::Done(InjectedFault { what, nodes: apart, active: ActiveFault::Links(faults) }))
@@ -45,7 +45,7 @@ pub const NO_NETWORK: &str = "the network between the nodes cannot be controlled
 pub async fn flap(field: &mut FaultContext<'_>) -> Result<Injection> {
     let Some(leader) = field.leader().await else { return Ok(Injection::Skipped("no node runs".to_owned())) };
     let others: Vec<usize> = field.cluster.ids().into_iter().filter(|id| *id != leader).collect();
-    let Some(network) = field.cluster.network().cloned() else { return Ok(Injection::Skipped(NO_NETWORK.to_owned())) };
+    let Some(network) = field.hardware.network.clone() else { return Ok(Injection::Skipped(NO_NETWORK.to_owned())) };
     let (mut task, times) = (JoinSet::new(), Arc::new(AtomicU64::new(0)));
     let count = times.clone();
     task.spawn(async move {
@@ -129,7 +129,7 @@ pub enum PacketFault {
 
 pub async fn degrade(field: &mut FaultContext<'_>, fault: PacketFault) -> Result<Injection> {
     let leader = field.leader().await;
-    let Some(network) = field.cluster.network() else { return Ok(Injection::Skipped(NO_NETWORK.to_owned())) };
+    let Some(network) = &field.hardware.network else { return Ok(Injection::Skipped(NO_NETWORK.to_owned())) };
     let usual = LinkQuality::default();
     let (link, what) = match fault {
         PacketFault::Loss => (LinkQuality { lost_per_mille: 200, ..usual }, "one in five packets lost"),
@@ -155,7 +155,7 @@ pub async fn degrade(field: &mut FaultContext<'_>, fault: PacketFault) -> Result
 const RESET_INTERVAL: Duration = Duration::from_millis(250);
 
 pub async fn reset_connections(field: &mut FaultContext<'_>) -> Result<Injection> {
-    let Some(network) = field.cluster.network().cloned() else { return Ok(Injection::Skipped(NO_NETWORK.to_owned())) };
+    let Some(network) = field.hardware.network.clone() else { return Ok(Injection::Skipped(NO_NETWORK.to_owned())) };
     let (mut task, times) = (JoinSet::new(), Arc::new(AtomicU64::new(0)));
     let count = times.clone();
     task.spawn(async move {

@@ -13,14 +13,15 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use anyhow::Result;
 use clap::ValueEnum;
-use futures_util::future::join_all;
 use tokio::task::JoinSet;
 
 use crate::cluster::{Cluster, Options};
 use crate::disks::Disks;
 use crate::history::FaultEffect;
-use crate::network;
+use crate::network::{self, Network};
 use crate::rng::SeededRng;
+
+pub use disk::{replace_node, survives_corruption};
 
 /// The maximum number of nodes that join in one round; each needs a network namespace.
 pub const JOINING_NODES_MAX: usize = 12;
@@ -184,9 +185,17 @@ impl Nemesis {
     }
 }
 
-/// The cluster, and the source of random choices.
+/// The network and the disks of a cluster, where faults can be injected into them.
+#[derive(Default)]
+pub struct Hardware {
+    pub network: Option<Arc<Network>>,
+    pub disks: Option<Arc<Disks>>,
+}
+
+/// The cluster, its hardware, and the source of random choices.
 pub struct FaultContext<'a> {
     pub cluster: &'a mut Cluster,
+    pub hardware: &'a Hardware,
     pub rng: SeededRng,
 }
 
@@ -268,8 +277,8 @@ impl ActiveFault {
             }
             // Corrupted data may be read much later.
             ActiveFault::Damaged(id) => {
-                cluster.is_healthy(id).await?;
-                cluster.replace(id).await?;
+                survives_corruption(cluster, id).await?;
+                replace_node(cluster, id).await?;
                 Ok(FaultEffect::Installed)
             }
             ActiveFault::Over(Ok(())) => Ok(FaultEffect::Installed),
@@ -339,16 +348,6 @@ impl FaultContext<'_> {
             ids.swap(place, self.rng.below(place as u64 + 1) as usize);
         }
         ids
-    }
-}
-
-impl Cluster {
-    /// The leader, according to the running node with the newest term. Unlike `wait_leader` it does not wait for
-    /// agreement, which may be impossible during a fault.
-    pub async fn leader_now(&self) -> Option<usize> {
-        let views = join_all(self.running().into_iter().map(|id| self.term_and_leader(id))).await;
-        let newest = views.into_iter().flatten().max_by_key(|(term, _)| *term);
-        newest.and_then(|(_, leader)| leader).filter(|leader| self.running().contains(leader))
     }
 }
 

@@ -45,7 +45,7 @@ pub async fn pause(field: &mut FaultContext<'_>, target: Target) -> Result<Injec
 
 pub async fn cut_power(field: &mut FaultContext<'_>, target: Target) -> Result<Injection> {
     let victims = field.choose_nodes(target).await;
-    let Some(disks) = field.cluster.disks().cloned() else { return Ok(Injection::Skipped(NO_DISKS.to_owned())) };
+    let Some(disks) = field.hardware.disks.clone() else { return Ok(Injection::Skipped(NO_DISKS.to_owned())) };
     if victims.is_empty() {
         return Ok(Injection::Skipped("no such node runs".to_owned()));
     }

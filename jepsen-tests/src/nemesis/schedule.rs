@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use anyhow::Result;
 
 use super::supervisor::Supervisor;
-use super::{FaultContext, InjectedFault, Injection, Nemesis};
+use super::{FaultContext, Hardware, InjectedFault, Injection, Nemesis};
 use crate::cluster::Cluster;
 use crate::history::{FaultEffect, FaultPeriod, Record};
 use crate::rng::SeededRng;
@@ -33,6 +33,7 @@ struct OpenFault {
 /// Injects faults for the given time, then heals all of them. Nodes that exit by themselves are left to the supervisor.
 pub async fn run(
     cluster: &mut Cluster,
+    hardware: &Hardware,
     recorder: &Recorder,
     supervisor: &mut Supervisor,
     nemesis: Nemesis,
@@ -57,7 +58,7 @@ pub async fn run(
         if now >= next && (sells || !open.is_empty()) && open.len() < at_once && !able.is_empty() {
             let one = able[rng.below(able.len() as u64) as usize];
             let began_ns = recorder.now_ns();
-            let mut field = FaultContext { cluster, rng: SeededRng::new(rng.next_u64()) };
+            let mut field = FaultContext { cluster, hardware, rng: SeededRng::new(rng.next_u64()) };
             match one.inject(&mut field).await? {
                 Injection::Done(struck) => {
                     let lasts = random_duration(FAULT_MS, &mut rng);

@@ -23,7 +23,9 @@ use std::process::Command;
 use std::sync::Arc;
 
 use anyhow::{Context, Result, bail};
+use futures_util::future::BoxFuture;
 
+use crate::cluster::{Machines, Proxies, Topology};
 use crate::ioctl;
 use crate::rng::SeededRng;
 use links::{Direction, LinkQuality, Links};
@@ -111,18 +113,11 @@ impl Network {
         self.proxy.is_none()
     }
 
-    /// Starts the proxy at `at` for a node that listens on `to`.
-    pub async fn start_proxy(&self, node: usize, at: SocketAddr, to: SocketAddr) -> Result<()> {
+    /// What a cluster needs to run on this network.
+    pub fn topology(&self) -> Topology {
         match &self.proxy {
-            Some(proxy) => proxy.clone().serve(node, at, to).await.with_context(|| format!("listening at {at}")),
-            None => Ok(()),
-        }
-    }
-
-    /// Registers the process of a node.
-    pub fn register_process(&self, process: u32, node: usize) {
-        if let Some(proxy) = &self.proxy {
-            proxy.register_process(process, node);
+            Some(proxy) => Topology::Proxies(Arc::new(PeerProxies(proxy.clone()))),
+            None => Topology::Machines(Arc::new(Namespaces)),
         }
     }
 
@@ -132,17 +127,6 @@ impl Network {
             true => IpAddr::V4(Ipv4Addr::new(10, 77, 1, HOST_NUMBER)),
             false => IpAddr::V4(Ipv4Addr::LOCALHOST),
         }
-    }
-
-    /// A command that runs a program in the namespace of a node.
-    pub fn command(&self, id: usize, program: &Path) -> Command {
-        if !self.has_namespaces() {
-            return Command::new(program);
-        }
-        // `ip netns exec` would also create a mount namespace, which would keep file systems busy.
-        let mut command = Command::new("nsenter");
-        command.arg(format!("--net=/run/netns/node-{id}")).arg(program);
-        command
     }
 
     /// Adds faults to links until the returned value is dropped.
@@ -163,7 +147,7 @@ impl Network {
     }
 
     fn reset_at(&self, id: usize) -> u64 {
-        let mut command = self.command(id, Path::new("ss"));
+        let mut command = Namespaces.command(id, Path::new("ss"));
         command.args(["-K", "-H", "-t", "state", "established", "dst", "10.77.2.0/24"]);
         // It prints one line for each closed connection.
         let closed = command.output().map(|output| output.stdout).unwrap_or_default();
@@ -171,14 +155,37 @@ impl Network {
     }
 }
 
-/// The client address of a node in its namespace.
-pub fn http(id: usize) -> SocketAddr {
-    address_in(1, id, HTTP_PORT)
+/// The network namespaces of the nodes.
+struct Namespaces;
+
+impl Machines for Namespaces {
+    fn http(&self, node: usize) -> SocketAddr {
+        address_in(1, node, HTTP_PORT)
+    }
+
+    fn peer(&self, node: usize) -> SocketAddr {
+        address_in(2, node, PEER_PORT)
+    }
+
+    fn command(&self, node: usize, program: &Path) -> Command {
+        // `ip netns exec` would also create a mount namespace, which would keep file systems busy.
+        let mut command = Command::new("nsenter");
+        command.arg(format!("--net=/run/netns/node-{node}")).arg(program);
+        command
+    }
 }
 
-/// Its address for other nodes.
-pub fn peer(id: usize) -> SocketAddr {
-    address_in(2, id, PEER_PORT)
+/// The proxies in front of the nodes' peer ports.
+struct PeerProxies(Arc<Proxy>);
+
+impl Proxies for PeerProxies {
+    fn start(&self, node: usize, at: SocketAddr, to: SocketAddr) -> BoxFuture<'_, Result<()>> {
+        Box::pin(async move { self.0.clone().serve(node, at, to).await.with_context(|| format!("listening at {at}")) })
+    }
+
+    fn register_process(&self, process: u32, node: usize) {
+        self.0.register_process(process, node);
+    }
 }
 
 fn address_in(network: u8, id: usize, port: u16) -> SocketAddr {

@@ -6,14 +6,13 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 
 use super::Report;
-use super::payments::{check, send_webhooks};
-use crate::checker::charged_once::OrderReport;
+use super::payments::check;
 use crate::cluster::{Cluster, STATE_TIMEOUT};
 use crate::gateway::fault_plan::{Barrier, Fault, Operation};
-use crate::gateway::{Connectivity, Gateway};
+use crate::gateway::{Connectivity, Gateway, send_webhooks};
 use crate::rng::SeededRng;
 use crate::wait;
-use crate::workload::payments::SETTLE_TIMEOUT;
+use crate::workload::payments::{OrderReport, SETTLE_TIMEOUT};
 use crate::workload::shop::Shop;
 
 /// When the leader is killed, and the expected final status of the order.

@@ -12,10 +12,9 @@ use futures_util::future::try_join_all;
 use serde_json::Value;
 
 use super::Report;
-use crate::checker::charged_once::OrderReport;
 use crate::gateway::ledger::{PaymentLedger, Sum};
 use crate::rng::SeededRng;
-use crate::workload::payments::SETTLE_TIMEOUT;
+use crate::workload::payments::{OrderReport, SETTLE_TIMEOUT};
 use crate::workload::shop::Shop;
 
 /// The duration of a hold. An order that is not paid in time expires, which fails the run.

@@ -8,7 +8,7 @@ use anyhow::{Result, bail, ensure};
 
 use super::{Report, conclude_without_sign_in};
 use crate::cluster::{Cluster, Options, STATE_TIMEOUT};
-use crate::nemesis::{FaultContext, Injection, Nemesis};
+use crate::nemesis::{FaultContext, Hardware, Injection, Nemesis, replace_node, survives_corruption};
 use crate::rng::SeededRng;
 use crate::workload::probe::Probe;
 use crate::workload::shop::Shop;
@@ -31,16 +31,17 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, times: usize) -> R
     shop.urls = cluster.all_urls().into();
     let probe = Probe::start(&shop, &drop_id, &seed.seed().to_string());
     let (mut went_on, mut stopped, mut took) = (0, BTreeMap::<String, usize>::new(), Vec::new());
+    let hardware = Hardware::default();
     for _ in 0..times {
         shop.recorder.wait_acknowledged(shop.recorder.acknowledged() + PURCHASES_BETWEEN, STATE_TIMEOUT).await?;
-        let mut field = FaultContext { cluster, rng: SeededRng::new(seed.next_u64()) };
+        let mut field = FaultContext { cluster, hardware: &hardware, rng: SeededRng::new(seed.next_u64()) };
         let struck = match Nemesis::Damage.inject(&mut field).await? {
             Injection::Done(struck) => struck,
             Injection::Skipped(why) => bail!("nothing was damaged: {why}"),
         };
         let victim = struck.nodes[0];
         shop.recorder.fault("damage", victim);
-        let hashes = if cluster.is_healthy(victim).await? { Some(cluster.hashes().await) } else { None };
+        let hashes = if survives_corruption(cluster, victim).await? { Some(cluster.hashes().await) } else { None };
         // It may read the corrupted data only after it became ready.
         if let Some(hashes) = hashes.filter(|_| !cluster.has_ended(victim).unwrap_or(true)) {
             went_on += 1;
@@ -52,7 +53,7 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, times: usize) -> R
             *stopped.entry(kind.unwrap_or(file).to_owned()).or_default() += 1;
         }
         let began = Instant::now();
-        cluster.replace(victim).await?;
+        replace_node(cluster, victim).await?;
         cluster.wait_ready(STATE_TIMEOUT).await?;
         shop.set_target_nodes(cluster.running());
         took.push(began.elapsed());

@@ -1,7 +1,6 @@
 //! Random orders are paid, cancelled, expired and refunded, with gateway faults and leader crashes: at the end the
 //! shop's payments must match the gateway's ledger.
 
-use std::path::Path;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
@@ -9,19 +8,13 @@ use futures_util::future::try_join_all;
 use serde_json::Value;
 
 use super::Report;
-use crate::checker::Verdict;
-use crate::checker::charged_once::{self, OrderReport};
-use crate::cluster::{Cluster, Options, STATE_TIMEOUT};
-use crate::gateway::fault_plan::Fault;
-use crate::gateway::webhooks::{DeliveryBehavior, WebhookTargets};
-use crate::gateway::{Connectivity, Gateway};
+use crate::checker::{Verdict, charged_once};
+use crate::cluster::{Cluster, STATE_TIMEOUT};
+use crate::gateway::{Connectivity, Gateway, add_random_faults, send_webhooks};
 use crate::rng::SeededRng;
 use crate::wait;
-use crate::workload::payments::SETTLE_TIMEOUT;
+use crate::workload::payments::{OrderReport, SETTLE_TIMEOUT};
 use crate::workload::shop::Shop;
-
-/// Signs the mock gateway's webhooks.
-pub const WEBHOOK_SECRET: &str = "whsec_of_this_run";
 
 /// The parameters.
 #[derive(Debug, Clone, Copy)]
@@ -32,62 +25,6 @@ pub struct Parameters {
     pub leader_kills: usize,
     /// The duration of the gateway outage.
     pub outage: Duration,
-}
-
-/// A cluster that uses the mock gateway at `url`; its secrets are written into `folder`.
-pub fn options(url: &str, folder: &Path) -> Result<Options> {
-    with_gateway(Options::three(), url, folder)
-}
-
-/// The same for any options.
-pub fn with_gateway(options: Options, url: &str, folder: &Path) -> Result<Options> {
-    let (key, secrets) = (folder.join("stripe.key"), folder.join("stripe.secrets"));
-    std::fs::write(&key, "sk_test_double\n")?;
-    std::fs::write(&secrets, format!("{WEBHOOK_SECRET}\nwhsec_of_before\n"))?;
-    Ok(options
-        .set_text("payments", "gateway", "stripe")
-        .set_text("payments", "stripe_url", url)
-        .set_text("payments", "stripe_key_file", key.display())
-        .set_text("payments", "stripe_publishable_key", "pk_test_double")
-        .set_text("payments", "stripe_webhook_secrets_file", secrets.display())
-        .set("payments", "hold_seconds", 5)
-        .set("payments", "give_up_seconds", 5)
-        .set("payments", "call_timeout_ms", 1_000)
-        .set("payments", "retry_max_ms", 1_000)
-        .set("payments", "calls_per_second", 10_000))
-}
-
-/// Sends webhooks to all nodes with all delivery problems, or none at all.
-pub fn send_webhooks(gateway: &Gateway, shop: &Shop, seed: &SeededRng, enabled: bool) {
-    let nodes = shop.urls.iter().filter(|_| enabled);
-    let urls = nodes.map(|url| format!("{url}/v1/webhooks/stripe")).collect();
-    let late = DeliveryBehavior::Delayed(Duration::from_secs(3));
-    let habits = vec![
-        DeliveryBehavior::Normal,
-        DeliveryBehavior::Twice,
-        DeliveryBehavior::Reordered,
-        late,
-        DeliveryBehavior::Forged,
-        DeliveryBehavior::OldTimestamp,
-    ];
-    gateway.send_webhooks_to(WebhookTargets {
-        urls,
-        secret: WEBHOOK_SECRET.to_owned(),
-        behaviors: habits,
-        seed: seed.clone(),
-    });
-}
-
-/// Makes one in ten gateway requests fail, in all possible ways.
-pub fn add_random_faults(gateway: &Gateway, seed: &SeededRng) {
-    let faults = [
-        Fault::TimeoutAfter,
-        Fault::ErrorAfter(500),
-        Fault::ErrorBefore(503),
-        Fault::Slow(Duration::from_millis(300)),
-        Fault::Decline("generic_decline"),
-    ];
-    gateway.plan(|plan| plan.randomly(seed.clone(), 100, &faults));
 }
 
 pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, size: Parameters) -> Result<Report> {

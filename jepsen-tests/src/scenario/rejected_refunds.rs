@@ -10,9 +10,9 @@ use anyhow::{Result, ensure};
 use super::currencies::{self, Listing, Paid, RefundPlan};
 use super::{Report, payments};
 use crate::cluster::{Cluster, Options};
-use crate::gateway::Gateway;
 use crate::gateway::fault_plan::{Fault, Operation};
 use crate::gateway::webhooks::{DeliveryBehavior, WebhookTargets};
+use crate::gateway::{self, Gateway};
 use crate::rng::SeededRng;
 use crate::wait;
 use crate::workload::payments::SETTLE_TIMEOUT;
@@ -37,7 +37,7 @@ pub struct Size {
 
 /// A cluster that uses the mock gateway at `url`; its secrets are written into `folder`.
 pub fn options(url: &str, folder: &Path, size: Size) -> Result<Options> {
-    Ok(payments::options(url, folder)?.set("payments", "calls_per_second", size.calls_per_second))
+    Ok(gateway::options(url, folder)?.set("payments", "calls_per_second", size.calls_per_second))
 }
 
 pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, size: Size) -> Result<Report> {
@@ -101,7 +101,7 @@ fn send_webhooks(gateway: &Gateway, shop: &Shop, seed: &SeededRng) {
     let behaviors = vec![DeliveryBehavior::Normal, DeliveryBehavior::Normal, DeliveryBehavior::Twice];
     gateway.send_webhooks_to(WebhookTargets {
         urls,
-        secret: payments::WEBHOOK_SECRET.to_owned(),
+        secret: gateway::WEBHOOK_SECRET.to_owned(),
         behaviors,
         seed: seed.clone(),
     });

@@ -8,12 +8,12 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use super::{Report, sale};
-use crate::checker::event_order::Position;
 use crate::cluster::{Cluster, STATE_TIMEOUT};
 use crate::outcome::Outcome;
 use crate::photos::photo;
 use crate::rng::SeededRng;
 use crate::workload::buyer::Purchase;
+use crate::workload::event_stream::Position;
 use crate::workload::event_stream::{EventStream, StreamMessage};
 use crate::workload::sale::Sale;
 use crate::workload::shop::Shop;

@@ -8,10 +8,10 @@ use anyhow::{Context, Result, ensure};
 use futures_util::future::try_join_all;
 use serde_json::{Value, json};
 
-use super::{Report, payments, sale};
+use super::{Report, sale};
 use crate::cluster::{Cluster, Options, STATE_TIMEOUT};
 use crate::gateway::ledger::MovementKind;
-use crate::gateway::{Gateway, now_s};
+use crate::gateway::{self, Gateway, now_s};
 use crate::wait;
 use crate::workload::payments::SETTLE_TIMEOUT;
 use crate::workload::shop::Shop;
@@ -24,7 +24,7 @@ const LATER_S: u64 = 86_400;
 
 /// A cluster with the mock gateway, whose payments do not time out during the restore.
 pub fn options(options: Options, gateway: &Gateway, folder: &Path) -> Result<Options> {
-    let options = payments::with_gateway(options, &gateway.url(), folder)?;
+    let options = gateway::with_gateway(options, &gateway.url(), folder)?;
     Ok(options.set("payments", "hold_seconds", 900).set("payments", "call_timeout_ms", 10_000))
 }
 

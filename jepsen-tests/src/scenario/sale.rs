@@ -11,14 +11,13 @@ use futures_util::future::try_join_all;
 use serde_json::{Value, json};
 
 use super::{Report, payments};
-use crate::checker::charged_once::OrderReport;
 use crate::cluster::{Cluster, STATE_TIMEOUT};
 use crate::gateway::ledger::Sum;
-use crate::gateway::{Gateway, now_s};
+use crate::gateway::{self, Gateway, now_s};
 use crate::rng::SeededRng;
 use crate::wait;
 use crate::workload::delivery::address;
-use crate::workload::payments::SETTLE_TIMEOUT;
+use crate::workload::payments::{OrderReport, SETTLE_TIMEOUT};
 use crate::workload::shop::Shop;
 
 /// How big.
@@ -117,8 +116,8 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, siz
     for terms in &SALES {
         listings.push(Listing::open(&shop, terms, first_end).await?);
     }
-    payments::send_webhooks(gateway, &shop, seed, true);
-    payments::add_random_faults(gateway, seed);
+    gateway::send_webhooks(gateway, &shop, seed, true);
+    gateway::add_random_faults(gateway, seed);
     let done = AtomicUsize::new(0);
     let buyers = (0..concurrency).map(|buyer| {
         let (shop, listings, done) = (&shop, &listings, &done);

@@ -15,7 +15,7 @@ use crate::workload::background_activity::{BackgroundActivity, Pace};
 use crate::workload::event_recorder::EventRecorder;
 use crate::workload::followers::Followers;
 use crate::workload::shop::Shop;
-use crate::workload::stream_readers::{StreamReaders, Subscription, count_by_kind};
+use crate::workload::stream_readers::{ReaderHistory, StreamReaders, Subscription, count_by_kind};
 
 /// Accounts that buy, and read their own stream.
 const BUYERS: usize = 25;
@@ -83,7 +83,7 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
     // Events that occur while the last readers catch up are checked too.
     let whole = event_recorder.until(cluster.applied_index(leader).await?, spans).await?;
     let chains: Vec<_> = logs.into_iter().map(|logs| whole.history_of(logs, &feed)).collect();
-    let sum = |of: fn(&event_order::ReaderHistory) -> usize| chains.iter().map(of).sum::<usize>();
+    let sum = |of: fn(&ReaderHistory) -> usize| chains.iter().map(of).sum::<usize>();
     let (received, expected, optional) =
         (sum(|it| it.received.len()), sum(|it| it.expected.len()), sum(|it| it.optional.len()));
     let floor = event_recorder.oldest_index.load(std::sync::atomic::Ordering::Relaxed);

@@ -10,7 +10,7 @@ use serde_json::json;
 use super::rolling_restart::{versions, wait_version_activated};
 use super::{Report, conclude, payments};
 use crate::cluster::{Cluster, STATE_TIMEOUT};
-use crate::gateway::Gateway;
+use crate::gateway::{self, Gateway};
 use crate::rng::SeededRng;
 use crate::workload::payments::Payers;
 use crate::workload::probe::Probe;
@@ -32,13 +32,13 @@ pub struct Releases<'a> {
     pub newer: &'a Path,
 }
 
-/// Needs a cluster that was started with the older release, and with [`payments::with_gateway`].
+/// Needs a cluster that was started with the older release, and with [`gateway::with_gateway`].
 pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, releases: Releases<'_>) -> Result<Report> {
     let mut report = Report::new("upgrade, rollback and upgrade, with payments and a killed leader after each step");
     cluster.wait_state_version(OLDER_STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let (held, paid) = (shop.open_drop(1_000_000, 0).await?, shop.open_short_drop(1_000_000, 5).await?);
-    payments::send_webhooks(gateway, &shop, seed, true);
+    gateway::send_webhooks(gateway, &shop, seed, true);
     let probe = Probe::start(&shop, &held, &seed.seed().to_string());
     let payers = Payers::start(&shop, &paid, PAYERS, PAYMENT_INTERVAL, seed.clone());
 

@@ -9,12 +9,11 @@ use serde_json::{Value, json};
 use tokio::task::JoinHandle;
 
 use crate::api::{Account, Api};
-use crate::checker::event_order::{self, Position};
 use crate::cluster::{Cluster, STATE_TIMEOUT};
 use crate::wait;
-use crate::workload::event_stream::parse_position;
+use crate::workload::event_stream::{Position, parse_position};
 use crate::workload::followers::{FollowPeriod, FollowPeriods};
-use crate::workload::stream_readers::{ReaderLog, Subscription};
+use crate::workload::stream_readers::{ReaderHistory, ReaderLog, Subscription};
 
 /// The polling interval.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -155,7 +154,7 @@ impl RecordedEvents {
 
     /// The received and the expected events of a reader: at least up to the end of `earlier`, and up to its last
     /// received event.
-    pub fn history_of(&self, log: ReaderLog, earlier: &RecordedEvents) -> event_order::ReaderHistory {
+    pub fn history_of(&self, log: ReaderLog, earlier: &RecordedEvents) -> ReaderHistory {
         let end = earlier.last(&log).max(log.history.received.iter().max().copied());
         let received: Vec<_> = log.history.received.iter().copied().zip(log.received_at.iter().copied()).collect();
         let (mut expected, mut optional) = (Vec::new(), Vec::new());
@@ -166,7 +165,7 @@ impl RecordedEvents {
                 Relevance::No => {}
             }
         }
-        event_order::ReaderHistory { expected, optional, ..log.history }
+        ReaderHistory { expected, optional, ..log.history }
     }
 
     /// `received` are the events that the reader received, and when.

@@ -6,7 +6,9 @@ use futures_util::StreamExt;
 use reqwest::{Client, Response};
 
 use crate::api::Account;
-use crate::checker::event_order::Position;
+
+/// Log index and ordinal.
+pub type Position = (u64, u32);
 
 /// A message of a stream.
 #[derive(Debug, Clone, PartialEq, Eq)]

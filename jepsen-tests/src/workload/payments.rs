@@ -10,7 +10,6 @@ use serde_json::{Value, json};
 use tokio::task::JoinHandle;
 
 use crate::api::{Account, Api, ApiResponse};
-use crate::checker::charged_once::OrderReport;
 use crate::rng::SeededRng;
 use crate::wait;
 use crate::workload::shop::Shop;
@@ -26,6 +25,17 @@ const SETTLE_POLL_INTERVAL: Duration = Duration::from_millis(80);
 
 /// The final statuses of an order.
 const FINAL_STATUSES: [&str; 5] = ["confirmed", "failed", "expired", "cancelled", "refunded"];
+
+/// An order as the shop reports it at the end. Amounts are in minor units.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OrderReport {
+    pub order_id: String,
+    /// As in the API: `confirmed`, `failed`, `refunded` …
+    pub status: String,
+    pub amount: u64,
+    /// The refunded amount, by the shop.
+    pub refunded: u64,
+}
 
 impl Shop {
     /// Places an order, and starts its payment if `method` is given. Returns its id, or none after a definite

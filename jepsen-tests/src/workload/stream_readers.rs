@@ -11,10 +11,9 @@ use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 use crate::api::Account;
-use crate::checker::event_order::{Position, ReaderHistory, Reset};
 use crate::rng::SeededRng;
 use crate::wait;
-use crate::workload::event_stream::{EventStream, StreamMessage};
+use crate::workload::event_stream::{EventStream, Position, StreamMessage};
 
 /// The delay before a reconnect.
 const RETRY_DELAY: Duration = Duration::from_millis(100);
@@ -25,6 +24,30 @@ const CONNECTION_MS_MAX: u64 = 8_000;
 /// Of this many readers, two of different kinds stay away after each connection until the feed has deleted their next
 /// events.
 const LONG_ABSENCE_EVERY: usize = 20;
+
+/// What one reader received, and what it should have received.
+#[derive(Debug, Clone, Default)]
+pub struct ReaderHistory {
+    pub reader: String,
+    /// All events of the stream between its start and its end, in order.
+    pub expected: Vec<Position>,
+    /// Events that may or may not be received: those of a creator around a follow or unfollow.
+    pub optional: Vec<Position>,
+    /// In the order of arrival.
+    pub received: Vec<Position>,
+    pub resets: Vec<Reset>,
+}
+
+/// A reader received a reset because it missed events.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Reset {
+    /// Its last event before the reset.
+    pub before: Position,
+    /// Where it continued.
+    pub after: Position,
+    /// The beginning of the feed at that time, by the node.
+    pub oldest_index: u64,
+}
 
 /// The subject of a stream.
 #[derive(Debug, Clone)]

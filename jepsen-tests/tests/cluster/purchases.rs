@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use livedrop_jepsen::cluster::{Cluster, Options};
-use livedrop_jepsen::gateway::Gateway;
+use livedrop_jepsen::gateway::{self, Gateway};
 use livedrop_jepsen::scenario::{
     blackout, catch_up, crash_matrix, failover, payments, quorum, race, rejected_refunds, rolling_restart, sale,
     sell_out, waitlist, webhooks, wiped_node,
@@ -126,7 +126,7 @@ async fn a_payment_completes_after_a_leader_crash_at_any_step() {
     let seed = seed("a_payment_completes_after_a_leader_crash_at_any_step");
     let times = size("LIVEDROP_LOSSES", 1);
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
-    let options = payments::options(&gateway.url(), folder.path()).unwrap().allow_parallel();
+    let options = gateway::options(&gateway.url(), folder.path()).unwrap().allow_parallel();
     let run = async |cluster: &mut Cluster| crash_matrix::run(cluster, &gateway, &seed, times).await;
     Cluster::with(options, run).await.unwrap();
 }
@@ -141,7 +141,7 @@ async fn payments_reconcile_under_leader_crashes_and_gateway_faults() {
         outage: Duration::from_secs(3),
     };
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
-    let options = payments::options(&gateway.url(), folder.path()).unwrap().allow_parallel();
+    let options = gateway::options(&gateway.url(), folder.path()).unwrap().allow_parallel();
     let run = async |cluster: &mut Cluster| payments::run(cluster, &gateway, &seed, size).await;
     Cluster::with(options, run).await.unwrap();
 }
@@ -161,7 +161,7 @@ async fn a_sale_with_parcels_is_exact_while_its_rules_change_and_leaders_crash()
     let seed = seed("a_sale_with_parcels_is_exact_while_its_rules_change_and_leaders_crash");
     let size = sale::Parameters { orders: size("LIVEDROP_ORDERS", 300), concurrency: 16, leader_kills: 2 };
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
-    let options = payments::options(&gateway.url(), folder.path()).unwrap().allow_parallel();
+    let options = gateway::options(&gateway.url(), folder.path()).unwrap().allow_parallel();
     let run = async |cluster: &mut Cluster| sale::run(cluster, &gateway, &seed, size).await;
     Cluster::with(options, run).await.unwrap();
 }

@@ -2,9 +2,8 @@
 
 use anyhow::{Context, Result, ensure};
 use livedrop_jepsen::cluster::{Cluster, Options, STATE_TIMEOUT};
-use livedrop_jepsen::gateway::Gateway;
 use livedrop_jepsen::gateway::webhooks::{DeliveryBehavior, WebhookTargets};
-use livedrop_jepsen::scenario::payments;
+use livedrop_jepsen::gateway::{self, Gateway};
 use livedrop_jepsen::wait;
 use livedrop_jepsen::workload::shop::Shop;
 use serde_json::json;
@@ -84,7 +83,7 @@ async fn the_gateway_changes_node_by_node_and_a_node_without_the_settings_charge
 async fn refunds_in_the_dashboard_are_recorded_by_polling_and_by_webhook() {
     let seed = seed("refunds_in_the_dashboard_are_recorded_by_polling_and_by_webhook");
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
-    let options = payments::with_gateway(Options::of(1), &gateway.url(), folder.path()).unwrap();
+    let options = gateway::with_gateway(Options::of(1), &gateway.url(), folder.path()).unwrap();
     let run = async |cluster: &mut Cluster| {
         cluster.wait_state_version(4, STATE_TIMEOUT).await?;
         let shop = Shop::open(cluster, 1, 1).await?;
@@ -98,7 +97,7 @@ async fn refunds_in_the_dashboard_are_recorded_by_polling_and_by_webhook() {
         wait_refunded(&shop, &order, "confirmed", 100).await?;
 
         let urls = vec![format!("{}/v1/webhooks/stripe", shop.urls[0])];
-        let (secret, behaviors) = (payments::WEBHOOK_SECRET.to_owned(), vec![DeliveryBehavior::Twice]);
+        let (secret, behaviors) = (gateway::WEBHOOK_SECRET.to_owned(), vec![DeliveryBehavior::Twice]);
         gateway.send_webhooks_to(WebhookTargets { urls, secret, behaviors, seed: seed.clone() });
         gateway.refund_in_dashboard(&order, None)?;
         wait_refunded(&shop, &order, "refunded", amount).await?;

@@ -7,8 +7,8 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use livedrop_jepsen::cluster::{Cluster, STATE_TIMEOUT};
 use livedrop_jepsen::external::{Trial, external_test};
-use livedrop_jepsen::gateway::Gateway;
 use livedrop_jepsen::gateway::fault_plan::{Barrier, Fault, Operation};
+use livedrop_jepsen::gateway::{self, Gateway};
 use livedrop_jepsen::rng::SeededRng;
 use livedrop_jepsen::scenario::{Report, payments, sale};
 use livedrop_jepsen::wait;
@@ -30,7 +30,7 @@ async fn a_stranger_gets_a_parcel() {
     let seed = seed(TEST);
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
     // A browser is slower than the clients of other tests.
-    let options = payments::options(&gateway.url(), folder.path()).unwrap().allow_parallel();
+    let options = gateway::options(&gateway.url(), folder.path()).unwrap().allow_parallel();
     let options = options.set("payments", "hold_seconds", 300);
     let run = async |cluster: &mut Cluster| sell(cluster, &gateway, &seed).await;
     Cluster::with(options, run).await.unwrap();

@@ -9,14 +9,14 @@ use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use livedrop_domain::payments::Dispute;
 use livedrop_domain::{Money, Timestamp};
-use livedrop_jepsen::checker::Verdict;
-use livedrop_jepsen::checker::charged_once::{self, OrderReport};
+use livedrop_jepsen::checker::{Verdict, charged_once};
 use livedrop_jepsen::gateway::fault_plan::{Fault, Operation};
 use livedrop_jepsen::gateway::ledger::{MovementKind, Sum};
 use livedrop_jepsen::gateway::webhooks::{DeliveryBehavior, WebhookTargets};
 use livedrop_jepsen::gateway::{Connectivity, Gateway as Double};
 use livedrop_jepsen::rng::SeededRng;
 use livedrop_jepsen::wait;
+use livedrop_jepsen::workload::payments::OrderReport;
 
 use super::stub_server::StubServer;
 use super::{ORDER, WEBHOOK_SECRET, charge, create, received_events};

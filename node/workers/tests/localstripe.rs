@@ -17,7 +17,7 @@ use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use livedrop_jepsen::cluster::{Cluster, KilledOnDrop, STATE_TIMEOUT};
 use livedrop_jepsen::external::tools;
-use livedrop_jepsen::scenario::payments;
+use livedrop_jepsen::gateway;
 use livedrop_jepsen::wait::{self, GiveUp};
 use livedrop_jepsen::workload::shop::Shop;
 use serde_json::Value;
@@ -241,7 +241,7 @@ async fn its_webhooks_are_parsed(localstripe: Localstripe) {
 
 async fn a_cluster_takes_payments_through_it(localstripe: Localstripe) {
     let folder = tempfile::tempdir().unwrap();
-    let options = payments::options(&localstripe.url, folder.path()).unwrap();
+    let options = gateway::options(&localstripe.url, folder.path()).unwrap();
     Cluster::with(options, async |cluster: &mut Cluster| sell_one_order(cluster, &localstripe).await).await.unwrap();
 }
 
@@ -250,7 +250,7 @@ async fn sell_one_order(cluster: &mut Cluster, localstripe: &Localstripe) -> any
     let shop = Shop::open(cluster, 1, 1).await?;
     let drop_id = shop.open_short_drop(10, 60).await?;
     let url = format!("{}/v1/webhooks/stripe", cluster.url(2));
-    localstripe.post("/_config/webhooks/shop", &[("url", &url), ("secret", payments::WEBHOOK_SECRET)]).await;
+    localstripe.post("/_config/webhooks/shop", &[("url", &url), ("secret", gateway::WEBHOOK_SECRET)]).await;
     let buy = async |key: &str, method: &str| -> anyhow::Result<String> {
         let order = shop.order(&drop_id, 0, key, Some(method)).await?;
         order.ok_or_else(|| anyhow::anyhow!("there are units"))

@@ -7,7 +7,7 @@ use livedrop_jepsen::beacon::Beacon;
 use livedrop_jepsen::cluster::{Cluster, Options, binary};
 use livedrop_jepsen::edge::Varnish;
 use livedrop_jepsen::external;
-use livedrop_jepsen::gateway::Gateway;
+use livedrop_jepsen::gateway::{self, Gateway};
 use livedrop_jepsen::push_service::PushService;
 use livedrop_jepsen::relay::{OpenSmtpd, Relay, Upstream};
 use livedrop_jepsen::rng::SeededRng;
@@ -71,13 +71,13 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::CrashMatrix { times } => {
             let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
-            let options = payments::options(&gateway.url(), folder.path())?;
+            let options = gateway::options(&gateway.url(), folder.path())?;
             let run = async |cluster: &mut Cluster| crash_matrix::run(cluster, &gateway, seed, times).await;
             reports.push(Cluster::with(options, run).await?);
         }
         Scenario::Payments { orders, at_once, kills, outage } => {
             let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
-            let options = payments::options(&gateway.url(), folder.path())?;
+            let options = gateway::options(&gateway.url(), folder.path())?;
             let size = payments::Parameters {
                 orders,
                 concurrency: at_once,
@@ -96,7 +96,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::Sale { orders, at_once, kills } => {
             let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
-            let options = payments::with_gateway(options, &gateway.url(), folder.path())?;
+            let options = gateway::with_gateway(options, &gateway.url(), folder.path())?;
             let size = sale::Parameters { orders, concurrency: at_once, leader_kills: kills };
             let run = async |cluster: &mut Cluster| sale::run(cluster, &gateway, seed, size).await;
             reports.push(Cluster::with(options, run).await?);
@@ -280,7 +280,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::Upgrade { from } => {
             let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
-            let options = payments::with_gateway(options, &gateway.url(), folder.path())?.started_with(&from);
+            let options = gateway::with_gateway(options, &gateway.url(), folder.path())?.started_with(&from);
             let releases = upgrade::Releases { older: &from, newer: &binary::find("livedropd")? };
             let run = async |cluster: &mut Cluster| upgrade::run(cluster, &gateway, seed, releases).await;
             reports.push(Cluster::with(options, run).await?);

@@ -120,7 +120,7 @@ pub fn check(history: &History) -> Verdict {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checker::sample::{attempt, good, key_read, live_stock_read};
+    use crate::checker::sample::{Edit, attempt, good, key_read, live_stock_read};
     use crate::history::Record;
     use crate::outcome::Outcome;
 

@@ -13,9 +13,10 @@ use axum::http::{HeaderMap, Method, StatusCode, Uri, header};
 use livedrop_jepsen::checker::Verdict;
 use livedrop_jepsen::checker::charged_once;
 use livedrop_jepsen::cluster::{Cluster, STATE_TIMEOUT};
+use livedrop_jepsen::gateway;
 use livedrop_jepsen::gateway::ledger::{Movement, MovementKind, PaymentLedger};
 use livedrop_jepsen::rng::SeededRng;
-use livedrop_jepsen::scenario::{Report, currencies, payments};
+use livedrop_jepsen::scenario::{Report, currencies};
 use livedrop_jepsen::wait;
 use livedrop_jepsen::workload::shop::Shop;
 use serde_json::Value;
@@ -89,7 +90,7 @@ pub(super) async fn new_orders_are_paid_beside_refused_refunds_and_its_books_agr
 ) {
     let folder = tempfile::tempdir().unwrap();
     let (proxy, url) = Proxy::start(&localstripe).await.unwrap();
-    let options = payments::options(&url, folder.path()).unwrap();
+    let options = gateway::options(&url, folder.path()).unwrap();
     let run = async |cluster: &mut Cluster| sell(cluster, &localstripe, &proxy).await;
     Cluster::with(options, run).await.unwrap();
 }
