@@ -47,6 +47,7 @@ pub mod state_machine;
 pub mod state_version;
 mod time;
 mod transaction;
+mod typed;
 pub mod view;
 pub mod waitlist;
 pub mod webhooks;
@@ -63,6 +64,7 @@ pub use messages::{Command, Event, Idempotency, OperatorIdentity, Outcome, Rejec
 pub use money::{Money, PRICE_MAX};
 pub use state_machine::{Applied, Entry, apply};
 pub use time::Timestamp;
+pub use typed::{TypedCommand, UnexpectedReply};
 pub use view::{MemView, View};
 pub use write_buffer::{RowKey, WriteBuffer};
 

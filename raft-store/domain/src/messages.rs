@@ -235,14 +235,14 @@ impl Rejection {
     }
 }
 
-/// The outcome of a command.
+/// The outcome of a command. [`Outcome::typed`] narrows `R` to the reply of one command.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Outcome {
+pub struct Outcome<R = Reply> {
     /// The log index of its entry; for a replay, of the original one.
     pub index: u64,
     /// Whether this is the replayed outcome of an earlier request with the same idempotency key.
     pub replayed: bool,
-    pub result: Result<Reply, Rejection>,
+    pub result: Result<R, Rejection>,
 }
 
 /// An event that was committed by the state machine.

@@ -5,6 +5,7 @@ use std::fmt;
 use minicbor::{Decode, Encode};
 
 use super::{Account, ApiKey, Role, Session, SigningKey, Totp};
+use crate::typed::replies;
 use crate::{AccountId, ApiKeyId, SessionId, Timestamp};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -449,6 +450,55 @@ pub enum Reply {
     /// Also if nothing was written.
     #[n(9)]
     Done,
+}
+
+replies! {
+    Accounts:
+    Register(Register) -> Account { Reply::Registered(account) => account }
+    SignIn(SignIn) -> Session { Reply::SignedIn(session) => session }
+    Refresh(Refresh) -> RefreshResult {
+        Reply::Refreshed(session) => RefreshResult::Refreshed(session),
+        Reply::ReuseDetected => RefreshResult::ReuseDetected,
+    }
+    SignOut(SignOut) -> () { Reply::SignedOut => () }
+    AddSigningKey(AddSigningKey) -> SigningKey { Reply::SigningKey(key) => key }
+    ChangePassword(ChangePassword) -> Account { Reply::Changed(account) => account }
+    SignOutEverywhere(SignOutEverywhere) -> Account { Reply::Changed(account) => account }
+    SetRole(SetRole) -> Account { Reply::Changed(account) => account }
+    Disable(Disable) -> Account { Reply::Changed(account) => account }
+    Enable(Enable) -> Account { Reply::Changed(account) => account }
+    RotateSigningKey(RotateSigningKey) -> SigningKey { Reply::SigningKey(key) => key }
+    RevokeSigningKey(RevokeSigningKey) -> SigningKey { Reply::SigningKey(key) => key }
+    Import(Import) -> ImportCounts { Reply::Imported { added, taken } => ImportCounts { added, taken } }
+    VerifyEmail(VerifyEmail) -> Account { Reply::Changed(account) => account }
+    Edit(Edit) -> Account { Reply::Changed(account) => account }
+    ChangeEmail(ChangeEmail) -> Account { Reply::Changed(account) => account }
+    RestoreEmail(RestoreEmail) -> Account { Reply::Changed(account) => account }
+    Close(Close) -> Account { Reply::Changed(account) => account }
+    AddApiKey(AddApiKey) -> ApiKey { Reply::ApiKey(key) => key }
+    RevokeApiKey(RevokeApiKey) -> () { Reply::Done => () }
+    UseApiKey(UseApiKey) -> () { Reply::Done => () }
+    SetSites(SetSites) -> Account { Reply::Changed(account) => account }
+    AddPasskey(AddPasskey) -> Account { Reply::Changed(account) => account }
+    RemovePasskey(RemovePasskey) -> Account { Reply::Changed(account) => account }
+    SetSecondFactor(SetSecondFactor) -> Account { Reply::Changed(account) => account }
+    SignInByProof(SignInByProof) -> Session { Reply::SignedIn(session) => session }
+}
+
+/// The reply to [`Refresh`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RefreshResult {
+    Refreshed(Session),
+    /// The refresh token was reused, so it was copied: the session is closed.
+    ReuseDetected,
+}
+
+/// The reply to [`Import`]: the number of accounts by result.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ImportCounts {
+    pub added: u32,
+    /// Skipped, because the id or the email address was taken.
+    pub taken: u32,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -44,9 +44,9 @@ pub(crate) use close::forget;
 pub(crate) use expire::{any_signing_key_expired, delete_expired_signing_keys, expire_session};
 pub use messages::{
     AddApiKey, AddPasskey, AddSigningKey, ChangeEmail, ChangePassword, Close, Command, Disable, Edit, Enable, Event,
-    Import, ImportedAccount, PasswordCheck, Proof, Refresh, Register, Rejection, RemovePasskey, Reply, RestoreEmail,
-    RevokeApiKey, RevokeSigningKey, RotateSigningKey, SetRole, SetSecondFactor, SetSites, SignIn, SignInByProof,
-    SignOut, SignOutEverywhere, UseApiKey, VerifyEmail,
+    Import, ImportCounts, ImportedAccount, PasswordCheck, Proof, Refresh, RefreshResult, Register, Rejection,
+    RemovePasskey, Reply, RestoreEmail, RevokeApiKey, RevokeSigningKey, RotateSigningKey, SetRole, SetSecondFactor,
+    SetSites, SignIn, SignInByProof, SignOut, SignOutEverywhere, UseApiKey, VerifyEmail,
 };
 pub(crate) use recently_disabled::{RecentlyDisabled, is_recently_disabled};
 pub(crate) use register::{is_email, register};

@@ -8,6 +8,7 @@ use minicbor::{Decode, Encode};
 use crate::error::ensure;
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
+use crate::typed::replies;
 use crate::{ApplyError, Entry, FatalError, View};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -35,6 +36,11 @@ pub enum Reply {
         #[n(0)]
         cursor: u64,
     },
+}
+
+replies! {
+    Cdn:
+    AdvanceCursor(AdvanceCursor) -> u64 { Reply::CursorAdvanced { cursor } => cursor }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Entrant, Stage};
+use crate::typed::replies;
 use crate::{AccountId, AliasId, DropId, OrderId, Timestamp, orders};
 
 /// Since state version 3.
@@ -71,6 +72,13 @@ pub enum Reply {
     /// The stage afterwards.
     #[n(2)]
     HandedIn(#[n(0)] Stage),
+}
+
+replies! {
+    Draws:
+    Enter(Enter) -> Entrant { Reply::Entered(entrant) => entrant }
+    Leave(Leave) -> () { Reply::Left => () }
+    HandIn(HandIn) -> Stage { Reply::HandedIn(stage) => stage }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

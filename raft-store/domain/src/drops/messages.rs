@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Destination, DrawTerms, Drop, DropId, Item, Stock};
+use crate::typed::replies;
 use crate::{AccountId, ProductId, Timestamp};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -178,6 +179,46 @@ pub struct ChangeStatus {
     pub creator_id: AccountId,
 }
 
+/// [`Command::Pause`] as a typed command.
+#[derive(Debug)]
+pub struct Pause(pub ChangeStatus);
+
+impl From<Pause> for ChangeStatus {
+    fn from(Pause(change): Pause) -> Self {
+        change
+    }
+}
+
+/// [`Command::Resume`] as a typed command.
+#[derive(Debug)]
+pub struct Resume(pub ChangeStatus);
+
+impl From<Resume> for ChangeStatus {
+    fn from(Resume(change): Resume) -> Self {
+        change
+    }
+}
+
+/// [`Command::End`] as a typed command.
+#[derive(Debug)]
+pub struct End(pub ChangeStatus);
+
+impl From<End> for ChangeStatus {
+    fn from(End(change): End) -> Self {
+        change
+    }
+}
+
+/// [`Command::Cancel`] as a typed command.
+#[derive(Debug)]
+pub struct Cancel(pub ChangeStatus);
+
+impl From<Cancel> for ChangeStatus {
+    fn from(Cancel(change): Cancel) -> Self {
+        change
+    }
+}
+
 /// The drop after the command.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Reply {
@@ -185,6 +226,19 @@ pub enum Reply {
     Scheduled(#[n(0)] Drop, #[n(1)] Stock),
     #[n(1)]
     Changed(#[n(0)] Drop, #[n(1)] Stock),
+}
+
+replies! {
+    Drops:
+    Schedule(Schedule) -> (Drop, Stock) { Reply::Scheduled(drop, stock) => (drop, stock) }
+    Edit(Edit) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
+    Restock(Restock) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
+    Pause(Pause) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
+    Resume(Resume) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
+    End(End) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
+    Cancel(Cancel) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
+    Delay(Delay) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
+    Withdraw(Withdraw) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
 }
 
 /// Number 6 was a rejection that no longer exists (cancelling a drop with orders). It must not be reused.

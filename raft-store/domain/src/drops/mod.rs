@@ -45,7 +45,8 @@ pub(crate) use draw_link::{close_draw, fail_draw, finish_draw};
 pub(crate) use hold::{HeldUnits, HoldError, check_hold, hold, release, return_sold, sell_held};
 pub use ledger::{ChangeKind, StockChange, stock_changes};
 pub use messages::{
-    ChangeStatus, Command, Delay, Edit, Event, NewItem, NewTerms, Rejection, Reply, Restock, Schedule, Withdraw,
+    Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply, Restock,
+    Resume, Schedule, Withdraw,
 };
 pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};

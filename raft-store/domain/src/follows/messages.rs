@@ -4,6 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::Edge;
 use crate::AccountId;
+use crate::typed::replies;
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
@@ -65,6 +66,24 @@ pub enum Reply {
         #[n(3)]
         refused: u32,
     },
+}
+
+replies! {
+    Follows:
+    Follow(Follow) -> Edge { Reply::Followed(edge) => edge }
+    Unfollow(Unfollow) -> () { Reply::Unfollowed => () }
+    Import(Import) -> ImportCounts {
+        Reply::Imported { added, already, unknown, refused } => ImportCounts { added, already, unknown, refused },
+    }
+}
+
+/// The reply to [`Import`], with the fields of [`Reply::Imported`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ImportCounts {
+    pub added: u32,
+    pub already: u32,
+    pub unknown: u32,
+    pub refused: u32,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

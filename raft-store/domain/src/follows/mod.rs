@@ -14,7 +14,7 @@ mod table;
 mod types;
 
 pub(crate) use follow::{follow, forget};
-pub use messages::{Command, Event, Follow, Import, Rejection, Reply, Unfollow};
+pub use messages::{Command, Event, Follow, Import, ImportCounts, Rejection, Reply, Unfollow};
 pub(crate) use table::{all_counts, all_followers, all_following};
 pub use table::{counts, edge, followers, following, position};
 pub use types::{Counts, Edge, FOLLOWING_MAX, IMPORT_MAX};

@@ -4,6 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Invitation, Member};
 use crate::Timestamp;
+use crate::typed::replies;
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
@@ -111,6 +112,27 @@ pub enum Reply {
     /// The active state version.
     #[n(17)]
     VersionActivated(#[n(0)] u32),
+}
+
+replies! {
+    Members:
+    Register(Register) -> Member { Reply::Registered(member) => member }
+    Invite(Invite) -> Invitation { Reply::Invited(invitation) => invitation }
+    Promote(Promote) -> Member { Reply::Changed(member) => member }
+    Remove(Remove) -> Removed {
+        Reply::Changed(_) => Removed::Member,
+        Reply::Uninvited => Removed::Invitation,
+    }
+    EvictMembers(EvictMembers) -> u32 { Reply::Evicted(count) => count }
+    ActivateVersion(ActivateVersion) -> u32 { Reply::VersionActivated(version) => version }
+}
+
+/// The reply to [`Remove`]: what was removed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Removed {
+    Member,
+    /// An invitation that had not been used.
+    Invitation,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

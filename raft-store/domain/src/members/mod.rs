@@ -18,7 +18,9 @@ mod remove;
 mod table;
 mod types;
 
-pub use messages::{ActivateVersion, Command, EvictMembers, Invite, Promote, Register, Rejection, Remove, Reply};
+pub use messages::{
+    ActivateVersion, Command, EvictMembers, Invite, Promote, Register, Rejection, Remove, Removed, Reply,
+};
 pub use table::{all, get, invitation, invitations};
 pub use types::{EVICTED, INVITATION_TTL_MAX_MS, INVITATIONS_MAX, Invitation, Member, NODE_ID_MAX, SECRET_BYTES};
 

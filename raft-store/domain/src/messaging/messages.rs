@@ -7,6 +7,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Channel, Channels, Keys, Kind, Mail, MailState};
 use crate::shipping::SealedAddress;
+use crate::typed::replies;
 use crate::{AccountId, DropId, InvitationId, MailId, OrderId, accounts};
 
 /// Since state version 3.
@@ -39,6 +40,16 @@ pub enum Command {
     Invite(#[n(0)] Invite),
     #[n(12)]
     AnswerInvitation(#[n(0)] AnswerInvitation),
+}
+
+/// [`Command::AddKeys`] as a typed command.
+#[derive(Debug)]
+pub struct AddKeys(pub Keys);
+
+impl From<AddKeys> for Keys {
+    fn from(AddKeys(keys): AddKeys) -> Self {
+        keys
+    }
 }
 
 /// A person asks for a mail: to confirm the address, for a new password, for a code, or to have another address.
@@ -347,6 +358,35 @@ pub enum Reply {
         #[n(0)]
         account_id: Option<AccountId>,
     },
+}
+
+replies! {
+    Messaging:
+    AddKeys(AddKeys) -> Keys { Reply::Keys(keys) => keys }
+    RequestMail(RequestMail) -> () { Reply::Accepted => () }
+    Enqueue(Enqueue) -> u64 { Reply::Enqueued { cursor } => cursor }
+    RecordMail(RecordMail) -> Vec<Mail> { Reply::Recorded(begun) => begun }
+    Resend(Resend) -> Mail { Reply::Resent(mail) => mail }
+    Advance(Advance) -> bool { Reply::Advanced { is_taken } => is_taken }
+    MarkUnreachable(MarkUnreachable) -> () { Reply::Accepted => () }
+    SetChannels(SetChannels) -> Channels { Reply::Changed(channels) => channels }
+    AddDevice(AddDevice) -> Channels { Reply::Changed(channels) => channels }
+    RemoveDevices(RemoveDevices) -> Channels { Reply::Changed(channels) => channels }
+    SignInByCode(SignInByCode) -> Option<accounts::Session> {
+        Reply::SignedIn(session) => Some(session),
+        Reply::WrongCode => None,
+    }
+    Invite(Invite) -> InviteCounts { Reply::Invited { added, known } => InviteCounts { added, known } }
+    AnswerInvitation(AnswerInvitation) -> Option<AccountId> { Reply::Answered { account_id } => account_id }
+}
+
+/// The reply to [`Invite`]: the number of people by result.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct InviteCounts {
+    /// Invited by this command.
+    pub added: u32,
+    /// Invited before, or not to be invited.
+    pub known: u32,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

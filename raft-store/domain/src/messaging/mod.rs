@@ -33,9 +33,9 @@ mod table;
 mod types;
 
 pub use messages::{
-    AddDevice, Advance, AnswerInvitation, Command, Enqueue, FinishedRange, GivenBack, GoneDevice, Invite, MailResult,
-    MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange, RecordMail, Rejection,
-    RemoveDevices, Reply, RequestMail, Resend, SetChannels, SignInByCode,
+    AddDevice, AddKeys, Advance, AnswerInvitation, Command, Enqueue, FinishedRange, GivenBack, GoneDevice, Invite,
+    InviteCounts, MailResult, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange,
+    RecordMail, Rejection, RemoveDevices, Reply, RequestMail, Resend, SetChannels, SignInByCode,
 };
 pub use recipients::{mail_recipient, push_recipient};
 pub(crate) use request_mail::forget;

@@ -4,6 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Inbox, Kind, Position};
 use crate::AccountId;
+use crate::typed::replies;
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
@@ -39,6 +40,12 @@ pub enum Reply {
     /// The inbox state after the command.
     #[n(0)]
     Changed(#[n(0)] Inbox),
+}
+
+replies! {
+    Notifications:
+    MarkRead(MarkRead) -> Inbox { Reply::Changed(inbox) => inbox }
+    SetPreferences(SetPreferences) -> Inbox { Reply::Changed(inbox) => inbox }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::Order;
+use crate::typed::replies;
 use crate::{AccountId, DropId, Money, OrderId, Timestamp, drops};
 
 /// Numbers 1 and 2 were removed commands. They must not be reused.
@@ -50,6 +51,12 @@ pub enum Reply {
     Placed(#[n(0)] Order),
     #[n(7)]
     Unlocked,
+}
+
+replies! {
+    Orders:
+    Place(PlaceOrder) -> Order { Reply::Placed(order) => order }
+    Unlock(Unlock) -> () { Reply::Unlocked => () }
 }
 
 /// Numbers 9 and 10 were rejections of removed commands. They must not be reused.

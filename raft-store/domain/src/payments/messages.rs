@@ -4,6 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::types::{Dispute, Gateway, GatewayMode, Payment, SettingSource};
 use crate::orders::{Order, PlaceOrder, Status};
+use crate::typed::replies;
 use crate::{AccountId, OrderId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -256,6 +257,21 @@ pub enum Reply {
     /// The gateway of the shop, after a node has reported its own. Since state version 4.
     #[n(4)]
     Gateway(#[n(0)] GatewayMode),
+}
+
+replies! {
+    Payments:
+    Pay(Pay) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
+    PlaceAndPay(PlaceAndPay) -> (Order, Box<Payment>) { Reply::Placed(order, payment) => (order, payment) }
+    Cancel(Cancel) -> (Order, Option<Box<Payment>>) { Reply::Cancelled(order, payment) => (order, payment) }
+    Report(Report) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
+    Refund(RequestRefund) -> (Order, Box<Payment>) { Reply::Refunding(order, payment, _) => (order, payment) }
+    ReportRefund(ReportRefund) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
+    ReportDispute(ReportDispute) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
+    ReportExternalRefunds(ReportExternalRefunds) -> (Order, Box<Payment>) {
+        Reply::Changed(order, payment) => (order, payment),
+    }
+    ReportGateway(ReportGateway) -> GatewayMode { Reply::Gateway(mode) => mode }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

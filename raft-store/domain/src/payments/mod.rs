@@ -34,6 +34,7 @@ mod expire_hold;
 mod external_refund;
 mod messages;
 mod pay;
+mod purchase;
 mod refund;
 mod report;
 mod shop_gateway;
@@ -48,6 +49,7 @@ pub use messages::{
     Report, ReportDispute, ReportExternalRefunds, ReportGateway, ReportRefund, RequestRefund,
 };
 pub(crate) use pay::confirm_free;
+pub use purchase::Purchase;
 pub use shop_gateway::{NodeGateway, ShopGateway, presumed_mode, shop_gateway, shop_gateway_after};
 pub(crate) use table::all;
 pub use table::{get, list, open};

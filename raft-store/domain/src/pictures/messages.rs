@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Picture, PictureFile};
+use crate::typed::replies;
 use crate::{AccountId, PictureId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -54,6 +55,13 @@ pub enum Reply {
     /// Whose bytes are to be deleted now.
     #[n(2)]
     Cleaned(#[n(0)] Vec<Picture>),
+}
+
+replies! {
+    Pictures:
+    Add(Add) -> Picture { Reply::Added(picture) => picture }
+    Confirm(Confirm) -> PictureFile { Reply::Confirmed(Picture { file: Some(file), .. }) => file }
+    Clean(Clean) -> Vec<Picture> { Reply::Cleaned(begun) => begun }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::Product;
+use crate::typed::replies;
 use crate::{AccountId, Money, PictureId, ProductId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -80,6 +81,13 @@ pub enum Reply {
     Edited(#[n(0)] Product),
     #[n(2)]
     Retired(#[n(0)] Product),
+}
+
+replies! {
+    Products:
+    Create(Create) -> Product { Reply::Created(product) => product }
+    Edit(Edit) -> Product { Reply::Edited(product) => product }
+    Retire(Retire) -> Product { Reply::Retired(product) => product }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::Profile;
+use crate::typed::replies;
 use crate::{AccountId, PictureId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -28,6 +29,11 @@ pub struct Set {
 pub enum Reply {
     #[n(0)]
     Set(#[n(0)] Profile),
+}
+
+replies! {
+    Profiles:
+    Set(Set) -> Profile { Reply::Set(profile) => profile }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Intent, IntentId, RefundId, Status};
+use crate::typed::replies;
 use crate::{Money, OrderId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -61,6 +62,14 @@ pub enum Reply {
     /// The intent as it is after the command.
     #[n(0)]
     Intent(#[n(0)] Intent),
+}
+
+replies! {
+    Sandbox:
+    Create(Create) -> Intent { Reply::Intent(intent) => intent }
+    Confirm(Confirm) -> Intent { Reply::Intent(intent) => intent }
+    Cancel(Cancel) -> Intent { Reply::Intent(intent) => intent }
+    Refund(RequestRefund) -> Intent { Reply::Intent(intent) => intent }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

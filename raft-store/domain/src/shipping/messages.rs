@@ -4,6 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::SealedAddress;
 use crate::orders::{Order, Status};
+use crate::typed::replies;
 use crate::{AccountId, Country, OrderId};
 
 /// Since state version 3.
@@ -88,6 +89,13 @@ pub enum Reply {
         #[n(0)]
         first_day: u32,
     },
+}
+
+replies! {
+    Shipping:
+    SetAddress(SetAddress) -> Order { Reply::AddressSet(order) => order }
+    Ship(Ship) -> Vec<ShipResult> { Reply::Shipped(results) => results }
+    Retain(Retain) -> u32 { Reply::Retained { first_day } => first_day }
 }
 
 /// What became of a parcel.

@@ -222,13 +222,17 @@ impl Machine {
         command: Command,
     ) -> Result<Reply, Rejection> {
         let mut batch = BatchBuilder::new();
-        batch.push(&codec::encode(&Request { request_id: "test".into(), idempotency, command, operator }));
+        let request = Request { request_id: "test".into(), idempotency, command, operator };
+        batch.push(&codec::encode(&request));
         self.index += 1;
         let mut writes = WriteBuffer::default();
         let applied = apply(&self.view, &mut writes, self.index, &batch.finish(self.now)).expect("no fault");
         self.view.apply_writes(&mut writes);
         self.events.extend(applied.events);
         self.last = applied.outcomes.into_iter().next().expect("one request, one outcome");
+        if let Outcome { replayed: false, result: Ok(reply), .. } = &self.last {
+            request.command.check_reply(reply.clone()).expect("the reply is of the declared type");
+        }
         self.last.result.clone()
     }
 

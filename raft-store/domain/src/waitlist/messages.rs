@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::Sequence;
+use crate::typed::replies;
 use crate::{AccountId, DropId, OrderId, Timestamp, orders};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -61,6 +62,12 @@ pub enum Reply {
     /// The account does not wait.
     #[n(2)]
     Left,
+}
+
+replies! {
+    Waitlist:
+    Join(Join) -> () { Reply::Waiting { .. } | Reply::Offered { .. } => () }
+    Leave(Leave) -> () { Reply::Left => () }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

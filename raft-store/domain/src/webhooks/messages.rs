@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Endpoint, SecretBytes, State};
+use crate::typed::replies;
 use crate::{AccountId, Timestamp, WebhookId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -188,6 +189,17 @@ pub enum Reply {
         #[n(0)]
         attempt: u32,
     },
+}
+
+replies! {
+    Webhooks:
+    Create(Create) -> Endpoint { Reply::Created(endpoint) => endpoint }
+    Edit(Edit) -> Endpoint { Reply::Edited(endpoint) => endpoint }
+    Delete(Delete) -> () { Reply::Deleted => () }
+    Rotate(Rotate) -> Endpoint { Reply::Rotated(endpoint) => endpoint }
+    Enqueue(Enqueue) -> () { Reply::Enqueued { .. } => () }
+    RecordAttempt(RecordAttempt) -> () { Reply::AttemptRecorded { .. } => () }
+    Resend(Resend) -> () { Reply::Resent { .. } => () }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -21,7 +21,7 @@ use expect_test::expect_file;
 use livedrop_domain::orders::Order;
 use livedrop_domain::payments::{self, Payment};
 use livedrop_domain::scheduler::Tick;
-use livedrop_domain::{Command, Outcome, Rejection, Timestamp, invariants, keys, scheduler};
+use livedrop_domain::{Applied, Command, Outcome, Rejection, Reply, Timestamp, invariants, keys, scheduler};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
@@ -71,6 +71,16 @@ proptest! {
             invariants::check(view).map_err(|violation| TestCaseError::fail(violation.to_string()))?;
             indexes::check(view)?;
             ledgers.check(view)?;
+        }
+    }
+
+    #[test]
+    fn every_reply_is_of_the_type_that_its_command_declares(history in history()) {
+        let (log, replica) = play(history);
+        for (entry, applied) in log.iter().zip(&replica.applied) {
+            for (command, reply) in executed(entry, applied) {
+                command.check_reply(reply.clone()).map_err(|error| TestCaseError::fail(format!("{command:?}: {error}")))?;
+            }
         }
     }
 
@@ -150,13 +160,17 @@ proptest! {
 
 /// Guards against a generator that does not reach all cases.
 #[test]
-fn generated_histories_cover_every_reply_rejection_event_and_stage() {
+fn generated_histories_cover_every_command_reply_rejection_event_and_stage() {
     let (histories, mut runner) = (history(), TestRunner::deterministic());
     let mut covered = BTreeSet::new();
     for _ in 0..2_000 {
         let mut leader = Leader::default();
         for proposal in histories.new_tree(&mut runner).expect("no history is rejected").current() {
-            leader.propose(proposal);
+            let entry = leader.propose(proposal);
+            for (command, reply) in executed(&entry, leader.replica.applied.last().expect("an entry was applied")) {
+                command.check_reply(reply.clone()).unwrap_or_else(|error| panic!("{command:?}: {error}"));
+                covered.insert(format!("command {}", variant_name(command)));
+            }
             let payments = payments_of(&leader.replica).into_iter();
             covered.extend(payments.map(|(payment, order)| format!("payment {:?} {:?}", payment.stage, order.status)));
         }
@@ -169,6 +183,13 @@ fn generated_histories_cover_every_reply_rejection_event_and_stage() {
         }
     }
     expect_file!["coverage.txt"].assert_eq(&covered.into_iter().map(|line| line + "\n").collect::<String>());
+}
+
+/// The commands of an entry that succeeded, with their replies. Replays are left out: histories send different commands
+/// with the same idempotency key and body hash.
+fn executed<'a>(entry: &'a LogEntry, applied: &'a Applied) -> impl Iterator<Item = (&'a Command, &'a Reply)> {
+    let outcomes = entry.requests.iter().zip(&applied.outcomes).filter(|(_, outcome)| !outcome.replayed);
+    outcomes.filter_map(|(request, outcome)| Some((&request.command, outcome.result.as_ref().ok()?)))
 }
 
 fn payments_of(replica: &Replica) -> Vec<(Payment, Order)> {
