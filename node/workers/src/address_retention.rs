@@ -10,7 +10,7 @@ use std::time::Duration;
 use anyhow::bail;
 use livedrop_domain::orders::Order;
 use livedrop_domain::shipping::{self, AddressChange, Retain, SEALED_MAX, StoredAddress};
-use livedrop_domain::{FatalError, Reply, Request, View, drops};
+use livedrop_domain::{FatalError, View, drops};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
@@ -89,10 +89,9 @@ async fn delete_due(keys: &AddressKeys, backend: &dyn Backend) -> anyhow::Result
                 break;
             }
         }
-        let command = shipping::Command::Retain(Retain { through, changes });
-        let first_day = match backend.propose(Request::new("address-retention", command)).await?.result {
-            Ok(Reply::Shipping(shipping::Reply::Retained { first_day })) => first_day,
-            other => bail!("an unexpected reply: {other:?}"),
+        let first_day = match backend.propose_typed("address-retention", Retain { through, changes }).await?.result {
+            Ok(first_day) => first_day,
+            Err(rejection) => bail!("the command was rejected: {rejection:?}"),
         };
         metrics::counter!("livedrop_addresses_deleted_total").increment(deleted);
         keys.destroy_before(first_day).await?;

@@ -3,7 +3,7 @@
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use livedrop_domain::event_log::{self, EntryRecord, Meta};
-use livedrop_domain::{FatalError, OperatorIdentity, Outcome, Request, Timestamp, View};
+use livedrop_domain::{FatalError, OperatorIdentity, Outcome, Request, Timestamp, TypedCommand, View};
 use livedrop_proto::rest::admin::{Happened, Member, NodeStatus};
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::health::ClusterHealth;
@@ -85,6 +85,21 @@ pub trait Backend: Send + Sync + 'static {
     /// Transfers leadership if this node leads and another one can take over.
     fn transfer_leadership(&self) -> BoxFuture<'_, ()> {
         std::future::ready(()).boxed()
+    }
+}
+
+impl dyn Backend {
+    /// As [`propose`](Backend::propose), for a command without idempotency key or operator, and with that command's
+    /// reply. The reply of another command is a bug, which is logged; the outcome is then unknown.
+    pub async fn propose_typed<C: TypedCommand>(
+        &self,
+        request_id: &str,
+        command: C,
+    ) -> Result<Outcome<C::Reply>, ProposeError> {
+        self.propose(Request::new(request_id, command)).await?.typed::<C>().map_err(|error| {
+            tracing::error!(%error, request_id, "the outcome of a command could not be read");
+            ProposeError::Unknown
+        })
     }
 }
 

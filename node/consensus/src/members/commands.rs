@@ -1,42 +1,36 @@
 //! Proposes membership commands and maps their rejections to gRPC statuses.
 
-use livedrop_domain::members::{Command, Rejection, Reply};
-use livedrop_domain::{Command as Any, OperatorIdentity, Rejection as AnyRejection, Reply as AnyReply, Request};
+use livedrop_domain::members::Rejection;
+use livedrop_domain::{OperatorIdentity, Rejection as AnyRejection, Request, TypedCommand};
 use tonic::Status;
 
 use super::Members;
 use crate::propose::ProposeError;
 use crate::raft::outcome_unknown;
 
-/// Proposes a command.
+/// Proposes a command and returns its reply.
 ///
 /// Errors: the status of its rejection; `UNAVAILABLE` when it was not committed or its outcome is unknown.
-pub async fn propose(
+pub async fn propose<C: TypedCommand>(
     members: &Members,
     by: Option<&OperatorIdentity>,
     what: &str,
-    command: Command,
-) -> Result<Reply, Status> {
-    let request = Request {
-        request_id: format!("member-{what}"),
-        idempotency: None,
-        command: Any::Members(command),
-        operator: by.cloned(),
-    };
-    match members.proposer.propose(request).await.map(|outcome| outcome.result) {
-        Ok(Ok(AnyReply::Members(reply))) => Ok(reply),
-        Ok(Ok(other)) => Err(Status::internal(format!("the state machine returned an unexpected reply: {other:?}"))),
-        Ok(Err(AnyRejection::Members(rejection))) => Err(rejection_status(&rejection)),
-        Ok(Err(other)) => {
-            Err(Status::internal(format!("the state machine returned an unexpected rejection: {other:?}")))
-        }
-        Err(unanswered) => {
-            let why = format!("{unanswered}; try again, completed steps are skipped");
-            Err(match unanswered {
-                ProposeError::NoQuorum | ProposeError::Overloaded | ProposeError::DiskFull => Status::unavailable(why),
-                ProposeError::Unknown => outcome_unknown(why),
-            })
-        }
+    command: C,
+) -> Result<C::Reply, Status> {
+    let request = Request { operator: by.cloned(), ..Request::new(format!("member-{what}"), command) };
+    let outcome = members.proposer.propose(request).await.map_err(propose_error_status)?;
+    let outcome = outcome.typed::<C>().map_err(|error| Status::internal(error.to_string()))?;
+    outcome.result.map_err(|rejection| match rejection {
+        AnyRejection::Members(rejection) => rejection_status(&rejection),
+        other => Status::internal(format!("the state machine returned an unexpected rejection: {other:?}")),
+    })
+}
+
+fn propose_error_status(error: ProposeError) -> Status {
+    let message = format!("{error}; try again, completed steps are skipped");
+    match error {
+        ProposeError::NoQuorum | ProposeError::Overloaded | ProposeError::DiskFull => Status::unavailable(message),
+        ProposeError::Unknown => outcome_unknown(message),
     }
 }
 

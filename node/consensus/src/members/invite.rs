@@ -6,7 +6,7 @@ use std::str::FromStr;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use livedrop_domain::OperatorIdentity;
-use livedrop_domain::members::{Command, INVITATION_TTL_MAX_MS, Invite, Reply, SECRET_BYTES};
+use livedrop_domain::members::{INVITATION_TTL_MAX_MS, Invite, SECRET_BYTES};
 use livedrop_proto::operate as pb;
 use tonic::Status;
 
@@ -23,7 +23,7 @@ pub async fn invite(
     check_addresses(&peer, &http)?;
     let (secret, secret_hash) = JoinToken::generate_secret().map_err(|error| Status::internal(error.to_string()))?;
     let nodes = members.consensus.membership().nodes;
-    let command = Command::Invite(Invite {
+    let command = Invite {
         secret_hash,
         ttl_ms: if lives_ms == 0 { INVITATION_TTL_MAX_MS } else { lives_ms },
         min_node_id: nodes.keys().max().map_or(1, |greatest| greatest + 1),
@@ -31,17 +31,15 @@ pub async fn invite(
         peer,
         http,
         to_vote,
-    });
-    match propose(members, Some(&by), "invite", command).await? {
-        Reply::Invited(invitation) => Ok(pb::Invitation {
-            node_id: invitation.node_id,
-            token: JoinToken { node_id: invitation.node_id, secret }.to_string(),
-            expires_ms: invitation.expires_at.0,
-            peers: nodes.into_values().map(|member| member.peer).collect(),
-            cluster_id: members.cluster_id.clone(),
-        }),
-        other => Err(Status::internal(format!("the state machine returned an unexpected reply: {other:?}"))),
-    }
+    };
+    let invitation = propose(members, Some(&by), "invite", command).await?;
+    Ok(pb::Invitation {
+        node_id: invitation.node_id,
+        token: JoinToken { node_id: invitation.node_id, secret }.to_string(),
+        expires_ms: invitation.expires_at.0,
+        peers: nodes.into_values().map(|member| member.peer).collect(),
+        cluster_id: members.cluster_id.clone(),
+    })
 }
 
 /// Both addresses or none; each must have a host and a port.

@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use livedrop_domain::OperatorIdentity;
-use livedrop_domain::members::{Command, Promote};
+use livedrop_domain::members::Promote;
 use tonic::Status;
 
 use super::commands::propose;
@@ -69,7 +69,7 @@ async fn promote_locked(
             ))
         })??;
         check_quorum_after(members, node).await?;
-        propose(members, by, "promote", Command::Promote(Promote { node_id: node })).await?;
+        propose(members, by, "promote", Promote { node_id: node }).await?;
     }
     // Also when it votes already: this completes an unfinished change.
     members.change_members(MemberChange::Promote { node }).await?;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use livedrop_domain::members::{Command, Register, Rejection, invitation};
+use livedrop_domain::members::{Register, Rejection, invitation};
 use livedrop_proto::join as pb;
 use livedrop_store::types::Member;
 use tonic::Status;
@@ -69,7 +69,7 @@ pub async fn register(members: &Members, request: pb::EnterRequest) -> Result<pb
         )));
     }
     let register = Register { node_id, incarnation, secret: Some(secret.to_vec()) };
-    propose(members, None, "register", Command::Register(register)).await?;
+    propose(members, None, "register", register).await?;
     let _turn = members.lock.lock(format!("node {node_id} joins as a learner"), LOCK_TIMEOUT).await?;
     members.change_members(MemberChange::AddLearner { node: node_id, member: Member { peer, http } }).await?;
     tracing::info!(node = node_id, "a new node has joined as a learner");

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use livedrop_domain::OperatorIdentity;
-use livedrop_domain::members::{Command, Remove, Reply};
+use livedrop_domain::members::{Remove, Removed};
 use livedrop_proto::operate as pb;
 use tonic::Status;
 
@@ -63,7 +63,7 @@ pub async fn record_removal(
     node: u64,
     progress: &ProgressSender<'_>,
 ) -> Result<(), Status> {
-    match propose(members, by, "remove", Command::Remove(Remove { node_id: node })).await {
+    match propose(members, by, "remove", Remove { node_id: node }).await {
         // An initial member may never have registered.
         Ok(_) => {}
         Err(status) if status.code() == tonic::Code::NotFound => {}
@@ -102,9 +102,9 @@ async fn remove_non_member(
     node: u64,
     progress: &ProgressSender<'_>,
 ) -> Result<(), Status> {
-    match propose(members, by, "remove", Command::Remove(Remove { node_id: node })).await? {
-        Reply::Uninvited => progress.done(node, format!("the invitation of node {node} was revoked")).await,
-        _ => progress.done(node, format!("node {node} was removed; its id is never used again")).await,
+    match propose(members, by, "remove", Remove { node_id: node }).await? {
+        Removed::Invitation => progress.done(node, format!("the invitation of node {node} was revoked")).await,
+        Removed::Member => progress.done(node, format!("node {node} was removed; its id is never used again")).await,
     }
     Ok(())
 }

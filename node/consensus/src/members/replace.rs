@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use livedrop_domain::OperatorIdentity;
-use livedrop_domain::members::{Command, Promote};
+use livedrop_domain::members::Promote;
 use livedrop_proto::operate as pb;
 use tonic::Status;
 
@@ -51,7 +51,7 @@ pub async fn replace(
         progress.step(old, "this node is the leader; transferring leadership first").await;
         return Err(not_leader(Some(transfer::transfer_away(members).await?)));
     }
-    propose(members, by, "promote", Command::Promote(Promote { node_id: new })).await?;
+    propose(members, by, "promote", Promote { node_id: new }).await?;
     if members.consensus.membership().nodes.contains_key(&old) {
         remove::record_removal(members, by, old, progress).await?;
     }

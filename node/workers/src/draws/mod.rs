@@ -16,9 +16,9 @@ use futures_util::future::join_all;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
-use livedrop_domain::draws::{self, Command, HandIn, Stage};
+use livedrop_domain::draws::{self, HandIn, Stage};
 use livedrop_domain::drops::{self, DrawTerms};
-use livedrop_domain::{DropId, FatalError, Reply, Request, View};
+use livedrop_domain::{DropId, FatalError, View};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
@@ -86,9 +86,9 @@ fn waiting_draws(view: &dyn View) -> Result<Vec<(DropId, Box<DrawTerms>)>, Fatal
 async fn submit_beacon(backend: &dyn Backend, beacon: &Beacon, public_key: [u8; 96], round: u64, drops: Vec<DropId>) {
     let Some(signature) = beacon.fetch(&public_key, round).await else { return };
     for drop_id in drops {
-        let command = Command::HandIn(HandIn { drop_id, round, signature });
-        match backend.propose(Request::new("draws", command)).await.map(|outcome| outcome.result) {
-            Ok(Ok(Reply::Draws(draws::Reply::HandedIn(Stage::Late)))) => {
+        let command = HandIn { drop_id, round, signature };
+        match backend.propose_typed("draws", command).await.map(|outcome| outcome.result) {
+            Ok(Ok(Stage::Late)) => {
                 tracing::error!(drop = %drop_id, round, "a draw has failed: this shop's clock is late");
             }
             Ok(Ok(_)) => tracing::info!(drop = %drop_id, round, "the beacon of a draw has come"),

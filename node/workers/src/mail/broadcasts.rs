@@ -16,7 +16,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::messaging::{self, Advance, Broadcast, Command, FinishedRange, Kind, RANGES_MAX, Reply};
+use livedrop_domain::messaging::{self, Advance, Broadcast, FinishedRange, Kind, RANGES_MAX};
 use livedrop_domain::{AccountId, FatalError, Timestamp, View};
 use tokio::sync::Notify;
 use tokio::task::{JoinError, JoinSet};
@@ -213,7 +213,7 @@ impl NewsSender {
         for advance in advances {
             let unreported = advance.finished.as_ref().map_or(0, |range| range.unknown);
             // Otherwise the next look finds it again.
-            if self.worker.propose(Command::Advance(advance)).await.is_some() {
+            if self.worker.propose(advance).await.is_some() {
                 metrics::count_unreported(unreported);
             }
         }
@@ -284,7 +284,7 @@ impl NewsSender {
     async fn report(&mut self) -> bool {
         for range in &mut self.ranges {
             if let Some(report) = range.report(self.worker.node_id) {
-                if propose(&self.worker, report).await.is_none() {
+                if self.worker.propose(report).await.is_none() {
                     return false;
                 }
                 range.confirm();
@@ -301,7 +301,7 @@ impl NewsSender {
         let advance = Advance { next: Some(range.to_next(self.worker.node_id)), ..ranges::advance(range.key()) };
         // Without an answer it may be in the log. A command that is repeated has the same answer.
         let is_taken = loop {
-            match propose(&self.worker, advance.clone()).await {
+            match self.worker.propose(advance.clone()).await {
                 Some(is_taken) => break is_taken,
                 None => self.backoff.wait().await,
             }
@@ -463,14 +463,6 @@ fn rank(drop: &Drop, kind: Kind, now: Timestamp) -> u8 {
         (Kind::Draw, Some(draw)) if now < draw.round_at => 0,
         (Kind::Reminder, _) => 2,
         _ => 1,
-    }
-}
-
-/// Proposes a command, and returns whether its next range was taken; `None` if it was not accepted.
-async fn propose(worker: &MailWorker, advance: Advance) -> Option<bool> {
-    match worker.propose(Command::Advance(advance)).await? {
-        Reply::Advanced { is_taken } => Some(is_taken),
-        _ => None,
     }
 }
 

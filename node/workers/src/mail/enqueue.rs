@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use livedrop_domain::messaging::{self, BATCH_MAX, Command, Enqueue, Kind, NewBroadcast, NewMail, Reply};
+use livedrop_domain::messaging::{self, AddKeys, BATCH_MAX, Enqueue, Kind, NewBroadcast, NewMail};
 use livedrop_domain::{
     AccountId, DropId, Event, FatalError, MailId, OrderId, Timestamp, View, accounts, draws, drops, event_log, orders,
     waitlist,
@@ -91,7 +91,7 @@ impl MailWorker {
         }
         match read_state(&*self.backend, messaging::keys) {
             Ok(seen) if seen.value.is_some() => true,
-            Ok(_) => matches!(self.propose(Command::AddKeys(push::generate_keys())).await, Some(Reply::Keys(_))),
+            Ok(_) => self.propose(AddKeys(push::generate_keys())).await.is_some(),
             Err(fault) => {
                 tracing::error!(%fault, "the keys of messages could not be read");
                 false
@@ -102,7 +102,7 @@ impl MailWorker {
     /// Proposes commands in their order. Returns `false` if one was not accepted, as when another leader was faster.
     async fn enqueue(&self, commands: Vec<Enqueue>) -> bool {
         for command in commands {
-            if self.propose(Command::Enqueue(command)).await.is_none() {
+            if self.propose(command).await.is_none() {
                 return false;
             }
         }
@@ -322,7 +322,7 @@ mod tests {
         backend.add_product();
         let worker = MailWorker::new(backend.clone(), Some(Mailer::unused()), AddressKeys::in_memory(), 1);
         let first = collect_messages(&worker, 0).unwrap().commands.remove(0);
-        backend.execute(Command::Enqueue(first));
+        backend.execute(first);
         let (id, public_key, name) = (vec![1], vec![1], "Phone".to_owned());
         let passkey = AddPasskey { account_id: CREATOR, id, public_key, name, sign_count: 0, challenged_at: now };
         backend.execute(accounts::Command::AddPasskey(passkey));
@@ -353,7 +353,7 @@ mod tests {
         backend.advance(2 * DAY_MS);
         let broadcasts =
             read_state(&backend, |view| due_reminders(view, now.after_ms(2 * DAY_MS), true)).unwrap().value;
-        backend.execute(Command::Enqueue(Enqueue { from: None, through: 9, mails: vec![], broadcasts }));
+        backend.execute(Enqueue { from: None, through: 9, mails: vec![], broadcasts });
         assert_eq!(reminded(2 * DAY_MS), [], "once is enough");
 
         // It is moved by a week.

@@ -9,10 +9,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::messaging::{
-    self, BATCH_MAX, Command, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail, Reply,
-};
-use livedrop_domain::{AccountId, FatalError, MailId, Reply as AnyReply, Request};
+use livedrop_domain::messaging::{self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail};
+use livedrop_domain::{AccountId, FatalError, MailId, TypedCommand};
 use quick_cache::sync::Cache;
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::task::{JoinError, JoinSet};
@@ -120,11 +118,11 @@ impl MailWorker {
     }
 
     /// Proposes a command. `None` if it was rejected, or has no outcome yet.
-    pub(super) async fn propose(&self, command: Command) -> Option<Reply> {
-        match self.backend.propose(Request::new("mail", command)).await.map(|outcome| outcome.result) {
-            Ok(Ok(AnyReply::Messaging(reply))) => Some(reply),
-            Ok(other) => {
-                tracing::debug!(answer = ?other, "a command about mails was not accepted");
+    pub(super) async fn propose<C: TypedCommand>(&self, command: C) -> Option<C::Reply> {
+        match self.backend.propose_typed("mail", command).await.map(|outcome| outcome.result) {
+            Ok(Ok(reply)) => Some(reply),
+            Ok(Err(rejection)) => {
+                tracing::debug!(?rejection, "a command about mails was not accepted");
                 None
             }
             Err(unanswered) => {
@@ -138,7 +136,7 @@ impl MailWorker {
     pub(super) async fn mark_refused(&self, accounts: &mut Vec<AccountId>) {
         let emails: Vec<AccountId> = accounts.iter().take(BATCH_MAX).copied().collect();
         let count = emails.len();
-        let command = Command::MarkUnreachable(MarkUnreachable { devices: vec![], emails });
+        let command = MarkUnreachable { devices: vec![], emails };
         if count > 0 && self.propose(command).await.is_some() {
             accounts.drain(..count);
         }
@@ -268,11 +266,11 @@ impl MailSender {
         }
         let results: Vec<MailResult> = self.results.iter().take(BATCH_MAX).cloned().collect();
         let reported = results.len();
-        let command = Command::RecordMail(RecordMail { results, begin });
+        let command = RecordMail { results, begin };
         let reply = self.worker.propose(command).await;
         self.next_entry_at = Instant::now() + ENTRY_INTERVAL;
         // Without a reply the results are reported again. Mails that were begun nevertheless are in doubt later.
-        let Some(Reply::Recorded(begun)) = reply else { return Ok(()) };
+        let Some(begun) = reply else { return Ok(()) };
         for result in self.results.drain(..reported) {
             self.open.remove(&result.id);
         }

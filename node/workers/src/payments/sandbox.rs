@@ -8,8 +8,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::sandbox::{self, Command, IntentId, RefundId, Rejection, Reply, Status};
-use livedrop_domain::{self as domain, Money, Request};
+use livedrop_domain::sandbox::{self, IntentId, RefundId, Rejection, Status};
+use livedrop_domain::{self as domain, Money, TypedCommand};
 
 use super::gateway::{Charge, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest, RefundState};
 use livedrop_consensus::backend::{Backend, read_state};
@@ -27,11 +27,16 @@ impl Sandbox {
         Sandbox { backend }
     }
 
-    async fn propose(&self, command: Command) -> Result<sandbox::Intent, GatewayError> {
-        match self.backend.propose(Request::new("sandbox", command)).await.map(|outcome| outcome.result) {
-            Ok(Ok(domain::Reply::Sandbox(Reply::Intent(intent)))) => Ok(intent),
+    async fn propose(
+        &self,
+        command: impl TypedCommand<Reply = sandbox::Intent>,
+    ) -> Result<sandbox::Intent, GatewayError> {
+        match self.backend.propose_typed("sandbox", command).await.map(|outcome| outcome.result) {
+            Ok(Ok(intent)) => Ok(intent),
             Ok(Err(domain::Rejection::Sandbox(rejection))) => Err(to_gateway_error(rejection)),
-            Ok(reply) => Err(GatewayError::Unknown(format!("the sandbox returned an unexpected reply: {reply:?}"))),
+            Ok(Err(other)) => {
+                Err(GatewayError::Unknown(format!("the sandbox returned an unexpected rejection: {other:?}")))
+            }
             Err(why @ (ProposeError::NoQuorum | ProposeError::Overloaded | ProposeError::DiskFull)) => {
                 Err(GatewayError::Unavailable(why.to_string()))
             }
@@ -51,8 +56,7 @@ impl Sandbox {
 impl Gateway for Sandbox {
     fn create<'a>(&'a self, key: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
         let Charge { order_id, amount, method } = charge.clone();
-        let command =
-            Command::Create(sandbox::Create { id: IntentId::from_bytes(id_of_key(key)), order_id, amount, method });
+        let command = sandbox::Create { id: IntentId::from_bytes(id_of_key(key)), order_id, amount, method };
         Box::pin(async { Ok(to_intent(self.propose(command).await?)) })
     }
 
@@ -66,7 +70,7 @@ impl Gateway for Sandbox {
             if charge.method == "pm_card_slow" {
                 tokio::time::sleep(SLOW_CARD_DELAY).await;
             }
-            let intent = self.propose(Command::Confirm(sandbox::Confirm { id: parse_intent_id(intent_id)? })).await?;
+            let intent = self.propose(sandbox::Confirm { id: parse_intent_id(intent_id)? }).await?;
             match charge.method.as_str() {
                 "pm_card_timeout" => {
                     Err(GatewayError::Unknown("the response was lost, as simulated by the payment method".to_owned()))
@@ -83,7 +87,7 @@ impl Gateway for Sandbox {
         _: &'a Charge,
     ) -> BoxFuture<'a, Result<Intent, GatewayError>> {
         Box::pin(async {
-            let command = Command::Cancel(sandbox::Cancel { id: parse_intent_id(intent_id)? });
+            let command = sandbox::Cancel { id: parse_intent_id(intent_id)? };
             Ok(to_intent(self.propose(command).await?))
         })
     }
@@ -101,7 +105,7 @@ impl Gateway for Sandbox {
         Box::pin(async {
             let refund_id = RefundId::from_bytes(id_of_key(key));
             let (id, amount) = (parse_intent_id(intent_id)?, request.amount);
-            self.propose(Command::Refund(sandbox::RequestRefund { id, refund_id, amount })).await?;
+            self.propose(sandbox::RequestRefund { id, refund_id, amount }).await?;
             let (number, attempt) = (Some(request.number), Some(request.attempt));
             let (id, created_at) = (refund_id.to_string(), None);
             Ok(Refund { id, number, attempt, amount, created_at, state: RefundState::Done })

@@ -8,8 +8,8 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use anyhow::bail;
-use livedrop_domain::pictures::{self, Clean, Command, Picture, PictureState};
-use livedrop_domain::{PictureId, Reply, Request};
+use livedrop_domain::PictureId;
+use livedrop_domain::pictures::{self, Clean, Picture, PictureState};
 use tokio::sync::watch;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
@@ -152,10 +152,10 @@ impl PictureWorker {
             return Ok(());
         }
         let begin = due.into_iter().map(|picture| picture.id).collect();
-        let command = Command::Clean(Clean { removed: removed.clone(), begin });
-        let begun = match self.backend.propose(Request::new("pictures", command)).await?.result {
-            Ok(Reply::Pictures(pictures::Reply::Cleaned(begun))) => begun,
-            other => bail!("an unexpected reply: {other:?}"),
+        let command = Clean { removed: removed.clone(), begin };
+        let begun = match self.backend.propose_typed("pictures", command).await?.result {
+            Ok(begun) => begun,
+            Err(rejection) => bail!("the command was rejected: {rejection:?}"),
         };
         metrics::count_removed(removed.len());
         removed.clear();

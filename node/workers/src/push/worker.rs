@@ -18,10 +18,10 @@ use livedrop_consensus::clock;
 use livedrop_consensus::raft::Leadership;
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::messaging::{
-    self, Advance, BATCH_MAX, Broadcast, Channel, Command, Device, FinishedRange, Keys, Kind, MarkUnreachable,
-    NextRange, Progress, RANGES_MAX, TakenRange,
+    self, Advance, BATCH_MAX, Broadcast, Channel, Device, FinishedRange, Keys, Kind, MarkUnreachable, NextRange,
+    Progress, RANGES_MAX, TakenRange,
 };
-use livedrop_domain::{AccountId, DropId, FatalError, Reply, Request, Timestamp, View, follows};
+use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, follows};
 use livedrop_proto::rest::cluster::NodeRole;
 use livedrop_texts::Language;
 use tokio::sync::{Mutex, watch};
@@ -209,7 +209,7 @@ impl PushWorker {
                 next: range.as_ref().map(|range| range.next.clone()),
                 close,
             };
-            let outcome = match self.backend.propose(Request::new("push", Command::Advance(advance))).await {
+            let outcome = match self.backend.propose_typed("push", advance).await {
                 Ok(outcome) => outcome,
                 Err(unanswered) => {
                     tracing::debug!(%unanswered, "a range of followers could not be taken");
@@ -222,7 +222,7 @@ impl PushWorker {
             // The next read has to see it.
             self.backend.wait_applied(outcome.index).await.ok();
             match (outcome.result, range) {
-                (Ok(Reply::Messaging(messaging::Reply::Advanced { is_taken: true })), Some(range)) => {
+                (Ok(is_taken), Some(range)) if is_taken => {
                     observed.sending.insert((range.broadcast, range.next.after));
                     return Ok(Some(range));
                 }
@@ -347,7 +347,7 @@ impl PushWorker {
         for devices in gone.chunks(BATCH_MAX) {
             let gone = MarkUnreachable { devices: devices.to_vec(), emails: Vec::new() };
             // If this fails, the next push to them finds out again.
-            self.backend.propose(Request::new("push", Command::MarkUnreachable(gone))).await.ok();
+            self.backend.propose_typed("push", gone).await.ok();
         }
         let unknown = next.recipients - sent - failed;
         let NextRange { node, after, .. } = next;

@@ -1,4 +1,4 @@
-use livedrop_domain::messaging::NextRange;
+use livedrop_domain::messaging::{Command, NextRange};
 use livedrop_testing::{CREATOR, FakeBackend};
 
 use super::*;

@@ -1,7 +1,7 @@
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::drops::{NewTerms, Schedule};
 use livedrop_domain::follows::Follow;
-use livedrop_domain::messaging::{AddDevice, Enqueue, NewBroadcast};
+use livedrop_domain::messaging::{AddDevice, Command, Enqueue, NewBroadcast};
 use livedrop_domain::orders::{self, PlaceOrder};
 use livedrop_domain::{OrderId, Timestamp};
 use livedrop_testing::{CREATOR, FakeBackend};
