@@ -35,7 +35,7 @@ use std::ops::Deref;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
 
-use livedrop_domain::{Command, OperatorIdentity, Outcome, Reply, Request, Timestamp};
+use livedrop_domain::{OperatorIdentity, Outcome, Request, Timestamp, TypedCommand};
 use livedrop_pages::{Branding, CardPayments, DemoAccount};
 use livedrop_texts::text;
 use metrics_exporter_prometheus::PrometheusHandle;
@@ -235,26 +235,27 @@ impl AppState {
         self.relying_party.as_ref().ok_or_else(missing)
     }
 
-    /// Proposes a command and returns the reply of the state machine with its log index.
-    async fn propose(
+    /// Proposes a command and returns its reply with its log index.
+    async fn propose<C: TypedCommand>(
         &self,
         request_id: &context::RequestId,
-        command: impl Into<Command>,
-    ) -> Result<(Reply, u64), Problem> {
+        command: C,
+    ) -> Result<(C::Reply, u64), Problem> {
         self.propose_as(request_id, None, command).await
     }
 
     /// As [`propose`](AppState::propose), optionally on behalf of an operator.
-    async fn propose_as(
+    async fn propose_as<C: TypedCommand>(
         &self,
         request_id: &context::RequestId,
         by: Option<OperatorIdentity>,
-        command: impl Into<Command>,
-    ) -> Result<(Reply, u64), Problem> {
+        command: C,
+    ) -> Result<(C::Reply, u64), Problem> {
         let (span, command) = (request_id.span, command.into());
         let request_id = request_id.as_str().to_owned();
         let request = Request { request_id, idempotency: None, command, operator: by };
-        into_reply(self.backend.proposer().propose_traced(request, span).await).map_err(|problem| self.explain(problem))
+        let outcome = self.backend.proposer().propose_traced(request, span).await;
+        into_reply::<C>(outcome).map_err(|problem| self.explain(problem))
     }
 
     /// Adds to a rejection what depends on the state version.
@@ -263,10 +264,10 @@ impl AppState {
     }
 }
 
-/// The reply and its log index, or the rejection as a problem.
-fn into_reply(outcome: Result<Outcome, ProposeError>) -> Result<(Reply, u64), Problem> {
-    let Outcome { index, result: answer, .. } = outcome?;
-    match answer {
+/// The reply to the command `C` and its log index, or the rejection as a problem.
+fn into_reply<C: TypedCommand>(outcome: Result<Outcome, ProposeError>) -> Result<(C::Reply, u64), Problem> {
+    let Outcome { index, result, .. } = outcome?.typed::<C>()?;
+    match result {
         Ok(reply) => Ok((reply, index)),
         Err(rejection) => Err(Problem::from(rejection).at(index)),
     }

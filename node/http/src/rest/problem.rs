@@ -4,8 +4,8 @@ use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use livedrop_domain::{
-    FatalError, Rejection, Reply, Timestamp, accounts, draws, drops, follows, messaging, notifications, orders,
-    payments, pictures, products, profiles, shipping, waitlist, webhooks,
+    FatalError, Rejection, Timestamp, UnexpectedReply, accounts, draws, drops, follows, messaging, notifications,
+    orders, payments, pictures, products, profiles, shipping, waitlist, webhooks,
 };
 use livedrop_proto::input::InputError;
 use livedrop_proto::rest;
@@ -97,12 +97,6 @@ impl Problem {
     pub fn unauthenticated(detail: impl Into<Text>) -> Self {
         Problem::new(&error_codes::UNAUTHENTICATED, detail)
             .with(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer realm=\"livedrop\""))
-    }
-
-    /// The state machine returned the reply of another command, which is a bug.
-    pub fn unexpected(reply: &Reply) -> Self {
-        tracing::error!(?reply, "the state machine returned an unexpected reply");
-        Problem::new(&error_codes::INTERNAL, text("detail-logged"))
     }
 
     /// Adds a sentence to the detail.
@@ -299,6 +293,13 @@ impl From<QueueTooLong> for Problem {
 impl From<FatalError> for Problem {
     fn from(fault: FatalError) -> Self {
         tracing::error!(%fault, "a request failed");
+        Problem::new(&error_codes::INTERNAL, text("detail-logged"))
+    }
+}
+
+impl From<UnexpectedReply> for Problem {
+    fn from(error: UnexpectedReply) -> Self {
+        tracing::error!(%error, "the outcome of a command could not be read");
         Problem::new(&error_codes::INTERNAL, text("detail-logged"))
     }
 }

@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::accounts::{
     self, Account, ChangePassword, DISPLAY_NAME_MAX, EMAIL_MAX, PasswordCheck, Register, Role,
 };
-use livedrop_domain::{AccountId, FatalError, OperatorIdentity, Rejection, Reply, View};
+use livedrop_domain::{AccountId, FatalError, OperatorIdentity, Rejection, View};
 use livedrop_proto::input;
 use livedrop_proto::input::email_variants;
 use livedrop_proto::rest::{Consistency, accounts as api};
@@ -101,14 +101,10 @@ pub async fn register(
     let account_id = ids::account(state.now());
     // Older nodes do not know it.
     let language = language.filter(|_| state.is_upgraded()).map(|language| language.code().to_owned());
-    let register = Register { account_id, email, display_name, role, password_hash, language };
-    let command = accounts::Command::Register(register);
-    let committed = match by {
+    let command = Register { account_id, email, display_name, role, password_hash, language };
+    let (account, commit) = match by {
         Some(by) => idempotency.propose_as(state, context, by, command).await?,
         None => idempotency.propose(state, context, scope, command).await?,
-    };
-    let (Reply::Accounts(accounts::Reply::Registered(account)), commit) = committed else {
-        return Err(Problem::unexpected(&committed.0));
     };
     if commit.replayed {
         // The password is not part of the stored fingerprint, so it is compared here.
@@ -225,13 +221,13 @@ pub async fn change_password(
     let email = load_account(&state, caller.account_id()).await?.email;
     let wait_limit = context.wait_limit();
     let owner = check_credentials(&state, &context, wait_limit, &email, body.current_password).await?;
-    let command = accounts::Command::ChangePassword(ChangePassword {
+    let command = ChangePassword {
         account_id: owner.id,
         password_hash: hash_password(&state, wait_limit, body.new_password, &owner.email, &owner.display_name).await?,
         keep: Some(caller.0.session_id),
         password_check: Some(PasswordCheck { session_epoch: owner.session_epoch }),
         by_mail: None,
-    });
+    };
     let (_, index) = state.propose(&context.request_id, command).await?;
     state.auth.invalidate_account(owner.id);
     Ok(ApiResponse::no_content().at(index))
@@ -256,13 +252,13 @@ pub async fn remove_password(
     state.backend.linearizable().await?;
     let (account, methods) = load_methods(&state, caller.account_id()).await?;
     ensure_way_in(&state, &account, !methods.passkeys.is_empty())?;
-    let command = accounts::Command::ChangePassword(ChangePassword {
+    let command = ChangePassword {
         account_id: account.id,
         password_hash: String::new(),
         keep: Some(caller.0.session_id),
         password_check: Some(PasswordCheck { session_epoch: account.session_epoch }),
         by_mail: None,
-    });
+    };
     let (_, index) = state.propose(&context.request_id, command).await?;
     state.auth.invalidate_account(account.id);
     Ok(ApiResponse::no_content().at(index))

@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_domain::accounts::{
     self, AddApiKey, ApiKey, KEY_NAME_MAX, ORIGIN_MAX, RevokeApiKey, Right, SITES_MAX, SetSites,
 };
-use livedrop_domain::{AccountId, ApiKeyId, Reply, Timestamp, View};
+use livedrop_domain::{AccountId, ApiKeyId, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::api_keys as api;
@@ -71,14 +71,10 @@ pub async fn create(
     }
     let account_id = caller.account_id();
     let token = ApiKeyToken::generate(account_id, ids::api_key(state.now()));
-    let command = accounts::Command::AddApiKey(validate(&state, body, &token).await?);
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Accounts(accounts::Reply::ApiKey(key)), index) => {
-            let created = api::ApiKey { key: Some(token.encode()), ..key_shape(&key) };
-            Ok(ApiResponse::json(StatusCode::CREATED, &created).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let command = validate(&state, body, &token).await?;
+    let (key, index) = state.propose(&context.request_id, command).await?;
+    let created = api::ApiKey { key: Some(token.encode()), ..key_shape(&key) };
+    Ok(ApiResponse::json(StatusCode::CREATED, &created).at(index))
 }
 
 /// Revoke an API key.
@@ -98,7 +94,7 @@ pub async fn revoke(
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let key_id: ApiKeyId = id.parse().map_err(|_| Problem::not_found("key"))?;
-    let command = accounts::Command::RevokeApiKey(RevokeApiKey { account_id: caller.account_id(), key_id });
+    let command = RevokeApiKey { account_id: caller.account_id(), key_id };
     let (_, index) = state.propose(&context.request_id, command).await?;
     state.auth.invalidate_session(key_id.session());
     Ok(ApiResponse::no_content().at(index))
@@ -143,12 +139,8 @@ pub async fn set_sites(
         origins.extend(validator.require(origin, &format!("/origins/{place}"), text("field-origin")));
     }
     validator.finish()?;
-    match state.propose(&context.request_id, accounts::Command::SetSites(SetSites { creator_id, origins })).await? {
-        (Reply::Accounts(accounts::Reply::Changed(creator)), index) => {
-            Ok(ApiResponse::ok(&api::Sites { origins: creator.sites.unwrap_or_default() }).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (creator, index) = state.propose(&context.request_id, SetSites { creator_id, origins }).await?;
+    Ok(ApiResponse::ok(&api::Sites { origins: creator.sites.unwrap_or_default() }).at(index))
 }
 
 /// Checks all fields of a new key. `token` is what its owner will get.

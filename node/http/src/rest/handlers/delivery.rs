@@ -6,10 +6,8 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::shipping::{self, NewParcel, Reply, SetAddress, Ship, ShipResult, StoredAddress, TRACKING_MAX};
-use livedrop_domain::{
-    AccountId, Country, FatalError, OrderId, Outcome, Rejection, Reply as AnyReply, Request, View, drops, payments,
-};
+use livedrop_domain::shipping::{self, NewParcel, SetAddress, Ship, ShipResult, StoredAddress, TRACKING_MAX};
+use livedrop_domain::{AccountId, Country, FatalError, OrderId, Outcome, Rejection, Request, View, drops, payments};
 use livedrop_proto::input::{country, trim_invisible};
 use livedrop_proto::rest;
 use livedrop_proto::rest::delivery as api;
@@ -59,14 +57,9 @@ pub async fn set_address(
     if outcome.result == Err(Rejection::Shipping(shipping::Rejection::KeyDestroyed)) {
         outcome = propose_address(&state, &context, (order_id, buyer_id), country, &plain).await?;
     }
-    match into_reply(Ok(outcome))? {
-        (AnyReply::Shipping(Reply::AddressSet(order)), index) => {
-            let payment =
-                consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
-            Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (order, index) = into_reply::<SetAddress>(Ok(outcome))?;
+    let payment = consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
+    Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
 }
 
 /// Read the address of an order.
@@ -211,7 +204,7 @@ async fn propose_address(
 ) -> Result<Outcome, Problem> {
     let day = state.now().day() + state.address_keys.keep_days();
     let address = state.address_keys.seal(order_id.bytes(), day, plain).await?;
-    let command = shipping::Command::SetAddress(SetAddress { order_id, buyer_id, country, address });
+    let command = SetAddress { order_id, buyer_id, country, address };
     let request = Request::new(context.request_id.as_str(), command);
     Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
 }
@@ -322,10 +315,7 @@ pub async fn propose_parcels(
     creator_id: AccountId,
     parcels: Vec<NewParcel>,
 ) -> Result<(Vec<ShipResult>, u64), Problem> {
-    match state.propose(&context.request_id, shipping::Command::Ship(Ship { creator_id, parcels })).await? {
-        (AnyReply::Shipping(Reply::Shipped(results)), index) => Ok((results, index)),
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    state.propose(&context.request_id, Ship { creator_id, parcels }).await
 }
 
 /// Why a parcel was not recorded. The text is `detail-parcel-refused`, or contains that.

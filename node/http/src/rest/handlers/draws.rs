@@ -7,11 +7,11 @@ use std::future::ready;
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::draws::{self, Command, Draw, Enter, Entrant, EntrantStatus, Stage};
+use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, Stage};
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::orders::{self, Status};
 use livedrop_domain::waitlist::QUANTITY_MAX;
-use livedrop_domain::{AccountId, AliasId, DropId, FatalError, Reply, View, accounts};
+use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View, accounts};
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
@@ -71,13 +71,9 @@ pub async fn enter(
     let (is_verified, is_returning) = read.value;
     let order_id = ids::order(state.now());
     let enter = Enter { drop_id, alias, account_id, sku: body.sku, quantity, order_id, is_verified, is_returning };
-    match state.propose(&context.request_id, Command::Enter(enter)).await? {
-        (Reply::Draws(draws::Reply::Entered(_)), index) => {
-            let read = consistency::read_own_change(&state, index, |view| load_entry(view, drop_id, alias)).await?;
-            entry_response(&state, drop_id, alias, read).await
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (_, index) = state.propose(&context.request_id, enter).await?;
+    let read = consistency::read_own_change(&state, index, |view| load_entry(view, drop_id, alias)).await?;
+    entry_response(&state, drop_id, alias, read).await
 }
 
 /// Read the caller's entry in the draw of a drop.
@@ -121,11 +117,9 @@ pub async fn leave(
     state.require_version(3)?;
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let alias = state.statement_key()?.alias(drop_id, account_id);
-    let command = Command::Leave(draws::Leave { drop_id, alias, account_id });
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Draws(draws::Reply::Left), index) => Ok(ApiResponse::no_content().at(index)),
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let command = draws::Leave { drop_id, alias, account_id };
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::no_content().at(index))
 }
 
 /// Read the list of entrants of a draw, with everything that is needed to repeat it.
@@ -245,11 +239,9 @@ pub async fn hand_in(
     if !checked.map_err(|error| FatalError::new("checking a beacon", error))? {
         return Err(wrong());
     }
-    let command = Command::HandIn(draws::HandIn { drop_id, round, signature });
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Draws(draws::Reply::HandedIn(_)), index) => Ok(ApiResponse::no_content().at(index)),
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let command = draws::HandIn { drop_id, round, signature };
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::no_content().at(index))
 }
 
 /// An entry with what its response needs besides.

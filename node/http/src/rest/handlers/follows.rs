@@ -3,8 +3,8 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::follows::{self, Command, Edge, Follow, Unfollow};
-use livedrop_domain::{AccountId, FatalError, Reply, View};
+use livedrop_domain::follows::{self, Edge, Follow, Unfollow};
+use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::follows as api;
@@ -111,10 +111,8 @@ pub async fn follow(
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let follow = Follow { follower_id: caller.account_id(), creator_id: parse_creator_id(&creator_id)? };
-    match state.propose(&context.request_id, Command::Follow(follow)).await? {
-        (Reply::Follows(follows::Reply::Followed(_)), index) => Ok(ApiResponse::no_content().at(index)),
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (_, index) = state.propose(&context.request_id, follow).await?;
+    Ok(ApiResponse::no_content().at(index))
 }
 
 /// Unfollow a creator.
@@ -133,10 +131,8 @@ pub async fn unfollow(
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let unfollow = Unfollow { follower_id: caller.account_id(), creator_id: parse_creator_id(&creator_id)? };
-    match state.propose(&context.request_id, Command::Unfollow(unfollow)).await? {
-        (Reply::Follows(follows::Reply::Unfollowed), index) => Ok(ApiResponse::no_content().at(index)),
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (_, index) = state.propose(&context.request_id, unfollow).await?;
+    Ok(ApiResponse::no_content().at(index))
 }
 
 /// The public view of at most `limit` accounts, without their e-mail addresses, and the last id that was looked at if

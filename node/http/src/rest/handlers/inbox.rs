@@ -2,10 +2,8 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::notifications::{
-    self, Command, Inbox, InboxQuery, KINDS, Kind, MUTED_MAX, Notification, Position,
-};
-use livedrop_domain::{AccountId, Event, Reply, View, drops, orders, waitlist};
+use livedrop_domain::notifications::{self, Inbox, InboxQuery, KINDS, Kind, MUTED_MAX, Notification, Position};
+use livedrop_domain::{AccountId, Event, View, drops, orders, waitlist};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
@@ -71,7 +69,7 @@ pub async fn mark_read(
     let through = event_schema::parse_id(&body.through)
         .ok_or_else(|| Problem::field("/through", text("field-notification-id")))?;
     let command = notifications::MarkRead { account_id: caller.account_id(), through };
-    let (_, index) = change_inbox(&state, &context, Command::MarkRead(command)).await?;
+    let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -129,15 +127,8 @@ pub async fn set_preferences(
         state.require_version(3)?;
     }
     let command = notifications::SetPreferences { account_id: caller.account_id(), muted, disabled_kinds };
-    let (inbox, index) = change_inbox(&state, &context, Command::SetPreferences(command)).await?;
+    let (inbox, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::ok(&preferences_of(&inbox)).at(index))
-}
-
-async fn change_inbox(state: &AppState, context: &Context, command: Command) -> Result<(Inbox, u64), Problem> {
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Notifications(notifications::Reply::Changed(inbox)), index) => Ok((inbox, index)),
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
 }
 
 fn preferences_of(inbox: &Inbox) -> api::Preferences {

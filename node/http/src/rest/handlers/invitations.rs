@@ -10,10 +10,9 @@ use axum::extract::{Path, State};
 use http::{HeaderMap, header};
 use livedrop_domain::accounts::{self, Account, EMAIL_MAX};
 use livedrop_domain::messaging::{
-    self, AnswerInvitation, Command, INVITATIONS_MAX, Invitation, InvitationStatus, Invite, Kind, NewFollower,
-    NewInvitation,
+    self, AnswerInvitation, INVITATIONS_MAX, Invitation, InvitationStatus, Invite, Kind, NewFollower, NewInvitation,
 };
-use livedrop_domain::{AccountId, FatalError, InvitationId, Rejection, Reply, View, follows};
+use livedrop_domain::{AccountId, FatalError, InvitationId, Rejection, View, follows};
 use livedrop_proto::input::file::{EntryLocation, PEOPLE_COLUMNS};
 use livedrop_proto::input::{self, InputError};
 use livedrop_proto::rest;
@@ -86,18 +85,11 @@ pub async fn invite(
     for (part, strangers) in strangers.chunks(COMMAND_PEOPLE).enumerate() {
         let failed = |problem: Problem| if part == 0 { problem } else { problem.after_change() };
         let people = new_invitations(&state, strangers).await.map_err(failed)?;
-        match state
-            .propose(&context.request_id, Command::Invite(Invite { creator_id, people }))
-            .await
-            .map_err(failed)?
-        {
-            (Reply::Messaging(messaging::Reply::Invited { added, known }), applied) => {
-                summary.invited += added;
-                summary.known += known;
-                index = applied;
-            }
-            (other, _) => return Err(Problem::unexpected(&other)),
-        }
+        let command = Invite { creator_id, people };
+        let (counts, applied) = state.propose(&context.request_id, command).await.map_err(failed)?;
+        summary.invited += counts.added;
+        summary.known += counts.known;
+        index = applied;
     }
     Ok(ApiResponse::ok(&summary).at(index))
 }
@@ -154,11 +146,8 @@ pub async fn answer(
         }
         false => None,
     };
-    let command = Command::AnswerInvitation(AnswerInvitation { id, accept });
-    let (account_id, index) = match state.propose(&context.request_id, command).await? {
-        (Reply::Messaging(messaging::Reply::Answered { account_id }), index) => (account_id, index),
-        (other, _) => return Err(Problem::unexpected(&other)),
-    };
+    let command = AnswerInvitation { id, accept };
+    let (account_id, index) = state.propose(&context.request_id, command).await?;
     if let Some(id) = account_id
         && !consistency::read_own_change(&state, index, |view| accounts::is_email_verified(view, id)).await?.value
     {

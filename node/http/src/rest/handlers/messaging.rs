@@ -7,11 +7,11 @@ use axum::extract::{Path, State};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::accounts::{self, Account, ChangePassword, PasswordCheck, SignIn, VerifyEmail};
+use livedrop_domain::accounts::{Account, ChangePassword, PasswordCheck, SignIn, VerifyEmail};
 use livedrop_domain::messaging::{
-    self, AddDevice, Channel, Channels, Command, ENDPOINT_MAX, Kind, RemoveDevices, RequestMail, SetChannels,
+    self, AddDevice, Channel, Channels, ENDPOINT_MAX, Kind, RemoveDevices, RequestMail, SetChannels,
 };
-use livedrop_domain::{AccountId, FatalError, Reply, View, drops};
+use livedrop_domain::{AccountId, FatalError, View, drops};
 use livedrop_proto::input::{normalize_char, trim_invisible};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::Session;
@@ -94,14 +94,14 @@ pub async fn disown(
     if account.email_verified_at.is_some() {
         return Err(link_ended());
     }
-    let command = accounts::Command::ChangePassword(ChangePassword {
+    let command = ChangePassword {
         account_id: account.id,
         password_hash: String::new(),
         keep: None,
         // Otherwise the stranger could stay by changing the password all the time.
         password_check: None,
         by_mail: Some(true),
-    });
+    };
     let (_, index) = state.propose(&context.request_id, command).await?;
     state.auth.invalidate_account(account.id);
     Ok(ApiResponse::no_content().at(index))
@@ -164,13 +164,13 @@ pub async fn reset_password(
     let owner = open_link(&state, Purpose::ResetPassword, &token).await?;
     let (wait_limit, name) = (context.wait_limit(), &owner.display_name);
     let password_hash = hash_password(&state, wait_limit, body.new_password, &owner.email, name).await?;
-    let command = accounts::Command::ChangePassword(ChangePassword {
+    let command = ChangePassword {
         account_id: owner.id,
         password_hash,
         keep: None,
         password_check: Some(PasswordCheck { session_epoch: owner.session_epoch }),
         by_mail: Some(true),
-    });
+    };
     let changed = state.propose(&context.request_id, command).await;
     let (_, index) = changed.map_err(|problem| match *problem.code() == error_codes::ACCOUNT_CHANGED {
         true => link_ended(),
@@ -275,12 +275,8 @@ pub async fn set_channels(
     let push_off = switched_off(&mut validator, Channel::Push, &body.push, "/push");
     validator.finish()?;
     let command = SetChannels { account_id: caller.account_id(), mail_off, push_off };
-    match state.propose(&context.request_id, Command::SetChannels(command)).await? {
-        (Reply::Messaging(messaging::Reply::Changed(channels)), index) => {
-            Ok(ApiResponse::ok(&channels_shape(&channels)).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (channels, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::ok(&channels_shape(&channels)).at(index))
 }
 
 /// Stop mails about openings and draws, by the link in one.
@@ -301,7 +297,7 @@ pub async fn unsubscribe(
     let channels = read_state(&*state.backend, |view| messaging::channels(view, account_id))?.value;
     let mail_off = channels.mail_off | bit(Kind::Opening) | bit(Kind::Reminder) | bit(Kind::Draw);
     let command = SetChannels { account_id, mail_off, push_off: channels.push_off };
-    let (_, index) = state.propose(&context.request_id, Command::SetChannels(command)).await?;
+    let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -348,7 +344,7 @@ pub async fn add_device(
     validator.finish()?;
     let (p256dh, auth) = keys.expect("invalid keys were rejected");
     let command = AddDevice { account_id: caller.account_id(), endpoint, p256dh, auth };
-    let (_, index) = state.propose(&context.request_id, Command::AddDevice(command)).await?;
+    let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -385,7 +381,7 @@ pub async fn remove_devices(
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
-    let command = Command::RemoveDevices(RemoveDevices { account_id: caller.account_id() });
+    let command = RemoveDevices { account_id: caller.account_id() };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }
@@ -487,7 +483,7 @@ pub async fn propose_mail(
     email: Option<String>,
 ) -> Result<ApiResponse, Problem> {
     let (mail_id, secret) = (ids::mail(state.now()), ids::mail_secret());
-    let command = Command::RequestMail(RequestMail { mail_id, account_id, kind, secret, email });
+    let command = RequestMail { mail_id, account_id, kind, secret, email };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::accepted().at(index))
 }
@@ -507,7 +503,7 @@ pub fn link_ended() -> Problem {
 
 /// Marks the address of an account as confirmed, and returns the log index.
 async fn confirm_email(state: &AppState, context: &Context, account_id: AccountId) -> Result<u64, Problem> {
-    let command = accounts::Command::VerifyEmail(VerifyEmail { account_id });
+    let command = VerifyEmail { account_id };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(index)
 }
@@ -539,11 +535,11 @@ async fn create_session(
         session_epoch: account.as_ref().and_then(|account| account.session_epoch),
         device: Some(device_name(headers)),
     };
-    let command = Command::SignInByCode(messaging::SignInByCode { sign_in, code });
+    let command = messaging::SignInByCode { sign_in, code };
     let (session, index) = match state.propose(&context.request_id, command).await {
-        Ok((Reply::Messaging(messaging::Reply::SignedIn(session)), index)) => (session, index),
-        Ok((Reply::Messaging(messaging::Reply::WrongCode), _)) => return Ok(None),
-        Ok((other, _)) => return Err(Problem::unexpected(&other)),
+        Ok((Some(session), index)) => (session, index),
+        // The code is wrong.
+        Ok((None, _)) => return Ok(None),
         // The state machine knows no such account.
         Err(problem) if *problem.code() == error_codes::UNAUTHENTICATED => return Ok(None),
         Err(problem) => {

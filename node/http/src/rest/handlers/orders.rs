@@ -12,9 +12,9 @@ use std::borrow::Cow;
 use axum::extract::State;
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::drops::{self, Phase};
-use livedrop_domain::orders::{self, Order, PlaceOrder, QUANTITY_MAX};
+use livedrop_domain::orders::{Order, PlaceOrder, QUANTITY_MAX};
 use livedrop_domain::payments::{self, Payment};
-use livedrop_domain::{AccountId, Command, DropId, FatalError, OrderId, Reply};
+use livedrop_domain::{AccountId, DropId, FatalError, OrderId};
 use livedrop_proto::rest;
 use livedrop_proto::rest::orders as api;
 use quick_cache::sync::Cache;
@@ -92,19 +92,9 @@ pub async fn purchase(state: &AppState, headers: &HeaderMap, context: &Context) 
         true => Some(payments::FREE_METHOD.to_owned()),
         false => body.payment_method,
     };
-    let command = match method {
-        None => Command::Orders(orders::Command::Place(place)),
-        Some(method) => {
-            let terms = pay::payment_terms(state, method)?;
-            payments::Command::PlaceAndPay(payments::PlaceAndPay { place, terms }).into()
-        }
-    };
-    let (reply, commit) = propose_idempotent(state, context, idempotency, command).await?;
-    let (order, payment) = match reply {
-        Reply::Orders(orders::Reply::Placed(order)) => (order, None),
-        Reply::Payments(payments::Reply::Placed(order, payment)) => (order, Some(payment)),
-        other => return Err(Problem::unexpected(&other)),
-    };
+    let terms = method.map(|method| pay::payment_terms(state, method)).transpose()?;
+    let command = payments::Purchase { place, terms };
+    let ((order, payment), commit) = propose_idempotent(state, context, idempotency, command).await?;
     // The write path may have retried this very request. Then this is the first response and not a replay.
     let commit = CommitInfo { replayed: commit.replayed && order.id != order_id, ..commit };
     let response = order_response(StatusCode::CREATED, &order, payment.as_deref()).at(commit);

@@ -5,10 +5,10 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::accounts::{self, ChangeEmail, Close, Command, Edit, RestoreEmail, Session, SignOut};
+use livedrop_domain::accounts::{self, ChangeEmail, Close, Edit, RestoreEmail, Session, SignOut};
 use livedrop_domain::drops::{self, Filter, Stage};
 use livedrop_domain::messaging::{self, Kind};
-use livedrop_domain::{AccountId, OperatorIdentity, Rejection, Reply, SessionId, Timestamp, View, products};
+use livedrop_domain::{AccountId, OperatorIdentity, Rejection, SessionId, Timestamp, View, products};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts as api;
 use livedrop_proto::rest::{Consistency, List};
@@ -55,13 +55,9 @@ pub async fn edit(
     let is_spoken = language.as_deref().is_none_or(|code| Language::from_code(code).is_some());
     validator.ensure(is_spoken, "/language", text("field-language"));
     validator.finish()?;
-    let command = Command::Edit(Edit { account_id: caller.account_id(), display_name, language });
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Accounts(accounts::Reply::Changed(account)), index) => {
-            Ok(ApiResponse::ok(&account_shape(&account)).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let command = Edit { account_id: caller.account_id(), display_name, language };
+    let (account, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::ok(&account_shape(&account)).at(index))
 }
 
 /// Change the caller's e-mail address.
@@ -141,7 +137,7 @@ pub async fn undo_email(
 ) -> Result<ApiResponse, Problem> {
     let account = open_link(&state, Purpose::FormerEmail, &token).await?;
     let former = account.former_email.ok_or_else(link_ended)?;
-    let command = Command::RestoreEmail(RestoreEmail { account_id: account.id, secret: former.secret });
+    let command = RestoreEmail { account_id: account.id, secret: former.secret };
     let (_, index) = state.propose(&context.request_id, command).await?;
     state.auth.invalidate_account(account.id);
     // A thief may have guessed, and the owner should not have to wait.
@@ -197,7 +193,7 @@ pub async fn end_session(
     if found.is_none_or(|(session, _)| session.account_id != caller.account_id()) {
         return Err(missing());
     }
-    let (_, index) = state.propose(&context.request_id, Command::SignOut(SignOut { session_id })).await?;
+    let (_, index) = state.propose(&context.request_id, SignOut { session_id }).await?;
     state.auth.invalidate_session(session_id);
     Ok(ApiResponse::no_content().at(index))
 }
@@ -229,7 +225,7 @@ pub async fn close_account(
     account_id: AccountId,
 ) -> Result<ApiResponse, Problem> {
     ensure_no_open_business(state, account_id).await?;
-    let command = Command::Close(Close { account_id });
+    let command = Close { account_id };
     let (_, index) = state.propose_as(&context.request_id, by, command).await?;
     state.auth.invalidate_account(account_id);
     Ok(ApiResponse::no_content().at(index))
@@ -279,7 +275,7 @@ async fn set_email(
             return Err(Rejection::Accounts(accounts::Rejection::EmailTaken).into());
         }
     }
-    let command = Command::ChangeEmail(ChangeEmail { account_id, email, verified, secret: ids::mail_secret() });
+    let command = ChangeEmail { account_id, email, verified, secret: ids::mail_secret() };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(index)
 }

@@ -12,7 +12,7 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::accounts::{
-    self, Account, AddPasskey, CREDENTIAL_ID_MAX, Command, KEY_NAME_MAX, PASSKEYS_MAX, PUBLIC_KEY_MAX, Passkey, Proof,
+    self, Account, AddPasskey, CREDENTIAL_ID_MAX, KEY_NAME_MAX, PASSKEYS_MAX, PUBLIC_KEY_MAX, Passkey, Proof,
     RemovePasskey, SignInByProof, SignInMethods,
 };
 use livedrop_domain::{AccountId, FatalError, Timestamp, View};
@@ -112,7 +112,7 @@ pub async fn open_by_proof(
     proof: Proof,
 ) -> Result<Option<ApiResponse>, Problem> {
     let refusals = [&error_codes::BAD_CREDENTIALS, &error_codes::NOT_FOUND, &error_codes::UNAUTHENTICATED];
-    let command = |sign_in| Command::SignInByProof(SignInByProof { sign_in, proof });
+    let command = |sign_in| SignInByProof { sign_in, proof };
     match open_session(state, context, headers, account, command).await {
         Ok(response) => Ok(Some(response)),
         Err(problem) if refusals.contains(&problem.code()) => Ok(None),
@@ -173,7 +173,7 @@ pub async fn add(
     let account_id = caller.account_id();
     let (Credential { id, public_key, sign_count }, challenged_at) = register(&state, account_id, &credential).await?;
     let command = AddPasskey { account_id, id: id.clone(), public_key, name: name.clone(), sign_count, challenged_at };
-    let added = state.propose(&context.request_id, Command::AddPasskey(command)).await;
+    let added = state.propose(&context.request_id, command).await;
     let (_, index) =
         added.map_err(|problem| if *problem.code() == error_codes::TOO_MANY_KEYS { too_many() } else { problem })?;
     // It signs in from now on. After an error the device would refuse to make another one, so a node that lags answers
@@ -239,7 +239,7 @@ pub async fn remove(
         return Err(missing());
     }
     ensure_way_in(&state, &account, !account.password_hash.is_empty() || passkeys.len() > 1)?;
-    let command = Command::RemovePasskey(RemovePasskey { account_id: account.id, id });
+    let command = RemovePasskey { account_id: account.id, id };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }

@@ -11,8 +11,8 @@
 use axum::extract::{Path, State};
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use livedrop_domain::pictures::{self, Add, Command, Confirm, Picture, PictureFile, PictureState};
-use livedrop_domain::{AccountId, FatalError, PictureId, Reply, View};
+use livedrop_domain::pictures::{self, Add, Confirm, Picture, PictureFile, PictureState};
+use livedrop_domain::{AccountId, FatalError, PictureId, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::pictures as api;
@@ -187,7 +187,7 @@ async fn add(
     (id, creator_id): (PictureId, AccountId),
     file: Option<PictureFile>,
 ) -> Result<u64, Problem> {
-    let command = Command::Add(Add { id, creator_id, file, quota_bytes: state.pictures.quota_bytes() });
+    let command = Add { id, creator_id, file, quota_bytes: state.pictures.quota_bytes() };
     let (_, index) = state.propose(request_id, command).await?;
     Ok(index)
 }
@@ -210,12 +210,8 @@ async fn confirm(
     id: PictureId,
     status: StatusCode,
 ) -> Result<ApiResponse, Problem> {
-    match state.propose(request_id, Command::Confirm(Confirm { id })).await? {
-        (Reply::Pictures(pictures::Reply::Confirmed(Picture { file: Some(file), .. })), index) => {
-            Ok(ApiResponse::json(status, &picture_shape(state, id, &file)).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (file, index) = state.propose(request_id, Confirm { id }).await?;
+    Ok(ApiResponse::json(status, &picture_shape(state, id, &file)).at(index))
 }
 
 async fn read_file(state: &AppState, id: PictureId, size: Size) -> Result<Option<Bytes>, Problem> {

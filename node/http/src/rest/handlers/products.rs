@@ -6,7 +6,7 @@ use livedrop_domain::products::{
     self, Create, DESCRIPTION_MAX, Edit, Filter, IMAGE_URL_MAX, NAME_MAX, PICTURES_MAX, Product, Retire, TAGS_MAX,
     is_tag,
 };
-use livedrop_domain::{AccountId, PictureId, ProductId, Reply, View};
+use livedrop_domain::{AccountId, PictureId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::products as api;
 use livedrop_proto::{input, rest};
@@ -49,7 +49,7 @@ pub async fn create(
     let price = validator.price(&body.price, "/price", &state.payments);
     let pictures = checked_pictures(&state, &mut validator, &body.pictures)?;
     validator.finish()?;
-    let command = products::Command::Create(Create {
+    let command = Create {
         product_id: ids::product(state.now()),
         creator_id,
         name: body.name,
@@ -58,15 +58,11 @@ pub async fn create(
         price: price.expect("invalid prices were rejected"),
         tags: body.tags,
         pictures: Some(pictures).filter(|pictures| !pictures.is_empty()),
-    });
-    match idempotency.propose(&state, &context, creator_id, command).await? {
-        (Reply::Products(products::Reply::Created(product)), index) => {
-            let response = ApiResponse::json(StatusCode::CREATED, &product_shape(&product)).at(index);
-            let response = response.with(header::ETAG, etag(product.version));
-            Ok(response.with_text(header::LOCATION, format!("/v1/products/{}", product.id)))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    };
+    let (product, index) = idempotency.propose(&state, &context, creator_id, command).await?;
+    let response = ApiResponse::json(StatusCode::CREATED, &product_shape(&product)).at(index);
+    let response = response.with(header::ETAG, etag(product.version));
+    Ok(response.with_text(header::LOCATION, format!("/v1/products/{}", product.id)))
 }
 
 /// Read a product, retired or not.
@@ -163,7 +159,7 @@ pub async fn edit(
     let price = body.price.as_ref().and_then(|price| validator.price(price, "/price", &state.payments));
     let pictures = body.pictures.map(|ids| checked_pictures(&state, &mut validator, &ids)).transpose()?;
     validator.finish()?;
-    let command = products::Command::Edit(Edit {
+    let command = Edit {
         product_id,
         creator_id,
         expected_version,
@@ -173,13 +169,9 @@ pub async fn edit(
         price,
         tags: body.tags,
         pictures,
-    });
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Products(products::Reply::Edited(product)), index) => {
-            Ok(ApiResponse::ok(&product_shape(&product)).at(index).with(header::ETAG, etag(product.version)))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    };
+    let (product, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::ok(&product_shape(&product)).at(index).with(header::ETAG, etag(product.version)))
 }
 
 /// Retire a product.
@@ -197,7 +189,7 @@ pub async fn retire(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    let command = products::Command::Retire(Retire { product_id: parse_id(&id)?, creator_id });
+    let command = Retire { product_id: parse_id(&id)?, creator_id };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }

@@ -2,8 +2,8 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::profiles::{self, Command, LINK_MAX, LINKS_MAX, Profile, Set, TEXT_MAX};
-use livedrop_domain::{Reply, View};
+use livedrop_domain::View;
+use livedrop_domain::profiles::{self, LINK_MAX, LINKS_MAX, Profile, Set, TEXT_MAX};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::pictures as api;
 use livedrop_proto::{input, rest};
@@ -65,13 +65,9 @@ pub async fn set(
     let detail = livedrop_texts::text("field-picture-id");
     let picture = body.picture.and_then(|id| validator.require(id.parse().ok(), "/picture", detail));
     validator.finish()?;
-    let command = Command::Set(Set { creator_id, text, links, picture });
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Profiles(profiles::Reply::Set(profile)), index) => {
-            Ok(ApiResponse::ok(&profile_shape(profile)).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let command = Set { creator_id, text, links, picture };
+    let (profile, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::ok(&profile_shape(profile)).at(index))
 }
 
 fn profile_shape(Profile { text, links, picture, .. }: Profile) -> api::Profile {

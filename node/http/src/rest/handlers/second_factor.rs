@@ -11,9 +11,7 @@
 use axum::extract::{Path, State};
 use data_encoding::BASE32_NOPAD;
 use http::HeaderMap;
-use livedrop_domain::accounts::{
-    self, Account, Command, MAIL_RESET_PAUSE_MS, Proof, SetSecondFactor, SignInMethods, Totp,
-};
+use livedrop_domain::accounts::{self, Account, MAIL_RESET_PAUSE_MS, Proof, SetSecondFactor, SignInMethods, Totp};
 use livedrop_domain::messaging::Kind;
 use livedrop_domain::{AccountId, Timestamp, View};
 use livedrop_proto::rest;
@@ -283,7 +281,7 @@ async fn set(
     required: bool,
     totp: Option<Totp>,
 ) -> Result<u64, Problem> {
-    let command = Command::SetSecondFactor(SetSecondFactor { account_id, required, totp });
+    let command = SetSecondFactor { account_id, required, totp };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(index)
 }

@@ -8,9 +8,9 @@
 use axum::extract::State;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use livedrop_domain::accounts::{
-    self, Account, AddSigningKey, DEVICE_MAX, Refresh, Session, SignIn, SignOut, SignOutEverywhere,
+    self, Account, AddSigningKey, DEVICE_MAX, Refresh, RefreshResult, Session, SignIn, SignOut, SignOutEverywhere,
 };
-use livedrop_domain::{AccountId, Reply, SessionId};
+use livedrop_domain::{AccountId, SessionId, TypedCommand};
 use livedrop_proto::rest::accounts as api;
 use livedrop_texts::text;
 
@@ -61,19 +61,19 @@ async fn create_session(
     body: &api::SignIn,
 ) -> Result<ApiResponse, Problem> {
     let account = check_credentials(state, context, wait_limit, &body.email, body.password.clone()).await?;
-    match open_session(state, context, headers, &account, accounts::Command::SignIn).await {
+    match open_session(state, context, headers, &account, |sign_in| sign_in).await {
         Ok(response) => Ok(response),
         Err(problem) => Err(with_ticket(state, context, &account, FirstStep::Password, problem).await),
     }
 }
 
 /// Opens a session of an account. `command` adds what else was proven.
-pub async fn open_session(
+pub async fn open_session<C: TypedCommand<Reply = Session>>(
     state: &AppState,
     context: &Context,
     headers: &HeaderMap,
     account: &Account,
-    command: impl FnOnce(SignIn) -> accounts::Command,
+    command: impl FnOnce(SignIn) -> C,
 ) -> Result<ApiResponse, Problem> {
     let token = RefreshToken::generate(ids::session(state.now()));
     let ticket = state.auth.ticket(account.id, token.session_id);
@@ -85,13 +85,9 @@ pub async fn open_session(
         session_epoch: account.session_epoch,
         device: Some(device_name(headers)),
     });
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Accounts(accounts::Reply::SignedIn(session)), index) => {
-            let response = session_shape(state, &context.request_id, &session, account, &token, Some(ticket)).await?;
-            Ok(ApiResponse::json(StatusCode::CREATED, &response).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (session, index) = state.propose(&context.request_id, command).await?;
+    let response = session_shape(state, &context.request_id, &session, account, &token, Some(ticket)).await?;
+    Ok(ApiResponse::json(StatusCode::CREATED, &response).at(index))
 }
 
 /// What signs in, as "Firefox on Linux" or "livedropctl", so that its owner recognizes it. Empty if it does not say.
@@ -136,7 +132,7 @@ pub fn device_name(headers: &HeaderMap) -> String {
 ))]
 pub async fn sign_out(State(state): State<AppState>, context: Context, caller: Caller) -> Result<ApiResponse, Problem> {
     let session_id: SessionId = caller.0.session_id;
-    let (_, index) = state.propose(&context.request_id, accounts::Command::SignOut(SignOut { session_id })).await?;
+    let (_, index) = state.propose(&context.request_id, SignOut { session_id }).await?;
     state.auth.invalidate_session(session_id);
     Ok(ApiResponse::no_content().at(index))
 }
@@ -154,7 +150,7 @@ pub async fn sign_out_everywhere(
     caller: Caller,
 ) -> Result<ApiResponse, Problem> {
     let account_id = caller.account_id();
-    let command = accounts::Command::SignOutEverywhere(SignOutEverywhere { account_id, except: None });
+    let command = SignOutEverywhere { account_id, except: None };
     let (_, index) = state.propose(&context.request_id, command).await?;
     state.auth.invalidate_account(account_id);
     Ok(ApiResponse::no_content().at(index))
@@ -200,11 +196,9 @@ pub async fn signing_keys(state: &AppState, request_id: &RequestId) -> Result<st
         keys = read_state(&*state.backend, |view| state.auth.load_keys(view))?.value;
     }
     if keys.is_empty() {
-        let command = accounts::Command::AddSigningKey(AddSigningKey { key: generate_signing_key() });
-        match state.propose(request_id, command).await? {
-            (Reply::Accounts(accounts::Reply::SigningKey(key)), _) => state.auth.set_signing_key(key),
-            (other, _) => return Err(Problem::unexpected(&other)),
-        }
+        let command = AddSigningKey { key: generate_signing_key() };
+        let (key, _) = state.propose(request_id, command).await?;
+        state.auth.set_signing_key(key);
         keys = state.auth.keys();
     }
     Ok(keys)
@@ -246,10 +240,10 @@ pub async fn refresh(
     let ticket = keyed.as_ref().map(|keyed| state.auth.ticket(keyed.account(), presented.session_id));
     let (reply, commit) = exchange(&state, &context, &presented, &successors, keyed).await?;
     match reply {
-        Reply::Accounts(accounts::Reply::Refreshed(session)) => {
+        RefreshResult::Refreshed(session) => {
             let next = successors.iter().find(|next| next.digest() == session.refresh_hash);
             let Some(next) = next.filter(|_| !commit.replayed || is_recent(&state, &session)) else {
-                let sign_out = accounts::Command::SignOut(SignOut { session_id: session.id });
+                let sign_out = SignOut { session_id: session.id };
                 let (_, index) = state.propose(&context.request_id, sign_out).await?;
                 return Err(reuse_detected(&state, session.id, index));
             };
@@ -259,10 +253,7 @@ pub async fn refresh(
             let response = session_shape(&state, &context.request_id, &session, &account, next, ticket).await?;
             Ok(ApiResponse::ok(&response).at(commit))
         }
-        Reply::Accounts(accounts::Reply::ReuseDetected) => {
-            Err(reuse_detected(&state, presented.session_id, commit.index))
-        }
-        other => Err(Problem::unexpected(&other)),
+        RefreshResult::ReuseDetected => Err(reuse_detected(&state, presented.session_id, commit.index)),
     }
 }
 
@@ -293,13 +284,13 @@ async fn exchange(
     presented: &RefreshToken,
     successors: &[RefreshToken],
     keyed: Option<IdempotencyKey>,
-) -> Result<(Reply, CommitInfo), Problem> {
-    let command = accounts::Command::Refresh(Refresh {
+) -> Result<(RefreshResult, CommitInfo), Problem> {
+    let command = Refresh {
         session_id: presented.session_id,
         presented_hash: presented.digest(),
         next_hash: successors.first().expect("there is a signing key").digest(),
         lifetime_ms: state.auth.options.session_ms,
-    });
+    };
     match keyed {
         Some(keyed) => propose_idempotent(state, context, keyed, command).await,
         None => {

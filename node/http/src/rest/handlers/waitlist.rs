@@ -3,8 +3,8 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::orders::Order;
-use livedrop_domain::waitlist::{self, Command, Join, Leave, Position, QUANTITY_MAX, WaitlistStatus};
-use livedrop_domain::{AccountId, DropId, FatalError, Reply, View, drops};
+use livedrop_domain::waitlist::{self, Join, Leave, Position, QUANTITY_MAX, WaitlistStatus};
+use livedrop_domain::{AccountId, DropId, FatalError, View, drops};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::waitlist as api;
@@ -47,10 +47,7 @@ pub async fn join(
         return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
     }
     let join = Join { drop_id, account_id, sku: body.sku, quantity, order_id: ids::order(state.now()) };
-    let (reply, index) = state.propose(&context.request_id, Command::Join(join)).await?;
-    if !matches!(reply, Reply::Waitlist(waitlist::Reply::Waiting { .. } | waitlist::Reply::Offered { .. })) {
-        return Err(Problem::unexpected(&reply));
-    }
+    let (_, index) = state.propose(&context.request_id, join).await?;
     // The position, or an offer that was made meanwhile, is read from the state.
     let read =
         consistency::read_own_change(&state, index, |view| read_place_or_order(view, drop_id, account_id)).await?;
@@ -93,11 +90,9 @@ pub async fn leave(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    let command = Command::Leave(Leave { drop_id: parse_id(&id)?, account_id: caller.account_id() });
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Waitlist(waitlist::Reply::Left), index) => Ok(ApiResponse::no_content().at(index)),
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let command = Leave { drop_id: parse_id(&id)?, account_id: caller.account_id() };
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::no_content().at(index))
 }
 
 fn not_waiting() -> Problem {

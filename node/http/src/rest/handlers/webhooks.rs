@@ -6,8 +6,8 @@ mod masked_url;
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::accounts::Right;
-use livedrop_domain::webhooks::{self, Command, EVENT_NAME_MAX, EVENTS_MAX, Endpoint, SecretBytes, URL_MAX};
-use livedrop_domain::{Reply, View, WebhookId};
+use livedrop_domain::webhooks::{self, EVENT_NAME_MAX, EVENTS_MAX, Endpoint, SecretBytes, URL_MAX};
+use livedrop_domain::{View, WebhookId};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::webhooks as api;
@@ -61,15 +61,11 @@ pub async fn create(
         None => None,
     };
     let (endpoint_id, secret) = (ids::webhook(state.now()), SecretBytes(ids::secret()));
-    let command = Command::Create(webhooks::Create { endpoint_id, creator_id, url, events, secret, discord });
-    match idempotency.propose(&state, &context, creator_id, command).await? {
-        (Reply::Webhooks(webhooks::Reply::Created(endpoint)), index) => {
-            let location = format!("/v1/webhook_endpoints/{}", endpoint.id);
-            let created = endpoint_shape_with_secret(&endpoint);
-            Ok(ApiResponse::json(StatusCode::CREATED, &created).at(index).with_text(header::LOCATION, location))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let command = webhooks::Create { endpoint_id, creator_id, url, events, secret, discord };
+    let (endpoint, index) = idempotency.propose(&state, &context, creator_id, command).await?;
+    let location = format!("/v1/webhook_endpoints/{}", endpoint.id);
+    let created = endpoint_shape_with_secret(&endpoint);
+    Ok(ApiResponse::json(StatusCode::CREATED, &created).at(index).with_text(header::LOCATION, location))
 }
 
 /// List the caller's webhook endpoints, oldest first.
@@ -129,13 +125,9 @@ pub async fn edit(
     let api::EditWebhookEndpoint { url, events, enabled } = body;
     let url = url.map(|url| with_ascii_host(&url).into_owned());
     validate(&state, url.as_deref(), events.as_deref())?;
-    let command = Command::Edit(webhooks::Edit { endpoint_id, creator_id, url, events, enabled });
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Webhooks(webhooks::Reply::Edited(endpoint)), index) => {
-            Ok(ApiResponse::ok(&endpoint_shape(&endpoint)).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let command = webhooks::Edit { endpoint_id, creator_id, url, events, enabled };
+    let (endpoint, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::ok(&endpoint_shape(&endpoint)).at(index))
 }
 
 /// Delete a webhook endpoint and its pending deliveries.
@@ -151,11 +143,9 @@ pub async fn delete(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    let command = Command::Delete(webhooks::Delete { endpoint_id: parse(&id)?, creator_id });
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Webhooks(webhooks::Reply::Deleted), index) => Ok(ApiResponse::no_content().at(index)),
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let command = webhooks::Delete { endpoint_id: parse(&id)?, creator_id };
+    let (_, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::no_content().at(index))
 }
 
 /// Rotate the signing secret.
@@ -182,12 +172,8 @@ pub async fn rotate(
     validator.ensure(seconds <= KEEP_OLD_SECONDS_MAX, "/keep_old_seconds", bound);
     validator.finish()?;
     let rotate = webhooks::Rotate { endpoint_id, creator_id, secret, old_valid_for_ms: seconds * 1_000 };
-    match idempotency.propose(&state, &context, creator_id, Command::Rotate(rotate)).await? {
-        (Reply::Webhooks(webhooks::Reply::Rotated(endpoint)), index) => {
-            Ok(ApiResponse::ok(&endpoint_shape_with_secret(&endpoint)).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (endpoint, index) = idempotency.propose(&state, &context, creator_id, rotate).await?;
+    Ok(ApiResponse::ok(&endpoint_shape_with_secret(&endpoint)).at(index))
 }
 
 fn validate(state: &AppState, url: Option<&str>, events: Option<&[String]>) -> Result<(), Problem> {

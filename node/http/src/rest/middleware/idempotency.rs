@@ -8,7 +8,7 @@ use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue};
 use livedrop_domain::{
-    AccountId, Command, Idempotency, OperatorIdentity, Reply, Request, idempotency_record, state_version,
+    AccountId, Idempotency, OperatorIdentity, Request, TypedCommand, idempotency_record, state_version,
 };
 use livedrop_texts::text;
 use utoipa::IntoParams;
@@ -142,27 +142,27 @@ fn truncate(digest: blake3::Hash) -> [u8; 16] {
     half
 }
 
-/// Proposes a command that is executed once per key. The index is that of the first execution.
-pub async fn propose_idempotent(
+/// Proposes a command that is executed once per key. A retry gets the reply and the index of the first execution.
+pub async fn propose_idempotent<C: TypedCommand>(
     state: &AppState,
     context: &Context,
     key: IdempotencyKey,
-    command: impl Into<Command>,
-) -> Result<(Reply, CommitInfo), Problem> {
+    command: C,
+) -> Result<(C::Reply, CommitInfo), Problem> {
     propose_idempotent_as(state, context, None, key, command).await
 }
 
 /// As [`propose_idempotent`], optionally on behalf of an operator.
-pub async fn propose_idempotent_as(
+pub async fn propose_idempotent_as<C: TypedCommand>(
     state: &AppState,
     context: &Context,
     by: Option<OperatorIdentity>,
     key: IdempotencyKey,
-    command: impl Into<Command>,
-) -> Result<(Reply, CommitInfo), Problem> {
+    command: C,
+) -> Result<(C::Reply, CommitInfo), Problem> {
     let (request_id, idempotency) = (context.request_id.as_str().to_owned(), Some(key.into_domain(state)?));
     let request = Request { request_id, idempotency, command: command.into(), operator: by };
-    let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?;
+    let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?.typed::<C>()?;
     match outcome.result {
         Ok(reply) => Ok((reply, CommitInfo { index: outcome.index, replayed: outcome.replayed })),
         Err(rejection) => {
@@ -198,35 +198,35 @@ impl OptionalIdempotencyKey {
     }
 
     /// Proposes a command on behalf of an account.
-    pub async fn propose(
+    pub async fn propose<C: TypedCommand>(
         self,
         state: &AppState,
         context: &Context,
         account: AccountId,
-        command: impl Into<Command>,
-    ) -> Result<(Reply, CommitInfo), Problem> {
-        self.submit(state, context, (account, None), command.into()).await
+        command: C,
+    ) -> Result<(C::Reply, CommitInfo), Problem> {
+        self.submit(state, context, (account, None), command).await
     }
 
     /// Proposes a command on behalf of an operator. All users of a node's operator token count as one.
-    pub async fn propose_as(
+    pub async fn propose_as<C: TypedCommand>(
         self,
         state: &AppState,
         context: &Context,
         by: OperatorIdentity,
-        command: impl Into<Command>,
-    ) -> Result<(Reply, CommitInfo), Problem> {
+        command: C,
+    ) -> Result<(C::Reply, CommitInfo), Problem> {
         let account = by.account.unwrap_or(AccountId::from_u128(0));
-        self.submit(state, context, (account, Some(by)), command.into()).await
+        self.submit(state, context, (account, Some(by)), command).await
     }
 
-    async fn submit(
+    async fn submit<C: TypedCommand>(
         self,
         state: &AppState,
         context: &Context,
         (account, by): (AccountId, Option<OperatorIdentity>),
-        command: Command,
-    ) -> Result<(Reply, CommitInfo), Problem> {
+        command: C,
+    ) -> Result<(C::Reply, CommitInfo), Problem> {
         let Some((digest, body_hash)) = self.0 else {
             let (reply, index) = state.propose_as(&context.request_id, by, command).await?;
             return Ok((reply, index.into()));

@@ -2,9 +2,9 @@
 
 use axum::extract::{Path, State};
 use livedrop_domain::accounts::{
-    self, Account, ChangePassword, Command, Disable, Enable, Role, SetRole, SetSecondFactor, SignOutEverywhere,
+    self, Account, ChangePassword, Disable, Enable, Role, SetRole, SetSecondFactor, SignOutEverywhere,
 };
-use livedrop_domain::{AccountId, Reply, View};
+use livedrop_domain::{AccountId, TypedCommand, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts as accounts_shape;
 use livedrop_proto::rest::admin as api;
@@ -84,7 +84,7 @@ pub async fn set_role(
     Json(body): Json<api::SetRole>,
 ) -> Result<ApiResponse, Problem> {
     let (account_id, role) = (find_open_account(&state, &id).await?.id, role_of(body.role));
-    change_response(&state, &context, &operator, Command::SetRole(SetRole { account_id, role })).await
+    change_response(&state, &context, &operator, SetRole { account_id, role }).await
 }
 
 /// Set a new password and close all sessions of an account.
@@ -109,7 +109,7 @@ pub async fn set_password(
     let password_hash = hash_password(&state, wait_limit, body.password, &account.email, name).await?;
     let change =
         ChangePassword { account_id: account.id, password_hash, keep: None, password_check: None, by_mail: None };
-    let (_, index) = change_account(&state, &context, &operator, Command::ChangePassword(change)).await?;
+    let (_, index) = change_account(&state, &context, &operator, change).await?;
     // Earlier failures say nothing about the new password, and its owner should not have to wait.
     state.reset_login_failures(&account.email).await;
     Ok(ApiResponse::no_content().at(index))
@@ -132,7 +132,7 @@ pub async fn remove_second_factor(
     state.require_version(3)?;
     let account_id = find_open_account(&state, &id).await?.id;
     let command = SetSecondFactor { account_id, required: false, totp: None };
-    let (_, index) = change_account(&state, &context, &operator, Command::SetSecondFactor(command)).await?;
+    let (_, index) = change_account(&state, &context, &operator, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -149,7 +149,7 @@ pub async fn sign_out(
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
     let account_id = find_open_account(&state, &id).await?.id;
-    let everywhere = Command::SignOutEverywhere(SignOutEverywhere { account_id, except: None });
+    let everywhere = SignOutEverywhere { account_id, except: None };
     let (_, index) = change_account(&state, &context, &operator, everywhere).await?;
     Ok(ApiResponse::no_content().at(index))
 }
@@ -169,7 +169,7 @@ pub async fn disable(
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
     let account_id = find_open_account(&state, &id).await?.id;
-    change_response(&state, &context, &operator, Command::Disable(Disable { account_id })).await
+    change_response(&state, &context, &operator, Disable { account_id }).await
 }
 
 /// Enable a disabled account.
@@ -185,7 +185,7 @@ pub async fn enable(
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
     let account_id = find_open_account(&state, &id).await?.id;
-    change_response(&state, &context, &operator, Command::Enable(Enable { account_id })).await
+    change_response(&state, &context, &operator, Enable { account_id }).await
 }
 
 /// Close an account, as its owner can.
@@ -212,7 +212,7 @@ async fn change_response(
     state: &AppState,
     context: &Context,
     operator: &Operator,
-    command: Command,
+    command: impl TypedCommand<Reply = Account>,
 ) -> Result<ApiResponse, Problem> {
     let (account, index) = change_account(state, context, operator, command).await?;
     Ok(ApiResponse::ok(&account_shape(&account)).at(index))
@@ -223,15 +223,11 @@ async fn change_account(
     state: &AppState,
     context: &Context,
     Operator(by): &Operator,
-    command: Command,
+    command: impl TypedCommand<Reply = Account>,
 ) -> Result<(Account, u64), Problem> {
-    match state.propose_as(&context.request_id, Some(by.clone()), command).await? {
-        (Reply::Accounts(accounts::Reply::Changed(account)), index) => {
-            state.auth.invalidate_account(account.id);
-            Ok((account, index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (account, index) = state.propose_as(&context.request_id, Some(by.clone()), command).await?;
+    state.auth.invalidate_account(account.id);
+    Ok((account, index))
 }
 
 async fn find_account(state: &AppState, id: &str) -> Result<Account, Problem> {

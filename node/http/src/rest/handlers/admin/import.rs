@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use livedrop_domain::accounts::{self, IMPORT_MAX, Import};
-use livedrop_domain::{AccountId, Reply, follows};
+use livedrop_domain::{AccountId, follows};
 use livedrop_proto::input;
 use livedrop_proto::rest;
 use livedrop_proto::rest::admin as api;
@@ -63,13 +63,9 @@ pub async fn accounts(
     let brought = accounts.len();
     let accounts = without_older_forms(&state, accounts).await?;
     let known = (brought - accounts.len()) as u32;
-    match idempotency.propose_as(&state, &context, by, accounts::Command::Import(Import { accounts, verified })).await?
-    {
-        (Reply::Accounts(accounts::Reply::Imported { added, taken }), index) => {
-            Ok(ApiResponse::ok(&api::ImportedAccounts { added, taken: taken + known }).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (accounts::ImportCounts { added, taken }, index) =
+        idempotency.propose_as(&state, &context, by, Import { accounts, verified }).await?;
+    Ok(ApiResponse::ok(&api::ImportedAccounts { added, taken: taken + known }).at(index))
 }
 
 /// Import followers of a creator.
@@ -115,16 +111,10 @@ pub async fn followers(
     let by_address = account_ids_by_email(&state, &addresses).await?;
     let without_account = (addresses.len() - by_address.len()) as u32;
     followers.extend(by_address);
-    match idempotency
-        .propose_as(&state, &context, by, follows::Command::Import(follows::Import { creator_id, followers }))
-        .await?
-    {
-        (Reply::Follows(follows::Reply::Imported { added, already, unknown, refused }), index) => {
-            let unknown = unknown + without_account;
-            Ok(ApiResponse::ok(&follows_shape::ImportedFollowers { added, already, unknown, refused }).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (follows::ImportCounts { added, already, unknown, refused }, index) =
+        idempotency.propose_as(&state, &context, by, follows::Import { creator_id, followers }).await?;
+    let unknown = unknown + without_account;
+    Ok(ApiResponse::ok(&follows_shape::ImportedFollowers { added, already, unknown, refused }).at(index))
 }
 
 fn validate_account(

@@ -2,8 +2,7 @@
 
 use axum::extract::{Path, State};
 use http::StatusCode;
-use livedrop_domain::Reply;
-use livedrop_domain::accounts::{self, Command, RevokeSigningKey, RotateSigningKey, SigningKey};
+use livedrop_domain::accounts::{self, RevokeSigningKey, RotateSigningKey, SigningKey};
 use livedrop_proto::rest;
 use livedrop_proto::rest::admin as api;
 
@@ -14,7 +13,7 @@ use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::{Operator, load_keys};
 use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
-use crate::rest::response::{ApiResponse, CommitInfo};
+use crate::rest::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 
@@ -45,8 +44,9 @@ pub async fn rotate(
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let (key, old_valid_for_ms) = (generate_signing_key(), state.auth.options.retired_key_lifetime_ms());
-    let rotate = Command::RotateSigningKey(RotateSigningKey { key, old_valid_for_ms, expected_signer: None });
-    let (signer, at) = reload_keys(&state, idempotency.propose_as(&state, &context, by, rotate).await?).await?;
+    let rotate = RotateSigningKey { key, old_valid_for_ms, expected_signer: None };
+    let (signer, at) = idempotency.propose_as(&state, &context, by, rotate).await?;
+    reload_keys(&state, at.index).await?;
     Ok(ApiResponse::json(StatusCode::CREATED, &key_shape(&signer)).at(at))
 }
 
@@ -64,24 +64,19 @@ pub async fn revoke(
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    let revoke = Command::RevokeSigningKey(RevokeSigningKey { key_id: id, replacement: generate_signing_key() });
-    let (_, at) =
-        reload_keys(&state, OptionalIdempotencyKey::default().propose_as(&state, &context, by, revoke).await?).await?;
+    let revoke = RevokeSigningKey { key_id: id, replacement: generate_signing_key() };
+    let (_, index) = state.propose_as(&context.request_id, Some(by), revoke).await?;
+    reload_keys(&state, index).await?;
     state.auth.invalidate_all();
-    Ok(ApiResponse::no_content().at(at))
+    Ok(ApiResponse::no_content().at(index))
 }
 
 /// Reloads the keys on this node after a change. A lagging node does so when it applies the event.
-async fn reload_keys(state: &AppState, committed: (Reply, CommitInfo)) -> Result<(SigningKey, CommitInfo), Problem> {
-    match committed {
-        (Reply::Accounts(accounts::Reply::SigningKey(signer)), at) => {
-            if state.backend.wait_applied(at.index).await.is_ok() {
-                load_keys(state)?;
-            }
-            Ok((signer, at))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
+async fn reload_keys(state: &AppState, index: u64) -> Result<(), Problem> {
+    if state.backend.wait_applied(index).await.is_ok() {
+        load_keys(state)?;
     }
+    Ok(())
 }
 
 fn key_shape(key: &SigningKey) -> api::SigningKey {

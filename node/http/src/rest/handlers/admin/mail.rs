@@ -2,8 +2,8 @@
 
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::messaging::{self, Command, Mail, Resend};
-use livedrop_domain::{MailId, Reply, View};
+use livedrop_domain::messaging::{self, Mail, Resend};
+use livedrop_domain::{MailId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
@@ -64,12 +64,8 @@ pub async fn resend(
 ) -> Result<ApiResponse, Problem> {
     state.require_version(3)?;
     let id = id.parse().map_err(|_| Problem::not_found("mail or invitation"))?;
-    match state.propose_as(&context.request_id, Some(by), Command::Resend(Resend { id })).await? {
-        (Reply::Messaging(messaging::Reply::Resent(mail)), index) => {
-            Ok(ApiResponse::json(StatusCode::ACCEPTED, &mail_shape(&mail)).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let (mail, index) = state.propose_as(&context.request_id, Some(by), Resend { id }).await?;
+    Ok(ApiResponse::json(StatusCode::ACCEPTED, &mail_shape(&mail)).at(index))
 }
 
 /// Send a test mail.

@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::drops::{
     self, DrawTerms, Edit, HOLD_MS_RANGE, ITEMS_MAX, NewItem, OFFER_MS_RANGE, SKU_MAX, STOCK_MAX, Schedule,
 };
-use livedrop_domain::{DropId, Reply, Timestamp};
+use livedrop_domain::{DropId, Timestamp};
 use livedrop_proto::input::zone;
 use livedrop_proto::rest;
 use livedrop_proto::rest::draws::DropMode;
@@ -96,7 +96,7 @@ pub async fn create(
         followers_since: body.followers_since,
     };
     let terms = terms.checked(&state, product.price)?;
-    let command = drops::Command::Schedule(Schedule {
+    let command = Schedule {
         drop_id: ids::drop(state.now()),
         creator_id,
         product_id,
@@ -110,16 +110,12 @@ pub async fn create(
         terms,
         offer_ms: since_upgrade(&state, offer_ms),
         draw,
-    });
-    match idempotency.propose(&state, &context, creator_id, command).await? {
-        (Reply::Drops(drops::Reply::Scheduled(drop, stock)), index) => {
-            let details = DropDetails { drop, stock, product, draw: None };
-            let response = ApiResponse::json(StatusCode::CREATED, &details.shape(state.now())).at(index);
-            let response = response.with(header::ETAG, details.etag());
-            Ok(response.with_text(header::LOCATION, format!("/v1/drops/{}", details.drop.id)))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    };
+    let ((drop, stock), index) = idempotency.propose(&state, &context, creator_id, command).await?;
+    let details = DropDetails { drop, stock, product, draw: None };
+    let response = ApiResponse::json(StatusCode::CREATED, &details.shape(state.now())).at(index);
+    let response = response.with(header::ETAG, details.etag());
+    Ok(response.with_text(header::LOCATION, format!("/v1/drops/{}", details.drop.id)))
 }
 
 /// Edit a drop.
@@ -174,7 +170,7 @@ pub async fn edit(
         }
     };
     let is_other_offer = starts_at.is_some() || items.is_some() || terms.is_some();
-    let command = drops::Command::Edit(Edit {
+    let command = Edit {
         drop_id,
         creator_id,
         starts_at,
@@ -187,7 +183,7 @@ pub async fn edit(
         time_zone,
         terms,
         offer_ms: since_upgrade(&state, offer_ms),
-    });
+    };
     let changed = super::status::propose_change(&state, &context.request_id, command).await;
     changed.map_err(|problem| match problem.code().name {
         code::WRONG_STATUS if is_other_offer => problem.add_detail(text("detail-drop-before-start")),

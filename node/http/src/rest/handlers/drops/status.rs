@@ -2,8 +2,8 @@
 
 use axum::extract::{Path, State};
 use http::header;
-use livedrop_domain::drops::{self, ChangeStatus, STOCK_MAX, TERMS_TEXT_MAX};
-use livedrop_domain::{AccountId, DropId, Reply, draws};
+use livedrop_domain::drops::{self, ChangeStatus, Drop, STOCK_MAX, Stock, TERMS_TEXT_MAX};
+use livedrop_domain::{AccountId, DropId, TypedCommand, draws};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest;
 use livedrop_proto::rest::drops as api;
@@ -38,7 +38,7 @@ pub async fn restock(
 ) -> Result<ApiResponse, Problem> {
     let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
     let sku = given_or_only_sku(&state, drop_id, body.sku).await?;
-    let command = drops::Command::Restock(drops::Restock { drop_id, creator_id, sku, quantity });
+    let command = drops::Restock { drop_id, creator_id, sku, quantity };
     // Not checked before: the repetition of a restock that has reached the limit must get its first response.
     let too_many =
         |problem: Problem| problem.explain_bad_field("/quantity", text("field-stock-full").with("most", STOCK_MAX));
@@ -63,7 +63,7 @@ pub async fn withdraw(
     state.require_version(3)?;
     let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
     let sku = given_or_only_sku(&state, drop_id, body.sku).await?;
-    let command = drops::Command::Withdraw(drops::Withdraw { drop_id, creator_id, sku, quantity });
+    let command = drops::Withdraw { drop_id, creator_id, sku, quantity };
     drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
 }
 
@@ -93,7 +93,7 @@ pub async fn delay(
     validator.length(&reason, 1..=TERMS_TEXT_MAX, "/reason");
     validator.finish()?;
     let ships_by = ships_by.expect("invalid days were rejected");
-    let command = drops::Command::Delay(drops::Delay { drop_id, creator_id, ships_by, reason });
+    let command = drops::Delay { drop_id, creator_id, ships_by, reason };
     drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
 }
 
@@ -111,7 +111,7 @@ pub async fn pause(
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(state, seller, id, (idempotency, context), drops::Command::Pause).await
+    change_status(state, seller, id, (idempotency, context), drops::Pause).await
 }
 
 /// Resume sales.
@@ -128,7 +128,7 @@ pub async fn resume(
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(state, seller, id, (idempotency, context), drops::Command::Resume).await
+    change_status(state, seller, id, (idempotency, context), drops::Resume).await
 }
 
 /// End sales for good.
@@ -145,7 +145,7 @@ pub async fn end(
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(state, seller, id, (idempotency, context), drops::Command::End).await
+    change_status(state, seller, id, (idempotency, context), drops::End).await
 }
 
 /// Cancel a drop.
@@ -165,15 +165,15 @@ pub async fn cancel(
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(state, seller, id, (idempotency, context), drops::Command::Cancel).await
+    change_status(state, seller, id, (idempotency, context), drops::Cancel).await
 }
 
-async fn change_status(
+async fn change_status<C: TypedCommand<Reply = (Drop, Stock)>>(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     (once, context): (OptionalIdempotencyKey, Context),
-    command: fn(ChangeStatus) -> drops::Command,
+    command: fn(ChangeStatus) -> C,
 ) -> Result<ApiResponse, Problem> {
     let command = command(ChangeStatus { drop_id: parse_id(&id)?, creator_id });
     drop_response(&state, once.propose(&state, &context, creator_id, command).await?).await
@@ -183,30 +183,28 @@ async fn change_status(
 pub async fn propose_change(
     state: &AppState,
     request_id: &RequestId,
-    command: drops::Command,
+    command: drops::Edit,
 ) -> Result<ApiResponse, Problem> {
     let (reply, index) = state.propose(request_id, command).await?;
     drop_response(state, (reply, index.into())).await
 }
 
-async fn drop_response(state: &AppState, committed: (Reply, CommitInfo)) -> Result<ApiResponse, Problem> {
-    match committed {
-        (Reply::Drops(drops::Reply::Changed(drop, stock)), at) => {
-            let product = load_product(state, drop.product_id).await.map_err(Problem::after_change)?;
-            let draw = match drop.draw {
-                Some(_) => {
-                    // The change is made. After an error it would be made again, so a node that lags answers with older
-                    // counts of entrants.
-                    let _late = state.backend.wait_applied(at.index).await;
-                    read_state(&*state.backend, |view| draws::get(view, drop.id))?.value
-                }
-                None => None,
-            };
-            let details = DropDetails { drop, stock, product, draw };
-            Ok(ApiResponse::ok(&details.shape(state.now())).at(at).with(header::ETAG, details.etag()))
+async fn drop_response(
+    state: &AppState,
+    ((drop, stock), at): ((Drop, Stock), CommitInfo),
+) -> Result<ApiResponse, Problem> {
+    let product = load_product(state, drop.product_id).await.map_err(Problem::after_change)?;
+    let draw = match drop.draw {
+        Some(_) => {
+            // The change is made. After an error it would be made again, so a node that lags answers with older
+            // counts of entrants.
+            let _late = state.backend.wait_applied(at.index).await;
+            read_state(&*state.backend, |view| draws::get(view, drop.id))?.value
         }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+        None => None,
+    };
+    let details = DropDetails { drop, stock, product, draw };
+    Ok(ApiResponse::ok(&details.shape(state.now())).at(at).with(header::ETAG, details.etag()))
 }
 
 fn checked_quantity(units: u64) -> Result<u64, Problem> {

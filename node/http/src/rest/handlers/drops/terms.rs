@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 
 use axum::extract::{Path, State};
 use livedrop_domain::drops::{DESTINATIONS_MAX, Destination, NewTerms, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
-use livedrop_domain::orders::{self, Command, Unlock};
-use livedrop_domain::{Country, Money, Reply, Timestamp};
+use livedrop_domain::orders::Unlock;
+use livedrop_domain::{Country, Money, Timestamp};
 use livedrop_proto::input::{self, country};
 use livedrop_proto::rest;
 use livedrop_proto::rest::delivery as api;
@@ -154,13 +154,12 @@ pub async fn unlock(
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let mut attempt = state.begin_unlocking(drop_id, account_id, context.client).await?;
     attempt.check_begins();
-    let command = Command::Unlock(Unlock { drop_id, account_id, code: code_digest(&body.code) });
+    let command = Unlock { drop_id, account_id, code: code_digest(&body.code) };
     match state.propose(&context.request_id, command).await {
-        Ok((Reply::Orders(orders::Reply::Unlocked), index)) => {
+        Ok(((), index)) => {
             attempt.succeeded().await;
             Ok(ApiResponse::no_content().at(index))
         }
-        Ok((other, _)) => Err(Problem::unexpected(&other)),
         Err(problem) if *problem.code() == error_codes::INVALID_REQUEST => {
             attempt.failed().await;
             Err(problem)

@@ -4,7 +4,7 @@ use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::accounts::Role;
 use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
-use livedrop_domain::{AccountId, Money, OrderId, Rejection, Reply, drops, orders};
+use livedrop_domain::{AccountId, Money, OrderId, Rejection, drops, orders};
 use livedrop_proto::rest;
 use livedrop_proto::rest::orders as api;
 use livedrop_texts::text;
@@ -18,7 +18,7 @@ use crate::rest::middleware::idempotency::{propose_idempotent, required_key};
 use crate::rest::middleware::identity::Caller;
 use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
-use crate::rest::response::{ApiResponse, CommitInfo};
+use crate::rest::response::ApiResponse;
 use crate::rest::validation::amount_detail;
 use livedrop_consensus::backend::read_state;
 use livedrop_workers::payments::stripe::{amounts, is_card_token};
@@ -85,8 +85,9 @@ pub async fn pay(
     // Older nodes do not know the option, so it is ignored until all are upgraded: a decline then ends the order.
     let hold_on_decline = (hold_on_decline_requested && state.is_upgraded()).then_some(true);
     let terms = PaymentTerms { hold_on_decline, ..payment_terms(&state, body.payment_method)? };
-    let command = payments::Command::Pay(payments::Pay { order_id, buyer_id, terms });
-    accepted_response(propose_idempotent(&state, &context, idempotency, command).await?)
+    let command = payments::Pay { order_id, buyer_id, terms };
+    let ((order, payment), commit) = propose_idempotent(&state, &context, idempotency, command).await?;
+    Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
 
 /// The options of a payment. The first release ignored all parameters here, so a wrong one is refused only if it begins
@@ -114,13 +115,9 @@ pub async fn cancel(
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
-    let command = payments::Command::Cancel(payments::Cancel { order_id, buyer_id: caller.account_id() });
-    match state.propose(&context.request_id, command).await? {
-        (Reply::Payments(payments::Reply::Cancelled(order, payment)), index) => {
-            Ok(order_response(StatusCode::OK, &order, payment.as_deref()).at(index))
-        }
-        (other, _) => Err(Problem::unexpected(&other)),
-    }
+    let command = payments::Cancel { order_id, buyer_id: caller.account_id() };
+    let ((order, payment), index) = state.propose(&context.request_id, command).await?;
+    Ok(order_response(StatusCode::OK, &order, payment.as_deref()).at(index))
 }
 
 /// Refund a confirmed order, in full or in part.
@@ -167,8 +164,8 @@ pub async fn refund(
         ensure_refundable(&state, order_id, (requested_by, is_operator), part)?;
     }
     let refund = payments::RequestRefund { order_id, requested_by, is_operator, amount, restock, units };
-    let command = payments::Command::Refund(refund);
-    accepted_response(propose_idempotent(&state, &context, idempotency, command).await?)
+    let ((order, payment), commit) = propose_idempotent(&state, &context, idempotency, refund).await?;
+    Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
 
 /// Rejects amounts that the gateway cannot refund. Orders that the caller may not refund are left to the state machine,
@@ -188,14 +185,5 @@ fn ensure_refundable(
         Some(payment) => amounts::ensure_divisible(Money { amount: part, ..payment.amount })
             .map_err(|unfit| Problem::field("/amount", amount_detail(&unfit))),
         None => Ok(()),
-    }
-}
-
-fn accepted_response((reply, commit): (Reply, CommitInfo)) -> Result<ApiResponse, Problem> {
-    match reply {
-        Reply::Payments(payments::Reply::Changed(order, payment) | payments::Reply::Refunding(order, payment, _)) => {
-            Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
-        }
-        other => Err(Problem::unexpected(&other)),
     }
 }

@@ -2,8 +2,8 @@
 
 use axum::extract::{Path, State};
 use http::StatusCode;
-use livedrop_domain::webhooks::{self, Command, Delivery, Position};
-use livedrop_domain::{Reply, View};
+use livedrop_domain::View;
+use livedrop_domain::webhooks::{self, Delivery, Position};
 use livedrop_proto::rest;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::webhooks as api;
@@ -69,11 +69,8 @@ pub async fn resend(
     let (index, ordinal) = position;
     let get = |view: &dyn View| webhooks::delivery(view, endpoint_id, position);
     let before = consistency::read_existing(&state, get).await?.ok_or_else(|| Problem::not_found("delivery"))?;
-    let command = Command::Resend(webhooks::Resend { endpoint_id, creator_id, index, ordinal });
-    let decided = match idempotency.propose(&state, &context, creator_id, command).await? {
-        (Reply::Webhooks(webhooks::Reply::Resent { .. }), at) => at,
-        (other, _) => return Err(Problem::unexpected(&other)),
-    };
+    let command = webhooks::Resend { endpoint_id, creator_id, index, ordinal };
+    let (_, decided) = idempotency.propose(&state, &context, creator_id, command).await?;
     // It will be sent. An error would say that it will not, so a node that lags answers with what the command does.
     let _late = state.backend.wait_applied(decided.index).await;
     let read = read_state(&*state.backend, get)?;
