@@ -4,9 +4,7 @@ mod backend;
 mod metrics;
 pub mod reference;
 pub mod released;
-#[path = "../../../raft-store/domain/tests/sample_shop.rs"]
-mod sample_shop;
 
 pub use backend::{CREATOR, FakeBackend};
+pub use livedrop_domain::sample_shop::{account, drop, product};
 pub use metrics::assert_conventional;
-pub use sample_shop::{account, drop, product};

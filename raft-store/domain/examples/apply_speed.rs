@@ -8,16 +8,12 @@
 
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "this program only measures time")]
 
-#[path = "../tests/shop_entries.rs"]
-#[allow(dead_code, reason = "the tests of the store use more of it")]
-mod shop_entries;
-
 use std::cell::Cell;
 use std::time::{Duration, Instant};
 
+use livedrop_domain::sample_entries::{ULID_TIME, open_shop, purchases, scatter};
 use livedrop_domain::view::{Row, ScanOrder};
 use livedrop_domain::{FatalError, MemView, OrderId, View, WriteBuffer, apply, keys};
-use shop_entries::{ULID_TIME, open_shop, purchases, scatter};
 
 const PURCHASES: u64 = 10_000;
 const RETAINED_PREFIXES: [u8; 4] = [keys::META, keys::DROP, keys::STOCK, keys::CUSTOMER_UNITS];

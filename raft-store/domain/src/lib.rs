@@ -40,6 +40,8 @@ pub mod pictures;
 pub mod products;
 pub mod profiles;
 pub mod restore_marker;
+pub mod sample_entries;
+pub mod sample_shop;
 pub mod sandbox;
 pub mod scheduler;
 pub mod shipping;

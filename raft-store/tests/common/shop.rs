@@ -1,13 +1,10 @@
 //! Sample log entries: one that opens a shop, and any number of purchases with idempotency keys.
 
-#[path = "../../domain/tests/shop_entries.rs"]
-mod shop_entries;
-
 use bytes::Bytes;
-use livedrop_domain::OrderId;
+use livedrop_domain::{OrderId, sample_entries};
 use livedrop_store::types::{Entry, EntryPayload, LeaderId, LogId, Payload};
 
-pub use shop_entries::*;
+pub use livedrop_domain::sample_entries::*;
 
 pub fn log_id(term: u64, index: u64) -> LogId {
     LogId { leader_id: LeaderId { term, node_id: 1 }, index }
@@ -23,5 +20,5 @@ pub fn entry(index: u64, payload: Vec<u8>) -> Entry {
 
 /// An entry of purchases of one unit each, by alternating buyers.
 pub fn purchases(numbers: std::ops::Range<u64>) -> Vec<u8> {
-    shop_entries::purchases(numbers, |n| OrderId::from_u128(shop_entries::ULID_TIME + (n << 64) + scatter(n)))
+    sample_entries::purchases(numbers, |n| OrderId::from_u128(ULID_TIME + (n << 64) + scatter(n)))
 }

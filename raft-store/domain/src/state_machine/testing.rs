@@ -1,8 +1,5 @@
 //! An in-memory state machine with test data.
 
-#[path = "../../tests/sample_shop.rs"]
-mod sample_shop;
-
 use std::cell::Cell;
 
 use super::apply;
@@ -13,13 +10,13 @@ use crate::messages::{Command, Event, Idempotency, OperatorIdentity, Outcome, Re
 use crate::orders::{self, Order, PlaceOrder};
 use crate::payments::{self, Gateway, Payment, PaymentTerms, Report};
 use crate::products;
+pub(crate) use crate::sample_shop::{account, drop, product};
 use crate::scheduler::{Retention, Tick};
 use crate::view::{Row, ScanOrder};
 use crate::{
     AccountId, Currency, FatalError, MemView, Money, OrderId, Timestamp, View, WriteBuffer, codec, invariants, members,
     scheduler, shipping, state_version,
 };
-pub(crate) use sample_shop::{account, drop, product};
 
 pub(crate) struct Machine {
     pub view: MemView,

@@ -1,16 +1,13 @@
 //! Log entries that open a shop and sell: for the tests of the store, and to measure it.
 
-#[path = "sample_shop.rs"]
-mod sample_shop;
-
 use std::ops::Range;
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::drops::{self, NewItem, Schedule};
-use livedrop_domain::orders::{self, PlaceOrder};
-use livedrop_domain::{AccountId, Command, DropId, Idempotency, OrderId, Request, Timestamp, codec, products};
-use sample_shop::{account, drop, product};
+use crate::accounts::{self, Role};
+use crate::batch::BatchBuilder;
+use crate::drops::{self, NewItem, Schedule};
+use crate::orders::{self, PlaceOrder};
+use crate::sample_shop::{account, drop, product};
+use crate::{AccountId, Command, DropId, Idempotency, OrderId, Request, Timestamp, codec, products};
 
 pub const STOCK: u64 = 1_000_000;
 pub const DROP: DropId = DropId::from_u128(1);

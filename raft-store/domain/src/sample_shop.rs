@@ -1,9 +1,12 @@
-//! A creator, a product and a drop for the tests of all crates: those outside of this one include the file.
+//! A creator, a product and a drop for the tests of all crates.
+//!
+//! It is always compiled, like [`sample_entries`](crate::sample_entries): a Cargo feature would build this crate and all
+//! that depend on it a second time for the tests.
 
-use livedrop_domain::accounts::{Register, Role};
-use livedrop_domain::drops::{NewItem, Schedule};
-use livedrop_domain::products::Create;
-use livedrop_domain::{AccountId, Currency, DropId, Money, ProductId};
+use crate::accounts::{Register, Role};
+use crate::drops::{NewItem, Schedule};
+use crate::products::Create;
+use crate::{AccountId, Currency, DropId, Money, ProductId};
 
 pub fn account(n: u128, role: Role) -> Register {
     Register {
