@@ -21,9 +21,6 @@ const ENTRIES_PER_READ: usize = 32;
 /// this, so the next leader finds those after the cursor.
 const CURSOR_INTERVAL_ENTRIES: u64 = 500;
 
-/// The tests in `tests/` use this crate by its public name.
-#[cfg(test)]
-extern crate self as livedrop_workers;
 #[cfg(test)]
 #[path = "../tests/mod.rs"]
 mod tests;

@@ -12,8 +12,6 @@ mod delivery;
 mod draws;
 mod drops;
 mod events;
-#[path = "../../../workers/src/payments/testing.rs"]
-mod fake_gateway;
 mod follows;
 mod idempotency;
 mod inbox;

@@ -18,8 +18,7 @@ mod sandbox;
 pub mod signature;
 pub mod steps;
 pub mod stripe;
-#[cfg(test)]
-mod testing;
+pub mod testing;
 pub mod worker;
 
 pub use config::PaymentConfig;

@@ -1,4 +1,4 @@
-//! A fake gateway that charges immediately.
+//! A fake gateway that charges immediately, for the tests of this crate and of the API.
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -8,7 +8,7 @@ use futures_util::future::{BoxFuture, ready};
 use livedrop_domain::payments::Dispute;
 use livedrop_domain::{Money, OrderId, Timestamp};
 
-use livedrop_workers::payments::gateway::{
+use super::gateway::{
     self, ChangedIntent, Charge, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest, RefundState,
 };
 

@@ -7,11 +7,11 @@ use livedrop_domain::payments::{Command, Dispute, Outcome, RefundOutcome, Report
 use livedrop_domain::{OrderId, members, state_version};
 use serde_json::{Value, json};
 
-use super::fake_gateway::FakeGateway;
 use super::{NOW, Node};
 use livedrop_testing::FakeBackend;
 use livedrop_workers::payments::StripeWebhooks;
 use livedrop_workers::payments::gateway::{Refund, RefundState};
+use livedrop_workers::payments::testing::FakeGateway;
 
 const SECRET: &str = "whsec_of_this_test";
 
