@@ -47,11 +47,12 @@ dist: set-up ## the same for packages: each program optimised as a whole, which 
 	@echo "built $(dist)/livedropd and $(dist)/livedropctl"
 
 dist-test: dist ## the tests that start real nodes, with the binaries for packages
-	@LIVEDROPD=$(dist)/livedropd LIVEDROPCTL=$(dist)/livedropctl scripts/check cluster
+	@export LIVEDROPD=$(dist)/livedropd LIVEDROPCTL=$(dist)/livedropctl; scripts/check cluster; scripts/check campaign
 
 # With the programs above: alone, cargo would compile half of the dependencies again, with fewer features.
 harness: set-up
-	@$(cargo) build --release --locked --package livedrop-node --package livedrop-client --package livedrop-jepsen --bins
+	@$(cargo) build --release --locked --package livedrop-node --package livedrop-client \
+		--package livedrop-jepsen --package livedrop-scenarios --bins
 
 bin: ## prints the folder of the binaries, for PATH
 	@readlink $(last) || echo $(bin)

@@ -7,9 +7,10 @@ use std::io::Write;
 use std::path::Path;
 
 use anyhow::{Context, Result};
-
-use crate::history::{Attempt, CompareAndSwap, FaultEffect, FaultPeriod, History, LiveStockRead, SwapOutcome};
-use crate::outcome::Outcome;
+use livedrop_harness::history::{
+    Attempt, CompareAndSwap, FaultEffect, FaultPeriod, History, LiveStockRead, SwapOutcome,
+};
+use livedrop_harness::outcome::Outcome;
 
 /// An operation, with its values in EDN.
 struct Operation {

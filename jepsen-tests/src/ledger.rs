@@ -7,9 +7,8 @@ use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context, Result};
+use livedrop_harness::gateway::now_s;
 use serde::{Deserialize, Serialize};
-
-use crate::gateway::now_s;
 
 /// One run, or several of one kind.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

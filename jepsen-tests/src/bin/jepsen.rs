@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use anyhow::Result;
 use clap::{Parser, ValueEnum};
+use livedrop_harness::external;
+use livedrop_harness::rng::SeededRng;
+use livedrop_harness::sandbox::{self, Sandbox};
 use livedrop_jepsen::campaign::{Environment, Round, RoundRunner};
-use livedrop_jepsen::external;
 use livedrop_jepsen::nemesis::{JOINING_NODES_MAX, Nemesis};
 use livedrop_jepsen::network::Network;
-use livedrop_jepsen::rng::SeededRng;
-use livedrop_jepsen::sandbox::{self, Sandbox};
 
 /// Runs clusters under faults and checks every response. Exit code 0 only when all checkers passed in every round.
 #[derive(Parser)]

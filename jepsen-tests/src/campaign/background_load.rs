@@ -5,18 +5,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
+use livedrop_harness::gateway::{self, Gateway};
+use livedrop_harness::rng::SeededRng;
+use livedrop_harness::workload::background_activity::{BackgroundActivity, Pace};
+use livedrop_harness::workload::event_recorder::EventRecorder;
+use livedrop_harness::workload::followers::{FollowPeriods, Followers};
+use livedrop_harness::workload::payments::Payers;
+use livedrop_harness::workload::registers::Registers;
+use livedrop_harness::workload::shop::Shop;
+use livedrop_harness::workload::stream_readers::{StreamReaders, Subscription};
 
 use crate::checker::{Verdict, charged_once, event_order, followers};
-use crate::cluster::{Cluster, STATE_TIMEOUT};
-use crate::gateway::{self, Gateway};
-use crate::rng::SeededRng;
-use crate::workload::background_activity::{BackgroundActivity, Pace};
-use crate::workload::event_recorder::EventRecorder;
-use crate::workload::followers::{FollowPeriods, Followers};
-use crate::workload::payments::Payers;
-use crate::workload::registers::Registers;
-use crate::workload::shop::Shop;
-use crate::workload::stream_readers::{StreamReaders, Subscription};
 
 /// Accounts that buy without being recorded, read their own stream, and follow.
 const BUYERS: usize = 20;
@@ -93,7 +93,7 @@ impl BackgroundLoad {
 
 async fn count_followers(shop: &Shop, cluster: &Cluster, spans: &FollowPeriods) -> Result<Verdict> {
     let follows = |spans: &Vec<_>| {
-        spans.last().is_some_and(|last: &crate::workload::followers::FollowPeriod| last.ended.is_none())
+        spans.last().is_some_and(|last: &livedrop_harness::workload::followers::FollowPeriod| last.ended.is_none())
     };
     let follow = spans.values().filter(|spans| follows(spans)).count() as u64;
     let mut counted = Vec::new();

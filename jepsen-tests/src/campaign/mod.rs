@@ -8,11 +8,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Result;
+use livedrop_harness::history::{FaultEffect, History};
 use serde_json::json;
 
 use crate::checker::Verdict;
 use crate::edn;
-use crate::history::{FaultEffect, History};
 use crate::ledger::{self, LedgerEntry};
 use crate::nemesis::Nemesis;
 use crate::network::Network;

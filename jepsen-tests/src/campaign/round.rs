@@ -5,25 +5,25 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::Result;
+use livedrop_harness::api::Api;
+use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::gateway::{self, Gateway};
+use livedrop_harness::history::{History, Record, Recovery};
+use livedrop_harness::rng::SeededRng;
+use livedrop_harness::wait;
+use livedrop_harness::workload::buyer::Purchase;
+use livedrop_harness::workload::hot_drop::{HotDropLoad, Pace};
+use livedrop_harness::workload::shop::Shop;
+use livedrop_harness::workload::small_drops::SmallDropLoad;
 use tokio::task::JoinSet;
 
 use super::background_load::BackgroundLoad;
 use super::{Environment, Round, RoundResult};
-use crate::api::Api;
 use crate::checker::{UNDER_FAULTS, Verdict};
-use crate::cluster::{Cluster, Options, STATE_TIMEOUT};
 use crate::disks::Disks;
-use crate::gateway::{self, Gateway};
-use crate::history::{History, Record, Recovery};
 use crate::ledger;
 use crate::nemesis::supervisor::Supervisor;
 use crate::nemesis::{Hardware, schedule};
-use crate::rng::SeededRng;
-use crate::wait;
-use crate::workload::buyer::Purchase;
-use crate::workload::hot_drop::{HotDropLoad, Pace};
-use crate::workload::shop::Shop;
-use crate::workload::small_drops::SmallDropLoad;
 
 const BUYERS: usize = 100;
 /// The request timeout. The server promises a response within two seconds.

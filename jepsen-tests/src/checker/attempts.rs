@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::history::{FoundOrder, History};
-use crate::outcome::Outcome;
+use livedrop_harness::history::{FoundOrder, History};
+use livedrop_harness::outcome::Outcome;
 
 /// One purchase with all its attempts.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -95,8 +95,8 @@ mod tests {
 
     #[test]
     fn unknown_outcomes_are_resolved_by_the_final_reads() {
-        let unanswered = |record: &crate::history::Record| match record {
-            crate::history::Record::Attempt(attempt) => attempt.key == "k2" && attempt.outcome.is_ok(),
+        let unanswered = |record: &livedrop_harness::history::Record| match record {
+            livedrop_harness::history::Record::Attempt(attempt) => attempt.key == "k2" && attempt.outcome.is_ok(),
             _ => false,
         };
         let history = good().without(unanswered);

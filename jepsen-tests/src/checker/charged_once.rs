@@ -3,9 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use livedrop_harness::gateway::ledger::{MovementKind, PaymentLedger};
+use livedrop_harness::workload::payments::OrderReport;
+
 use crate::checker::Verdict;
-use crate::gateway::ledger::{MovementKind, PaymentLedger};
-use crate::workload::payments::OrderReport;
 
 /// The totals of one payment in the ledger.
 #[derive(Default)]
@@ -85,7 +86,7 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::gateway::ledger::Movement;
+    use livedrop_harness::gateway::ledger::Movement;
 
     fn order(order_id: &str, status: &str, refunded: u64) -> OrderReport {
         OrderReport { order_id: order_id.to_owned(), status: status.to_owned(), amount: 4_999, refunded }

@@ -3,9 +3,10 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use livedrop_harness::history::{History, StockRead};
+use livedrop_harness::outcome::Outcome;
+
 use crate::checker::Verdict;
-use crate::history::{History, StockRead};
-use crate::outcome::Outcome;
 
 pub fn check(history: &History) -> Verdict {
     let acknowledged = acknowledged_units(history);
@@ -80,7 +81,7 @@ fn mismatches(read: &StockRead, receipts: u64, orders: Option<u64>) -> Vec<Strin
 mod tests {
     use super::*;
     use crate::checker::sample::{Edit, good, key_read, stock_read};
-    use crate::history::Record;
+    use livedrop_harness::history::Record;
 
     #[test]
     fn consistent_counts_pass() {

@@ -1,8 +1,9 @@
 //! The run is meaningful: enough requests were answered, and the faults really occurred.
 
+use livedrop_harness::history::{FaultEffect, History};
+
 use crate::checker::Verdict;
 use crate::checker::attempts::purchases;
-use crate::history::{FaultEffect, History};
 
 /// Of all purchases, in per cent.
 const ANSWERED_PERCENT_MIN: usize = 60;
@@ -33,8 +34,8 @@ pub fn check(history: &History) -> Verdict {
 mod tests {
     use super::*;
     use crate::checker::sample::{attempt, ok};
-    use crate::history::{FaultPeriod, Record};
-    use crate::outcome::Outcome;
+    use livedrop_harness::history::{FaultPeriod, Record};
+    use livedrop_harness::outcome::Outcome;
 
     fn run(bought: usize, unanswered: usize, effect: Option<FaultEffect>) -> History {
         let mut history = History::default();

@@ -6,9 +6,10 @@
 
 use std::collections::BTreeSet;
 
+use livedrop_harness::workload::event_stream::Position;
+use livedrop_harness::workload::stream_readers::{ReaderHistory, Reset};
+
 use crate::checker::Verdict;
-use crate::workload::event_stream::Position;
-use crate::workload::stream_readers::{ReaderHistory, Reset};
 
 /// The log grows by a few entries while a node determines how far its feed reaches back.
 const INDEX_TOLERANCE: u64 = 200;

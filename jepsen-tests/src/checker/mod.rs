@@ -24,8 +24,7 @@ pub(crate) mod sample;
 use std::fmt;
 
 use anyhow::{Result, bail};
-
-use crate::history::History;
+use livedrop_harness::history::History;
 
 /// The result of a checker.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use livedrop_harness::history::History;
+use livedrop_harness::outcome::Outcome;
+
 use crate::checker::Verdict;
-use crate::history::History;
-use crate::outcome::Outcome;
 
 pub fn check(history: &History) -> Verdict {
     let nodes: BTreeSet<usize> = history.key_reads().map(|read| read.node).collect();

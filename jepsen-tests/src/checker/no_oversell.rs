@@ -3,9 +3,10 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use livedrop_harness::history::History;
+use livedrop_harness::outcome::Outcome;
+
 use crate::checker::Verdict;
-use crate::history::History;
-use crate::outcome::Outcome;
 
 /// The acknowledged units of one drop.
 #[derive(Default)]
@@ -86,7 +87,7 @@ mod tests {
 
     #[test]
     fn a_run_without_sales_is_unproven() {
-        let history = good().without(|record| matches!(record, crate::history::Record::Attempt(_)));
+        let history = good().without(|record| matches!(record, livedrop_harness::history::Record::Attempt(_)));
         assert!(matches!(check(&history), Verdict::Unproven { .. }));
     }
 }

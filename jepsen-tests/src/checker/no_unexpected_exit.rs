@@ -1,7 +1,8 @@
 //! No node exits by itself, unless an injected fault explains it.
 
+use livedrop_harness::history::History;
+
 use crate::checker::Verdict;
-use crate::history::History;
 
 pub fn check(history: &History) -> Verdict {
     let unexpected = history.process_exits().filter(|exit| !exit.expected);
@@ -13,7 +14,7 @@ pub fn check(history: &History) -> Verdict {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::history::{ProcessExit, Record, Recovery};
+    use livedrop_harness::history::{ProcessExit, Record, Recovery};
 
     fn with_exit(expected: bool) -> History {
         let mut history = History::default();

@@ -3,9 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use livedrop_harness::history::{History, KeyRead};
+use livedrop_harness::outcome::Outcome;
+
 use crate::checker::Verdict;
-use crate::history::{History, KeyRead};
-use crate::outcome::Outcome;
 
 /// All observations of one key.
 #[derive(Default)]

@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use livedrop_harness::history::History;
+use livedrop_harness::wait;
+
 use crate::checker::Verdict;
-use crate::history::History;
-use crate::wait;
 
 /// The maximum recovery time.
 pub const RECOVERY_MAX: Duration = Duration::from_secs(10);
@@ -24,7 +25,7 @@ pub fn check(history: &History) -> Verdict {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::history::{Record, Recovery};
+    use livedrop_harness::history::{Record, Recovery};
 
     fn after(seconds: Option<u64>) -> History {
         let mut history = History::default();

@@ -3,10 +3,11 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use livedrop_harness::history::{Attempt, History, LiveStockRead};
+use livedrop_harness::outcome::Outcome;
+
 use crate::checker::Verdict;
 use crate::checker::attempts::{PurchaseAttempts, PurchaseResult, purchases};
-use crate::history::{Attempt, History, LiveStockRead};
-use crate::outcome::Outcome;
 
 pub fn check(history: &History) -> Verdict {
     let purchases = purchases(history);
@@ -153,7 +154,7 @@ fn order_violations(history: &History, purchases: &[PurchaseAttempts]) -> Vec<St
 mod tests {
     use super::*;
     use crate::checker::sample::{DROP, Edit, live_stock_read};
-    use crate::history::{Offer, Record};
+    use livedrop_harness::history::{Offer, Record};
 
     /// Two units, a limit of one: three buyers in sequence, and a read in between.
     fn good() -> History {

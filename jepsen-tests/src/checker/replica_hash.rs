@@ -3,8 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use livedrop_harness::history::History;
+
 use crate::checker::Verdict;
-use crate::history::History;
 
 pub fn check(history: &History) -> Verdict {
     let mut by_index: BTreeMap<u64, BTreeMap<&str, BTreeSet<usize>>> = BTreeMap::new();

@@ -1,7 +1,9 @@
 //! A small valid history, which the tests of each checker modify.
 
-use crate::history::{Attempt, FoundOrder, HashRead, History, KeyRead, LiveStockRead, Offer, Record, StockRead};
-use crate::outcome::Outcome;
+use livedrop_harness::history::{
+    Attempt, FoundOrder, HashRead, History, KeyRead, LiveStockRead, Offer, Record, StockRead,
+};
+use livedrop_harness::outcome::Outcome;
 
 pub(crate) const DROP: &str = "drp_1";
 

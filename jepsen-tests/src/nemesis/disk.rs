@@ -10,13 +10,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
+use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
+use livedrop_harness::rng::SeededRng;
+use livedrop_harness::wait;
 use tokio::task::JoinSet;
 
 use super::{ActiveFault, FaultContext, InjectedFault, Injection, Target};
-use crate::cluster::{Cluster, STATE_TIMEOUT};
 use crate::disks::Disks;
-use crate::rng::SeededRng;
-use crate::wait;
 
 /// Why disk faults are not possible.
 pub const NO_DISKS: &str = "the node has no disk of its own: mounting needs root, and joining nodes have none";

@@ -5,11 +5,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use anyhow::Result;
+use livedrop_harness::wait;
 use tokio::task::JoinSet;
 
 use super::{ActiveFault, FaultContext, InjectedFault, Injection};
 use crate::network::links::{Direction, LinkQuality};
-use crate::wait;
 
 /// The duration of each state of a flapping link.
 const FLAP_INTERVAL: Duration = Duration::from_millis(200);

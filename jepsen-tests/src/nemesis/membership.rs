@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
 use serde_json::Value;
 use tokio::time::timeout;
 
 use super::{ActiveFault, FaultContext, InjectedFault, Injection, Target};
-use crate::cluster::{Cluster, STATE_TIMEOUT};
 
 /// A change that takes longer is completed when the fault is healed.
 const CHANGE_TIMEOUT: Duration = Duration::from_secs(15);
@@ -46,7 +46,7 @@ pub async fn remove_member(cluster: &mut Cluster, id: usize) -> Result<()> {
         if began.elapsed() > STATE_TIMEOUT {
             return Err(why).with_context(|| format!("removing node {id}"));
         }
-        crate::wait::delay(Duration::from_millis(200)).await;
+        livedrop_harness::wait::delay(Duration::from_millis(200)).await;
     }
     if cluster.is_running(id) {
         cluster.wait_exit(id).await?;

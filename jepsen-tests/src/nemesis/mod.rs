@@ -13,13 +13,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use anyhow::Result;
 use clap::ValueEnum;
+use livedrop_harness::cluster::{Cluster, Options};
+use livedrop_harness::history::FaultEffect;
+use livedrop_harness::rng::SeededRng;
 use tokio::task::JoinSet;
 
-use crate::cluster::{Cluster, Options};
 use crate::disks::Disks;
-use crate::history::FaultEffect;
 use crate::network::{self, Network};
-use crate::rng::SeededRng;
 
 pub use disk::{replace_node, survives_corruption};
 

@@ -3,14 +3,14 @@
 use std::time::{Duration, Instant};
 
 use anyhow::Result;
+use livedrop_harness::cluster::Cluster;
+use livedrop_harness::history::{FaultEffect, FaultPeriod, Record};
+use livedrop_harness::rng::SeededRng;
+use livedrop_harness::wait;
+use livedrop_harness::workload::recorder::Recorder;
 
 use super::supervisor::Supervisor;
 use super::{FaultContext, Hardware, InjectedFault, Injection, Nemesis};
-use crate::cluster::Cluster;
-use crate::history::{FaultEffect, FaultPeriod, Record};
-use crate::rng::SeededRng;
-use crate::wait;
-use crate::workload::recorder::Recorder;
 
 /// The duration of a fault and the pause after it, in milliseconds: minimum, and maximum random addition.
 const FAULT_MS: (u64, u64) = (1_000, 2_000);

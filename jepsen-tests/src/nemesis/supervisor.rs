@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use anyhow::Result;
-
-use crate::cluster::Cluster;
-use crate::history::{ProcessExit, Record};
-use crate::workload::recorder::Recorder;
+use livedrop_harness::cluster::Cluster;
+use livedrop_harness::history::{ProcessExit, Record};
+use livedrop_harness::workload::recorder::Recorder;
 
 /// The delay of a restart.
 const RESTART_DELAY: Duration = Duration::from_millis(500);

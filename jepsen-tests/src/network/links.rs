@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, RwLock};
 use std::time::Duration;
 
-use crate::rng::SeededRng;
+use livedrop_harness::rng::SeededRng;
 
 /// The properties of a link in one direction. By default it is perfect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

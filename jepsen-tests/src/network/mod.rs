@@ -1,8 +1,8 @@
 //! The network of a cluster under test, with fault injection on every link between nodes.
 //!
 //! With network namespaces, each node has one of its own. Clients reach the nodes over a bridge; the nodes reach each
-//! other through a [`switch`] in this process. Everything is created in this process's namespaces ([`crate::sandbox`])
-//! and removed with them.
+//! other through a [`switch`] in this process. Everything is created in this process's namespaces
+//! ([`livedrop_harness::sandbox`]) and removed with them.
 //!
 //! ```text
 //!                 bridge 10.77.1.0/24                        switch 10.77.2.0/24
@@ -24,10 +24,10 @@ use std::sync::Arc;
 
 use anyhow::{Context, Result, bail};
 use futures_util::future::BoxFuture;
+use livedrop_harness::cluster::{Machines, Proxies, Topology};
+use livedrop_harness::rng::SeededRng;
 
-use crate::cluster::{Machines, Proxies, Topology};
 use crate::ioctl;
-use crate::rng::SeededRng;
 use links::{Direction, LinkQuality, Links};
 use proxy::Proxy;
 

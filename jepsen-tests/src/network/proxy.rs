@@ -7,14 +7,14 @@ use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use livedrop_harness::rng::SeededRng;
+use livedrop_harness::wait;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 
 use super::links::{Direction, Links};
-use crate::rng::SeededRng;
-use crate::wait;
 
 /// The buffer size.
 const BUFFER_BYTES: usize = 65_536;

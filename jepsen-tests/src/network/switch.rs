@@ -9,8 +9,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
+use livedrop_harness::rng::SeededRng;
+
 use super::links::{Delivery, Direction, LinkQuality, Links, QUEUE_MAX};
-use crate::rng::SeededRng;
 
 /// Larger than the MTU.
 const PACKET_BYTES_MAX: usize = 16_384;

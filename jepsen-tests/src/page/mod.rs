@@ -8,9 +8,10 @@ mod text;
 
 use std::fmt::Write;
 
+use livedrop_harness::history::FaultEffect;
+
 use crate::campaign::RoundResult;
 use crate::checker::Verdict;
-use crate::history::FaultEffect;
 use series::{Series, fault_impacts, latencies};
 use text::{count, duration, escape};
 

@@ -2,9 +2,10 @@
 
 use std::fmt::Write;
 
+use livedrop_harness::history::{FaultEffect, FaultPeriod, History};
+
 use super::series::{SECOND, Series, Slice};
 use super::text::{count, duration, escape};
-use crate::history::{FaultEffect, FaultPeriod, History};
 
 const WIDTH: f64 = 1_080.0;
 const LEFT: f64 = 58.0;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::history::{FaultPeriod, History};
-use crate::outcome::Outcome;
+use livedrop_harness::history::{FaultPeriod, History};
+use livedrop_harness::outcome::Outcome;
 
 pub const SECOND: u64 = 1_000_000_000;
 
@@ -119,13 +119,13 @@ pub fn fault_impacts(history: &History) -> BTreeMap<&str, FaultImpact> {
 mod tests {
     use super::*;
     use crate::checker::sample::{attempt, ok};
-    use crate::history::{FaultEffect, Record};
+    use livedrop_harness::history::{FaultEffect, Record};
 
     fn at(key: &str, seconds: u64, outcome: Outcome) -> Record {
         match attempt("usr_1", key, 1, outcome) {
             Record::Attempt(attempt) => {
                 let (invoked_ns, returned_ns) = (seconds * SECOND, seconds * SECOND + SECOND / 10);
-                Record::Attempt(crate::history::Attempt { invoked_ns, returned_ns, ..attempt })
+                Record::Attempt(livedrop_harness::history::Attempt { invoked_ns, returned_ns, ..attempt })
             }
             other => other,
         }

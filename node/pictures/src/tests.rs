@@ -1,7 +1,7 @@
 //! Photos as phones send them.
 
 use image::{ImageBuffer, RgbaImage};
-use livedrop_jepsen::photos::{self, Photo};
+use livedrop_harness::photos::{self, Photo};
 
 use super::*;
 

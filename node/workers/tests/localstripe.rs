@@ -15,11 +15,11 @@ use crate::payments::signature::StripeEvent;
 use crate::payments::stripe::{Settings, Stripe};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
-use livedrop_jepsen::cluster::{Cluster, KilledOnDrop, STATE_TIMEOUT};
-use livedrop_jepsen::external::tools;
-use livedrop_jepsen::gateway;
-use livedrop_jepsen::wait::{self, GiveUp};
-use livedrop_jepsen::workload::shop::Shop;
+use livedrop_harness::cluster::{Cluster, KilledOnDrop, STATE_TIMEOUT};
+use livedrop_harness::external::tools;
+use livedrop_harness::gateway;
+use livedrop_harness::wait::{self, GiveUp};
+use livedrop_harness::workload::shop::Shop;
 use serde_json::Value;
 
 use super::stub_server::StubServer;

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use livedrop_harness::history::{History, Offer};
+
 use super::{Model, Operation, SearchResult, search};
 use crate::checker::Verdict;
 use crate::checker::attempts::{PurchaseResult, purchases};
-use crate::history::{History, Offer};
 
 /// Larger drops have too many concurrent operations for the search; the replay checks them.
 const UNITS_MAX: u64 = 20;
@@ -121,8 +122,8 @@ pub fn check(history: &History) -> Verdict {
 mod tests {
     use super::*;
     use crate::checker::sample::{Edit, attempt, good, key_read, live_stock_read};
-    use crate::history::Record;
-    use crate::outcome::Outcome;
+    use livedrop_harness::history::Record;
+    use livedrop_harness::outcome::Outcome;
 
     fn see(invoked_ns: u64, available: u64) -> Record {
         live_stock_read(invoked_ns, 10, available, 3 - available)

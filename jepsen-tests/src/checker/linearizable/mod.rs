@@ -150,7 +150,7 @@ pub fn search<O: Model>(object: &O, operations: &[Operation<O::Op>], limit: usiz
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rng::SeededRng;
+    use livedrop_harness::rng::SeededRng;
 
     /// An integer register.
     struct Register;

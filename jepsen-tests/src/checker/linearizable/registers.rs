@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use livedrop_harness::history::{CompareAndSwap, History, SwapOutcome};
+
 use super::{Model, Operation, SearchResult, search};
 use crate::checker::Verdict;
-use crate::history::{CompareAndSwap, History, SwapOutcome};
 
 const STATES_MAX: usize = 1_000_000;
 
@@ -85,7 +86,7 @@ pub fn check(history: &History) -> Verdict {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::history::Record;
+    use livedrop_harness::history::Record;
 
     fn run(swaps: &[(&str, &str, SwapOutcome)]) -> History {
         let mut history = History::default();

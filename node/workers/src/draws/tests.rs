@@ -8,7 +8,7 @@ use livedrop_config::{Draws, Flags, NodeConfig};
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::drops::Schedule;
 use livedrop_domain::{AccountId, Timestamp, messaging};
-use livedrop_jepsen::wait;
+use livedrop_harness::wait;
 use livedrop_proto::beacon::{self, DEMO_SECRET, QUICKNET_KEY, QUICKNET_URL, quicknet_time};
 use livedrop_schema::format::hex;
 use livedrop_testing::FakeBackend;

@@ -15,8 +15,8 @@ use livedrop_domain::messaging::{
 use livedrop_domain::orders::{self, PlaceOrder};
 use livedrop_domain::payments::{self, Gateway, Outcome, Pay, PaymentTerms, Report};
 use livedrop_domain::{AccountId, DropId, OrderId, ProductId, products};
-use livedrop_jepsen::relay::{Barrier, Fault, Relay, Step, Upstream};
-use livedrop_jepsen::wait;
+use livedrop_harness::relay::{Barrier, Fault, Relay, Step, Upstream};
+use livedrop_harness::wait;
 use livedrop_testing::{CREATOR, FakeBackend};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;

@@ -154,7 +154,7 @@ mod tests {
     use std::io::Cursor;
 
     use image::{DynamicImage, GrayImage, ImageFormat};
-    use livedrop_jepsen::photos;
+    use livedrop_harness::photos;
     use livedrop_texts::Language;
 
     use super::*;

@@ -12,7 +12,7 @@ use livedrop_domain::pictures::{
 };
 use livedrop_files::address_keys::KeyPeers;
 use livedrop_files::pictures::{PicturePeers, Size};
-use livedrop_jepsen::photos::photo;
+use livedrop_harness::photos::photo;
 use livedrop_testing::{CREATOR, FakeBackend};
 use tempfile::TempDir;
 

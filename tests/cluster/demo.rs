@@ -1,0 +1,114 @@
+//! `livedropd demo` with real processes: it starts, restarts killed nodes, cleans up, and keeps its data.
+
+use std::net::TcpListener;
+use std::path::Path;
+use std::time::{Duration, Instant};
+
+use livedrop_harness::api::{Account, Api};
+use livedrop_harness::cluster::{Demo, Ports};
+use rustix::process::{Pid, Signal, kill_process, test_kill_process};
+use serde_json::json;
+
+/// A timeout far above the usual duration.
+const TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Binds a port that was free just now. A process that another test is starting may have inherited it until it calls
+/// exec.
+fn bind_port(port: u16) -> TcpListener {
+    let late = Instant::now() + TIMEOUT;
+    loop {
+        match TcpListener::bind(("127.0.0.1", port)) {
+            Ok(taken) => return taken,
+            Err(error) => assert!(Instant::now() < late, "port {port}: {error}"),
+        }
+        std::thread::yield_now();
+    }
+}
+
+fn pid_of_node(directory: &Path, node: u64) -> Pid {
+    let text = std::fs::read_to_string(directory.join(format!("node-{node}.pid"))).expect("the node runs");
+    Pid::from_raw(text.trim().parse().expect("a number")).expect("not 0")
+}
+
+fn wait_until_gone(pids: &[Pid]) {
+    let deadline = Instant::now() + TIMEOUT;
+    while pids.iter().any(|pid| is_running(*pid)) {
+        assert!(Instant::now() < deadline, "still running: {pids:?}");
+        std::thread::sleep(Duration::from_millis(20));
+    }
+}
+
+/// An exited process that was not waited for (a zombie) does not count as running.
+fn is_running(pid: Pid) -> bool {
+    let status = std::fs::read_to_string(format!("/proc/{}/stat", pid.as_raw_nonzero())).unwrap_or_default();
+    test_kill_process(pid).is_ok() && !status.contains(") Z ")
+}
+
+fn drop_lines(lines_read: &[String]) -> Vec<String> {
+    let words = lines_read.iter().filter_map(|line| line.split_whitespace().nth(1));
+    words.filter(|word| word.starts_with("drp_")).map(str::to_owned).collect()
+}
+
+/// Changes the password of the demo's creator, as a visitor does who tries the settings.
+async fn change_password(node: &str) -> anyhow::Result<()> {
+    const PASSWORD: &str = "demo-harbor-atelier-7";
+    let api = Api::new()?;
+    let who = json!({ "email": "nora@demo.example", "password": PASSWORD });
+    let session = api.post(&format!("{node}/v1/sessions"), None, who).await?.expect_status(201, "signing in")?;
+    let token = session.body["access_token"].as_str().unwrap_or_default().to_owned();
+    let nora = Account { name: String::new(), id: String::new(), token };
+    let change = json!({ "current_password": PASSWORD, "new_password": "marble-heron-4-compass" });
+    api.put(&format!("{node}/v1/me/password"), &nora, change).await?.expect_status(204, "changing it").map(drop)
+}
+
+#[test]
+fn a_demo_restarts_killed_nodes_and_cleans_up() {
+    let parent = tempfile::tempdir().expect("a directory");
+    let directory = parent.path().join("shop");
+    let nodes = || [1, 2, 3].map(|node| pid_of_node(&directory, node));
+
+    let ports = Ports::reserve(Demo::PORTS).expect("there are free ports");
+    let mut demo = Demo::start(&directory, Some(&ports)).expect("the program starts");
+    let shop = drop_lines(&demo.wait_line("ready").unwrap());
+    assert_eq!(shop.len(), 7);
+
+    let killed = pid_of_node(&directory, 2);
+    kill_process(killed, Signal::KILL).expect("it runs");
+    let lines_read = demo.wait_line("node 2 is ready again").unwrap();
+    assert_eq!(lines_read[0], format!("node 2 (pid {}) was killed; restarting", killed.as_raw_nonzero()));
+    assert_ne!(pid_of_node(&directory, 2), killed);
+
+    let stopped = nodes();
+    demo.signal(Signal::TERM).expect("it runs");
+    let status = demo.process.wait().expect("it ends");
+    assert_eq!(status.code(), Some(0));
+    assert!(!stopped.iter().any(|pid| is_running(*pid)), "it waits for its nodes");
+
+    let mut demo = Demo::start(&directory, None).expect("the program starts");
+    assert_eq!(drop_lines(&demo.wait_line("ready").unwrap()), shop, "the second start keeps the data");
+    let runtime = tokio::runtime::Runtime::new().expect("there are threads");
+    runtime.block_on(change_password(&format!("http://127.0.0.1:{}", ports.port(0)))).unwrap();
+    let orphans = nodes();
+    demo.process.kill().expect("it runs");
+    demo.process.wait().expect("it ends");
+    wait_until_gone(&orphans);
+
+    let moved = parent.path().join("moved");
+    std::fs::rename(&directory, &moved).expect("the directory is moved");
+    let mut demo = Demo::start(&moved, None).expect("the program starts");
+    let lines_read = demo.wait_line("ready").unwrap();
+    assert!(lines_read.iter().any(|line| line.starts_with("the sample data was changed")), "{lines_read:#?}");
+}
+
+#[test]
+fn a_demo_starts_nothing_when_a_port_is_taken() {
+    let parent = tempfile::tempdir().expect("a directory");
+    let directory = parent.path().join("shop");
+    let ports = Ports::reserve(Demo::PORTS).expect("there are free ports");
+    let _taken = bind_port(ports.port(0));
+    let output = Demo::command(&directory, Some(&ports)).unwrap().output().expect("the program starts");
+    assert_eq!(output.status.code(), Some(1));
+    let lines_read = String::from_utf8_lossy(&output.stderr);
+    assert!(lines_read.contains(&format!("port {} (node 1, for HTTP) is taken", ports.port(0))), "{lines_read}");
+    assert!(!directory.exists());
+}

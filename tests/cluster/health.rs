@@ -1,0 +1,101 @@
+//! What `status`, `member list` and the metrics say about nodes that respond, but do not work like the others.
+
+use std::time::Duration;
+
+use anyhow::{Result, ensure};
+use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::wait;
+use serde_json::{Value, json};
+
+/// The output and the exit code of `livedropctl status`.
+fn status(cluster: &Cluster) -> Result<(Value, Option<i32>)> {
+    let output = cluster.livedropctl()?.args(["-o", "json", "status"]).output()?;
+    Ok((serde_json::from_slice(&output.stdout)?, output.status.code()))
+}
+
+/// Waits until the summary of `status` begins with `summary`, and it exits with `code`.
+async fn wait_status(cluster: &Cluster, summary: &str, code: i32) -> Result<Value> {
+    wait::until_every(wait::PROGRAM_INTERVAL, summary, 2 * STATE_TIMEOUT, async || {
+        let (report, exit) = status(cluster)?;
+        let is_expected = report["summary"].as_str().is_some_and(|text| text.starts_with(summary));
+        ensure!(is_expected && exit == Some(code), "exit code {exit:?}: {report}");
+        Ok(report)
+    })
+    .await
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_voter_whose_disk_hangs_is_not_healthy_and_is_part_of_no_majority() {
+    let run = async |cluster: &mut Cluster| {
+        wait_status(cluster, "3 of 3 voters healthy; survives 1 failure", 0).await?;
+        let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
+        let [hung, other] = [leader % 3 + 1, (leader + 1) % 3 + 1];
+        cluster.set_sync_delay(hung, Duration::from_secs(3_600))?;
+        let account = json!({"email": "ada@example.com", "password": "some-unusual-words-77", "display_name": "Ada", "role": "buyer"});
+        let client = reqwest::Client::builder().no_proxy().build()?;
+        client.post(format!("{}/v1/accounts", cluster.url(leader))).json(&account).send().await?.error_for_status()?;
+        let report = wait_status(cluster, "2 of 3 voters healthy; survives no failure", 0).await?;
+        ensure!(report["nodes"][hung - 1]["healthy"] == false, "{report}");
+        wait::until_every(wait::PROGRAM_INTERVAL, "the list and the metric", STATE_TIMEOUT, async || {
+            let listed: Value = serde_json::from_str(&cluster.operate(&["member", "list"])?)?;
+            let is_healthy = |id: usize| listed["members"][id - 1]["healthy"].as_bool();
+            ensure!((is_healthy(hung), is_healthy(other)) == (Some(false), Some(true)), "{listed}");
+            ensure!(listed["members"][hung - 1]["alarms"].to_string().contains("replication: "), "{listed}");
+            let healthy = cluster.metric(leader, "livedrop_member_healthy").await?;
+            let healthy = healthy + cluster.metric(other, "livedrop_member_healthy").await?;
+            ensure!(healthy == 2.0, "{healthy} members are healthy");
+            Ok(())
+        })
+        .await?;
+        let removed = cluster.operate(&["--yes", "member", "remove", &other.to_string()]);
+        ensure!(removed.as_ref().is_err_and(|error| error.to_string().contains("no majority")), "{removed:?}");
+        cluster.kill(other)?;
+        wait_status(cluster, "1 of 3 voters healthy; no majority", 1).await.map(drop)
+    };
+    Cluster::with(Options::three().allow_parallel().with_slow_disks(), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_with_other_shared_settings_is_named_until_the_others_have_them_too() {
+    let run = async |cluster: &mut Cluster| {
+        let file = cluster.folder().join("cluster.toml");
+        std::fs::write(&file, std::fs::read_to_string(&file)? + "\n[delivery]\nkeep_address_days = 30\n")?;
+        // The minority is named, whichever value is the new one.
+        for (restarted, expected) in [(3, Some((3, 1))), (2, Some((1, 2))), (1, None)] {
+            cluster.stop(restarted).await?;
+            cluster.start(restarted)?;
+            cluster.wait_ready(STATE_TIMEOUT).await?;
+            wait::until_every(wait::PROGRAM_INTERVAL, "the alarm", STATE_TIMEOUT, async || {
+                let (report, exit) = status(cluster)?;
+                for id in cluster.ids() {
+                    let alarms = report["nodes"][id - 1]["alarms"].as_array().into_iter().flatten();
+                    let alarm = alarms.filter_map(Value::as_str).find(|alarm| alarm.starts_with("settings: "));
+                    let other = expected.filter(|(named, _)| *named == id).map(|(_, other)| other);
+                    let text =
+                        other.map(|other| format!("settings: differs from node {other} in delivery.keep_address_days"));
+                    ensure!(alarm == text.as_deref() && exit == Some(0), "{report}");
+                }
+                let differing = cluster.metric(1, "livedrop_member_differing_options").await?;
+                ensure!((differing == 1.0) == expected.is_some(), "{differing} options differ");
+                Ok(())
+            })
+            .await?;
+        }
+        Ok(())
+    };
+    Cluster::with(Options::three().allow_parallel(), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn status_shows_the_version_that_the_binary_prints_with_its_commit() {
+    let run = async |cluster: &mut Cluster| {
+        let version = status(cluster)?.0["nodes"][0]["version"].as_str().unwrap_or_default().to_owned();
+        cluster.stop(1).await?;
+        let printed = cluster.run_livedropd(1, &["-V"])?;
+        ensure!(printed.trim() == format!("livedropd {version}"), "{printed} and {version}");
+        let is_checkout = std::path::Path::new("../.git").exists();
+        ensure!(!is_checkout || version.starts_with(concat!(env!("CARGO_PKG_VERSION"), "+")), "{version}");
+        Ok(())
+    };
+    Cluster::with(Options::of(1).allow_parallel(), run).await.unwrap();
+}

@@ -1,0 +1,51 @@
+//! Tests with external programs: browsers, load balancers, caches, package managers, linters.
+//!
+//! They have their own test runner, because tests whose program is not installed must be reported as ignored at run
+//! time, and because the browser tests depend on each other.
+
+mod autoscale;
+mod browser;
+mod clients;
+mod draws;
+mod edge;
+mod languages;
+mod openapi;
+mod own_site;
+mod package;
+mod parcels;
+mod passkeys;
+mod pictures;
+mod reach;
+mod sale;
+mod voters;
+
+use std::process::ExitCode;
+
+use livedrop_harness::external;
+use livedrop_harness::rng::SeededRng;
+
+fn main() -> ExitCode {
+    let tests = [
+        autoscale::tests(),
+        browser::tests(),
+        clients::tests(),
+        draws::tests(),
+        edge::tests(),
+        languages::tests(),
+        openapi::tests(),
+        own_site::tests(),
+        package::tests(),
+        parcels::tests(),
+        passkeys::tests(),
+        pictures::tests(),
+        reach::tests(),
+        sale::tests(),
+        voters::tests(),
+    ];
+    external::run(tests.into_iter().flatten().collect())
+}
+
+/// The random numbers of a test; prints the command that repeats it.
+fn seed(test: &str) -> SeededRng {
+    SeededRng::for_run(&format!("make check ONLY=\"external {test}\""))
+}

@@ -1,0 +1,96 @@
+//! A whole sale in a real browser: three real nodes, and the double of Stripe with its script. The tests are in
+//! `tests/browser/sale.mjs`.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
+use livedrop_harness::external::{Trial, external_test};
+use livedrop_harness::gateway::fault_plan::{Barrier, Fault, Operation};
+use livedrop_harness::gateway::{self, Gateway};
+use livedrop_harness::rng::SeededRng;
+use livedrop_harness::wait;
+use livedrop_harness::workload::payments::SETTLE_TIMEOUT;
+use livedrop_harness::workload::shop::Shop;
+use livedrop_scenarios::{Report, payments, sale};
+use serde_json::json;
+
+use super::{browser, seed};
+
+const TEST: &str = "a_stranger_pays_by_card_and_gets_a_parcel_while_the_leader_is_killed";
+/// How long a browser may take to its second card.
+const TEST_TIMEOUT: Duration = Duration::from_secs(180);
+
+pub fn tests() -> Vec<Trial> {
+    vec![external_test(TEST, browser::missing_requirement(), a_stranger_gets_a_parcel)]
+}
+
+async fn a_stranger_gets_a_parcel() {
+    let seed = seed(TEST);
+    let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
+    // A browser is slower than the clients of other tests.
+    let options = gateway::options(&gateway.url(), folder.path()).unwrap().allow_parallel();
+    let options = options.set("payments", "hold_seconds", 300);
+    let run = async |cluster: &mut Cluster| sell(cluster, &gateway, &seed).await;
+    Cluster::with(options, run).await.unwrap();
+}
+
+async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Result<()> {
+    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
+    let mut shop = Shop::open(cluster, seed.seed(), 0).await?;
+    let product = shop.api.product_at(&shop.urls[0], &shop.creator, 2_450, "EUR").await?;
+    let postage = json!({ "amount": 490, "currency": "EUR" });
+    let new = json!({
+        "product_id": product, "stock": 3, "tax_percent": "19", "seller": "Lanterns Ltd, 2 Harbour Street",
+        "ships_to": [{ "country": "DE", "postage": postage }],
+    });
+    let drop_id = shop.open_drop_with(new).await?;
+    let strangers = ["with", "without"].map(|scripts| format!("{scripts}-{}", seed.seed()));
+
+    // The first card is declined. The leader dies when the gateway has been asked to charge the second one.
+    let barrier = Barrier::default();
+    gateway.plan(|plan| {
+        plan.next(Operation::Confirm, Fault::Slow(Duration::ZERO));
+        plan.next(Operation::Confirm, Fault::BarrierAfter(barrier.clone()));
+    });
+    let urls = cluster.urls().to_vec();
+    let run_in_browser = async |test: &str, stranger: &str| {
+        browser::run(test, &urls, |command| {
+            command.env("DROP", &drop_id).env("CREATOR", format!("{}@example.com", shop.creator.name));
+            command.env("STRANGER", format!("{stranger}@example.com"));
+        })
+        .await
+    };
+    let crash = async {
+        barrier.wait_arrival(wait::stretched(TEST_TIMEOUT)).await?;
+        let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
+        cluster.kill(leader)?;
+        barrier.release();
+        cluster.wait_leader(STATE_TIMEOUT).await?;
+        cluster.start(leader)?;
+        cluster.wait_ready(STATE_TIMEOUT).await
+    };
+    tokio::try_join!(run_in_browser("a_stranger_buys_by_card_and_follows_the_parcel", &strangers[0]), crash)?;
+    run_in_browser("without_scripts_a_stranger_reads_how_to_pay", &strangers[1]).await?;
+
+    // What the gateway took is what the orders show, and the stock.
+    let mut buyers = Vec::new();
+    for stranger in &strangers {
+        buyers.push(shop.api.sign_in(&shop.urls[0], stranger).await?);
+    }
+    shop.buyers = Arc::new(buyers);
+    let mut seen = Vec::new();
+    for (buyer, expected) in [("confirmed", 2_940), ("cancelled", 2_940)].into_iter().enumerate() {
+        let orders = shop.api.get(&format!("{}/v1/me/orders", shop.urls[0]), Some(&shop.buyers[buyer])).await?;
+        let order = orders.body["items"][0]["id"].as_str().context("a stranger has an order")?;
+        let order = shop.wait_settled(order, buyer, SETTLE_TIMEOUT).await?;
+        ensure!((order.status.as_str(), order.amount) == expected, "{order:?}, and not {expected:?}");
+        seen.push(order);
+    }
+    let mut report = Report::new("the books after a sale in the browser");
+    payments::check(cluster, gateway, &shop, &[&drop_id], &seen, &mut report).await?;
+    let drop = shop.api.get(&format!("{}/v1/drops/{drop_id}", shop.urls[0]), None).await?.body;
+    ensure!(drop["items"][0]["sold"] == 1 && drop["items"][0]["available"] == 2, "{drop}");
+    Ok(())
+}

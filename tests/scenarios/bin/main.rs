@@ -1,0 +1,405 @@
+//! `scenarios`: runs the scenarios of the cluster tests at full size, and prints their figures.
+
+mod run;
+
+use std::path::PathBuf;
+
+use anyhow::Result;
+use clap::{Parser, Subcommand};
+use livedrop_harness::cluster::Options;
+use livedrop_harness::rng::SeededRng;
+use livedrop_jepsen::ledger::LedgerEntry;
+use livedrop_scenarios::{Report, failover};
+use serde_json::{Value, json};
+
+/// Runs scenarios on real processes. Exit code 0 only when everything passed.
+#[derive(Parser)]
+struct Arguments {
+    #[command(subcommand)]
+    scenario: Scenario,
+    /// Number of nodes.
+    #[arg(long, default_value_t = 3, global = true)]
+    nodes: usize,
+    /// A livedropd option that differs from its default; may be repeated.
+    #[arg(long, value_name = "SECTION.KEY=VALUE", global = true, value_parser = setting)]
+    set: Vec<(String, String, String)>,
+    /// Appends an entry for each cluster to this file.
+    #[arg(long, global = true)]
+    ledger: Option<PathBuf>,
+}
+
+fn setting(text: &str) -> Result<(String, String, String), String> {
+    let parts = text.split_once('=').and_then(|(path, value)| Some((path.split_once('.')?, value)));
+    let ((section, key), value) = parts.ok_or("this is not SECTION.KEY=VALUE")?;
+    Ok((section.to_owned(), key.to_owned(), value.to_owned()))
+}
+
+#[derive(Subcommand, Clone, Debug)]
+enum Scenario {
+    /// Concurrent buyers of one unit, then concurrent requests of one buyer with a limit of two.
+    Race {
+        #[arg(long, default_value_t = 1_000)]
+        rounds: usize,
+        #[arg(long, default_value_t = 200)]
+        rivals: usize,
+    },
+    /// A drop sells out while the leader is killed and restarted.
+    SellOut {
+        #[arg(long, default_value_t = 100_000)]
+        units: usize,
+        #[arg(long, default_value_t = 2_000)]
+        buyers: usize,
+        #[arg(long, default_value_t = 128)]
+        at_once: usize,
+        #[arg(long, default_value_t = 3)]
+        kills: usize,
+    },
+    /// Time without purchases when the leader fails: killed, paused, or shut down gracefully.
+    Failover {
+        #[arg(long, value_enum, default_value = "kill")]
+        how: failover::FailureMode,
+        #[arg(long, default_value_t = 20)]
+        times: usize,
+    },
+    /// All nodes killed at once under load.
+    Blackout {
+        #[arg(long, default_value_t = 50_000)]
+        units: usize,
+    },
+    /// One and two of three nodes down, stopped or paused, with the leader or a follower left.
+    Quorum,
+    /// A node that was down until its log entries were purged.
+    CatchUp,
+    /// A wiped data directory under the old node id.
+    WipedNode,
+    /// A log that was cut short, and an older copy of a data directory.
+    LostEntries,
+    /// The leader killed after each step of a payment.
+    CrashMatrix {
+        #[arg(long, default_value_t = 5)]
+        times: usize,
+    },
+    /// Random orders that are paid, cancelled, expired and refunded, with gateway faults and leader crashes.
+    Payments {
+        #[arg(long, default_value_t = 5_000)]
+        orders: usize,
+        #[arg(long, default_value_t = 32)]
+        at_once: usize,
+        #[arg(long, default_value_t = 10)]
+        kills: usize,
+        /// Duration of the gateway outage, in seconds.
+        #[arg(long, default_value_t = 30)]
+        outage: u64,
+    },
+    /// Refunds that the gateway rejects, in twenty currencies, together with new orders; then disputes, and refunds
+    /// that fail after they were completed.
+    RejectedRefunds {
+        #[arg(long, default_value_t = 20_000)]
+        orders: usize,
+        #[arg(long, default_value_t = 32)]
+        at_once: usize,
+        /// Maximum requests per second that the gateway accepts.
+        #[arg(long, default_value_t = 2_000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
+        calls_per_second: u32,
+    },
+    /// Random orders with postage, taxes and partial refunds, while limits, ends and stock change and leaders crash.
+    Sale {
+        #[arg(long, default_value_t = 5_000)]
+        orders: usize,
+        #[arg(long, default_value_t = 32)]
+        at_once: usize,
+        #[arg(long, default_value_t = 5)]
+        kills: usize,
+    },
+    /// Delivery addresses after their retention, also in backups and on a node that was away.
+    Addresses,
+    /// A backup in the middle of a sale is restored: no unit is sold twice, and the audit names the lost charges.
+    RestoreMidSale {
+        #[arg(long, default_value_t = 3_000)]
+        units: usize,
+    },
+    /// A creator with many followers and half of the buyers close their accounts while the leader is killed: what is left
+    /// of them.
+    Closing {
+        #[arg(long, default_value_t = 100_000)]
+        followers: usize,
+        #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(2..))]
+        buyers: u32,
+    },
+    /// Receipts by OpenSMTPD with the leader killed at each step of a transfer; then a relay that fails in other ways.
+    Mail {
+        #[arg(long, default_value_t = 10_000)]
+        receipts: usize,
+        #[arg(long, default_value_t = 24, value_parser = clap::value_parser!(u32).range(1..))]
+        kills: u32,
+    },
+    /// A drop opens, and the devices of all followers hear of it, with the leader killed meanwhile; then purchases
+    /// during openings.
+    Push {
+        #[arg(long, default_value_t = 100_000)]
+        devices: usize,
+        /// Pairs of rounds: purchases before an opening, and during it.
+        #[arg(long, default_value_t = 5)]
+        rounds: usize,
+    },
+    /// The cost of notifying a thousand followers of a drop, and `followers`: log, state, memory and time.
+    Reach {
+        #[arg(long, default_value_t = 1_000_000)]
+        followers: usize,
+    },
+    /// Behind Varnish: edits and sell-outs become visible in time.
+    HttpCache {
+        #[arg(long, default_value_t = 40)]
+        edits: usize,
+        #[arg(long, default_value_t = 40)]
+        sell_outs: usize,
+    },
+    /// Behind HAProxy: no read fails while each node is killed.
+    LoadBalancer {
+        #[arg(long, default_value_t = 3)]
+        times: usize,
+    },
+    /// A creator with many followers opens drops: streams, inbox, pagination, log entries and memory.
+    ManyFollowers {
+        #[arg(long, default_value_t = 1_000_000)]
+        followers: usize,
+        /// Number of followers with an open stream.
+        #[arg(long, default_value_t = 5_000)]
+        streams: usize,
+        /// Drops that go live.
+        #[arg(long, default_value_t = 5)]
+        times: usize,
+        /// Maximum time until everybody is notified, in milliseconds.
+        #[arg(long, default_value_t = 2_000)]
+        within: u64,
+    },
+    /// Slow stream readers and more products than fit into the caches: memory of each node over time.
+    MemoryPlateau {
+        #[arg(long, default_value_t = 10_000)]
+        readers: usize,
+        #[arg(long, default_value_t = 300)]
+        seconds: u64,
+        /// The output file for all samples.
+        #[arg(long, value_name = "FILE")]
+        csv: Option<PathBuf>,
+    },
+    /// Login throttling and rate limits across three nodes; then purchases during sign-ins.
+    RateLimits {
+        /// Pairs of rounds: purchases alone, and during sign-ins.
+        #[arg(long, default_value_t = 5)]
+        rounds: usize,
+        /// Duration of a round, in seconds.
+        #[arg(long, default_value_t = 5)]
+        seconds: u64,
+        /// Maximum slowdown of purchases by the sign-ins.
+        #[arg(long, default_value_t = 1.2)]
+        times: f64,
+    },
+    /// Thousands of people sign in within seconds of a sale: none is refused, and purchases stay fast.
+    SignInRush {
+        #[arg(long, default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(1..))]
+        people: u32,
+        /// How many of them have no session from before, and need their password.
+        #[arg(long, default_value_t = 1_000)]
+        passwords: usize,
+        /// The time in which they arrive, in seconds.
+        #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..))]
+        seconds: u64,
+        /// Purchases per second.
+        #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(1..=10_000))]
+        rate: u32,
+        /// Maximum 99th percentile of purchases meanwhile, in milliseconds.
+        #[arg(long, default_value_t = 250)]
+        within: u64,
+    },
+    /// A drop opens, and thousands of people sign in within ten seconds, by passkeys and by sessions: how long each
+    /// waits, and how much slower purchases of another drop are.
+    ComeBack {
+        /// So many have a passkey, and as many a session.
+        #[arg(long, default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(1..))]
+        people: u32,
+        /// Pairs of rounds: purchases alone, and beside an opening.
+        #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u32).range(1..))]
+        rounds: u32,
+    },
+    /// Equal results on every node, consistent pagination, and an index rebuild; then purchases during searches.
+    Search {
+        #[arg(long, default_value_t = 100_000)]
+        products: usize,
+        /// Searches per second while the indexing delay is measured.
+        #[arg(long, default_value_t = 500)]
+        rate: usize,
+        #[arg(long, default_value_t = 30)]
+        seconds: u64,
+        /// Pairs of rounds: purchases alone, and during searches.
+        #[arg(long, default_value_t = 5)]
+        rounds: usize,
+    },
+    /// Purchases while many pictures are read, and while a node joins that has to fetch all of them.
+    Pictures {
+        #[arg(long, default_value_t = 10_000)]
+        pictures: usize,
+        /// Reads per second, over all nodes.
+        #[arg(long, default_value_t = 1_000)]
+        reads: usize,
+        /// Pairs of rounds: purchases alone, and during reads.
+        #[arg(long, default_value_t = 5)]
+        rounds: usize,
+    },
+    /// Draws with late entries, a wrong beacon and wrong clocks; then one with many entrants, beside purchases.
+    Draw {
+        #[arg(long, default_value_t = 1_000_000)]
+        entrants: usize,
+        /// Rounds of purchases alone, before the closing and before the draw.
+        #[arg(long, default_value_t = 5)]
+        rounds: usize,
+    },
+    /// Event streams, read while nodes are killed, with changing follows and absences longer than the retention.
+    Streams {
+        #[arg(long, default_value_t = 500)]
+        readers: usize,
+        #[arg(long, default_value_t = 300)]
+        seconds: u64,
+    },
+    /// Expiring holds under load, with a waitlist; then again with a leader crash.
+    Waitlist {
+        #[arg(long, default_value_t = 10)]
+        units: usize,
+        #[arg(long, default_value_t = 30)]
+        waiting_buyers: usize,
+        /// Purchases per second by buyers who are not on the waitlist.
+        #[arg(long, default_value_t = 1_000)]
+        rate: usize,
+    },
+    /// Three nodes become five and three again under load, including the removal of the leader; then repeated
+    /// leadership transfers.
+    Membership {
+        #[arg(long, default_value_t = 50)]
+        transfers: usize,
+    },
+    /// The leader's disk becomes slow, until the alarm clears.
+    SlowDisk,
+    /// Size limits of the log and the event feed.
+    RetentionLimits,
+    /// A crash during each step of each membership change and leadership transfer, under load: of the leader, the node
+    /// concerned, or another one.
+    InterruptedChanges,
+    /// Corrupts one file after another on stopped nodes.
+    DiskCorruption {
+        #[arg(long, default_value_t = 100)]
+        times: usize,
+    },
+    /// A rolling restart under load, as for an upgrade.
+    RollingRestart {
+        #[arg(long, default_value_t = 10)]
+        rounds: usize,
+        /// An older livedropd to start with; the first round replaces it.
+        #[arg(long, value_name = "LIVEDROPD")]
+        from: Option<PathBuf>,
+    },
+    /// A rolling upgrade and a rollback, with payments and killed leaders. Not part of `all`.
+    Upgrade {
+        /// The livedropd of the last release.
+        #[arg(long, value_name = "LIVEDROPD")]
+        from: PathBuf,
+    },
+    /// All of the above in sequence, each with its defaults.
+    All,
+    /// Installs a cluster and replaces its first voter as the guide says, with a real Kubernetes control plane. Not part
+    /// of `all`; needs `scripts/set-up kubernetes` and namespaces.
+    Kubernetes {
+        /// The checkout whose guide and files are used.
+        #[arg(long, value_name = "DIR", default_value = ".")]
+        repository: PathBuf,
+    },
+}
+
+#[tokio::main]
+async fn main() -> Result<()> {
+    let arguments = Arguments::parse();
+    let mut line: Vec<String> = std::env::args().collect();
+    line[0] = "scenarios".to_owned();
+    let mut seed = SeededRng::for_run(&line.join(" "));
+    let apply = |options: Options, (section, key, value): &(String, String, String)| options.set(section, key, value);
+    let options = arguments.set.iter().fold(Options::of(arguments.nodes), apply);
+    let scenarios = match arguments.scenario {
+        Scenario::All => all_scenarios(),
+        one => vec![one],
+    };
+    for scenario in scenarios {
+        let parameters = json!([format!("{scenario:?}"), arguments.nodes, arguments.set]);
+        let result = run::run(scenario, &options, &mut seed).await;
+        if let Some(ledger) = &arguments.ledger {
+            let lines = match &result {
+                Ok(reports) => reports.iter().map(|report| ledger_entry(report, &seed, &parameters)).collect(),
+                Err(why) => vec![LedgerEntry {
+                    details: json!({ "failed": [format!("{why:#}")], "parameters": parameters }),
+                    ..LedgerEntry::new(&command_line(&line), seed.seed().to_string(), "failed")
+                }],
+            };
+            lines.iter().try_for_each(|line| line.append(ledger))?;
+        }
+        result?;
+    }
+    Ok(())
+}
+
+/// The command line without the ledger's path.
+fn command_line(line: &[String]) -> String {
+    let words = line.iter().enumerate().filter(|(place, word)| {
+        let follows = place.checked_sub(1).is_some_and(|before| line[before] == "--ledger");
+        !follows && !word.starts_with("--ledger")
+    });
+    words.map(|(_, word)| word.as_str()).collect::<Vec<_>>().join(" ")
+}
+
+/// The ledger entry of a cluster that passed.
+fn ledger_entry(report: &Report, seed: &SeededRng, parameters: &Value) -> LedgerEntry {
+    let Report { title, lines, operations, faults } = report;
+    let details = json!({ "figures": lines, "parameters": parameters });
+    let line = LedgerEntry::new(&format!("scenario: {title}"), seed.seed().to_string(), "holds");
+    LedgerEntry { details, operations: *operations, faults: *faults, ..line }
+}
+
+fn all_scenarios() -> Vec<Scenario> {
+    vec![
+        Scenario::Race { rounds: 1_000, rivals: 200 },
+        Scenario::SellOut { units: 100_000, buyers: 2_000, at_once: 128, kills: 3 },
+        Scenario::Failover { how: failover::FailureMode::Kill, times: 20 },
+        Scenario::Failover { how: failover::FailureMode::Pause, times: 10 },
+        Scenario::Failover { how: failover::FailureMode::Stop, times: 10 },
+        Scenario::Blackout { units: 50_000 },
+        Scenario::Quorum,
+        Scenario::CatchUp,
+        Scenario::WipedNode,
+        Scenario::LostEntries,
+        Scenario::CrashMatrix { times: 5 },
+        Scenario::Payments { orders: 5_000, at_once: 32, kills: 10, outage: 30 },
+        Scenario::RejectedRefunds { orders: 20_000, at_once: 32, calls_per_second: 2_000 },
+        Scenario::Sale { orders: 5_000, at_once: 32, kills: 5 },
+        Scenario::Addresses,
+        Scenario::RestoreMidSale { units: 3_000 },
+        Scenario::Closing { followers: 100_000, buyers: 200 },
+        Scenario::Mail { receipts: 10_000, kills: 24 },
+        Scenario::Push { devices: 100_000, rounds: 5 },
+        Scenario::Reach { followers: 1_000_000 },
+        Scenario::HttpCache { edits: 40, sell_outs: 40 },
+        Scenario::LoadBalancer { times: 3 },
+        Scenario::Streams { readers: 500, seconds: 300 },
+        Scenario::ManyFollowers { followers: 1_000_000, streams: 5_000, times: 5, within: 2_000 },
+        Scenario::MemoryPlateau { readers: 10_000, seconds: 300, csv: None },
+        Scenario::RateLimits { rounds: 5, seconds: 5, times: 1.2 },
+        Scenario::SignInRush { people: 10_000, passwords: 1_000, seconds: 10, rate: 200, within: 250 },
+        Scenario::ComeBack { people: 10_000, rounds: 5 },
+        Scenario::Search { products: 100_000, rate: 500, seconds: 30, rounds: 5 },
+        Scenario::Pictures { pictures: 10_000, reads: 1_000, rounds: 5 },
+        Scenario::Draw { entrants: 1_000_000, rounds: 5 },
+        Scenario::Waitlist { units: 10, waiting_buyers: 30, rate: 1_000 },
+        Scenario::Membership { transfers: 50 },
+        Scenario::InterruptedChanges,
+        Scenario::SlowDisk,
+        Scenario::DiskCorruption { times: 100 },
+        Scenario::RetentionLimits,
+        Scenario::RollingRestart { rounds: 10, from: None },
+    ]
+}

@@ -1,0 +1,305 @@
+//! Runs each scenario on a cluster of its own, with what it needs besides.
+
+use std::time::Duration;
+
+use anyhow::Result;
+use livedrop_harness::beacon::Beacon;
+use livedrop_harness::cluster::{Cluster, Options, binary};
+use livedrop_harness::edge::Varnish;
+use livedrop_harness::external;
+use livedrop_harness::gateway::{self, Gateway};
+use livedrop_harness::push_service::PushService;
+use livedrop_harness::relay::{OpenSmtpd, Relay, Upstream};
+use livedrop_harness::rng::SeededRng;
+use livedrop_scenarios::load_balancer::Balancer;
+use livedrop_scenarios::membership_change::Victim;
+use livedrop_scenarios::{
+    Report, addresses, blackout, catch_up, closing, come_back, crash_matrix, disk_corruption, draw, draw_load,
+    failover, http_cache, interrupted_changes, kubernetes, load_balancer, lost_entries, mail, many_followers,
+    membership, memory_plateau, payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds,
+    restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load,
+    sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
+};
+
+use super::Scenario;
+
+/// From scheduling a drop to its opening, when pushes are prepared.
+const PUSH_LEAD: Duration = Duration::from_secs(60);
+
+/// Runs a scenario, and returns a report for each cluster.
+pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) -> Result<Vec<Report>> {
+    let options = options.clone();
+    let mut reports = Vec::new();
+    match scenario {
+        Scenario::Race { rounds, rivals } => {
+            for kind in [race::RaceKind::OneUnit, race::RaceKind::OneBuyer] {
+                let run = async |cluster: &mut Cluster| race::run(cluster, seed, kind, rounds, rivals).await;
+                reports.push(Cluster::with(options.clone(), run).await?);
+            }
+        }
+        Scenario::SellOut { units, buyers, at_once, kills } => {
+            let size = sell_out::Parameters { units, buyers, concurrency: at_once, leader_kills: kills };
+            reports.push(
+                Cluster::with(options, async |cluster: &mut Cluster| sell_out::run(cluster, seed, size).await).await?,
+            );
+        }
+        Scenario::Failover { how, times } => {
+            let run = async |cluster: &mut Cluster| failover::run(cluster, seed, how, times).await;
+            reports.push(Cluster::with(options, run).await?.report);
+        }
+        Scenario::Blackout { units } => {
+            reports.push(
+                Cluster::with(options, async |cluster: &mut Cluster| blackout::run(cluster, seed, units).await).await?,
+            );
+        }
+        Scenario::Quorum => {
+            for (leader_stays, paused) in [(true, false), (false, false), (true, true), (false, true)] {
+                let case = quorum::Case { leader_stays, paused };
+                let run = async |cluster: &mut Cluster| quorum::run(cluster, seed, case, 10).await;
+                reports.push(Cluster::with(options.clone(), run).await?);
+            }
+        }
+        Scenario::CatchUp => {
+            let options = options.with_a_short_log();
+            reports
+                .push(Cluster::with(options, async |cluster: &mut Cluster| catch_up::run(cluster, seed).await).await?);
+        }
+        Scenario::WipedNode => {
+            reports.push(
+                Cluster::with(options, async |cluster: &mut Cluster| wiped_node::run(cluster, seed).await).await?,
+            );
+        }
+        Scenario::CrashMatrix { times } => {
+            let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+            let options = gateway::options(&gateway.url(), folder.path())?;
+            let run = async |cluster: &mut Cluster| crash_matrix::run(cluster, &gateway, seed, times).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::Payments { orders, at_once, kills, outage } => {
+            let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+            let options = gateway::options(&gateway.url(), folder.path())?;
+            let size = payments::Parameters {
+                orders,
+                concurrency: at_once,
+                leader_kills: kills,
+                outage: Duration::from_secs(outage),
+            };
+            let run = async |cluster: &mut Cluster| payments::run(cluster, &gateway, seed, size).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::RejectedRefunds { orders, at_once, calls_per_second } => {
+            let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+            let size = rejected_refunds::Size { orders, at_once, calls_per_second };
+            let options = rejected_refunds::options(&gateway.url(), folder.path(), size)?;
+            let run = async |cluster: &mut Cluster| rejected_refunds::run(cluster, &gateway, seed, size).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::Sale { orders, at_once, kills } => {
+            let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+            let options = gateway::with_gateway(options, &gateway.url(), folder.path())?;
+            let size = sale::Parameters { orders, concurrency: at_once, leader_kills: kills };
+            let run = async |cluster: &mut Cluster| sale::run(cluster, &gateway, seed, size).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::RestoreMidSale { units } => {
+            let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+            let options = restore_mid_sale::options(options, &gateway, folder.path())?;
+            let run = async |cluster: &mut Cluster| restore_mid_sale::run(cluster, &gateway, seed.seed(), units).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::Addresses => {
+            let run = async |cluster: &mut Cluster| addresses::run(cluster, seed).await;
+            reports.push(Cluster::with(addresses::options(options), run).await?);
+        }
+        Scenario::Closing { followers, buyers } => {
+            let size = closing::Parameters { followers, buyers: buyers as usize };
+            let run = async |cluster: &mut Cluster| closing::run(cluster, seed, size).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::Mail { receipts, kills } => {
+            let options = options.with_own_clocks();
+            if let Err(why) = OpenSmtpd::require() {
+                external::skip("receipts by a real relay", &format!("{why:#}"))?;
+            } else {
+                let smtpd = OpenSmtpd::start().await?;
+                let relay = Relay::start(Upstream::At(smtpd.address()))?;
+                let size = mail::Parameters { receipts, kills: kills as usize };
+                let run =
+                    async |cluster: &mut Cluster| mail::run(cluster, &relay, || smtpd.messages(), seed, size).await;
+                reports.push(Cluster::with(mail::options(options.clone(), &relay), run).await?);
+            }
+            let relay = Relay::start(Upstream::Store)?;
+            let run = async |cluster: &mut Cluster| mail::run_with_failing_relay(cluster, &relay, seed).await;
+            reports.push(Cluster::with(mail::options(options, &relay), run).await?);
+        }
+        Scenario::Push { devices, rounds } => {
+            let service = PushService::start()?;
+            let size = push::Parameters {
+                devices,
+                lead: PUSH_LEAD,
+                within: Duration::from_secs(10),
+                rounds,
+                round: Duration::from_secs(8),
+                slowdown_max: 1.2,
+                // People take this for immediate.
+                p99_max: Duration::from_millis(100),
+            };
+            let run = async |cluster: &mut Cluster| push::run(cluster, &service, seed, size).await;
+            reports.push(Cluster::with(push::options(options), run).await?);
+        }
+        Scenario::Reach { followers } => {
+            let mut runs = Vec::new();
+            for followers in [1_000, followers] {
+                let (relay, service) = (Relay::start(Upstream::Store)?, PushService::start()?);
+                let run = async |cluster: &mut Cluster| {
+                    reach::run(cluster, &relay, &service, seed, followers, PUSH_LEAD).await
+                };
+                let (report, row) = Cluster::with(reach::options(options.clone(), &relay), run).await?;
+                reports.push(report);
+                runs.push(row);
+            }
+            reports.push(reach::compare(&runs));
+        }
+        Scenario::HttpCache { edits, sell_outs } => {
+            let mut varnish = Varnish::prepare()?;
+            let options = varnish.with_purges(options);
+            let size = http_cache::Parameters { edits, sell_outs };
+            let run = async |cluster: &mut Cluster| http_cache::run(cluster, &mut varnish, seed, size).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::LoadBalancer { times } => {
+            reports.push(
+                Cluster::with(options, async |cluster: &mut Cluster| {
+                    load_balancer::run(cluster, seed, Balancer::Haproxy, times).await
+                })
+                .await?,
+            );
+        }
+        Scenario::Streams { readers, seconds } => {
+            let (options, size) =
+                (streams::options(options), streams::Parameters { readers, duration: Duration::from_secs(seconds) });
+            reports.push(
+                Cluster::with(options, async |cluster: &mut Cluster| streams::run(cluster, seed, size).await).await?,
+            );
+        }
+        Scenario::ManyFollowers { followers, streams, times, within } => {
+            let size = many_followers::Parameters { followers, streams, times, within: Duration::from_millis(within) };
+            reports.push(
+                Cluster::with(options, async |cluster: &mut Cluster| many_followers::run(cluster, seed, size).await)
+                    .await?,
+            );
+        }
+        Scenario::MemoryPlateau { readers, seconds, csv } => {
+            let size = memory_plateau::Parameters { readers, duration: Duration::from_secs(seconds), csv };
+            let run = async |cluster: &mut Cluster| memory_plateau::run(cluster, seed, size).await;
+            reports.push(Cluster::with(memory_plateau::options(options), run).await?);
+        }
+        Scenario::RateLimits { rounds, seconds, times } => {
+            let run = async |cluster: &mut Cluster| rate_limits::run(cluster, seed).await;
+            reports.push(Cluster::with(rate_limits::options(options.clone()), run).await?);
+            let size = sign_in_load::Parameters { rounds, round: Duration::from_secs(seconds), slowdown_max: times };
+            let run = async |cluster: &mut Cluster| sign_in_load::run(cluster, seed, size).await;
+            reports.push(Cluster::with(sign_in_load::options(options), run).await?);
+        }
+        Scenario::SignInRush { people, passwords, seconds, rate, within } => {
+            let size = sign_in_rush::Parameters {
+                people: people as usize,
+                passwords,
+                within: Duration::from_secs(seconds),
+                rate,
+                p99_max: Duration::from_millis(within),
+            };
+            let run = async |cluster: &mut Cluster| sign_in_rush::run(cluster, seed, size).await;
+            reports.push(Cluster::with(sign_in_rush::options(options), run).await?);
+        }
+        Scenario::ComeBack { people, rounds } => {
+            let (people, rounds, within) = (people as usize, rounds as usize, Duration::from_secs(10));
+            let size = come_back::Parameters { people, rounds, within, slowdown_max: 2.0 };
+            let run = async |cluster: &mut Cluster| come_back::run(cluster, seed, size).await;
+            reports.push(Cluster::with(come_back::options(options), run).await?);
+        }
+        Scenario::Search { products, rate, seconds, rounds } => {
+            let (round, p99_max) = (Duration::from_secs(5), Duration::from_secs(1));
+            let beside = search_load::Parameters { rate, rounds, round, slowdown_max: 1.5, p99_max, refused_max: 0.0 };
+            let size =
+                search::Parameters { products, rate, seconds, lag_p99_max: Duration::from_secs(2), load: beside };
+            reports.push(
+                Cluster::with(options, async |cluster: &mut Cluster| search::run(cluster, seed, size).await).await?,
+            );
+        }
+        Scenario::Pictures { pictures, reads, rounds } => {
+            let size =
+                pictures::Parameters { pictures, reads, rounds, round: Duration::from_secs(5), slowdown_max: 1.5 };
+            let run = async |cluster: &mut Cluster| pictures::run(cluster, seed, size).await;
+            reports.push(Cluster::with(pictures::options(options), run).await?);
+        }
+        Scenario::Draw { entrants, rounds } => {
+            let beacon = Beacon::start().await?;
+            let run = async |cluster: &mut Cluster| draw::run(cluster, &beacon, seed).await;
+            reports.push(Cluster::with(draw::options(options.clone(), &beacon), run).await?);
+            let beacon = Beacon::start().await?;
+            let size = draw_load::Parameters { entrants, rounds, slowdown_max: 1.5 };
+            let run = async |cluster: &mut Cluster| draw_load::run(cluster, &beacon, seed, size).await;
+            reports.push(Cluster::with(draw_load::options(options, &beacon), run).await?);
+        }
+        Scenario::Waitlist { units, waiting_buyers, rate } => {
+            for kill in [false, true] {
+                let size = waitlist::Parameters { units, waiting_buyers, rate, hold_seconds: 15, kill_leader: kill };
+                let run = async |cluster: &mut Cluster| waitlist::run(cluster, seed, size).await;
+                reports.push(Cluster::with(options.clone(), run).await?);
+            }
+        }
+        Scenario::Membership { transfers } => {
+            let run = async |cluster: &mut Cluster| membership::run(cluster, seed, transfers).await;
+            reports.push(Cluster::with(options.with_extra_nodes(2), run).await?);
+        }
+        Scenario::InterruptedChanges => {
+            for victim in [Victim::Leader, Victim::Subject, Victim::Bystander] {
+                let size =
+                    interrupted_changes::Parameters { victim, first_step: 0, rounds: interrupted_changes::ROUNDS_MAX };
+                let options = options
+                    .clone()
+                    .with_extra_nodes(interrupted_changes::ROUNDS_MAX * interrupted_changes::NEW_NODES_PER_ROUND);
+                let run = async |cluster: &mut Cluster| interrupted_changes::run(cluster, seed, size).await;
+                reports.push(Cluster::with(options, run).await?);
+            }
+        }
+        Scenario::SlowDisk => {
+            let run = async |cluster: &mut Cluster| slow_disk::run(cluster, seed, true).await;
+            reports.push(Cluster::with(slow_disk::options(options), run).await?);
+        }
+        Scenario::RetentionLimits => {
+            let run = async |cluster: &mut Cluster| retention_limits::run(cluster, seed).await;
+            reports.push(Cluster::with(retention_limits::options(options), run).await?);
+        }
+        Scenario::RollingRestart { rounds, from } => {
+            let newer = from.is_some().then(|| binary::find("livedropd")).transpose()?;
+            let options = from.iter().fold(options, |options, from| options.started_with(from));
+            let run = async |cluster: &mut Cluster| rolling_restart::run(cluster, seed, rounds, newer.as_deref()).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::Upgrade { from } => {
+            let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+            let options = gateway::with_gateway(options, &gateway.url(), folder.path())?.started_with(&from);
+            let releases = upgrade::Releases { older: &from, newer: &binary::find("livedropd")? };
+            let run = async |cluster: &mut Cluster| upgrade::run(cluster, &gateway, seed, releases).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::LostEntries => {
+            for loss in [lost_entries::Loss::LogCutShort, lost_entries::Loss::OlderCopy] {
+                let run = async |cluster: &mut Cluster| lost_entries::run(cluster, seed, loss).await;
+                reports.push(Cluster::with(lost_entries::options(options.clone()), run).await?);
+            }
+        }
+        Scenario::DiskCorruption { times } => {
+            for done in (0..times).step_by(disk_corruption::TIMES_MAX) {
+                let times = disk_corruption::TIMES_MAX.min(times - done);
+                let run = async |cluster: &mut Cluster| disk_corruption::run(cluster, seed, times).await;
+                reports.push(Cluster::with(disk_corruption::options(options.clone(), times), run).await?);
+            }
+        }
+        Scenario::Kubernetes { repository } => reports.push(kubernetes::run(&repository).await?),
+        Scenario::All => unreachable!("`all` is expanded before"),
+    }
+    Ok(reports)
+}

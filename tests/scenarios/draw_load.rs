@@ -1,0 +1,195 @@
+//! A draw with up to a million entrants: how fast they enter and what each costs, how long closing and drawing take, and
+//! how much slower purchases of another drop are.
+
+use std::time::{Duration, Instant};
+
+use anyhow::{Context, Result, ensure};
+use livedrop_harness::api::Api;
+use livedrop_harness::beacon::Beacon;
+use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::gateway::since_epoch;
+use livedrop_harness::rng::SeededRng;
+use livedrop_harness::workload::bulk_accounts::{self, ImportedAccount, Known};
+use livedrop_harness::workload::draws::{alias_of, enter, sign_in, verify};
+use livedrop_harness::workload::shop::Shop;
+use livedrop_harness::workload::throughput::{PairedRounds, buy, keep_buying};
+use serde_json::Value;
+
+use super::reach::Usage;
+use super::{Report, sale};
+
+const BUYERS: usize = 16;
+const UNITS: usize = 1_000;
+/// So many are signed in at a time, and then enter.
+const SIGNED_IN: usize = 20_000;
+/// Entries take less than this, and holds of the purchases beside last longer.
+const OPEN_FOR: Duration = Duration::from_secs(6 * 3_600);
+/// Before the closing, and before the beacon: purchases alone are measured then, with new tokens.
+const BEFORE: Duration = Duration::from_secs(120);
+/// From the closing to the beacon, at least.
+const GAP: Duration = Duration::from_secs(600);
+const ROUND: Duration = Duration::from_secs(1);
+/// The most bytes that an entry may add to the log, and to the state.
+const ENTRY_BYTES_MAX: f64 = 300.0;
+/// How long all entries may take, without the sign-ins.
+const ENTER_MAX: Duration = Duration::from_secs(600);
+/// How long closing and drawing may take together.
+const DRAW_MAX: Duration = Duration::from_secs(300);
+/// For the whole file.
+const READ_TIMEOUT: Duration = Duration::from_secs(120);
+
+/// The parameters.
+#[derive(Debug, Clone, Copy)]
+pub struct Parameters {
+    pub entrants: usize,
+    /// Rounds of purchases alone, before each of the two steps.
+    pub rounds: usize,
+    /// The maximum slowdown of purchases.
+    pub slowdown_max: f64,
+}
+
+/// Nodes whose clocks can be moved to the closing. They check many passwords at a time: with the default of two, few
+/// sign-ins share a log entry, and a million of them take most of the time.
+pub fn options(options: Options, beacon: &Beacon) -> Options {
+    beacon.options(options.with_own_clocks()).set("auth", "password_hash_threads", 64)
+}
+
+/// Needs a cluster with these [`options`].
+pub async fn run(cluster: &mut Cluster, beacon: &Beacon, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
+    let Parameters { entrants, rounds, slowdown_max } = size;
+    let mut report = Report::new(&format!("a draw among {entrants}"));
+    ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
+    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
+    let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
+    let other_drop = shop.open_drop(100_000_000, 0).await?;
+    let people = bulk_accounts::generate(seed, entrants);
+    let began = Instant::now();
+    bulk_accounts::import_accounts(cluster, &people, Known::Password).await?;
+    let importing = began.elapsed();
+
+    shop.sign_in_again().await?;
+    let closes_at = since_epoch() + OPEN_FOR;
+    let drop_id = shop.open_draw(UNITS, closes_at).await?;
+    let Entries { mut aliases, signing_in, entering, log_bytes, state_bytes } =
+        enter_all(cluster, &shop, &drop_id, &people).await?;
+
+    let mut beside = OtherDrop { shop, drop_id: other_drop, rounds, pairs: PairedRounds::default() };
+    let sealing = beside.step(cluster, beacon, &drop_id, closes_at, |draw| draw["root"].is_string()).await?;
+    let placing = beside.step(cluster, beacon, &drop_id, closes_at + GAP, |draw| draw["status"] == "drawn").await?;
+    let (alone, _, times) = beside.pairs.medians();
+
+    let began = Instant::now();
+    let url = format!("{}/v1/drops/{drop_id}/draw", cluster.url(1));
+    let file = Api::with_timeout(READ_TIMEOUT)?.get_bytes(&url).await?;
+    let (path, read_in) = (cluster.folder().join("draw.json"), began.elapsed());
+    std::fs::write(&path, &file)?;
+    let order = verify(cluster, &path, &beacon.public_key()).await?;
+    let mut drawn: Vec<&str> = order.lines().map(alias_of).collect();
+    drawn.sort_unstable();
+    aliases.sort_unstable();
+    ensure!(drawn == aliases, "{} were drawn, and they are not the {entrants} who entered", drawn.len());
+
+    let per_second =
+        |took: Duration| format!("{:.0}, in {:.0} s", entrants as f64 / took.as_secs_f64(), took.as_secs_f32());
+    let rows = [
+        ("accounts imported per second", per_second(importing)),
+        ("sign-ins per second", per_second(signing_in)),
+        ("entries per second", per_second(entering)),
+        ("each in the log", format!("{log_bytes:.0} bytes")),
+        ("each in the state", format!("{state_bytes:.0} bytes")),
+        ("closing the list", format!("{:.1} s", sealing.as_secs_f32())),
+        ("drawing", format!("{:.1} s", placing.as_secs_f32())),
+        ("purchases per second, alone", format!("{alone:.0}")),
+        ("purchases per second, meanwhile", beside.slowest_words()),
+        ("the file", format!("{} MB, read in {:.1} s", file.len() / 1_000_000, read_in.as_secs_f32())),
+        ("its check", format!("{:.1} s", (began.elapsed() - read_in).as_secs_f32())),
+        ("memory of the nodes", format!("{:?} MiB", cluster.resident_mib()?)),
+    ];
+    for (what, figure) in rows {
+        report.add_line(format!("{what:<34}{figure}"));
+    }
+    ensure!(log_bytes.max(state_bytes) <= ENTRY_BYTES_MAX, "an entry takes more than {ENTRY_BYTES_MAX} bytes");
+    ensure!(entering <= ENTER_MAX, "the entries took {entering:?}; the limit is {ENTER_MAX:?}");
+    ensure!(sealing + placing <= DRAW_MAX, "the draw took {:?}; the limit is {DRAW_MAX:?}", sealing + placing);
+    ensure!(
+        beside.pairs.under_load.is_empty() || times <= slowdown_max,
+        "purchases are {times:.2} times slower during the draw"
+    );
+    Ok(report)
+}
+
+/// The entries of all people.
+struct Entries {
+    /// One of each.
+    aliases: Vec<String>,
+    signing_in: Duration,
+    entering: Duration,
+    /// What an entry adds to the log and to the state of a node.
+    log_bytes: f64,
+    state_bytes: f64,
+}
+
+/// Signs people in and enters them, some thousands at a time: their tokens last for minutes.
+async fn enter_all(cluster: &mut Cluster, shop: &Shop, drop_id: &str, people: &[ImportedAccount]) -> Result<Entries> {
+    let (mut signing_in, mut entering) = (Duration::ZERO, Duration::ZERO);
+    let (mut aliases, mut used) = (Vec::with_capacity(people.len()), None);
+    for some in people.chunks(SIGNED_IN) {
+        let began = Instant::now();
+        let accounts = sign_in(shop, some).await?;
+        signing_in += began.elapsed();
+        let before = if used.is_none() { Some(Usage::read(cluster).await?) } else { None };
+        let began = Instant::now();
+        aliases.extend(enter(shop, drop_id, &accounts).await?);
+        entering += began.elapsed();
+        if let Some(before) = before {
+            used = Some((Usage::read(cluster).await?.since(&before), some.len() as f64));
+        }
+    }
+    let (used, count) = used.context("some enter")?;
+    let (log_bytes, state_bytes) = (used.log_bytes / count, used.state_bytes / count);
+    Ok(Entries { aliases, signing_in, entering, log_bytes, state_bytes })
+}
+
+/// Purchases of another drop.
+struct OtherDrop {
+    shop: Shop,
+    drop_id: String,
+    rounds: usize,
+    /// Alone, and while the list is closed or entrants are drawn. Without any beside a small draw, which is over at once.
+    pairs: PairedRounds,
+}
+
+impl OtherDrop {
+    /// Moves all clocks to the moment at which a step of the draw is due. Returns how long it took until it was done.
+    async fn step(
+        &mut self,
+        cluster: &Cluster,
+        beacon: &Beacon,
+        drawn: &str,
+        due_at: Duration,
+        is_done: impl Fn(&Value) -> bool,
+    ) -> Result<Duration> {
+        beacon.early(cluster.set_clocks(due_at - BEFORE)?);
+        self.shop.sign_in_again().await?;
+        for _ in 0..self.rounds {
+            let mark = format!("alone-{}", self.pairs.alone.len());
+            self.pairs.alone.push(buy(&self.shop, &self.drop_id, &mark, ROUND).await?);
+        }
+        // The beacon has a round every second.
+        beacon.early(cluster.set_clocks(due_at + Duration::from_secs(2))?);
+        let (began, mark) = (Instant::now(), format!("beside-{}", self.pairs.alone.len()));
+        tokio::select! {
+            done = self.shop.wait_draw(drawn, "a step further", DRAW_MAX, is_done) => drop(done?),
+            never = keep_buying(&self.shop, &self.drop_id, &mark, &mut self.pairs.under_load) => match never? {},
+        }
+        Ok(began.elapsed())
+    }
+
+    fn slowest_words(&self) -> String {
+        let (_, beside, times) = self.pairs.medians();
+        match self.pairs.under_load.iter().copied().reduce(f64::min) {
+            Some(least) => format!("{beside:.0} ({times:.2}x), {least:.0} in the slowest second"),
+            None => "not measured: it took less than a second".to_owned(),
+        }
+    }
+}

@@ -1,0 +1,78 @@
+//! Purchases alone and during searches, in alternating rounds: searches must not slow down purchases much, and must
+//! stay fast.
+
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use livedrop_harness::cluster::Cluster;
+use livedrop_harness::workload::shop::Shop;
+use livedrop_harness::workload::throughput::{PairedRounds, buy};
+use serde_json::Value;
+
+use super::Report;
+
+/// The warm-up of `bench search`.
+const WARM_UP: Duration = Duration::from_secs(2);
+
+/// The parameters.
+#[derive(Debug, Clone, Copy)]
+pub struct Parameters {
+    /// Searches per second.
+    pub rate: usize,
+    /// Pairs of rounds.
+    pub rounds: usize,
+    pub round: Duration,
+    /// The maximum slowdown of purchases by the searches.
+    pub slowdown_max: f64,
+    /// The maximum 99th percentile of the search latency during purchases.
+    pub p99_max: Duration,
+    /// The share of searches that may be refused as `overloaded`, as a node does that lacks processor time for a moment.
+    pub refused_max: f64,
+}
+
+/// Runs `livedropctl bench search`. No search may fail, but for a share that is refused as `overloaded`.
+pub(super) async fn bench(cluster: &Cluster, arguments: &[String], refused_max: f64) -> Result<Value> {
+    let few_were_refused = |measured: &Value| {
+        let count = |number: &Value| number.as_f64().unwrap_or(f64::NAN);
+        let (answered, refused) = (count(&measured["searches"]), count(&measured["failed"]["overloaded"]));
+        let has_one_reason = measured["failed"].as_object().is_some_and(|reasons| reasons.len() == 1);
+        has_one_reason && refused / (answered + refused) <= refused_max
+    };
+    cluster.run_livedropctl_allowing(arguments, few_were_refused).await
+}
+
+/// Needs a cluster with products.
+pub async fn run(cluster: &Cluster, shop: &Shop, size: Parameters, report: &mut Report) -> Result<()> {
+    let Parameters { rate, rounds, round, slowdown_max: times_max, p99_max, refused_max } = size;
+    let drop_id = shop.open_drop(100_000_000, 0).await?;
+    let (at, lasts) = (rate.to_string(), round.as_secs().to_string());
+    let search = ["bench", "search", "--rate", &at, "--duration", &lasts].map(str::to_owned);
+    // A warm-up that is not measured.
+    buy(shop, &drop_id, "browse-warm-up", WARM_UP).await?;
+    let (mut pairs, mut p99s) = (PairedRounds::default(), Vec::new());
+    for number in 0..rounds {
+        let alone = buy(shop, &drop_id, &format!("browse-alone-{number}"), round).await?;
+        let mark = format!("browse-beside-{number}");
+        let (measured, beside) =
+            tokio::join!(bench(cluster, &search, refused_max), buy(shop, &drop_id, &mark, WARM_UP + round));
+        let (measured, beside) = (measured?, beside?);
+        let time = |part: &str| measured["latency_ms"][part].as_f64().context("searches were measured");
+        let (p50, p99) = (time("p50")?, time("p99")?);
+        let searches = &measured["searches"];
+        report.add_line(format!(
+            "purchases per second: alone {alone:.0}, during {rate} searches per second {beside:.0}; {searches} searches: p50 {p50:.1} ms, p99 {p99:.1} ms"
+        ));
+        pairs.alone.push(alone);
+        pairs.under_load.push(beside);
+        p99s.push(p99);
+    }
+    let (alone, beside, times) = pairs.medians();
+    report.add_line(format!(
+        "purchases per second, median of {rounds}: alone {alone:.0}, under load {beside:.0}: {times:.2}x"
+    ));
+    ensure!(times <= times_max, "purchases are {times:.2} times slower during searches");
+    p99s.sort_unstable_by(f64::total_cmp);
+    let p99 = p99s.get(p99s.len() / 2).copied().context("there is a round at least")?;
+    ensure!(p99 <= p99_max.as_secs_f64() * 1e3, "during purchases a search takes {p99:.0} ms (p99)");
+    Ok(())
+}

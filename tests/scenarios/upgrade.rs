@@ -1,0 +1,138 @@
+//! A rolling upgrade from an older release, with a rollback before the new state version activates. Purchases and
+//! payments run throughout, and the leader is killed after each step.
+
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Result, ensure};
+use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
+use livedrop_harness::gateway::{self, Gateway};
+use livedrop_harness::rng::SeededRng;
+use livedrop_harness::workload::payments::Payers;
+use livedrop_harness::workload::probe::Probe;
+use livedrop_harness::workload::shop::Shop;
+use serde_json::json;
+
+use super::rolling_restart::{versions, wait_version_activated};
+use super::{Report, conclude, payments};
+
+/// The state version of the last release. A new cluster activates it shortly after its start.
+const OLDER_STATE_VERSION: u64 = 3;
+const BUYERS: usize = 30;
+const PAYERS: usize = 8;
+const PAYMENT_INTERVAL: Duration = Duration::from_millis(200);
+const PURCHASES_BETWEEN_STEPS: u64 = 30;
+/// The exit code of a node that refuses its data directory.
+const REFUSED_EXIT_CODE: i32 = 78;
+
+/// The `livedropd` binaries of two releases.
+#[derive(Debug, Clone, Copy)]
+pub struct Releases<'a> {
+    pub older: &'a Path,
+    pub newer: &'a Path,
+}
+
+/// Needs a cluster that was started with the older release, and with [`gateway::with_gateway`].
+pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, releases: Releases<'_>) -> Result<Report> {
+    let mut report = Report::new("upgrade, rollback and upgrade, with payments and a killed leader after each step");
+    cluster.wait_state_version(OLDER_STATE_VERSION, STATE_TIMEOUT).await?;
+    let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
+    let (held, paid) = (shop.open_drop(1_000_000, 0).await?, shop.open_short_drop(1_000_000, 5).await?);
+    gateway::send_webhooks(gateway, &shop, seed, true);
+    let probe = Probe::start(&shop, &held, &seed.seed().to_string());
+    let payers = Payers::start(&shop, &paid, PAYERS, PAYMENT_INTERVAL, seed.clone());
+
+    let ids = cluster.ids();
+    let (&last, all_but_last) = ids.split_last().expect("a cluster has nodes");
+    let mut nodes = Nodes { binaries: vec![releases.older; ids.len()], cluster, shop: &shop, steps: 0 };
+    nodes.exercise().await?;
+    let before = versions(nodes.cluster, &shop).await?;
+    for (phase, binary) in
+        [("upgraded", releases.newer), ("rolled back", releases.older), ("upgraded again", releases.newer)]
+    {
+        for id in all_but_last {
+            nodes.replace_binary(*id, binary).await?;
+        }
+        let (state_version, builds) = versions(nodes.cluster, &shop).await?;
+        ensure!(state_version == before.0, "state version {state_version} is active beside an older node");
+        report.add_line(format!("{phase}: {builds:?}, state version {state_version}, equal hashes"));
+    }
+    nodes.replace_binary(last, releases.newer).await?;
+    wait_version_activated(nodes.cluster, &shop, &mut report, before).await?;
+    nodes.exercise().await?;
+    nodes.require_refusal(last, releases.older).await?;
+    report.add_line("the older release refuses the data now");
+
+    let undecided = probe.finish().await?;
+    ensure!(undecided == 0, "{undecided} purchases were never decided");
+    let orders = payers.finish(&shop).await?;
+    payments::check(cluster, gateway, &shop, &[&paid], &orders, &mut report).await?;
+    conclude(cluster, &mut shop, &mut report).await?;
+    Ok(report)
+}
+
+/// The nodes, each with its current binary.
+struct Nodes<'a> {
+    cluster: &'a mut Cluster,
+    shop: &'a Shop,
+    binaries: Vec<&'a Path>,
+    steps: usize,
+}
+
+impl<'a> Nodes<'a> {
+    async fn replace_binary(&mut self, id: usize, binary: &'a Path) -> Result<()> {
+        self.shop.recorder.fault("restart", id);
+        self.cluster.stop(id).await?;
+        self.binaries[id - 1] = binary;
+        self.start(id).await?;
+        self.exercise().await
+    }
+
+    async fn start(&mut self, id: usize) -> Result<()> {
+        self.cluster.use_program(self.binaries[id - 1]);
+        self.cluster.start(id)?;
+        self.cluster.wait_ready(STATE_TIMEOUT).await
+    }
+
+    /// Lets each node lead and take changes, kills the leader, and compares the states.
+    async fn exercise(&mut self) -> Result<()> {
+        for id in self.cluster.ids() {
+            if self.cluster.wait_leader(STATE_TIMEOUT).await? != id {
+                self.cluster.operate(&["leader", "transfer", "--to", &id.to_string()])?;
+            }
+            self.change_names_and_close_an_account(id).await?;
+            let acknowledged = self.shop.recorder.acknowledged();
+            self.shop.recorder.wait_acknowledged(acknowledged + PURCHASES_BETWEEN_STEPS, STATE_TIMEOUT).await?;
+        }
+        let leader = self.cluster.wait_leader(STATE_TIMEOUT).await?;
+        self.shop.recorder.fault("kill", leader);
+        self.cluster.kill(leader)?;
+        self.cluster.wait_leader(STATE_TIMEOUT).await?;
+        self.start(leader).await?;
+        let hashes = self.cluster.hashes().await?;
+        let are_equal = hashes.len() == self.binaries.len() && hashes.iter().all(|read| read.hash == hashes[0].hash);
+        ensure!(are_equal, "the states differ: {hashes:?}");
+        Ok(())
+    }
+
+    /// Commands that a newer state version applies differently.
+    async fn change_names_and_close_an_account(&mut self, node: usize) -> Result<()> {
+        self.steps += 1;
+        let (shop, url, name) = (self.shop, self.cluster.url(node), format!("step-{}", self.steps));
+        shop.edit_product(url, &name).await?.expect_status(200, "renaming the product")?;
+        let renamed = shop.api.patch(&format!("{url}/v1/me"), &shop.creator, json!({ "display_name": name })).await?;
+        renamed.expect_status(200, "renaming the creator")?;
+        let leaving = shop.api.open_account(url, &name, "buyer").await?;
+        shop.api.delete(&format!("{url}/v1/me"), &leaving).await?.expect_status(204, "closing an account").map(drop)
+    }
+
+    /// Starts a node with a binary that must refuse its data, and then with its own again.
+    async fn require_refusal(&mut self, id: usize, binary: &Path) -> Result<()> {
+        self.cluster.stop(id).await?;
+        self.cluster.use_program(binary);
+        self.cluster.start(id)?;
+        let status = self.cluster.wait_exit(id).await?;
+        ensure!(status.code() == Some(REFUSED_EXIT_CODE), "the older release exited with {status}");
+        self.start(id).await
+    }
+}

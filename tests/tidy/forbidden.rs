@@ -1,0 +1,137 @@
+//! Text that is forbidden in some or all files.
+
+use std::collections::BTreeSet;
+
+use super::source::Source;
+
+/// The files of these rules, which contain the forbidden text.
+const TIDY_TESTS: &str = "tests/tidy/";
+
+/// The numbered lines of code that contain one of `words`.
+fn lines_with<'a>(file: &'a Source, words: &'a [&'a str]) -> impl Iterator<Item = (usize, &'a str)> {
+    let about_words = file.path.starts_with(TIDY_TESTS);
+    let hits = file.statements().filter(|(_, line)| words.iter().any(|word| line.contains(word)));
+    hits.take(if about_words { 0 } else { usize::MAX })
+}
+
+pub fn openraft_elsewhere(file: &Source) -> Vec<String> {
+    let at_home = file.path.starts_with("raft-store/src/")
+        || file.path.starts_with("raft-store/tests/")
+        || file.path.starts_with("raft-store/examples/")
+        || file.path.starts_with("node/consensus/src/raft/")
+        || ["Cargo.toml", "raft-store/Cargo.toml", "node/consensus/Cargo.toml"].contains(&file.path.as_str());
+    if at_home {
+        return Vec::new();
+    }
+    let words: &[&str] = if file.is_rust() { &["openraft::", "use openraft"] } else { &["openraft"] };
+    lines_with(file, words).map(|(number, _)| file.finding(number, "openraft is named here")).collect()
+}
+
+/// The files that may read the wall clock: those of the shop, the mock payment gateway, the certificate tool, the page
+/// preview, and fault injection.
+const MAY_READ_CLOCK: [&str; 5] = [
+    "node/consensus/src/clock.rs",
+    "tests/harness/src/gateway/clock.rs",
+    "client/src/ctl/cert/clock.rs",
+    "node/pages/examples/serve.rs",
+    "raft-store/domain/src/fault_injection.rs",
+];
+
+pub fn clock_elsewhere(file: &Source) -> Vec<String> {
+    if MAY_READ_CLOCK.contains(&file.path.as_str()) {
+        return Vec::new();
+    }
+    let words = ["SystemTime::now", "Timestamp::now", "Zoned::now", "Utc::now"];
+    lines_with(file, &words).map(|(number, _)| file.finding(number, "the wall clock is read here")).collect()
+}
+
+/// The manifests that may mention fault injection: of the crates that implement it, and of the simulation, which is
+/// built separately.
+const MAY_INJECT_FAULTS: [&str; 3] =
+    ["raft-store/domain/Cargo.toml", "raft-store/Cargo.toml", "jepsen-tests/simulation/Cargo.toml"];
+
+/// Manifests that would enable fault injection in released programs: by naming the feature, or in their defaults.
+pub fn fault_injection_elsewhere(file: &Source) -> Vec<String> {
+    if file.is_rust() {
+        return Vec::new();
+    }
+    let may_know = MAY_INJECT_FAULTS.contains(&file.path.as_str());
+    let named =
+        file.text.lines().enumerate().filter(|(_, line)| !line.starts_with('#') && line.contains("fault-injection"));
+    let wrong = named.filter(|(_, line)| !may_know || !line.starts_with("fault-injection = ["));
+    wrong.map(|(number, _)| file.finding(number + 1, "a released program would contain injected bugs")).collect()
+}
+
+pub fn stubs(file: &Source) -> Vec<String> {
+    let words = ["todo!", "unimplemented!", "dbg!("];
+    let in_code = lines_with(file, &words);
+    let marked = file.text.lines().enumerate().map(|(number, line)| (number + 1, line)).filter(|(_, line)| {
+        let marks = ["FIXME", "XXX", "TODO"];
+        marks.iter().any(|mark| line.contains(mark)) && !file.path.starts_with(TIDY_TESTS)
+    });
+    in_code.chain(marked).map(|(number, line)| file.finding(number, line.trim())).collect()
+}
+
+pub fn unwraps(file: &Source) -> Vec<String> {
+    if !file.is_rust() || file.is_test() {
+        return Vec::new();
+    }
+    let hits = lines_with(file, &[".unwrap()", ".unwrap_err()"]);
+    hits.map(|(number, _)| file.finding(number, "say why it cannot happen: expect(\"…\")")).collect()
+}
+
+/// The maximum length of a polling loop that may contain a delay.
+const LOOP_LINES: usize = 15;
+
+pub fn sleeping_or_ignored_tests(file: &Source) -> Vec<String> {
+    if !file.is_rust() || file.path.starts_with(TIDY_TESTS) {
+        return Vec::new();
+    }
+    let code: BTreeSet<usize> = file.code().map(|(number, _)| number).filter(|_| !file.is_test()).collect();
+    let mut findings = Vec::new();
+    let mut loop_at = None;
+    for (number, line) in file.text.lines().enumerate().map(|(number, line)| (number + 1, line)) {
+        // In a polling loop it is the delay between two polls.
+        if ["while ", "loop {"].iter().any(|word| line.contains(word)) {
+            loop_at = Some(number);
+        }
+        let between_polls = loop_at.is_some_and(|loop_line| number - loop_line <= LOOP_LINES);
+        if !code.contains(&number) && line.contains("sleep(") && !between_polls {
+            findings.push(file.finding(number, "a test waits for a state, not for a time"));
+        }
+        if line.contains("#[ignore]") {
+            findings.push(file.finding(number, "say why it is ignored and what runs it: #[ignore = \"…\"]"));
+        }
+    }
+    findings
+}
+
+#[test]
+fn each_rule_finds_its_bad_sample() {
+    let found = |rule: fn(&Source) -> Vec<String>, path: &str, text: &str| rule(&Source::sample(path, text)).len();
+    assert_eq!(found(openraft_elsewhere, "client/src/lib.rs", "use openraft::Raft;"), 1);
+    assert_eq!(found(openraft_elsewhere, "client/Cargo.toml", "openraft.workspace = true"), 1);
+    assert_eq!(found(openraft_elsewhere, "node/consensus/src/raft/network.rs", "use openraft::Raft;"), 0);
+    assert_eq!(found(clock_elsewhere, "node/src/rest/orders.rs", "let now = SystemTime::now();"), 1);
+    assert_eq!(
+        found(fault_injection_elsewhere, "client/Cargo.toml", "livedrop-node = { features = [\"fault-injection\"] }"),
+        1
+    );
+    assert_eq!(found(fault_injection_elsewhere, "node/Cargo.toml", "default = [\"fault-injection\"]"), 1);
+    let feature = "fault-injection = [\"livedrop-domain/fault-injection\"]";
+    assert_eq!(found(fault_injection_elsewhere, "raft-store/Cargo.toml", feature), 0);
+    assert_eq!(found(stubs, "node/src/app.rs", "    todo!()"), 1);
+    assert_eq!(found(stubs, "node/src/app.rs", "// TODO: later"), 1);
+    assert_eq!(found(unwraps, "node/src/app.rs", "let a = b.unwrap();"), 1);
+    assert_eq!(found(unwraps, "node/src/app.rs", "#[cfg(test)]\nlet a = b.unwrap();"), 0);
+    assert_eq!(found(unwraps, "node/src/app.rs", "#[cfg(test)]\nmod tests {\n    b.unwrap();\n}"), 0);
+    assert_eq!(found(unwraps, "node/src/app.rs", "#[cfg(test)]\nmod tests;\n\nlet a = b.unwrap();"), 1);
+    assert_eq!(found(unwraps, "node/tests/app.rs", "let a = b.unwrap();"), 0);
+    assert_eq!(found(unwraps, "tests/cluster/load.rs", "let a = b.unwrap();"), 0);
+    assert_eq!(found(unwraps, "tests/harness/src/api.rs", "let a = b.unwrap();"), 1);
+    assert_eq!(found(sleeping_or_ignored_tests, "node/tests/app.rs", "std::thread::sleep(second)"), 1);
+    assert_eq!(found(sleeping_or_ignored_tests, "node/src/app.rs", "#[cfg(test)]\nsleep(second)"), 1);
+    assert_eq!(found(sleeping_or_ignored_tests, "node/tests/app.rs", "while lives(pid) {\n    sleep(moment)"), 0);
+    assert_eq!(found(sleeping_or_ignored_tests, "node/src/app.rs", "sleep(second)"), 0);
+    assert_eq!(found(sleeping_or_ignored_tests, "node/src/app.rs", "#[ignore]"), 1);
+}
