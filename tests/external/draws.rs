@@ -8,6 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
+use data_encoding::HEXLOWER;
 use livedrop_harness::beacon::Beacon;
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::external::{Trial, external_test, is_installed, tools};
@@ -98,8 +99,8 @@ async fn programs_agree_on_beacons() {
     assert!(ours.chunks(3).all(|answers| answers == [true, false, false]), "{ours:?}");
 
     let folder = tempfile::tempdir().unwrap();
-    let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
-    let list: Vec<_> = beacons.iter().map(|(key, round, it)| json!([hex(key), round, hex(it)])).collect();
+    let list: Vec<_> =
+        beacons.iter().map(|(key, round, it)| json!([HEXLOWER.encode(key), round, HEXLOWER.encode(it)])).collect();
     // In two halves, because drand-client takes long.
     let half = list.len().div_ceil(2);
     std::thread::scope(|threads| {

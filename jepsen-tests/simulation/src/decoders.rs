@@ -8,6 +8,7 @@ use std::sync::LazyLock;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use bytes::Bytes;
+use data_encoding::HEXLOWER;
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_consensus::members::JoinToken;
 use livedrop_domain::accounts::Role;
@@ -24,7 +25,6 @@ use livedrop_workers::payments::signature::{Secrets, verify};
 use serde_json::{Value, json};
 
 use crate::clients;
-use crate::draw::hex;
 use crate::ledger::{LedgerArgs, RunSummary};
 use crate::rng::SeededRng;
 
@@ -205,7 +205,7 @@ fn decoders() -> Vec<DecoderCase> {
                 // With a wrong root, no line would be read.
                 let mut tree = merkle::Tree::default();
                 ledger.lines.iter().for_each(|line| tree.push(line.as_bytes()));
-                ledger.root = hex(&tree.root());
+                ledger.root = HEXLOWER.encode(&tree.root());
                 black_box(proof::check_ledger(&ledger).is_ok());
             },
         },

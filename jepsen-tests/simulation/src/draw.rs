@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use data_encoding::HEXLOWER;
 use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, HandIn, Leave, Stage};
 use livedrop_domain::drops::{self, DrawTerms, NewItem, Schedule};
 use livedrop_domain::orders::Status;
@@ -178,19 +179,15 @@ fn proof_of(draw: &Draw, terms: &DrawTerms, entrants: &[(AliasId, Entrant)]) -> 
     Some(DrawProof {
         drop_id: DRAW.to_string(),
         closed_at: String::new(),
-        public_key: hex(&terms.public_key),
+        public_key: HEXLOWER.encode(&terms.public_key),
         round: terms.round,
         skus: vec!["one".into()],
-        root: hex(&draw.root?),
-        signature: draw.signature.map(|signature| hex(&signature)),
+        root: HEXLOWER.encode(&draw.root?),
+        signature: draw.signature.map(|signature| HEXLOWER.encode(&signature)),
         statement: String::new(),
         statement_key: String::new(),
         entries: entrants.iter().map(|(alias, entrant)| entrant.line(*alias)).collect(),
     })
-}
-
-pub fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// All events of the run, in order.

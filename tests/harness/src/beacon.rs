@@ -12,6 +12,7 @@ use axum::routing::get;
 use axum::{Json, Router};
 use bls12_381::hash_to_curve::{ExpandMsgXmd, HashToCurve};
 use bls12_381::{G1Affine, G1Projective, G2Affine, G2Projective, Scalar};
+use data_encoding::HEXLOWER;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 use tokio::net::TcpListener;
@@ -80,12 +81,12 @@ impl Beacon {
 
     /// In hexadecimal digits, as the next one.
     pub fn public_key(&self) -> String {
-        hex(&G2Affine::from(G2Projective::generator() * Scalar::from(SECRET)).to_compressed())
+        HEXLOWER.encode(&G2Affine::from(G2Projective::generator() * Scalar::from(SECRET)).to_compressed())
     }
 
     /// What it publishes for a round, also before the time.
     pub fn signature(&self, round: u64) -> String {
-        hex(&sign(round))
+        HEXLOWER.encode(&sign(round))
     }
 
     /// Whether it can say nothing.
@@ -130,18 +131,14 @@ async fn publish(State(inner): State<Arc<Inner>>, Path(round): Path<u64>) -> Res
         Some(Wrong::Garbage) => return "{\"round\": ".into_response(),
     };
     let signature = sign(signed);
-    let randomness = hex(&Sha256::digest(signature));
-    Json(json!({ "round": round, "randomness": randomness, "signature": hex(&signature) })).into_response()
+    let randomness = HEXLOWER.encode(&Sha256::digest(signature));
+    Json(json!({ "round": round, "randomness": randomness, "signature": HEXLOWER.encode(&signature) })).into_response()
 }
 
 fn sign(round: u64) -> [u8; 48] {
     let digest = Sha256::digest(round.to_be_bytes());
     let message = <G1Projective as HashToCurve<ExpandMsgXmd<Sha256>>>::hash_to_curve([digest], DOMAIN);
     G1Affine::from(message * Scalar::from(SECRET)).to_compressed()
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 #[cfg(test)]

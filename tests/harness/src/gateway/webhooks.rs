@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use anyhow::Result;
 use aws_lc_rs::hmac;
+use data_encoding::HEXLOWER;
 use reqwest::Client;
 use serde_json::json;
 use tokio::sync::watch;
@@ -191,7 +192,6 @@ impl PendingEvent {
         let secret = if self.behavior == DeliveryBehavior::Forged { "whsec_of_a_forger" } else { self.secret.as_str() };
         let key = hmac::Key::new(hmac::HMAC_SHA256, secret.as_bytes());
         let tag = hmac::sign(&key, format!("{at}.{}", self.body).as_bytes());
-        let hex: String = tag.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
-        format!("t={at},v1={hex}")
+        format!("t={at},v1={}", HEXLOWER.encode(tag.as_ref()))
     }
 }

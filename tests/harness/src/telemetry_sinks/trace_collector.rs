@@ -9,6 +9,7 @@ use axum::body::Bytes;
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::routing::post;
+use data_encoding::HEXLOWER;
 use opentelemetry_proto::tonic::collector::trace::v1::ExportTraceServiceRequest;
 use opentelemetry_proto::tonic::common::v1::KeyValue;
 use opentelemetry_proto::tonic::common::v1::any_value::Value;
@@ -78,10 +79,10 @@ async fn receive(State(heard): State<ReceivedSpans>, body: Bytes) -> StatusCode 
             heard.push(ReceivedSpan {
                 node: node.clone(),
                 name: span.name,
-                trace: hex(&span.trace_id),
-                span: hex(&span.span_id),
-                parent: hex(&span.parent_span_id),
-                links: span.links.iter().map(|link| hex(&link.trace_id)).collect(),
+                trace: id_text(&span.trace_id),
+                span: id_text(&span.span_id),
+                parent: id_text(&span.parent_span_id),
+                links: span.links.iter().map(|link| id_text(&link.trace_id)).collect(),
                 attributes: string_attributes(span.attributes),
                 nanos: span.start_time_unix_nano..span.end_time_unix_nano,
             });
@@ -98,8 +99,8 @@ fn string_attributes(attributes: Vec<KeyValue>) -> BTreeMap<String, String> {
     attributes.into_iter().filter_map(text).collect()
 }
 
-fn hex(id: &[u8]) -> String {
+fn id_text(id: &[u8]) -> String {
     // A missing parent is sent as eight zeros or as nothing.
     let id = if id.iter().all(|byte| *byte == 0) { &[] } else { id };
-    id.iter().map(|byte| format!("{byte:02x}")).collect()
+    HEXLOWER.encode(id)
 }
