@@ -3,6 +3,7 @@
 use std::ops::Deref;
 
 use askama::Template;
+use askama::filters::Safe;
 use axum::response::{IntoResponse, Response};
 use http::header::{CONTENT_TYPE, LOCATION};
 use http::{HeaderValue, StatusCode};
@@ -58,9 +59,9 @@ impl Frame {
         self.account().map_or("", |account| &account.id)
     }
 
-    /// The tag for a stylesheet; insert it unescaped.
-    pub fn stylesheet(&self, name: &str) -> String {
-        crate::assets::stylesheet_tag(name, !self.has_cached_assets())
+    /// The tag for a stylesheet.
+    pub fn stylesheet(&self, name: &str) -> Safe<String> {
+        Safe(crate::assets::stylesheet_tag(name, !self.has_cached_assets()))
     }
 
     /// The URL to return to after signing in, percent-encoded.

@@ -23,6 +23,7 @@ mod error_page;
 mod following;
 mod form;
 mod format;
+mod html;
 mod inbox;
 mod language;
 mod layout;

@@ -13,8 +13,8 @@
 //! What is common to all files, checked by `tests/complete.rs`:
 //!
 //! - An id is the area, the place and what it is: `drop-buy-for`. It exists once, in the same file of each language.
-//! - Texts are whole sentences. They may have markup if they are shown by `t(…)|safe` or [`Text::html`].
-//!   Templates write the `'` of other texts as `&#39;`, which reads the same.
+//! - Texts are whole sentences. They may have markup if they are shown by [`Text::html`], or by `t(…)` in the template of a
+//!   page, outside of attributes. There they are HTML, so a literal `<` is written as `&lt;`.
 //! - Plurals, and all that depends on a value, are written in several lines:
 //!
 //!   ```text

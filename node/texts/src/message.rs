@@ -67,7 +67,7 @@ impl Text {
         language.within(|| self.to_string())
     }
 
-    /// For `|safe` in templates. The text itself may have markup, and its values are escaped; so is a plain text.
+    /// The text as HTML. It may have markup, and its values are escaped; so is a plain text.
     pub fn html(&self) -> String {
         let mut html = String::new();
         let written = match &self.0 {
