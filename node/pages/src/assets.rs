@@ -83,17 +83,25 @@ struct Asset {
     gzipped: Bytes,
 }
 
-/// The scripts for live updates, served as one file, `live.js`. The second extends the first and must be there when
-/// that starts.
-const LIVE_SCRIPTS: [&str; 2] = ["vendor/htmx-4.0.1.min.js", "vendor/hx-sse-4.0.1.min.js"];
+/// Files that are served as one, so that a page needs fewer requests: the name, and the parts in their order.
+const BUNDLES: [(&str, [&str; 2]); 3] = [
+    // For live updates. The second script extends the first and must be there when that starts.
+    ("live.js", ["vendor/htmx-4.0.1.min.js", "vendor/hx-sse-4.0.1.min.js"]),
+    ("shop.css", ["components.css", "shop.css"]),
+    ("shop.js", ["components.js", "shop.js"]),
+];
 
 static ASSETS: LazyLock<BTreeMap<String, Asset>> = LazyLock::new(|| {
     let embedded = |name: &str| Some(Embedded::get(name)?.data);
-    let live: Vec<Cow<[u8]>> = LIVE_SCRIPTS.into_iter().filter_map(embedded).collect();
-    let alone = Embedded::iter().filter(|name| !LIVE_SCRIPTS.contains(&name.as_ref()));
+    let is_part = |name: &str| BUNDLES.iter().any(|(_, parts)| parts.contains(&name));
+    let alone = Embedded::iter().filter(|name| !is_part(name));
     let files = alone.filter_map(|name| Some((name.to_string(), embedded(&name)?)));
-    let files = files.chain([("live.js".to_owned(), live.join(&b";\n"[..]).into())]);
-    let ready = files.map(|(name, bytes)| (prepare(&name, bytes), name));
+    let bundles = BUNDLES.into_iter().map(|(name, parts)| {
+        let parts: Vec<Cow<[u8]>> = parts.into_iter().filter_map(embedded).collect();
+        let separator: &[u8] = if name.ends_with(".js") { b";\n" } else { b"\n" };
+        (name.to_owned(), parts.join(separator).into())
+    });
+    let ready = files.chain(bundles).map(|(name, bytes)| (prepare(&name, bytes), name));
     ready.filter_map(|(file, name)| Some((name, file?))).collect()
 });
 
@@ -147,7 +155,7 @@ fn gzip(bytes: &[u8]) -> std::io::Result<Bytes> {
     packing.finish().map(Bytes::from)
 }
 
-/// Removes comments, indentation and line breaks from a stylesheet.
+/// Removes comments, needless whitespace and leading zeros from a stylesheet, also within its strings.
 fn minify_css(css: &str) -> String {
     let mut parts = css.split("/*");
     let mut text = parts.next().unwrap_or_default().to_owned();
@@ -160,8 +168,10 @@ fn minify_css(css: &str) -> String {
         }
         all + line
     });
-    let gaps = [(": ", ":"), (" {", "{"), (", ", ","), (";}", "}"), (" > ", ">"), (" ~ ", "~")];
-    gaps.into_iter().fold(joined, |css, (gap, none)| css.replace(gap, none))
+    let gaps = [(": ", ":"), ("; ", ";"), (", ", ","), (" > ", ">"), (" ~ ", "~")];
+    let braces = [(" {", "{"), ("{ ", "{"), (" }", "}"), (";}", "}")];
+    let zeros = [(":0.", ":."), (" 0.", " ."), ("(0.", "(."), (",0.", ",.")];
+    gaps.into_iter().chain(braces).chain(zeros).fold(joined, |css, (long, short)| css.replace(long, short))
 }
 
 /// Files that the first release has under another name, which is the one in their URL: while a cluster is upgraded, a
@@ -282,10 +292,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn minifying_css_removes_only_comments_and_whitespace() {
+    fn minifying_css_changes_no_meaning() {
         let css =
             "/* Why. */\n.a,\n.a > .b ~ .c {\n    margin: 0 calc(1px + 2px);\n    font: 1rem\n        serif;\n}\n";
         assert_eq!(minify_css(css), ".a,.a>.b~.c{margin:0 calc(1px + 2px);font:1rem serif}");
+        let css = ".a :checked { padding: 0.5rem 0.25rem 10.5rem 0; scale: min(0.9, 0.8); }";
+        assert_eq!(minify_css(css), ".a :checked{padding:.5rem .25rem 10.5rem 0;scale:min(.9,.8)}");
     }
 
     #[test]

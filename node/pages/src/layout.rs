@@ -27,17 +27,18 @@ impl Frame {
         self.now().as_millisecond()
     }
 
-    /// That of the page.
+    /// The language of the page.
     pub fn language(&self) -> Language {
         Language::current()
     }
 
-    /// Whether no language was chosen for the account yet. Its mails are in English then, also if the page is not.
-    pub fn needs_language(&self) -> bool {
-        self.account().is_some_and(|account| account.language.is_none())
+    /// Whether choosing this language would change nothing. An account without a language gets its mail in English, so
+    /// it can still choose the language of the page.
+    pub fn has_chosen(&self, language: &Language) -> bool {
+        *language == self.language() && self.account().is_none_or(|account| account.language.is_some())
     }
 
-    /// Those to choose from.
+    /// The languages to choose from.
     pub fn languages(&self) -> [Language; Language::ALL.len()] {
         Language::ALL
     }

@@ -17,6 +17,7 @@ mod api;
 mod assets;
 mod branding;
 mod card_payments;
+mod components;
 mod cookies;
 mod drop_view;
 mod error_page;

@@ -84,11 +84,9 @@
       const field = document.querySelector("main [data-slash]") || document.querySelector("[data-slash]");
       if (field) { event.preventDefault(); field.focus(); field.select(); }
     }
-    if (event.key === "Escape") document.querySelectorAll("details.me[open]").forEach((menu) => { menu.open = false; });
   });
 
   document.addEventListener("click", (event) => {
-    for (const menu of document.querySelectorAll("details.me[open]")) if (!menu.contains(event.target)) menu.open = false;
     // The clicked picture morphs into the main image of the next page.
     const picture = event.target.closest(".card a")?.querySelector("img");
     if (picture) {

@@ -29,6 +29,7 @@ layout-served-by = Server { $node } · Eintrag { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Noch { $minutes } min bis zum Start
 layout-copied = Kopiert.
+dialog-close = Schließen
 error-try-again = Erneut versuchen
 error-to-shop = Zum Shop
 error-reload = Lade diese Seite neu, um das Formular noch einmal abzuschicken.

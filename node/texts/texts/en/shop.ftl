@@ -26,6 +26,7 @@ layout-served-by = Served by node { $node } · entry { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Opens in { $minutes } min
 layout-copied = Copied.
+dialog-close = Close
 error-try-again = Try again
 error-to-shop = To the shop
 error-reload = Reload this page to send it again.

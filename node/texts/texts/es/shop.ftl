@@ -27,6 +27,7 @@ layout-served-by = Servidor { $node } · entrada { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Empieza en { $minutes } min
 layout-copied = Copiado.
+dialog-close = Cerrar
 error-try-again = Reintentar
 error-to-shop = Ir a la tienda
 error-reload = Vuelve a cargar esta página para enviar el formulario otra vez.

@@ -29,6 +29,7 @@ layout-served-by = Réponse du serveur { $node } · entrée { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Ouverture dans { $minutes } min
 layout-copied = Copié.
+dialog-close = Fermer
 error-try-again = Réessayer
 error-to-shop = Voir la boutique
 error-reload = Rechargez cette page pour renvoyer le formulaire.
