@@ -70,7 +70,7 @@ package: dist ## a Debian package of the binaries; TO=DIR says where to
 check: set-up ## formatting, clippy and unit tests of what changed and what depends on it; ONLY="CRATE TEST" runs one
 	@scripts/check $(ONLY)
 
-lint: set-up ## the rules for dependencies, scripts, and files for containers
+lint: set-up ## the rules for dependencies, scripts, stylesheets, and files for containers
 	@scripts/lint
 
 # What tests need is installed while they compile. Without localstripe, Varnish, HAProxy, nginx, promtool, Chromium, moto,

@@ -83,7 +83,8 @@ struct Asset {
     gzipped: Bytes,
 }
 
-/// Files that are served as one, so that a page needs fewer requests: the name, and the parts in their order.
+/// Files that are served as one, so that a page needs fewer requests: the name, and the parts in their order. Their
+/// scripts get no `TEXTS`.
 const BUNDLES: [(&str, [&str; 2]); 3] = [
     // For live updates. The second script extends the first and must be there when that starts.
     ("live.js", ["vendor/htmx-4.0.1.min.js", "vendor/hx-sse-4.0.1.min.js"]),
