@@ -20,6 +20,7 @@ mod keys;
 mod late_backend;
 mod messaging;
 mod openapi;
+mod operations;
 mod orders;
 mod own_account;
 mod pages;
