@@ -21,8 +21,6 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops as api;
 use livedrop_texts::text;
-use serde::Deserialize;
-use utoipa::IntoParams;
 
 use super::draws::draw_shape;
 use crate::rest::AppState;
@@ -47,19 +45,9 @@ struct DropDetails {
     draw: Option<Draw>,
 }
 
-/// Query parameters of single drops.
-#[derive(Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
-#[serde(deny_unknown_fields)]
-pub struct ReadDrop {
-    /// `linearizable` by default.
-    #[param(inline)]
-    consistency: Option<Consistency>,
-}
-
 /// Read a drop with its stock.
 #[utoipa::path(get, path = "/v1/drops/{id}", operation_id = "read_drop", tag = "drops",
-    params(("id" = String, Path, description = "`drp_…`"), ReadDrop), responses(
+    params(("id" = String, Path, description = "`drp_…`"), api::ReadDrop), responses(
     (status = 200, description = "The drop.", body = api::Drop),
     (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
@@ -86,7 +74,7 @@ pub fn id_in_path(path: &str) -> Option<&str> {
 
 /// Reads a drop without the router.
 pub async fn read_unrouted(state: &AppState, id: &str, uri: &Uri, headers: &HeaderMap) -> Result<ApiResponse, Problem> {
-    let Params(query) = Params::<ReadDrop>::from_uri(uri)?;
+    let Params(query) = Params::<api::ReadDrop>::from_uri(uri)?;
     let id = parse_id(id)?;
     consistency::wait_until_fresh(state, headers, query.consistency, Consistency::Linearizable).await?;
     let cached = match state.drop_cache().get(id, state.backend.applied()) {
@@ -103,17 +91,8 @@ pub async fn read_unrouted(state: &AppState, id: &str, uri: &Uri, headers: &Head
     Ok(cached.respond(headers, policy, state.now()))
 }
 
-/// Another query parameter of lists of drops.
-#[derive(Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
-#[serde(deny_unknown_fields)]
-pub struct OfProduct {
-    /// `prd_…`: those of one product, whatever their status when none is given.
-    product_id: Option<String>,
-}
-
 /// List drops, newest first.
-#[utoipa::path(get, path = "/v1/drops", operation_id = "list_drops", tag = "drops", params(api::ListDrops, OfProduct), responses(
+#[utoipa::path(get, path = "/v1/drops", operation_id = "list_drops", tag = "drops", params(api::ListDrops, api::OfProduct), responses(
     (status = 200, description = "A page.", body = rest::List<api::Drop>),
     Problems,
 ))]
@@ -122,7 +101,7 @@ pub async fn list(
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    let (query, OfProduct { product_id }): (api::ListDrops, _) = split_params(&uri, "product_id")?;
+    let (query, api::OfProduct { product_id, .. }): (api::ListDrops, _) = split_params(&uri, "product_id")?;
     let page_request = PageRequest::<DropId>::new(query.limit, query.cursor.as_deref())?;
     let creator: Option<AccountId> = match &query.creator_id {
         Some(id) => Some(id.parse().map_err(|_| Problem::field("creator_id", text("field-account-id")))?),

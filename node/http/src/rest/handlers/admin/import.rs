@@ -7,8 +7,6 @@ use livedrop_proto::input;
 use livedrop_proto::rest;
 use livedrop_proto::rest::admin as api;
 use livedrop_proto::rest::follows as follows_shape;
-use serde::Deserialize;
-use utoipa::IntoParams;
 
 use super::accounts::role_of;
 use crate::auth::is_hash;
@@ -25,19 +23,10 @@ use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use livedrop_consensus::backend::read_state;
 
-/// What is known of the accounts of an import.
-#[derive(Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
-#[serde(deny_unknown_fields)]
-pub struct ImportedFrom {
-    /// `true` if the e-mail addresses are known to be those of their owners: they need not be confirmed again.
-    verified: Option<bool>,
-}
-
 /// Import accounts.
 ///
 /// Accounts whose id or e-mail address exists are skipped, so an import can be repeated.
-#[utoipa::path(post, path = "/v1/admin/accounts/import", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey, ImportedFrom), request_body = api::ImportAccounts, responses(
+#[utoipa::path(post, path = "/v1/admin/accounts/import", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey, api::ImportedFrom), request_body = api::ImportAccounts, responses(
     (status = 200, description = "The number of imported and skipped entries.", body = api::ImportedAccounts),
     (status = 422, description = "`invalid_request`: nothing was imported.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -46,7 +35,7 @@ pub async fn accounts(
     State(state): State<AppState>,
     Operator(by): Operator,
     idempotency: OptionalIdempotencyKey,
-    Params(query): Params<ImportedFrom>,
+    Params(query): Params<api::ImportedFrom>,
     context: Context,
     Json(body): Json<api::ImportAccounts>,
 ) -> Result<ApiResponse, Problem> {

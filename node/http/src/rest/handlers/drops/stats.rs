@@ -10,7 +10,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops as api;
 
 use super::status::ensure_owner;
-use super::{ReadDrop, item_shape, parse_id};
+use super::{item_shape, parse_id};
 use crate::rest::AppState;
 use crate::rest::body::Params;
 use crate::rest::consistency;
@@ -28,7 +28,7 @@ const MINUTE_MS: u64 = 60_000;
 ///
 /// Units sold, revenue, and the share of holds that were paid. The drop must be the caller's own.
 #[utoipa::path(get, path = "/v1/drops/{id}/stats", operation_id = "read_drop_stats", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), ReadDrop), responses(
+    params(("id" = String, Path, description = "`drp_…`"), api::ReadDrop), responses(
     (status = 200, description = "The statistics.", body = api::DropStats),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -37,7 +37,7 @@ pub async fn read(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
-    Params(query): Params<ReadDrop>,
+    Params(query): Params<api::ReadDrop>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let id = parse_id(&id)?;
