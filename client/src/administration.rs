@@ -1,17 +1,18 @@
 //! The state of the cluster and its administration. Use [`Client::at`] to ask one node.
 
-use http::Method;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts::{Account, Role};
 use livedrop_proto::rest::admin::{
-    AdminAccount, AdminCreateAccount, Happened, NodeStatus, SetPassword, SetRole, SigningKey, SigningKeys, StateHash,
+    AdminAccount, AdminCreateAccount, Happened, NodeStatus, ReadHash, SetPassword, SetRole, SigningKey, SigningKeys,
+    StateHash,
 };
 use livedrop_proto::rest::audit::{AuditRecord, ReadAudit};
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::health::ClusterHealth;
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 
-use crate::request::{Request, segment};
+use crate::request::Call;
 use crate::{Answer, Client, Error, IdempotencyKey};
 
 /// All methods except [`Client::cluster`] and [`Client::cluster_health`] are for operators: others are refused with
@@ -19,86 +20,79 @@ use crate::{Answer, Client, Error, IdempotencyKey};
 impl Client {
     /// One page of all accounts, oldest first.
     pub async fn accounts(&self, page: &Page) -> Result<List<AdminAccount>, Error> {
-        let call = Request::get("/v1/admin/accounts").with_page(page.limit, page.cursor.as_ref(), page.consistency);
-        Ok(self.execute(call).await?.body)
+        Ok(self.execute(Call::new(op::ListAccounts::new().with_query(page.clone()))).await?.body)
     }
 
     pub async fn account(&self, id: &str) -> Result<AdminAccount, Error> {
-        Ok(self.execute(Request::get(path(id, ""))).await?.body)
+        Ok(self.execute(Call::new(op::ReadAnyAccount::new(id))).await?.body)
     }
 
     /// Sets an account's role, and ends its sessions if the role has changed.
     pub async fn set_role(&self, id: &str, role: Role) -> Result<AdminAccount, Error> {
-        let call = Request::new(Method::PUT, path(id, "/role")).with_body(&SetRole { role });
-        Ok(self.execute(call).await?.body)
+        Ok(self.execute(Call::new(op::SetRole::new(id, SetRole { role }))).await?.body)
     }
 
     /// Sets an account's password and ends its sessions. Refused with `weak_password`.
     pub async fn set_password(&self, id: &str, password: &str) -> Result<(), Error> {
         let body = SetPassword { password: password.to_owned() };
-        self.execute_no_content(Request::new(Method::PUT, path(id, "/password")).with_body(&body)).await
+        self.execute_no_content(Call::new(op::SetPassword::new(id, body))).await
     }
 
     /// Ends all sessions of an account.
     pub async fn sign_out_account(&self, id: &str) -> Result<(), Error> {
-        self.execute_no_content(Request::new(Method::DELETE, path(id, "/sessions"))).await
+        self.execute_no_content(Call::new(op::SignOutAccount::new(id))).await
     }
 
     /// Disables or enables an account. A disabled account cannot sign in or do anything else.
     pub async fn set_disabled(&self, id: &str, disabled: bool) -> Result<AdminAccount, Error> {
-        let verb = if disabled { "/disable" } else { "/enable" };
-        Ok(self.execute(Request { idempotent: true, ..Request::new(Method::POST, path(id, verb)) }).await?.body)
+        let call =
+            if disabled { Call::new(op::DisableAccount::new(id)) } else { Call::new(op::EnableAccount::new(id)) };
+        Ok(self.execute(call.idempotent()).await?.body)
     }
 
     /// Closes an account for good, as its owner can with [`Client::close_account`]. Refused with `wrong_status` while it
     /// has drops to end or parcels to send.
     pub async fn close_any_account(&self, id: &str) -> Result<(), Error> {
-        self.execute_no_content(Request::new(Method::DELETE, path(id, ""))).await
+        self.execute_no_content(Call::new(op::CloseAnyAccount::new(id))).await
     }
 
     /// Switches the second factor of an account off, as when its owner has lost it. Passkeys stay.
     pub async fn remove_second_factor_of(&self, account_id: &str) -> Result<(), Error> {
-        self.execute_no_content(Request::new(Method::DELETE, path(account_id, "/second_factor"))).await
+        self.execute_no_content(Call::new(op::RemoveAnySecondFactor::new(account_id))).await
     }
 
     /// The valid signing keys.
     pub async fn keys(&self) -> Result<SigningKeys, Error> {
-        Ok(self.execute(Request::get("/v1/admin/keys")).await?.body)
+        Ok(self.execute(Call::new(op::ListSigningKeys::new())).await?.body)
     }
 
     /// Adds a key, which signs from now on. Refused with `too_many_keys`.
     pub async fn rotate_key(&self) -> Result<SigningKey, Error> {
-        Ok(self
-            .execute(Request::new(Method::POST, "/v1/admin/keys").with_new_key(&IdempotencyKey::random()))
-            .await?
-            .body)
+        let key = IdempotencyKey::random();
+        let call = Call::new(op::RotateSigningKey::new()).with_new_key(&key);
+        Ok(self.execute(call).await?.body)
     }
 
     /// Revokes a key at once, and with it every token that it signed.
     pub async fn revoke_key(&self, id: &str) -> Result<(), Error> {
-        self.execute_no_content(Request::new(Method::DELETE, format!("/v1/admin/keys/{}", segment(id)))).await
+        self.execute_no_content(Call::new(op::RevokeSigningKey::new(id))).await
     }
 
     /// Starts or stops draining the node that answers: a draining node reports that it is not ready.
     pub async fn drain(&self, draining: bool) -> Result<(), Error> {
-        let method = if draining { Method::PUT } else { Method::DELETE };
-        self.execute_no_content(Request::new(method, "/v1/admin/drain")).await
+        let call = if draining { Call::new(op::BeginDrain::new()) } else { Call::new(op::EndDrain::new()) };
+        self.execute_no_content(call).await
     }
 
     /// The trace of a request that failed, was slow or was sampled, from all nodes. Refused with `not_found` when no
     /// node has one.
     pub async fn happened(&self, request_id: &str) -> Result<Happened, Error> {
-        Ok(self.execute(Request::get(format!("/v1/admin/errors/{}", segment(request_id)))).await?.body)
+        Ok(self.execute(Call::new(op::TraceRequest::new(request_id))).await?.body)
     }
 
     /// One page of the audit trail, oldest record first.
     pub async fn audit(&self, query: &ReadAudit) -> Result<List<AuditRecord>, Error> {
-        let call = Request::get("/v1/admin/audit")
-            .with_page(query.limit, query.cursor.as_ref(), query.consistency)
-            .with_query("after", query.after)
-            .with_query("actor", query.actor.as_ref())
-            .with_query("subject", query.subject.as_ref());
-        Ok(self.execute(call).await?.body)
+        Ok(self.execute(Call::new(op::ListAuditRecords::new().with_query(query.clone()))).await?.body)
     }
 
     /// The cluster, as the responding node sees it. Needs no token.
@@ -109,41 +103,36 @@ impl Client {
     /// The health of all nodes, as the responding node sees it. Needs no token. Nodes before version 0.3.0 respond with
     /// `not_found`.
     pub async fn cluster_health(&self) -> Result<ClusterHealth, Error> {
-        Ok(self.execute(Request::get("/v1/cluster/health")).await?.body)
+        Ok(self.execute(Call::new(op::ReadClusterHealth::new())).await?.body)
     }
 
     /// As [`Client::cluster`], with the id of the responding node.
     pub(crate) async fn cluster_answer(&self) -> Result<Answer<Cluster>, Error> {
-        self.execute(Request::get("/v1/cluster")).await
+        self.execute(Call::new(op::ReadCluster::new())).await
     }
 
     /// The id of the responding node, and the checks of its readiness that it fails, each as "name: why". A node that
     /// has no room to start does not say its id. Needs no token.
     pub(crate) async fn failing_checks(&self) -> Result<(Option<String>, Vec<String>), Error> {
-        let answer = self.text("/readyz").await?;
+        let answer = self.text(Call::new(op::CheckReadiness::new())).await?;
         let failing = answer.body.lines().filter_map(|line| line.strip_prefix("[-]"));
         Ok((answer.node, failing.map(|line| line.replacen(" failed: ", ": ", 1)).collect()))
     }
 
     /// The status of the responding node.
     pub async fn node_status(&self) -> Result<NodeStatus, Error> {
-        Ok(self.execute(Request::get("/v1/admin/status")).await?.body)
+        Ok(self.execute(Call::new(op::ReadNodeStatus::new())).await?.body)
     }
 
     /// The state hash of the responding node, at a log index or at what it has applied.
     pub async fn state_hash(&self, index: Option<u64>) -> Result<StateHash, Error> {
-        Ok(self.execute(Request::get("/v1/admin/hash").with_query("index", index)).await?.body)
+        Ok(self.execute(Call::new(op::ReadStateHash::new().with_query(ReadHash { index }))).await?.body)
     }
 
     /// Creates an account with any role.
     pub async fn create_any_account(&self, account: &AdminCreateAccount) -> Result<Account, Error> {
-        Ok(self
-            .execute(Request::post("/v1/admin/accounts", account).with_new_key(&IdempotencyKey::random()))
-            .await?
-            .body)
+        let key = IdempotencyKey::random();
+        let call = Call::new(op::CreateAnyAccount::new(account.clone())).with_new_key(&key);
+        Ok(self.execute(call).await?.body)
     }
-}
-
-fn path(id: &str, verb: &str) -> String {
-    format!("/v1/admin/accounts/{}{verb}", segment(id))
 }

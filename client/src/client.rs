@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 use http::header::{AUTHORIZATION, CONTENT_TYPE, ETAG, IF_MATCH, USER_AGENT};
 use http::{HeaderMap, HeaderName, Method};
 use livedrop_proto::rest::cluster::Cluster;
+use livedrop_proto::rest::operations::{self as op, Operation, Raw};
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::{
     IDEMPOTENCY_KEY_HEADER, INDEX_HEADER, MIN_INDEX_HEADER, NODE_HEADER, REPLAYED_HEADER, REQUEST_ID_HEADER,
@@ -15,7 +16,7 @@ use livedrop_proto::rest::{
 use secrecy::{ExposeSecret, SecretString};
 use serde::de::DeserializeOwned;
 
-use crate::request::Request;
+use crate::request::{Call, Request};
 use crate::response::{self, RawResponse};
 use crate::retry::{Failure, Policy, Repeat, again, leaves_open};
 use crate::{Attempt, Endpoint, Endpoints, Error, ids};
@@ -129,8 +130,8 @@ impl Client {
     }
 
     /// Sends a request, with retries as the policy allows, and parses the response as JSON.
-    pub(crate) async fn execute<T: DeserializeOwned>(&self, request: Request<'_>) -> Result<Answer<T>, Error> {
-        let (received, request_id) = self.send(request).await?;
+    pub(crate) async fn execute<T: DeserializeOwned>(&self, call: Call<'_, T>) -> Result<Answer<T>, Error> {
+        let (received, request_id) = self.send(call.request).await?;
         let body = serde_json::from_slice(&received.body).map_err(|error| Error::Unreadable {
             endpoint: received.endpoint.clone(),
             why: error.to_string(),
@@ -140,16 +141,16 @@ impl Client {
     }
 
     /// As `execute`, for what may be absent: `None` when the node responds with `not_found`.
-    pub(crate) async fn find<T: DeserializeOwned>(&self, request: Request<'_>) -> Result<Option<Answer<T>>, Error> {
-        match self.execute(request).await {
+    pub(crate) async fn find<T: DeserializeOwned>(&self, call: Call<'_, T>) -> Result<Option<Answer<T>>, Error> {
+        match self.execute(call).await {
             Err(error) if error.status() == Some(404) && error.code() == Some(code::NOT_FOUND) => Ok(None),
             answer => answer.map(Some),
         }
     }
 
     /// As `execute`, for a response without a body.
-    pub(crate) async fn execute_no_content(&self, request: Request<'_>) -> Result<(), Error> {
-        self.send(request).await.map(|_| ())
+    pub(crate) async fn execute_no_content(&self, call: Call<'_, ()>) -> Result<(), Error> {
+        self.send(call.request).await.map(|_| ())
     }
 
     /// As `execute`, without parsing the response. Also returns the request id.
@@ -205,7 +206,7 @@ impl Client {
                     _ => error,
                 });
             }
-            if request.method != Method::GET && leaves_open(failure) {
+            if request.operation.method != Method::GET && leaves_open(failure) {
                 open = Some(error);
             } else if matches!(failure, Failure::Answered { .. }) {
                 refused = Some(error);
@@ -217,9 +218,10 @@ impl Client {
 
     /// Whether all nodes honour the idempotency key of every write, according to any node that responds.
     async fn supports_idempotency_keys(&self, request_id: &str) -> bool {
+        let request = Request::new(op::ReadCluster::new().encode());
         for _ in self.endpoints.all() {
             let (place, endpoint) = self.endpoints.preferred();
-            match self.attempt(&Request::get("/v1/cluster"), endpoint, request_id).await {
+            match self.attempt(&request, endpoint, request_id).await {
                 Ok(answer) => {
                     let cluster = serde_json::from_slice::<Cluster>(&answer.body);
                     return cluster.is_ok_and(|cluster| cluster.rules >= IDEMPOTENCY_KEYS_VERSION);
@@ -244,10 +246,10 @@ impl Client {
         Ok(received)
     }
 
-    /// The text at `path` of the preferred node, also when it comes with an error status.
-    pub(crate) async fn text(&self, path: &str) -> Result<Answer<String>, Error> {
+    /// The text that the preferred node responds with, also when it comes with an error status.
+    pub(crate) async fn text(&self, call: Call<'_, Raw>) -> Result<Answer<String>, Error> {
         let (_, endpoint) = self.endpoints.preferred();
-        let received = self.exchange(&Request::get(path), endpoint, &ids::random_id()).await?;
+        let received = self.exchange(&call.request, endpoint, &ids::random_id()).await?;
         Ok(into_answer(&received.headers, String::from_utf8_lossy(&received.body).into_owned()))
     }
 
@@ -300,11 +302,11 @@ impl Client {
     }
 
     fn build(&self, request: &Request<'_>, endpoint: &Endpoint, request_id: &str) -> reqwest::RequestBuilder {
-        let mut url = endpoint.join(&request.path);
-        if !request.query.is_empty() {
-            url.query_pairs_mut().extend_pairs(&request.query);
+        let mut url = endpoint.join(&request.operation.path);
+        if !request.operation.query.is_empty() {
+            url.set_query(Some(&request.operation.query));
         }
-        let mut builder = self.http.request(request.method.clone(), url).timeout(self.timeout);
+        let mut builder = self.http.request(request.operation.method.clone(), url).timeout(self.timeout);
         builder = builder.header(REQUEST_ID_HEADER, request_id).header(USER_AGENT, self.agent);
         if let Some(token) = &self.token {
             builder = builder.header(AUTHORIZATION, format!("Bearer {}", token.expose_secret()));
@@ -319,11 +321,11 @@ impl Client {
             builder = builder.header(IF_MATCH, etag);
         }
         let min_index = self.min_index.load(Ordering::Relaxed);
-        if request.method == Method::GET && min_index > 0 {
+        if request.operation.method == Method::GET && min_index > 0 {
             builder = builder.header(MIN_INDEX_HEADER, min_index);
         }
-        match &request.body {
-            Some(body) => builder.header(CONTENT_TYPE, request.media_type).body(body.clone()),
+        match &request.operation.body {
+            Some(body) => builder.header(CONTENT_TYPE, body.media_type).body(body.content.clone()),
             None => builder,
         }
     }

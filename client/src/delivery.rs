@@ -1,15 +1,15 @@
 //! Addresses, parcels and receipts.
 
-use http::Method;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::delivery::{
-    Address, NewShipment, OrderNames, Parcel, ParcelsShipped, Receipt, ShipParcels, Shipment,
+    Address, NewShipment, OrderNames, Parcel, ParcelsShipped, ReadOrderNames, Receipt, ShipParcels, Shipment,
 };
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::Order;
 
 use crate::draws::{FILE_MAX, FILE_TIMEOUT};
-use crate::request::{Request, segment};
+use crate::request::Call;
 use crate::{Client, Error};
 
 impl Client {
@@ -18,61 +18,57 @@ impl Client {
     /// Refused with `wrong_status` once it was sent, and with `invalid_request` for a country that the drop does not
     /// ship to.
     pub async fn set_address(&self, order: &str, address: &Address) -> Result<Order, Error> {
-        Ok(self.execute(Request::new(Method::PUT, path(order, "address")).with_body(address)).await?.body)
+        Ok(self.execute(Call::new(op::SetOrderAddress::new(order, address.clone()))).await?.body)
     }
 
     /// Where the parcel of an order goes; `None` before the buyer has said so, and after the address was deleted. For
     /// the buyer, the drop's creator and operators, as shipments and receipts. Refused with `wrong_status` for the
     /// creator before the order is paid.
     pub async fn address(&self, order: &str) -> Result<Option<Address>, Error> {
-        Ok(self.find(Request::get(path(order, "address"))).await?.map(|answer| answer.body))
+        Ok(self.find(Call::new(op::ReadOrderAddress::new(order))).await?.map(|answer| answer.body))
     }
 
     /// Records that a parcel was sent, and notifies the buyer. The same carrier and number are recorded once; a new link
     /// replaces the recorded one. Returns all shipments of the order. Only for the drop's creator.
     pub async fn ship_order(&self, order: &str, shipment: &NewShipment) -> Result<List<Shipment>, Error> {
-        let call = Request { idempotent: true, ..Request::post(path(order, "shipments"), shipment) };
+        let call = Call::new(op::ShipOrder::new(order, shipment.clone())).idempotent();
         Ok(self.execute(call).await?.body)
     }
 
     /// The parcels that were sent for an order.
     pub async fn shipments(&self, order: &str) -> Result<List<Shipment>, Error> {
-        Ok(self.execute(Request::get(path(order, "shipments"))).await?.body)
+        Ok(self.execute(Call::new(op::ListShipments::new(order))).await?.body)
     }
 
     /// Refused with `wrong_status` before the order is paid.
     pub async fn receipt(&self, order: &str) -> Result<Receipt, Error> {
-        Ok(self.execute(Request::get(path(order, "receipt"))).await?.body)
+        Ok(self.execute(Call::new(op::ReadReceipt::new(order))).await?.body)
     }
 
     /// The names that product and seller had when these orders were placed, for at most 100. Orders that this account
     /// may not read are left out.
     pub async fn order_names(&self, orders: &[&str]) -> Result<List<OrderNames>, Error> {
-        Ok(self.execute(Request::get("/v1/order_names").with_query("ids", Some(orders.join(",")))).await?.body)
+        Ok(self.execute(Call::new(op::ReadOrderNames::new(ReadOrderNames::new(orders)))).await?.body)
     }
 
     /// All that is to be sent for this account's drop, as CSV.
     pub async fn parcels_csv(&self, drop: &str) -> Result<Vec<u8>, Error> {
         // Nodes of earlier releases have no `shipments.csv`.
-        let call = Request::get(format!("/v1/drops/{}/shipments", segment(drop)));
-        let call = Request { accept: Some("text/csv"), answer_max: FILE_MAX, ..call };
-        Ok(self.with_longer_timeout(FILE_TIMEOUT).send(call).await?.0.body)
+        let mut request = Call::new(op::ListParcels::new(drop)).request;
+        request.accept = Some("text/csv");
+        request.answer_max = FILE_MAX;
+        Ok(self.with_longer_timeout(FILE_TIMEOUT).send(request).await?.0.body)
     }
 
     /// One page of what is to be sent for this account's drop, newest order first. It may have fewer entries than
     /// requested although there is a next page.
     pub async fn parcels(&self, drop: &str, page: &Page) -> Result<List<Parcel>, Error> {
-        let call = Request::get(format!("/v1/drops/{}/shipments", segment(drop)));
-        Ok(self.execute(call.with_page(page.limit, page.cursor.as_ref(), page.consistency)).await?.body)
+        Ok(self.execute(Call::new(op::ListParcels::new(drop).with_query(page.clone()))).await?.body)
     }
 
     /// As [`Client::ship_order`], for many orders of this account's drop. Each parcel has its own result.
     pub async fn ship_parcels(&self, drop: &str, parcels: &ShipParcels) -> Result<ParcelsShipped, Error> {
-        let call = Request::post(format!("/v1/drops/{}/shipments", segment(drop)), parcels);
-        Ok(self.execute(Request { idempotent: true, ..call }).await?.body)
+        let call = Call::new(op::ShipParcels::new(drop, parcels.clone())).idempotent();
+        Ok(self.execute(call).await?.body)
     }
-}
-
-fn path(order: &str, part: &str) -> String {
-    format!("/v1/orders/{}/{part}", segment(order))
 }

@@ -1,15 +1,15 @@
 //! Drops, which are timed sales with limited stock, and their waiting lists.
 
-use http::Method;
 use livedrop_proto::rest::drops::{
-    ChangeDrop, CreateDrop, DelayDrop, Drop, DropStage, DropStats, EditDrop, ListDrops, NewDrop, Restock, Withdraw,
+    ChangeDrop, CreateDrop, DelayDrop, Drop, DropStats, EditDrop, ListDrops, NewDrop, ReadDrop, Restock, Withdraw,
 };
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::Order;
 use livedrop_proto::rest::waitlist::{JoinWaitlist, WaitlistPlace};
 use livedrop_proto::rest::{Consistency, List};
 
-use crate::request::{Request, consistency_word, segment};
+use crate::request::Call;
 use crate::{Answer, Client, Error, IdempotencyKey};
 
 impl Client {
@@ -19,30 +19,19 @@ impl Client {
     }
 
     pub async fn schedule_drop(&self, drop: &NewDrop) -> Result<Drop, Error> {
-        Ok(self.execute(Request::post("/v1/drops", drop).with_new_key(&IdempotencyKey::random())).await?.body)
+        let key = IdempotencyKey::random();
+        let call = Call::new(op::CreateDrop::new(drop.clone())).with_new_key(&key);
+        Ok(self.execute(call).await?.body)
     }
 
     /// `consistency`: linearizable when absent.
     pub async fn drop(&self, id: &str, consistency: Option<Consistency>) -> Result<Answer<Drop>, Error> {
-        self.execute(
-            Request::get(format!("/v1/drops/{}", segment(id)))
-                .with_query("consistency", consistency.map(consistency_word)),
-        )
-        .await
+        self.execute(Call::new(op::ReadDrop::new(id).with_query(ReadDrop::new(consistency)))).await
     }
 
     /// One page, newest first.
     pub async fn drops(&self, query: &ListDrops) -> Result<List<Drop>, Error> {
-        let status = query.status.map(|stage| match stage {
-            DropStage::Upcoming => "upcoming",
-            DropStage::Live => "live",
-            DropStage::Ended => "ended",
-        });
-        let call = Request::get("/v1/drops")
-            .with_query("status", status)
-            .with_query("creator_id", query.creator_id.as_ref())
-            .with_page(query.limit, query.cursor.as_ref(), query.consistency);
-        Ok(self.execute(call).await?.body)
+        Ok(self.execute(Call::new(op::ListDrops::new().with_query(query.clone()))).await?.body)
     }
 
     /// As [`change_drop`](Client::change_drop), without the fields about parcels and tax.
@@ -52,57 +41,55 @@ impl Client {
 
     /// Changes what is given. Refused with `wrong_status` for what cannot change while the drop sells.
     pub async fn change_drop(&self, id: &str, change: &ChangeDrop) -> Result<Drop, Error> {
-        let call = Request::new(Method::PATCH, format!("/v1/drops/{}", segment(id)));
-        Ok(self.execute(call.with_body(change)).await?.body)
+        Ok(self.execute(Call::new(op::EditDrop::new(id, change.clone()))).await?.body)
     }
 
     /// Adds units, exactly once even if the request is retried.
     pub async fn restock(&self, id: &str, more: &Restock) -> Result<Drop, Error> {
-        self.act(Request::post(action(id, "restock"), more)).await
+        self.act(Call::new(op::RestockDrop::new(id, more.clone()))).await
     }
 
     /// Takes available units off sale, exactly once even if the request is retried.
     ///
     /// Refused with `sold_out` when fewer are available, and with `wrong_status` unless the drop sells.
     pub async fn withdraw(&self, id: &str, units: &Withdraw) -> Result<Drop, Error> {
-        self.act(Request::post(action(id, "withdraw"), units)).await
+        self.act(Call::new(op::WithdrawUnits::new(id, units.clone()))).await
     }
 
     /// Promises a later day for the parcels. All who wait for one are notified.
     pub async fn delay_drop(&self, id: &str, delay: &DelayDrop) -> Result<Drop, Error> {
-        self.act(Request::post(action(id, "delay"), delay)).await
+        self.act(Call::new(op::DelayDrop::new(id, delay.clone()))).await
     }
 
     pub async fn pause_drop(&self, id: &str) -> Result<Drop, Error> {
-        self.act(Request::new(Method::POST, action(id, "pause"))).await
+        self.act(Call::new(op::PauseDrop::new(id))).await
     }
 
     pub async fn resume_drop(&self, id: &str) -> Result<Drop, Error> {
-        self.act(Request::new(Method::POST, action(id, "resume"))).await
+        self.act(Call::new(op::ResumeDrop::new(id))).await
     }
 
     /// Ends the sale for good.
     pub async fn end_drop(&self, id: &str) -> Result<Drop, Error> {
-        self.act(Request::new(Method::POST, action(id, "end"))).await
+        self.act(Call::new(op::EndDrop::new(id))).await
     }
 
     /// Cancels the drop for good: every confirmed order is refunded, one after the other.
     pub async fn cancel_drop(&self, id: &str) -> Result<Drop, Error> {
-        self.act(Request::new(Method::POST, action(id, "cancel"))).await
+        self.act(Call::new(op::CancelDrop::new(id))).await
     }
 
     /// One page of the orders of this account's drop, newest first.
     pub async fn drop_orders(&self, id: &str, page: &Page) -> Result<List<Order>, Error> {
-        let call = Request::get(format!("/v1/drops/{}/orders", segment(id)));
-        Ok(self.execute(call.with_page(page.limit, page.cursor.as_ref(), page.consistency)).await?.body)
+        Ok(self.execute(Call::new(op::ListDropOrders::new(id).with_query(page.clone()))).await?.body)
     }
 
     /// The sales statistics of this account's drop.
     pub async fn drop_stats(&self, id: &str) -> Result<DropStats, Error> {
-        Ok(self.execute(Request::get(format!("/v1/drops/{}/stats", segment(id)))).await?.body)
+        Ok(self.execute(Call::new(op::ReadDropStats::new(id))).await?.body)
     }
 
-    async fn act(&self, action: Request<'_>) -> Result<Drop, Error> {
+    async fn act(&self, action: Call<'_, Drop>) -> Result<Drop, Error> {
         Ok(self.execute(action.with_new_key(&IdempotencyKey::random())).await?.body)
     }
 
@@ -111,24 +98,16 @@ impl Client {
     /// Refused with `units_available`, `already_waiting`, `limit_reached`, `line_full`, `drop_ended`, `drop_not_open`,
     /// `not_found`.
     pub async fn join_waitlist(&self, drop: &str, join: &JoinWaitlist) -> Result<WaitlistPlace, Error> {
-        Ok(self.execute(Request::new(Method::PUT, path(drop)).with_body(join)).await?.body)
+        Ok(self.execute(Call::new(op::JoinWaitlist::new(drop, join.clone()))).await?.body)
     }
 
     /// This account's position or open offer; `None` without either.
     pub async fn waitlist_place(&self, drop: &str) -> Result<Option<WaitlistPlace>, Error> {
-        Ok(self.find(Request::get(path(drop))).await?.map(|answer| answer.body))
+        Ok(self.find(Call::new(op::ReadWaitlistPlace::new(drop))).await?.map(|answer| answer.body))
     }
 
     /// Leaves the waiting list. An open offer stays.
     pub async fn leave_waitlist(&self, drop: &str) -> Result<(), Error> {
-        self.execute_no_content(Request::new(Method::DELETE, path(drop))).await
+        self.execute_no_content(Call::new(op::LeaveWaitlist::new(drop))).await
     }
-}
-
-pub(crate) fn action(drop: &str, verb: &str) -> String {
-    format!("/v1/drops/{}/{verb}", segment(drop))
-}
-
-fn path(drop: &str) -> String {
-    action(drop, "waitlist")
 }

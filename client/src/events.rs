@@ -7,9 +7,10 @@ use eventsource_stream::Eventsource;
 use futures_util::{Stream, StreamExt, stream};
 use livedrop_proto::rest::INDEX_HEADER;
 use livedrop_proto::rest::events::{Events as Page, LAST_EVENT_ID_HEADER, ListEvents};
+use livedrop_proto::rest::operations::{self as op, Operation};
 use serde_json::Value;
 
-use crate::request::{Request, segment};
+use crate::request::{Call, Request};
 use crate::{Client, Error, ids};
 
 /// Nodes send something every 15 seconds. After a longer silence the connection is considered lost.
@@ -33,7 +34,7 @@ pub struct Event {
 /// A stream of events, which reconnects as needed.
 pub struct Events {
     client: Client,
-    path: String,
+    request: Request<'static>,
     /// The id of the last received event, or the position where the first connection started.
     after: Option<String>,
     connection: Option<Connection>,
@@ -45,25 +46,24 @@ type Connection = Pin<Box<dyn Stream<Item = Option<eventsource_stream::Event>> +
 impl Client {
     /// The events of a drop and samples of its stock, starting after the event `after`.
     pub fn drop_events(&self, drop: &str, after: Option<String>) -> Events {
-        Events::new(self, format!("/v1/drops/{}/events", segment(drop)), after)
+        Events::new(self, op::StreamDropEvents::new(drop).encode(), after)
     }
 
     /// The events of this account: its orders, and the drops of creators that it follows.
     pub fn events(&self, after: Option<String>) -> Events {
-        Events::new(self, "/v1/events".to_owned(), after)
+        Events::new(self, op::StreamOwnEvents::new().encode(), after)
     }
 
     /// One page of all events, as one node has them (operators).
     pub async fn feed(&self, query: &ListEvents) -> Result<Page, Error> {
-        let call =
-            Request::get("/v1/admin/events").with_query("after", query.after.as_ref()).with_query("limit", query.limit);
-        Ok(self.execute(call).await?.body)
+        Ok(self.execute(Call::new(op::ListEvents::new().with_query(query.clone()))).await?.body)
     }
 }
 
 impl Events {
-    fn new(client: &Client, path: String, after: Option<String>) -> Self {
-        Events { client: client.clone(), path, after, connection: None, pause: Duration::ZERO }
+    fn new(client: &Client, operation: op::Request, after: Option<String>) -> Self {
+        let request = Request::new(operation);
+        Events { client: client.clone(), request, after, connection: None, pause: Duration::ZERO }
     }
 
     /// Connects, unless it is connected.
@@ -111,8 +111,7 @@ impl Events {
         let request_id = ids::random_id();
         let mut header = Vec::new();
         header.extend(self.after.clone().map(|after| (LAST_EVENT_ID_HEADER, after)));
-        let response =
-            self.client.open_stream(&Request::get(self.path.as_str()), &header, UNLIMITED, &request_id).await?;
+        let response = self.client.open_stream(&self.request, &header, UNLIMITED, &request_id).await?;
         // Until the first event, the position is the log index at which the stream started.
         let index = response.headers().get(INDEX_HEADER).and_then(|index| index.to_str().ok()?.parse::<u64>().ok());
         self.after = self.after.take().or_else(|| index.map(|index| format!("{index}-{}", u32::MAX)));

@@ -2,16 +2,16 @@
 
 use std::time::Duration;
 
-use http::Method;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts::Session;
 use livedrop_proto::rest::messaging::{
     AdminMail, AlertCounts, Channels, InvitationCounts, InvitePeople, ListMail, MailRequest, MailTested, NewPassword,
     PeopleInvited, PushDevice, PushTest, SignInByCode, TestMail,
 };
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::webhooks::{NewWebhookEndpoint, WebhookEndpoint};
 
-use crate::request::{Request, segment};
+use crate::request::Call;
 use crate::{Answer, Client, Error, IdempotencyKey};
 
 /// How long a node may wait for a relay or push service before it says what became of a test.
@@ -23,13 +23,15 @@ impl Client {
     /// Mails a link that confirms the address of this client's account.
     pub async fn verify_email(&self) -> Result<(), Error> {
         // A node sends no second mail within a minute.
-        let call = Request { idempotent: true, ..Request::new(Method::POST, "/v1/me/email/verify") };
+        let call = Call::new(op::RequestEmailVerification::new()).idempotent();
         self.execute_no_content(call).await
     }
 
     /// Mails a link for a new password.
     pub async fn reset_password(&self, email: &str) -> Result<(), Error> {
-        self.request_mail("/v1/password_resets", email).await
+        let body = MailRequest { email: email.to_owned() };
+        let call = Call::new(op::RequestPasswordReset::new(body)).idempotent();
+        self.execute_no_content(call).await
     }
 
     /// Sets a password with the token of a mailed link, and ends all sessions.
@@ -37,44 +39,40 @@ impl Client {
     /// Refused with `not_found` when the link has ended, and with `weak_password`.
     pub async fn set_new_password(&self, token: &str, password: &str) -> Result<(), Error> {
         let body = NewPassword { new_password: password.to_owned() };
-        let path = format!("/v1/password_resets/{}", segment(token));
-        self.execute_no_content(Request::new(Method::PUT, path).with_body(&body)).await
+        self.execute_no_content(Call::new(op::ResetPassword::new(token, body))).await
     }
 
     /// Mails a code for [`sign_in_by_code`](Client::sign_in_by_code).
     pub async fn request_sign_in_code(&self, email: &str) -> Result<(), Error> {
-        self.request_mail("/v1/sign_in_codes", email).await
-    }
-
-    async fn request_mail(&self, path: &str, email: &str) -> Result<(), Error> {
         let body = MailRequest { email: email.to_owned() };
-        self.execute_no_content(Request { idempotent: true, ..Request::post(path, &body) }).await
+        let call = Call::new(op::RequestSignInCode::new(body)).idempotent();
+        self.execute_no_content(call).await
     }
 
     /// Refused with `bad_credentials`, and with `second_factor_required` if [`second_factor`](Client::second_factor)
     /// has to follow. A code is good once, so after a lost answer another one is needed.
     pub async fn sign_in_by_code(&self, email: &str, code: &str) -> Result<Session, Error> {
         let body = SignInByCode { email: email.to_owned(), code: code.to_owned() };
-        Ok(self.execute(Request::post("/v1/sessions/by_code", &body)).await?.body)
+        Ok(self.execute(Call::new(op::SignInByCode::new(body))).await?.body)
     }
 
     /// The kinds of messages that this client's account gets by each channel.
     pub async fn channels(&self) -> Result<Channels, Error> {
-        Ok(self.execute(Request::get("/v1/me/channels")).await?.body)
+        Ok(self.execute(Call::new(op::ReadChannels::new())).await?.body)
     }
 
     pub async fn set_channels(&self, channels: &Channels) -> Result<Channels, Error> {
-        Ok(self.execute(Request::new(Method::PUT, "/v1/me/channels").with_body(channels)).await?.body)
+        Ok(self.execute(Call::new(op::SetChannels::new(channels.clone()))).await?.body)
     }
 
     /// The browsers of this client's account that get alerts.
     pub async fn push_devices(&self) -> Result<List<PushDevice>, Error> {
-        Ok(self.execute(Request::new(Method::GET, "/v1/me/push_subscriptions")).await?.body)
+        Ok(self.execute(Call::new(op::ListPushSubscriptions::new())).await?.body)
     }
 
     /// Sends an alert to the devices of this client's account.
     pub async fn test_push(&self) -> Result<List<PushTest>, Error> {
-        let call = Request::new(Method::POST, "/v1/me/push_subscriptions/test");
+        let call = Call::new(op::TestPushSubscriptions::new());
         Ok(self.with_longer_timeout(TEST_TIMEOUT).execute(call).await?.body)
     }
 
@@ -82,36 +80,33 @@ impl Client {
     ///
     /// Refused with `email_not_verified`.
     pub async fn invite(&self, people: &InvitePeople) -> Result<PeopleInvited, Error> {
-        let call = Request { idempotent: true, ..Request::post("/v1/me/invitations", people) };
+        let call = Call::new(op::InvitePeople::new(people.clone())).idempotent();
         Ok(self.execute(call).await?.body)
     }
 
     pub async fn invitation_counts(&self) -> Result<InvitationCounts, Error> {
-        Ok(self.execute(Request::get("/v1/me/invitations")).await?.body)
+        Ok(self.execute(Call::new(op::CountInvitations::new())).await?.body)
     }
 
     /// How many followers heard of this account's drop, by type and channel.
     pub async fn alerts(&self, drop: &str) -> Result<List<AlertCounts>, Error> {
-        Ok(self.execute(Request::get(format!("/v1/drops/{}/alerts", segment(drop)))).await?.body)
+        Ok(self.execute(Call::new(op::ReadDropAlerts::new(drop))).await?.body)
     }
 
     /// One page of all mails, newest first. It may have fewer entries than requested although there is a next page.
     /// Operators only, as what follows.
     pub async fn mails(&self, query: &ListMail) -> Result<List<AdminMail>, Error> {
-        let state = query.state.map(|state| format!("{state:?}").to_lowercase());
-        let call = Request::get("/v1/admin/mail").with_query("state", state);
-        Ok(self.execute(call.with_page(query.limit, query.cursor.as_ref(), None)).await?.body)
+        Ok(self.execute(Call::new(op::ListMail::new().with_query(query.clone()))).await?.body)
     }
 
     /// Sends a mail again, with the same `Message-ID`. Refused with `wrong_status` while it waits or is sent.
     pub async fn resend_mail(&self, id: &str) -> Result<AdminMail, Error> {
-        let call = Request::new(Method::POST, format!("/v1/admin/mail/{}/resend", segment(id)));
-        Ok(self.execute(call).await?.body)
+        Ok(self.execute(Call::new(op::ResendMail::new(id))).await?.body)
     }
 
     /// Sends a mail at once, and returns what the relay says.
     pub async fn test_mail(&self, to: &str) -> Result<MailTested, Error> {
-        let call = Request::post("/v1/admin/mail/test", &TestMail { to: to.to_owned() });
+        let call = Call::new(op::TestMail::new(TestMail { to: to.to_owned() }));
         Ok(self.with_longer_timeout(TEST_TIMEOUT).execute(call).await?.body)
     }
 
@@ -121,6 +116,7 @@ impl Client {
         endpoint: &NewWebhookEndpoint,
         key: &IdempotencyKey,
     ) -> Result<Answer<WebhookEndpoint>, Error> {
-        self.execute(Request::post("/v1/webhook_endpoints", endpoint).with_new_key(key)).await
+        let call = Call::new(op::CreateWebhookEndpoint::new(endpoint.clone())).with_new_key(key);
+        self.execute(call).await
     }
 }

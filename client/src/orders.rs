@@ -2,13 +2,15 @@
 
 use std::time::Duration;
 
-use http::Method;
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::orders::{Order, PayOrder, PlaceOrder, RefundOrder, RefundRequest};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::{
+    FindOrder, HowToPay, Order, PayOrder, PlaceOrder, ReadOrder, RefundOrder, RefundRequest,
+};
 use livedrop_proto::rest::payments::{GatewayCharge, ListCharges, Movement, PaymentLine};
 use livedrop_proto::rest::{Consistency, List};
 
-use crate::request::{Request, consistency_word, segment};
+use crate::request::Call;
 use crate::{Answer, Client, Error, IdempotencyKey};
 
 /// How long a node may take to answer, beyond the time that it was asked to wait.
@@ -23,34 +25,30 @@ impl Client {
     /// `address_required` if it has a payment method and needs a parcel. After any other error, repeat the call with
     /// the same key to learn the outcome.
     pub async fn place_order(&self, order: &PlaceOrder, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
-        let mut call = Request::post("/v1/orders", order);
-        call.key = Some(key);
+        let call = Call::new(op::PlaceOrder::new(order.clone())).with_key(key);
         self.execute(call).await
     }
 
     /// An order of this account. `consistency`: linearizable when absent.
     pub async fn order(&self, id: &str, consistency: Option<Consistency>) -> Result<Answer<Order>, Error> {
-        self.execute(
-            Request::get(format!("/v1/orders/{}", segment(id)))
-                .with_query("consistency", consistency.map(consistency_word)),
-        )
-        .await
+        let query = ReadOrder { consistency, ..ReadOrder::default() };
+        self.execute(Call::new(op::ReadOrder::new(id).with_query(query))).await
     }
 
     /// The order that was placed with a key; `None` when there is none.
     pub async fn find_order(&self, key: &IdempotencyKey) -> Result<Option<Answer<Order>>, Error> {
-        self.find(Request::get("/v1/orders").with_query("idempotency_key", Some(key))).await
+        let query = FindOrder { idempotency_key: key.to_string(), consistency: None };
+        self.find(Call::new(op::FindOrder::new(query))).await
     }
 
     /// One page of this account's orders, newest first.
     pub async fn my_orders(&self, page: &Page) -> Result<List<Order>, Error> {
-        let call = Request::get("/v1/me/orders").with_page(page.limit, page.cursor.as_ref(), page.consistency);
-        Ok(self.execute(call).await?.body)
+        Ok(self.execute(Call::new(op::ListOwnOrders::new().with_query(page.clone()))).await?.body)
     }
 
     /// Cancels an order and releases its units. Refused with `wrong_status` once the order is confirmed.
     pub async fn cancel_order(&self, id: &str) -> Result<Order, Error> {
-        Ok(self.execute(Request::new(Method::POST, format!("/v1/orders/{}/cancel", segment(id)))).await?.body)
+        Ok(self.execute(Call::new(op::CancelOrder::new(id))).await?.body)
     }
 
     /// Starts the payment of an order, exactly once for each key. [`Client::changed_order`] waits for its result.
@@ -58,8 +56,8 @@ impl Client {
     /// Refused with `wrong_status`, `hold_ended`, `not_found`, and with `address_required` before
     /// [`Client::set_address`] if it needs a parcel.
     pub async fn pay_order(&self, id: &str, pay: &PayOrder, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
-        let call = Request::post(format!("/v1/orders/{}/pay", segment(id)), pay);
-        self.execute(Request { key: Some(key), ..call }).await
+        let call = Call::new(op::PayOrder::new(id, pay.clone())).with_key(key);
+        self.execute(call).await
     }
 
     /// As [`Client::pay_order`], but the units stay held when the payment is declined: the order is `reserved` again,
@@ -70,9 +68,9 @@ impl Client {
         pay: &PayOrder,
         key: &IdempotencyKey,
     ) -> Result<Answer<Order>, Error> {
-        let call =
-            Request::post(format!("/v1/orders/{}/pay", segment(id)), pay).with_query("hold_on_decline", Some(true));
-        self.execute(Request { key: Some(key), ..call }).await
+        let query = HowToPay { hold_on_decline: Some(true) };
+        let call = Call::new(op::PayOrder::new(id, pay.clone()).with_query(query)).with_key(key);
+        self.execute(call).await
     }
 
     /// As [`Client::request_refund`], by amount.
@@ -95,35 +93,32 @@ impl Client {
         refund: &RefundRequest,
         key: &IdempotencyKey,
     ) -> Result<Answer<Order>, Error> {
-        let call = Request::post(format!("/v1/orders/{}/refund", segment(id)), refund);
-        self.execute(Request { key: Some(key), ..call }).await
+        let call = Call::new(op::RefundOrder::new(id, refund.clone())).with_key(key);
+        self.execute(call).await
     }
 
     /// Waits until an order changes, or at most for `patience` (whole seconds, up to 30), and returns it.
     pub async fn changed_order(&self, id: &str, patience: Duration) -> Result<Answer<Order>, Error> {
         let seconds = patience.as_secs().clamp(1, 30);
-        let call = Request::get(format!("/v1/orders/{}", segment(id))).with_query("wait", Some(format!("{seconds}s")));
+        let query = ReadOrder { wait: Some(format!("{seconds}s")), ..ReadOrder::default() };
+        let call = Call::new(op::ReadOrder::new(id).with_query(query));
         self.with_longer_timeout(Duration::from_secs(seconds) + ANSWER_TIMEOUT).execute(call).await
     }
 
     /// One page of all payments, oldest order first. Operators only, as what follows.
     pub async fn payments(&self, page: &Page) -> Result<List<PaymentLine>, Error> {
-        let call = Request::get("/v1/admin/payments").with_page(page.limit, page.cursor.as_ref(), page.consistency);
-        Ok(self.execute(call).await?.body)
+        Ok(self.execute(Call::new(op::ListPayments::new().with_query(page.clone()))).await?.body)
     }
 
     /// One page of the charges at Stripe, newest first, each compared with the shop's payments. A page can be empty
     /// although more follow. `None` if the node has no key for Stripe, or an older version.
     pub async fn gateway_charges(&self, query: &ListCharges) -> Result<Option<List<GatewayCharge>>, Error> {
-        let call = Request::get("/v1/admin/payments/charges").with_page(query.limit, query.cursor.as_ref(), None);
-        let call = call.with_query("since", query.since.as_ref());
+        let call = Call::new(op::ListGatewayCharges::new().with_query(query.clone()));
         Ok(self.with_longer_timeout(GATEWAY_TIMEOUT).find(call).await?.map(|answer| answer.body))
     }
 
     /// One page of the test gateway's ledger, oldest entry first.
     pub async fn payment_ledger(&self, page: &Page) -> Result<List<Movement>, Error> {
-        let call =
-            Request::get("/v1/admin/payments/ledger").with_page(page.limit, page.cursor.as_ref(), page.consistency);
-        Ok(self.execute(call).await?.body)
+        Ok(self.execute(Call::new(op::ListSandboxLedger::new().with_query(page.clone()))).await?.body)
     }
 }

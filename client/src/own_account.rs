@@ -1,12 +1,13 @@
 //! The client's own account: its name, address, sessions, data and API keys.
 
-use http::{Method, StatusCode};
+use http::StatusCode;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts::{Account, EditAccount, NewEmail, OpenSession};
 use livedrop_proto::rest::api_keys::{ApiKey, NewApiKey, Sites};
+use livedrop_proto::rest::operations as op;
 
 use crate::draws::{FILE_MAX, FILE_TIMEOUT};
-use crate::request::{Request, segment};
+use crate::request::Call;
 use crate::{Client, Error};
 
 /// Calls that change how to sign in, or return the account's data, are refused with `sign_in_again` unless the session
@@ -14,8 +15,8 @@ use crate::{Client, Error};
 impl Client {
     /// Changes what is given.
     pub async fn edit_me(&self, edit: &EditAccount) -> Result<Account, Error> {
-        let call = Request::new(Method::PATCH, "/v1/me").with_body(edit);
-        Ok(self.execute(Request { idempotent: true, ..call }).await?.body)
+        let call = Call::new(op::EditMe::new(edit.clone())).idempotent();
+        Ok(self.execute(call).await?.body)
     }
 
     /// Mails a link to another address, which then becomes that of this client's account. A shop without mail changes
@@ -24,25 +25,26 @@ impl Client {
     /// Refused with `sign_in_again`, with `wrong_status` within a week of the last change, and with `email_taken` in a
     /// shop without mail.
     pub async fn change_email(&self, email: &str) -> Result<bool, Error> {
-        let body = NewEmail { email: email.to_owned() };
-        let (received, _) = self.send(Request::new(Method::PUT, "/v1/me/email").with_body(&body)).await?;
+        let call = Call::new(op::ChangeEmail::new(NewEmail { email: email.to_owned() }));
+        let (received, _) = self.send(call.request).await?;
         Ok(received.status == StatusCode::NO_CONTENT)
     }
 
     /// The open sessions of this client's account, newest first, at most 100.
     pub async fn sessions(&self) -> Result<List<OpenSession>, Error> {
-        Ok(self.execute(Request::get("/v1/sessions")).await?.body)
+        Ok(self.execute(Call::new(op::ListSessions::new())).await?.body)
     }
 
     /// Ends one session of this client's account, on every node at once.
     pub async fn end_session(&self, id: &str) -> Result<(), Error> {
-        self.execute_no_content(Request::new(Method::DELETE, format!("/v1/sessions/{}", segment(id)))).await
+        self.execute_no_content(Call::new(op::EndSession::new(id))).await
     }
 
     /// What the shop has stored about this client's account, as one JSON document. Refused with `sign_in_again`.
     pub async fn own_data(&self) -> Result<Vec<u8>, Error> {
-        let call = Request { answer_max: FILE_MAX, ..Request::get("/v1/me/data") };
-        Ok(self.with_longer_timeout(FILE_TIMEOUT).send(call).await?.0.body)
+        let mut request = Call::new(op::ReadOwnData::new()).request;
+        request.answer_max = FILE_MAX;
+        Ok(self.with_longer_timeout(FILE_TIMEOUT).send(request).await?.0.body)
     }
 
     /// Closes this client's account for good. Its orders stay, without the person.
@@ -50,33 +52,33 @@ impl Client {
     /// Refused with `sign_in_again`, and with `wrong_status` while it has drops to end or parcels to send. After a
     /// retry, `unauthenticated` may mean that it is closed already.
     pub async fn close_account(&self) -> Result<(), Error> {
-        self.execute_no_content(Request::new(Method::DELETE, "/v1/me")).await
+        self.execute_no_content(Call::new(op::CloseAccount::new())).await
     }
 
     /// The keys with which programs use this client's account, oldest first.
     pub async fn api_keys(&self) -> Result<List<ApiKey>, Error> {
-        Ok(self.execute(Request::get("/v1/me/api_keys")).await?.body)
+        Ok(self.execute(Call::new(op::ListApiKeys::new())).await?.body)
     }
 
     /// The answer has the key itself, which no later one has. [`Client::with_token`] takes it.
     ///
     /// Refused with `sign_in_again`, `too_many_keys`, `invalid_request`.
     pub async fn create_api_key(&self, key: &NewApiKey) -> Result<ApiKey, Error> {
-        Ok(self.execute(Request::post("/v1/me/api_keys", key)).await?.body)
+        Ok(self.execute(Call::new(op::CreateApiKey::new(key.clone()))).await?.body)
     }
 
     /// Revokes a key, on every node at once.
     pub async fn revoke_api_key(&self, id: &str) -> Result<(), Error> {
-        self.execute_no_content(Request::new(Method::DELETE, format!("/v1/me/api_keys/{}", segment(id)))).await
+        self.execute_no_content(Call::new(op::RevokeApiKey::new(id))).await
     }
 
     /// The creator's own sites, which may sell their drops. Only for creators, as the next one.
     pub async fn sites(&self) -> Result<Sites, Error> {
-        Ok(self.execute(Request::get("/v1/me/sites")).await?.body)
+        Ok(self.execute(Call::new(op::ReadSites::new())).await?.body)
     }
 
     /// Replaces all of them.
     pub async fn set_sites(&self, sites: &Sites) -> Result<Sites, Error> {
-        Ok(self.execute(Request::new(Method::PUT, "/v1/me/sites").with_body(sites)).await?.body)
+        Ok(self.execute(Call::new(op::SetSites::new(sites.clone()))).await?.body)
     }
 }

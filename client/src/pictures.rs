@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use http::Method;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pictures::{Picture, Profile};
 
-use crate::request::Request;
+use crate::request::Call;
 use crate::{Client, Error};
 
 /// A photo takes a while on a slow line, and then a node converts it.
@@ -16,21 +16,17 @@ impl Client {
     ///
     /// Refused with `pictures_full`, and with `invalid_request` and a reason for people when it cannot be used.
     pub async fn upload_picture(&self, content: Vec<u8>) -> Result<Picture, Error> {
-        let call = Request {
-            body: Some(content),
-            media_type: "application/octet-stream",
-            ..Request::new(Method::POST, "/v1/pictures")
-        };
+        let call = Call::new(op::UploadPicture::new(content.into()));
         Ok(self.with_longer_timeout(UPLOAD_TIMEOUT).execute(call).await?.body)
     }
 
     /// What the page of this client's account says.
     pub async fn profile(&self) -> Result<Profile, Error> {
-        Ok(self.execute(Request::get("/v1/me/profile")).await?.body)
+        Ok(self.execute(Call::new(op::ReadProfile::new())).await?.body)
     }
 
     /// Replaces all of it.
     pub async fn set_profile(&self, profile: &Profile) -> Result<Profile, Error> {
-        Ok(self.execute(Request::new(Method::PUT, "/v1/me/profile").with_body(profile)).await?.body)
+        Ok(self.execute(Call::new(op::SetProfile::new(profile.clone()))).await?.body)
     }
 }

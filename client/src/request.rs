@@ -1,7 +1,9 @@
-//! Requests to the API.
+//! Requests to the API: an operation, and how the client sends it.
+
+use std::marker::PhantomData;
 
 use http::Method;
-use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::operations::{self, Operation};
 
 use crate::IdempotencyKey;
 use crate::response::BODY_MAX;
@@ -10,12 +12,7 @@ use crate::retry::Repeat;
 /// A request that has not been sent yet.
 #[derive(Debug)]
 pub(crate) struct Request<'a> {
-    pub method: Method,
-    pub path: String,
-    pub query: Vec<(&'static str, String)>,
-    pub body: Option<Vec<u8>>,
-    /// Of the body.
-    pub media_type: &'static str,
+    pub operation: operations::Request,
     /// The media type of the response, if it is not JSON.
     pub accept: Option<&'static str>,
     pub key: Option<&'a IdempotencyKey>,
@@ -28,15 +25,10 @@ pub(crate) struct Request<'a> {
     pub answer_max: usize,
 }
 
-impl<'a> Request<'a> {
-    pub(crate) fn new(method: Method, path: impl Into<String>) -> Self {
-        let path = path.into();
+impl Request<'_> {
+    pub(crate) fn new(operation: operations::Request) -> Self {
         Request {
-            method,
-            path,
-            query: Vec::new(),
-            body: None,
-            media_type: "application/json",
+            operation,
             accept: None,
             key: None,
             if_match: None,
@@ -46,89 +38,68 @@ impl<'a> Request<'a> {
         }
     }
 
-    pub(crate) fn get(path: impl Into<String>) -> Self {
-        Request::new(Method::GET, path)
-    }
-
-    pub(crate) fn post(path: impl Into<String>, body: &impl serde::Serialize) -> Self {
-        Request::new(Method::POST, path).with_body(body)
-    }
-
-    pub(crate) fn with_body(mut self, body: &impl serde::Serialize) -> Self {
-        self.body = Some(serde_json::to_vec(body).expect("request bodies can be serialized"));
-        self
-    }
-
-    /// Adds an idempotency key, which makes the request safe to retry once all nodes honour it.
-    pub(crate) fn with_new_key(self, key: &'a IdempotencyKey) -> Self {
-        Request { key: Some(key), needs_key_support: true, ..self }
-    }
-
-    /// Adds a query parameter if it is set.
-    pub(crate) fn with_query(mut self, name: &'static str, value: Option<impl ToString>) -> Self {
-        self.query.extend(value.map(|value| (name, value.to_string())));
-        self
-    }
-
-    /// Adds the parameters of a paginated list.
-    pub(crate) fn with_page(
-        self,
-        limit: Option<u32>,
-        cursor: Option<&String>,
-        consistency: Option<Consistency>,
-    ) -> Self {
-        self.with_query("limit", limit)
-            .with_query("cursor", cursor)
-            .with_query("consistency", consistency.map(consistency_word))
-    }
-
     /// Whether the retry policy may send it twice.
     pub(crate) fn repeat(&self) -> Repeat {
-        let says_the_same = matches!(self.method, Method::GET | Method::PUT | Method::DELETE);
+        let says_the_same = matches!(self.operation.method, Method::GET | Method::PUT | Method::DELETE);
         let has_key = self.key.is_some() && !self.needs_key_support;
         if says_the_same || has_key || self.idempotent { Repeat::Safe } else { Repeat::Unsafe }
     }
 }
 
-/// Percent-encodes an id as one path segment.
-pub(crate) fn segment(id: &str) -> String {
-    let keep = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
-    id.bytes().map(|byte| if keep(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") }).collect()
+/// A request whose response is an `R`. The type is kept apart so that the code that sends requests is compiled once.
+#[must_use]
+pub(crate) struct Call<'a, R> {
+    pub request: Request<'a>,
+    response: PhantomData<fn() -> R>,
 }
 
-pub(crate) fn consistency_word(consistency: Consistency) -> &'static str {
-    match consistency {
-        Consistency::Linearizable => "linearizable",
-        Consistency::Local => "local",
+impl<'a, R> Call<'a, R> {
+    pub(crate) fn new(operation: impl Operation<Response = R>) -> Self {
+        Call { request: Request::new(operation.encode()), response: PhantomData }
+    }
+
+    /// Marks the request as safe to send twice, whatever its method.
+    pub(crate) fn idempotent(mut self) -> Self {
+        self.request.idempotent = true;
+        self
+    }
+
+    /// Adds an idempotency key that nodes of every release honour, which makes the request safe to retry.
+    pub(crate) fn with_key(mut self, key: &'a IdempotencyKey) -> Self {
+        self.request.key = Some(key);
+        self
+    }
+
+    /// Adds an idempotency key, which makes the request safe to retry once all nodes honour it.
+    pub(crate) fn with_new_key(mut self, key: &'a IdempotencyKey) -> Self {
+        self.request.needs_key_support = true;
+        self.with_key(key)
+    }
+
+    pub(crate) fn if_match(mut self, etag: &'a str) -> Self {
+        self.request.if_match = Some(etag);
+        self
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use livedrop_proto::rest::operations as op;
+    use livedrop_proto::rest::products::ChangeProduct;
 
-    #[test]
-    fn an_id_is_encoded_as_one_path_segment() {
-        assert_eq!(segment("ord_01KAS0FJX0"), "ord_01KAS0FJX0");
-        assert_eq!(segment("../me?a=b#c"), "%2E%2E%2Fme%3Fa%3Db%23c");
-    }
+    use super::*;
 
     #[test]
     fn only_idempotent_requests_are_safe_to_repeat() {
         let key = IdempotencyKey::random();
-        let mut keyed = Request::post("/v1/orders", &());
-        assert_eq!(keyed.repeat(), Repeat::Unsafe);
-        keyed.key = Some(&key);
-        assert_eq!(keyed.repeat(), Repeat::Safe);
-        assert_eq!(
-            Request::post("/v1/products", &()).with_new_key(&key).repeat(),
-            Repeat::Unsafe,
-            "an older node makes another one"
-        );
-        assert_eq!(Request::get("/v1/me").repeat(), Repeat::Safe);
-        assert_eq!(Request::new(Method::DELETE, "/v1/sessions/current").repeat(), Repeat::Safe);
-        assert_eq!(Request::new(Method::PATCH, "/v1/products/1").repeat(), Repeat::Unsafe);
-        let sign_in = Request { idempotent: true, ..Request::post("/v1/sessions", &()) };
-        assert_eq!(sign_in.repeat(), Repeat::Safe);
+        let post = || Call::new(op::PauseDrop::new("drp_1"));
+        assert_eq!(post().request.repeat(), Repeat::Unsafe);
+        assert_eq!(post().with_key(&key).request.repeat(), Repeat::Safe);
+        assert_eq!(post().with_new_key(&key).request.repeat(), Repeat::Unsafe, "an older node applies it again");
+        assert_eq!(post().idempotent().request.repeat(), Repeat::Safe);
+        assert_eq!(Call::new(op::ReadMe::new()).request.repeat(), Repeat::Safe);
+        assert_eq!(Call::new(op::EndCurrentSession::new()).request.repeat(), Repeat::Safe);
+        let patch = Call::new(op::EditProduct::new("prd_1", ChangeProduct::default()));
+        assert_eq!(patch.request.repeat(), Repeat::Unsafe);
     }
 }

@@ -8,7 +8,6 @@ use super::error::{CommandError, ErrorContext, Exit};
 use super::money;
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
-use crate::products::status_word;
 
 #[derive(Debug, Args)]
 pub struct SearchArgs {
@@ -123,5 +122,16 @@ impl SearchArgs {
             cursor: self.page.cursor,
             consistency: None,
         }
+    }
+}
+
+fn status_word(status: FoundStatus) -> &'static str {
+    match status {
+        FoundStatus::None => "none",
+        FoundStatus::Upcoming => "upcoming",
+        FoundStatus::Live => "live",
+        FoundStatus::Paused => "paused",
+        FoundStatus::SoldOut => "sold_out",
+        FoundStatus::Ended => "ended",
     }
 }

@@ -7,10 +7,12 @@ use clap::Args;
 use futures_util::stream::{self, StreamExt, TryStreamExt};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations::{self as op, Operation};
 use serde::Serialize;
 
 use super::accounts::{CONCURRENCY, Tokens, create_creator, patient_client};
 use super::connection::Connection;
+use super::http_client::request_head;
 use super::load::{DurationArgs, Load, LoadArgs};
 use super::runner;
 use super::stats::{LoadStats, Profile};
@@ -125,14 +127,15 @@ async fn change(mut connection: Connection, load: &Load, people: &People) -> Vec
     for sequence in 0.. {
         let Some(began) = connection.due(sequence).await else { break };
         let pair = &mut pairs[sequence % count];
-        let (method, tries) = (if pair.follows { "DELETE" } else { "PUT" }, Cell::new(0));
+        let creator = &people.creators[pair.creator];
+        let request =
+            if pair.follows { op::Unfollow::new(creator).encode() } else { op::Follow::new(creator).encode() };
+        let token = &people.tokens[pair.follower];
+        let tries = Cell::new(0);
         let write = |buffer: &mut Vec<u8>, target: usize| {
             tries.set(tries.get() + 1);
-            let (creator, token) = (&people.creators[pair.creator], &people.tokens[pair.follower]);
-            let host = &load.targets[target].authority;
-            let text = format!(
-                "{method} /v1/me/following/{creator} HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer {token}\r\n\r\n"
-            );
+            let head = request_head(&request, &load.targets[target].authority);
+            let text = format!("{head}Authorization: Bearer {token}\r\n\r\n");
             buffer.clear();
             buffer.extend_from_slice(text.as_bytes());
         };

@@ -9,12 +9,18 @@ use std::ops::Range;
 use std::pin::Pin;
 use std::time::Duration;
 
+use livedrop_proto::rest::operations::Request;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio::time::{Instant, Sleep, sleep, timeout};
 
 /// The largest response, in bytes: a page of a list.
 const RESPONSE_MAX: usize = 1 << 20;
+
+/// The request line of an operation and the `Host` header, each with its line break.
+pub fn request_head(request: &Request, host: &str) -> String {
+    format!("{} {} HTTP/1.1\r\nHost: {host}\r\n", request.method, request.path_and_query())
+}
 
 #[derive(Debug)]
 pub struct HttpClient {

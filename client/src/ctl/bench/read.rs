@@ -3,20 +3,21 @@
 use std::sync::Arc;
 
 use clap::{Args, ValueEnum};
-use livedrop_proto::rest::drops::CreateDrop;
+use livedrop_proto::rest;
+use livedrop_proto::rest::drops::{CreateDrop, DropStage, ListDrops, ReadDrop};
+use livedrop_proto::rest::operations::{self as op, Operation};
+use livedrop_proto::rest::products::ListProducts;
 use serde::Serialize;
 
 use super::accounts::{create_creator, create_drop, patient_client};
 use super::connection::Connection;
+use super::http_client::request_head;
 use super::load::{DurationArgs, Load, LoadArgs};
 use super::runner;
 use super::stats::{LoadStats, Profile};
 use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, ErrorContext, Exit};
 use crate::ctl::output::print_note;
-
-/// The lists that are read, in turn.
-const LISTS: [&str; 2] = ["/v1/drops?status=live&", "/v1/products?"];
 
 #[derive(Debug, Args)]
 pub struct BenchReadArgs {
@@ -119,22 +120,25 @@ async fn read(mut connection: Connection, requests: &Requests) {
 
 /// All serialized requests.
 struct Requests {
-    /// For each node: the request of the drop, and of each list.
-    of_node: Vec<(Vec<u8>, [Vec<u8>; LISTS.len()])>,
+    /// For each node: the request of the drop, and those of the lists, which are read in turn.
+    of_node: Vec<(Vec<u8>, [Vec<u8>; 2])>,
     lists_percent: usize,
 }
 
 impl Requests {
     fn new(load: &Load, args: &BenchReadArgs, drop_id: &str) -> Self {
-        let consistency = match args.consistency {
-            Consistency::Local => "consistency=local",
-            Consistency::Linearizable => "consistency=linearizable",
-        };
+        let consistency = Some(match args.consistency {
+            Consistency::Local => rest::Consistency::Local,
+            Consistency::Linearizable => rest::Consistency::Linearizable,
+        });
+        let live = ListDrops { status: Some(DropStage::Live), consistency, ..ListDrops::default() };
+        let drop = op::ReadDrop::new(drop_id).with_query(ReadDrop::new(consistency)).encode();
+        let drops = op::ListDrops::new().with_query(live).encode();
+        let products =
+            op::ListProducts::new().with_query(ListProducts { consistency, ..ListProducts::default() }).encode();
         let of_node = load.targets.iter().map(|target| {
-            let get = |path: &str| {
-                format!("GET {path}{consistency} HTTP/1.1\r\nHost: {}\r\n\r\n", target.authority).into_bytes()
-            };
-            (get(&format!("/v1/drops/{drop_id}?")), LISTS.map(get))
+            let bytes = |request| (request_head(request, &target.authority) + "\r\n").into_bytes();
+            (bytes(&drop), [bytes(&drops), bytes(&products)])
         });
         Requests { of_node: of_node.collect(), lists_percent: args.lists.into() }
     }
@@ -172,14 +176,14 @@ mod tests {
     #[test]
     fn list_reads_are_spread_evenly() {
         let requests = |lists_percent| {
-            let lists = LISTS.map(|list| list.as_bytes().to_vec());
+            let lists = [b"drops".to_vec(), b"products".to_vec()];
             Requests { of_node: vec![(b"drop".to_vec(), lists)], lists_percent }
         };
         for percent in [0, 20, 33, 100] {
             let requests = requests(percent);
             let count = |what: &[u8]| (0..200).filter(|number| requests.get(0, *number) == what).count();
             assert_eq!(count(b"drop"), 200 - 2 * percent);
-            assert!(count(LISTS[0].as_bytes()).abs_diff(count(LISTS[1].as_bytes())) <= 1);
+            assert!(count(b"drops").abs_diff(count(b"products")) <= 1);
         }
     }
 }

@@ -1,19 +1,21 @@
 //! The REST requests that create the sample data.
 
+use std::marker::PhantomData;
 use std::time::Duration;
 
 use anyhow::Context;
-use livedrop_proto::rest::IDEMPOTENCY_KEY_HEADER;
-use livedrop_proto::rest::Money;
-use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Role, Session, SignIn};
+use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Role, SignIn};
 use livedrop_proto::rest::admin::AdminCreateAccount;
 use livedrop_proto::rest::api_keys::Sites;
-use livedrop_proto::rest::drops::{CreateDrop, Drop, Restock};
-use livedrop_proto::rest::list::{LIMIT_MAX, List};
-use livedrop_proto::rest::orders::{Order, PlaceOrder};
+use livedrop_proto::rest::drops::{CreateDrop, Drop, DropStage, ListDrops, ReadDrop, Restock};
+use livedrop_proto::rest::list::LIMIT_MAX;
+use livedrop_proto::rest::operations::{self as op, Operation};
+use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::pictures::Profile;
 use livedrop_proto::rest::problem::{Problem, code};
-use livedrop_proto::rest::products::{CreateProduct, Product};
+use livedrop_proto::rest::products::{CreateProduct, ListProducts, Product};
+use livedrop_proto::rest::{Consistency, IDEMPOTENCY_KEY_HEADER, Money};
+use reqwest::header::CONTENT_TYPE;
 use reqwest::{Client, RequestBuilder, StatusCode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -34,6 +36,22 @@ pub(super) struct Api {
 pub(super) struct SignedIn {
     token: String,
     id: String,
+}
+
+/// A request whose response is an `R`.
+struct Call<R> {
+    request: RequestBuilder,
+    response: PhantomData<fn() -> R>,
+}
+
+impl<R> Call<R> {
+    fn with_token(self, token: &str) -> Self {
+        Call { request: self.request.bearer_auth(token), ..self }
+    }
+
+    fn with_key(self, key: String) -> Self {
+        Call { request: self.request.header(IDEMPOTENCY_KEY_HEADER, key), ..self }
+    }
 }
 
 /// A response that is no success.
@@ -81,7 +99,7 @@ impl Api {
             display_name: account.display_name.to_owned(),
             role: if account.role == Role::Creator { PublicRole::Creator } else { PublicRole::Buyer },
         };
-        ignore_taken(self.send("create an account", self.post("/v1/accounts").json(&body)).await)
+        ignore_taken(self.send("create an account", self.call(op::CreateAccount::new(body))).await)
     }
 
     /// Creates an account of any role with the node's operator token, unless its e-mail address is taken.
@@ -92,26 +110,39 @@ impl Api {
             display_name: account.display_name.to_owned(),
             role: account.role,
         };
-        let request = self.post("/v1/admin/accounts").bearer_auth(token).json(&body);
-        ignore_taken(self.send("create an operator", request).await)
+        let call = self.call(op::CreateAnyAccount::new(body)).with_token(token);
+        ignore_taken(self.send("create an operator", call).await)
     }
 
     pub async fn sign_in(&self, account: &Account) -> anyhow::Result<SignedIn> {
         let body = SignIn { email: account.email.to_owned(), password: account.password.to_owned() };
-        let session: Session = self.send("sign in", self.post("/v1/sessions").json(&body)).await?;
+        let session = self.send("sign in", self.call(op::SignIn::new(body))).await?;
         Ok(SignedIn { token: session.access_token, id: session.account.id })
     }
 
-    /// The creator's products, up to a hundred.
+    /// The creator's products, up to a hundred. Linearizable: an earlier attempt's changes must be visible, or they would
+    /// be repeated.
     pub async fn products_of(&self, creator: &SignedIn) -> anyhow::Result<Vec<Product>> {
-        let list: List<Product> = self.send("list products", self.list("/v1/products", creator)).await?;
-        Ok(list.items)
+        let query = ListProducts {
+            creator_id: Some(creator.id.clone()),
+            limit: Some(LIMIT_MAX),
+            consistency: Some(Consistency::Linearizable),
+            ..ListProducts::default()
+        };
+        let call = self.call(op::ListProducts::new().with_query(query)).with_token(&creator.token);
+        Ok(self.send("list products", call).await?.items)
     }
 
-    /// The creator's drops, up to a hundred.
+    /// The creator's drops, up to a hundred. Linearizable, as [`products_of`](Api::products_of).
     pub async fn drops_of(&self, creator: &SignedIn) -> anyhow::Result<Vec<Drop>> {
-        let list: List<Drop> = self.send("list drops", self.list("/v1/drops", creator)).await?;
-        Ok(list.items)
+        let query = ListDrops {
+            creator_id: Some(creator.id.clone()),
+            limit: Some(LIMIT_MAX),
+            consistency: Some(Consistency::Linearizable),
+            ..ListDrops::default()
+        };
+        let call = self.call(op::ListDrops::new().with_query(query)).with_token(&creator.token);
+        Ok(self.send("list drops", call).await?.items)
     }
 
     pub async fn create_product(&self, creator: &SignedIn, product: &DemoProduct) -> anyhow::Result<Product> {
@@ -122,15 +153,15 @@ impl Api {
             price: Money { amount: product.price_minor_units, currency: "EUR".to_owned() },
             tags: product.tags.split(' ').map(str::to_owned).collect(),
         };
-        self.send("create a product", self.post("/v1/products").bearer_auth(&creator.token).json(&body)).await
+        self.send("create a product", self.call(op::CreateProduct::new(body.into())).with_token(&creator.token)).await
     }
 
     pub async fn create_drop(&self, creator: &SignedIn, drop: &CreateDrop) -> anyhow::Result<Drop> {
-        self.send("create a drop", self.post("/v1/drops").bearer_auth(&creator.token).json(drop)).await
+        self.send("create a drop", self.call(op::CreateDrop::new(drop.clone().into())).with_token(&creator.token)).await
     }
 
     pub async fn end_drop(&self, creator: &SignedIn, id: &str) -> anyhow::Result<Drop> {
-        self.send("end a drop", self.post(&format!("/v1/drops/{id}/end")).bearer_auth(&creator.token)).await
+        self.send("end a drop", self.call(op::EndDrop::new(id)).with_token(&creator.token)).await
     }
 
     /// Buys and pays. Idempotent by `key`.
@@ -145,67 +176,67 @@ impl Api {
     ) -> anyhow::Result<()> {
         let (drop_id, sku) = (drop_id.to_owned(), sku.map(str::to_owned));
         let order = PlaceOrder { drop_id, sku, quantity, payment_method: Some(card.to_owned()) };
-        let request = self.post("/v1/orders").bearer_auth(&buyer.token).header(IDEMPOTENCY_KEY_HEADER, key);
-        self.send::<Order>("buy", request.json(&order)).await.map(drop)
+        let call = self.call(op::PlaceOrder::new(order)).with_token(&buyer.token).with_key(key);
+        self.send("buy", call).await.map(drop)
     }
 
     /// A linearizable read of a drop.
     pub async fn read_drop(&self, id: &str) -> anyhow::Result<Drop> {
-        let url = format!("{}/v1/drops/{id}?consistency=linearizable", self.node);
-        self.send("read a drop", self.client.get(url)).await
+        let query = ReadDrop::new(Some(Consistency::Linearizable));
+        self.send("read a drop", self.call(op::ReadDrop::new(id).with_query(query))).await
     }
 
     pub async fn live_drops(&self) -> anyhow::Result<Vec<Drop>> {
-        let url = format!("{}/v1/drops?status=live&limit={LIMIT_MAX}", self.node);
-        let list: List<Drop> = self.send("list live drops", self.client.get(url)).await?;
-        Ok(list.items)
+        let query = ListDrops { status: Some(DropStage::Live), limit: Some(LIMIT_MAX), ..ListDrops::default() };
+        Ok(self.send("list live drops", self.call(op::ListDrops::new().with_query(query))).await?.items)
     }
 
     pub async fn restock(&self, creator: &SignedIn, id: &str, quantity: u64) -> anyhow::Result<()> {
-        let request = self.post(&format!("/v1/drops/{id}/restock")).bearer_auth(&creator.token);
-        self.send::<Drop>("restock", request.json(&Restock { sku: None, quantity })).await.map(drop)
+        let call = self.call(op::RestockDrop::new(id, Restock { sku: None, quantity }));
+        self.send("restock", call.with_token(&creator.token)).await.map(drop)
     }
 
     pub async fn follow(&self, reader: &SignedIn, creator: &SignedIn) -> anyhow::Result<()> {
-        let url = format!("{}/v1/me/following/{}", self.node, creator.id);
-        self.client.put(url).bearer_auth(&reader.token).send().await?.error_for_status()?;
+        let call = self.call(op::Follow::new(&creator.id)).with_token(&reader.token);
+        call.request.send().await?.error_for_status()?;
         Ok(())
     }
 
     /// Sets what the page of a creator says, unless it says something.
     pub async fn introduce(&self, creator: &SignedIn, profile: &Profile) -> anyhow::Result<()> {
-        let url = format!("{}/v1/me/profile", self.node);
-        let stored: Profile = self.send("read a profile", self.client.get(&url).bearer_auth(&creator.token)).await?;
+        let stored = self.send("read a profile", self.call(op::ReadProfile::new()).with_token(&creator.token)).await?;
         if stored == Profile::default() {
-            let request = self.client.put(&url).bearer_auth(&creator.token).json(profile);
-            self.send::<Profile>(SET_PROFILE, request).await?;
+            let call = self.call(op::SetProfile::new(profile.clone())).with_token(&creator.token);
+            self.send(SET_PROFILE, call).await?;
         }
         Ok(())
     }
 
     /// Names a site on which a creator sells, too, unless there is one. All nodes know sites once there are profiles.
     pub async fn name_site(&self, creator: &SignedIn, origin: &str) -> anyhow::Result<()> {
-        let url = format!("{}/v1/me/sites", self.node);
-        let stored: Sites = self.send("read sites", self.client.get(&url).bearer_auth(&creator.token)).await?;
+        let stored = self.send("read sites", self.call(op::ReadSites::new()).with_token(&creator.token)).await?;
         if stored.origins.is_empty() {
             let sites = Sites { origins: vec![origin.to_owned()] };
-            self.send::<Sites>("name a site", self.client.put(&url).bearer_auth(&creator.token).json(&sites)).await?;
+            self.send("name a site", self.call(op::SetSites::new(sites)).with_token(&creator.token)).await?;
         }
         Ok(())
     }
 
-    fn post(&self, path: &str) -> RequestBuilder {
-        self.client.post(format!("{}{path}", self.node))
+    fn call<O: Operation>(&self, operation: O) -> Call<O::Response> {
+        Call { request: self.request(operation.encode()), response: PhantomData }
     }
 
-    /// Linearizable: an earlier attempt's changes must be visible, or they would be repeated.
-    fn list(&self, path: &str, creator: &SignedIn) -> RequestBuilder {
-        let url = format!("{}{path}?creator_id={}&limit={LIMIT_MAX}&consistency=linearizable", self.node, creator.id);
-        self.client.get(url).bearer_auth(&creator.token)
+    fn request(&self, request: op::Request) -> RequestBuilder {
+        let url = format!("{}{}", self.node, request.path_and_query());
+        let builder = self.client.request(request.method, url);
+        match request.body {
+            Some(body) => builder.header(CONTENT_TYPE, body.media_type).body(body.content),
+            None => builder,
+        }
     }
 
-    async fn send<T: DeserializeOwned>(&self, what: &'static str, request: RequestBuilder) -> anyhow::Result<T> {
-        let response = request.send().await?;
+    async fn send<T: DeserializeOwned>(&self, what: &'static str, call: Call<T>) -> anyhow::Result<T> {
+        let response = call.request.send().await?;
         let status = response.status();
         let body = response.bytes().await?;
         if status.is_success() {

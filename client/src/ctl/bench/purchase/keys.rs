@@ -3,8 +3,10 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io::Write;
 
-use livedrop_proto::rest::orders::PlaceOrder;
+use livedrop_proto::rest::operations::{self as op, Operation};
+use livedrop_proto::rest::orders::{FindOrder, PlaceOrder};
 
+use super::super::http_client::request_head;
 use super::super::load::Target;
 use super::Purchases;
 use crate::ids;
@@ -73,16 +75,15 @@ impl RequestTemplates {
         let Purchases { drop_id, quantity, pay, .. } = purchases;
         let order =
             PlaceOrder { drop_id: drop_id.clone(), sku: None, quantity: *quantity, payment_method: pay.clone() };
-        let body = serde_json::to_vec(&order).expect("an order can be serialized");
+        let request = op::PlaceOrder::new(order).encode();
+        let body = request.body.as_ref().expect("an order has a body");
         let head = |target: &Target| {
-            format!(
-                "POST /v1/orders HTTP/1.1\r\nHost: {}\r\nContent-Type: application/json\r\nContent-Length: {}\r\nIdempotency-Key: ",
-                target.authority,
-                body.len()
-            )
-            .into_bytes()
+            let start = request_head(&request, &target.authority);
+            let length = body.content.len();
+            format!("{start}Content-Type: {}\r\nContent-Length: {length}\r\nIdempotency-Key: ", body.media_type)
+                .into_bytes()
         };
-        RequestTemplates { heads: purchases.load.targets.iter().map(head).collect(), body }
+        RequestTemplates { heads: purchases.load.targets.iter().map(head).collect(), body: body.content.to_vec() }
     }
 
     /// Fills `buffer` with a purchase.
@@ -109,12 +110,9 @@ pub fn write_lookup(buffer: &mut Vec<u8>, purchases: &Purchases, target: usize, 
     buffer.clear();
     let host = &purchases.load.targets[target].authority;
     let token = &purchases.tokens[purchases.buyer(connection, sequence)];
-    let key = purchases.keys.text(connection, sequence);
-    write!(
-        buffer,
-        "GET /v1/orders?idempotency_key={key} HTTP/1.1\r\nHost: {host}\r\nAuthorization: Bearer {token}\r\n\r\n"
-    )
-    .expect("writing to a vector cannot fail");
+    let query = FindOrder { idempotency_key: purchases.keys.text(connection, sequence), consistency: None };
+    let head = request_head(&op::FindOrder::new(query).encode(), host);
+    write!(buffer, "{head}Authorization: Bearer {token}\r\n\r\n").expect("writing to a vector cannot fail");
 }
 
 #[cfg(test)]
