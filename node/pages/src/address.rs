@@ -131,14 +131,22 @@ fn value<'a>(typed: &'a TypedAddress, name: &str) -> &'a str {
 /// The body of the API's request. Empty optional fields are left out.
 ///
 /// Errors: the names of the fields without which no parcel arrives, though the API accepts them.
-pub fn request_body(typed: &TypedAddress) -> Result<BTreeMap<&'static str, &str>, Vec<String>> {
+pub fn request_body(typed: &TypedAddress) -> Result<Address, Vec<String>> {
     let country = value(typed, "country");
     if value(typed, "postal_code").is_empty() && (EU.contains(&country) || WITH_POSTAL_CODES.contains(&country)) {
         return Err(vec!["postal_code".to_owned()]);
     }
-    let texts = FIELDS.iter().map(|field| (field.name, value(typed, field.name), field.required));
-    let given = texts.filter(|(_, text, required)| *required || !text.is_empty()).map(|(name, text, _)| (name, text));
-    Ok(given.chain([("country", country)]).collect())
+    let field = |name| value(typed, name).to_owned();
+    let optional = |name| Some(field(name)).filter(|text| !text.is_empty());
+    Ok(Address {
+        name: field("name"),
+        line1: field("line1"),
+        line2: optional("line2"),
+        postal_code: field("postal_code"),
+        city: field("city"),
+        region: optional("region"),
+        country: country.to_owned(),
+    })
 }
 
 /// The names of the form's fields that the API refuses.
@@ -193,15 +201,13 @@ mod tests {
         let form = AddressForm::new(Some(address.clone()), vec![("AT", "Austria"), ("DE", "Germany")]);
         assert!(form.is_selected("DE") && !form.is_selected("AT") && !form.is_refused());
         let body = request_body(&form.typed).expect("it is complete");
-        assert_eq!(serde_json::to_value(body).ok(), serde_json::to_value(address).ok());
+        assert_eq!(body, address);
     }
 
     #[test]
     fn a_postal_code_is_required_where_every_address_has_one() {
         let typed = |country: &str| TypedAddress::from([("country".to_owned(), country.to_owned())]);
         assert_eq!(request_body(&typed("DE")), Err(vec!["postal_code".to_owned()]));
-        assert!(
-            request_body(&typed("HK")).is_ok_and(|body| !body.contains_key("postal_code") && body["name"].is_empty())
-        );
+        assert!(request_body(&typed("HK")).is_ok_and(|body| body.postal_code.is_empty() && body.name.is_empty()));
     }
 }

@@ -1,5 +1,6 @@
 //! An in-process client of the REST API, which acts on behalf of the visitor of a page.
 
+use std::marker::PhantomData;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
@@ -7,13 +8,13 @@ use axum::Router;
 use axum::body::Body;
 use bytes::Bytes;
 use http::header::{ACCEPT_LANGUAGE, AUTHORIZATION, CONTENT_TYPE, ETAG, USER_AGENT};
-use http::{Extensions, HeaderMap, HeaderName, HeaderValue, Method, Request, Response, StatusCode};
+use http::{Extensions, HeaderMap, HeaderName, HeaderValue, Request, Response, StatusCode};
 use http_body_util::BodyExt;
+use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::{
     IDEMPOTENCY_KEY_HEADER, INDEX_HEADER, MIN_INDEX_HEADER, NODE_HEADER, Problem, REQUEST_ID_HEADER,
 };
 use livedrop_texts::Language;
-use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tower::ServiceExt;
 
@@ -126,25 +127,40 @@ impl ApiClient {
         }
     }
 
-    /// `GET path`, where `path` holds its query.
-    pub async fn get<T: DeserializeOwned>(&self, path: impl AsRef<str>) -> Result<T, PageError> {
-        self.request(Method::GET, path).send().await
+    /// Sends an operation that reads, and returns its response.
+    pub fn get<O>(&self, operation: O) -> impl Future<Output = Result<O::Response, PageError>>
+    where
+        O: Operation<Response: DeserializeOwned>,
+    {
+        self.request(operation).send()
     }
 
     /// As [`get`](ApiClient::get); `None` when there is no such resource.
-    pub async fn get_optional<T: DeserializeOwned>(&self, path: impl AsRef<str>) -> Result<Option<T>, PageError> {
-        match self.get(path).await {
-            Ok(found) => Ok(Some(found)),
-            Err(PageError::Refused(problem)) if problem.status == 404 => Ok(None),
-            Err(error) => Err(error),
-        }
+    pub fn get_optional<O>(&self, operation: O) -> impl Future<Output = Result<Option<O::Response>, PageError>>
+    where
+        O: Operation<Response: DeserializeOwned>,
+    {
+        self.request(operation).send_optional()
     }
 
     /// Starts a request.
-    pub fn request(&self, method: Method, path: impl AsRef<str>) -> RequestBuilder<'_> {
+    pub fn request<O: Operation>(&self, operation: O) -> RequestBuilder<'_, O::Response> {
+        self.request_encoded(operation.encode())
+    }
+
+    /// Starts a request that passes on what the visitor sent, for the API to parse. `R` is the type of its response.
+    pub fn request_encoded<R>(&self, operation: op::Request) -> RequestBuilder<'_, R> {
+        RequestBuilder { api: self, request: self.http_request(operation), response: PhantomData }
+    }
+
+    fn http_request(&self, operation: op::Request) -> HttpRequest {
         let mut request = Request::new(Body::empty());
-        *request.method_mut() = method;
-        let uri = path.as_ref().parse();
+        *request.uri_mut() = operation.path_and_query().parse().map_err(|_| PageError::not_found())?;
+        *request.method_mut() = operation.method;
+        if let Some(body) = operation.body {
+            *request.body_mut() = body.content.into();
+            request.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static(body.media_type));
+        }
         request.extensions_mut().insert(ForwardedExtensions(self.extensions.clone()));
         let headers = request.headers_mut();
         headers.insert(ACCEPT_LANGUAGE, HeaderValue::from_static(Language::current().code()));
@@ -154,36 +170,44 @@ impl ApiClient {
             headers.insert(REQUEST_ID_HEADER, id.clone());
         }
         headers.extend(self.min_index().map(|index| (HeaderName::from_static(MIN_INDEX_HEADER), index.into())));
-        let request = uri.map(|uri| {
-            *request.uri_mut() = uri;
-            request
-        });
-        RequestBuilder { api: self, request: request.map_err(|_| PageError::not_found()) }
-    }
-}
-
-/// One request to the API.
-#[must_use]
-pub struct RequestBuilder<'a> {
-    api: &'a ApiClient,
-    /// An error when the path is not a valid URI.
-    request: Result<Request<Body>, PageError>,
-}
-
-impl RequestBuilder<'_> {
-    pub fn json(self, body: &impl Serialize) -> Self {
-        let body = serde_json::to_vec(body).expect("request bodies can be serialized");
-        self.body("application/json", body)
+        Ok(request)
     }
 
-    pub fn body(mut self, media_type: &'static str, body: impl Into<Body>) -> Self {
-        if let Ok(request) = &mut self.request {
-            *request.body_mut() = body.into();
-            request.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static(media_type));
+    async fn full_response(&self, request: HttpRequest) -> Result<(StatusCode, HeaderMap, Bytes), PageError> {
+        let (head, body) = self.stream(request).await?.into_parts();
+        let body = body.collect().await.map_err(|error| PageError::Internal(error.to_string()))?.to_bytes();
+        Ok((head.status, head.headers, body))
+    }
+
+    async fn stream(&self, request: HttpRequest) -> Result<Response<Body>, PageError> {
+        let request = request?;
+        let changes = !request.method().is_safe();
+        let Ok(response) = self.router.clone().oneshot(request).await;
+        self.record_response(changes, response.headers());
+        if response.status().is_success() || response.status() == StatusCode::NOT_MODIFIED {
+            return Ok(response);
         }
-        self
+        let status = response.status();
+        let body = response.into_body().collect().await.map(|body| body.to_bytes()).unwrap_or_default();
+        Err(match serde_json::from_slice::<Problem>(&body) {
+            Ok(problem) => PageError::Refused(Box::new(problem)),
+            Err(_) => PageError::Internal(format!("the API responded with {status}")),
+        })
     }
+}
 
+/// An error if path and query are too long for a URI.
+type HttpRequest = Result<Request<Body>, PageError>;
+
+/// One request to the API, whose response is an `R`. [`ApiClient`] does the work, so that it is compiled once.
+#[must_use]
+pub struct RequestBuilder<'a, R> {
+    api: &'a ApiClient,
+    request: HttpRequest,
+    response: PhantomData<fn() -> R>,
+}
+
+impl<R> RequestBuilder<'_, R> {
     /// Sets the idempotency key, which makes the request safe to repeat.
     pub fn idempotency_key(self, key: &str) -> Self {
         self.header(IDEMPOTENCY_KEY_HEADER, key)
@@ -216,26 +240,6 @@ impl RequestBuilder<'_> {
         self
     }
 
-    /// Sends the request and parses the JSON response.
-    ///
-    /// Errors: `Refused` with the API's problem document, `Internal` when the response cannot be read.
-    pub async fn send<T: DeserializeOwned>(self) -> Result<T, PageError> {
-        let (_, _, body) = self.full_response().await?;
-        serde_json::from_slice(&body).map_err(|error| PageError::Internal(error.to_string()))
-    }
-
-    /// Sends a `GET` for what may have changed, and returns it with its ETag; `None` if `known` is still its ETag.
-    pub async fn send_unless_known<T: DeserializeOwned>(self, known: &str) -> Result<Option<(String, T)>, PageError> {
-        let (head, body) = self.header("if-none-match", known).stream().await?.into_parts();
-        if head.status == StatusCode::NOT_MODIFIED {
-            return Ok(None);
-        }
-        let etag = head.headers.get(ETAG).and_then(|etag| etag.to_str().ok()).unwrap_or_default().to_owned();
-        let body = body.collect().await.map_err(|error| PageError::Internal(error.to_string()))?.to_bytes();
-        let changed = serde_json::from_slice(&body).map_err(|error| PageError::Internal(error.to_string()))?;
-        Ok(Some((etag, changed)))
-    }
-
     /// Sends the request and ignores the response body.
     pub async fn execute(self) -> Result<(), PageError> {
         self.full_response().await.map(drop)
@@ -243,25 +247,43 @@ impl RequestBuilder<'_> {
 
     /// Sends the request and reads the whole response. Fails unless the status is a success.
     pub async fn full_response(self) -> Result<(StatusCode, HeaderMap, Bytes), PageError> {
-        let (head, body) = self.stream().await?.into_parts();
-        let body = body.collect().await.map_err(|error| PageError::Internal(error.to_string()))?.to_bytes();
-        Ok((head.status, head.headers, body))
+        self.api.full_response(self.request).await
     }
 
     /// Sends the request and returns the response with its body still streaming. Fails unless the status is a success.
     pub async fn stream(self) -> Result<Response<Body>, PageError> {
-        let request = self.request?;
-        let changes = !request.method().is_safe();
-        let Ok(response) = self.api.router.clone().oneshot(request).await;
-        self.api.record_response(changes, response.headers());
-        if response.status().is_success() || response.status() == StatusCode::NOT_MODIFIED {
-            return Ok(response);
-        }
-        let status = response.status();
-        let body = response.into_body().collect().await.map(|body| body.to_bytes()).unwrap_or_default();
-        Err(match serde_json::from_slice::<Problem>(&body) {
-            Ok(problem) => PageError::Refused(Box::new(problem)),
-            Err(_) => PageError::Internal(format!("the API responded with {status}")),
-        })
+        self.api.stream(self.request).await
     }
+}
+
+impl<R: DeserializeOwned> RequestBuilder<'_, R> {
+    /// Sends the request and parses the JSON response.
+    ///
+    /// Errors: `Refused` with the API's problem document, `Internal` when the response cannot be read.
+    pub async fn send(self) -> Result<R, PageError> {
+        let (_, _, body) = self.full_response().await?;
+        parse(&body)
+    }
+
+    async fn send_optional(self) -> Result<Option<R>, PageError> {
+        match self.send().await {
+            Ok(found) => Ok(Some(found)),
+            Err(PageError::Refused(problem)) if problem.status == 404 => Ok(None),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Sends a `GET` for what may have changed, and returns it with its ETag; `None` if `known` is still its ETag.
+    pub async fn send_unless_known(self, known: &str) -> Result<Option<(String, R)>, PageError> {
+        let (status, headers, body) = self.header("if-none-match", known).full_response().await?;
+        if status == StatusCode::NOT_MODIFIED {
+            return Ok(None);
+        }
+        let etag = headers.get(ETAG).and_then(|etag| etag.to_str().ok()).unwrap_or_default().to_owned();
+        Ok(Some((etag, parse(&body)?)))
+    }
+}
+
+fn parse<R: DeserializeOwned>(body: &[u8]) -> Result<R, PageError> {
+    serde_json::from_slice(body).map_err(|error| PageError::Internal(error.to_string()))
 }

@@ -3,6 +3,7 @@
 use askama::Template;
 use axum::extract::Query;
 use livedrop_proto::rest::follows::Followed;
+use livedrop_proto::rest::operations as op;
 
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
@@ -19,6 +20,7 @@ struct FollowingPage {
 
 pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     context.require_account()?;
-    let ListPage { items, more } = from.fetch(&context, "/v1/me/following", 50, "/following").await?;
+    let list = |page| op::ListFollowing::new().with_query(page);
+    let ListPage { items, more } = from.fetch(&context, list, 50, "/following").await?;
     Page::render(&FollowingPage { frame: context.frame(), followed: items, more })
 }

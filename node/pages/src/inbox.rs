@@ -2,8 +2,8 @@
 
 use askama::Template;
 use axum::extract::Query;
-use http::Method;
 use livedrop_proto::rest::notifications::{MarkRead, Notification};
+use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
 use crate::error_page::PageError;
@@ -39,7 +39,8 @@ struct NotificationView {
 
 pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     context.require_account()?;
-    let ListPage { items, more } = from.fetch::<Notification>(&context, "/v1/me/notifications", 30, "/inbox").await?;
+    let list = |page| op::ListNotifications::new().with_query(page);
+    let ListPage { items, more } = from.fetch(&context, list, 30, "/inbox").await?;
     let products = ProductLookup::for_drops(&context, items.iter().map(|notice| notice.drop_id.as_str())).await;
     let order_ids: Vec<&str> = items.iter().filter_map(|notice| notice.order_id.as_deref()).collect();
     let names = NameLookup::load(&context, &order_ids).await?;
@@ -76,7 +77,7 @@ fn name_of(product: &ProductSummary) -> String {
 pub async fn mark_read(context: RequestContext, Form(mark): Form<MarkReadForm>) -> Result<Page, PageError> {
     context.require_account()?;
     let mark = MarkRead { through: mark.through };
-    context.api().request(Method::POST, "/v1/me/notifications/read").json(&mark).execute().await?;
+    context.api().request(op::MarkNotificationsRead::new(mark)).execute().await?;
     Ok(Page::redirect("/inbox"))
 }
 

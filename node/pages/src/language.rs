@@ -1,8 +1,9 @@
 //! The choice of a language, at the foot of each page.
 
 use axum::extract::rejection::FormRejection;
-use http::{HeaderMap, Method};
+use http::HeaderMap;
 use livedrop_proto::rest::accounts::EditAccount;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::Language;
 use serde::Deserialize;
@@ -35,7 +36,7 @@ pub async fn choose(
     let chosen = Language::from_code(&form.language).unwrap_or_default().code();
     if context.account().is_some() {
         let edit = EditAccount { language: Some(chosen.to_owned()), ..EditAccount::default() };
-        match context.api().request(Method::PATCH, "/v1/me").json(&edit).execute().await {
+        match context.api().request(op::EditMe::new(edit)).execute().await {
             // Until all nodes are upgraded, only the cookie has it.
             Err(error) if error.code() == Some(code::WRONG_STATUS) => {}
             saved => saved?,

@@ -1,6 +1,8 @@
 //! Pagination of long lists.
 
 use livedrop_proto::rest::List;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations::Operation;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
@@ -26,24 +28,25 @@ pub struct ListPage<T> {
 }
 
 impl PageParams {
-    /// Reads at most `limit` items of the API's `list`, for the page at `address`.
-    pub async fn fetch<T: DeserializeOwned>(
+    /// Reads at most `limit` items of a list of the API, for the page at `address`. `list` returns the operation
+    /// that reads one page of it.
+    pub async fn fetch<T: DeserializeOwned, O: Operation<Response = List<T>>>(
         &self,
         context: &RequestContext,
-        list: &str,
+        list: impl Fn(Page) -> O,
         limit: usize,
         address: &str,
     ) -> Result<ListPage<T>, PageError> {
-        let List { items, next_cursor, .. } = self.read(context, list, limit).await?;
+        let List { items, next_cursor, .. } = context.api().get(list(self.page(limit))).await?;
         Ok(ListPage { items, more: next_cursor.map(|cursor| PageParams { cursor }.url(address)) })
     }
 
     /// As [`fetch`](PageParams::fetch), for lists whose pages may have few items although there are more: reads on
     /// until there are `enough`.
-    pub async fn fetch_filtered<T: DeserializeOwned>(
+    pub async fn fetch_filtered<T: DeserializeOwned, O: Operation<Response = List<T>>>(
         &self,
         context: &RequestContext,
-        list: &str,
+        list: impl Fn(Page) -> O,
         enough: usize,
         address: &str,
     ) -> Result<ListPage<T>, PageError> {
@@ -52,7 +55,7 @@ impl PageParams {
             && reads < READS_MAX
             && let Some(from) = next.take()
         {
-            let page: List<T> = from.read(context, list, enough.min(100)).await?;
+            let page = context.api().get(list(from.page(enough.min(100)))).await?;
             items.extend(page.items);
             next = page.next_cursor.map(|cursor| PageParams { cursor });
             reads += 1;
@@ -60,13 +63,9 @@ impl PageParams {
         Ok(ListPage { items, more: next.map(|next| next.url(address)) })
     }
 
-    async fn read<T: DeserializeOwned>(
-        &self,
-        context: &RequestContext,
-        list: &str,
-        limit: usize,
-    ) -> Result<List<T>, PageError> {
-        context.api().get(self.url(&add_parameter(list, &format!("limit={limit}")))).await
+    fn page(&self, limit: usize) -> Page {
+        let cursor = Some(self.cursor.clone()).filter(|cursor| !cursor.is_empty());
+        Page { cursor, ..Page::first(limit as u32) }
     }
 
     /// The URL of this page of the list at `address`.

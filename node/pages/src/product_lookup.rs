@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::join_all;
-use livedrop_proto::rest::drops::Drop;
-use livedrop_proto::rest::products::Product;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::drops::ReadDrop;
+use livedrop_proto::rest::operations as op;
 
 use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
@@ -34,7 +35,8 @@ impl ProductLookup {
     pub async fn for_drops<'a>(context: &RequestContext, ids: impl Iterator<Item = &'a str>) -> Self {
         let ids: BTreeSet<&str> = ids.collect();
         let find = async |id: &str| {
-            let drop: Drop = context.api().get(format!("/v1/drops/{id}?consistency=local")).await.ok()?;
+            let read = op::ReadDrop::new(id).with_query(ReadDrop::new(Some(Consistency::Local)));
+            let drop = context.api().get(read).await.ok()?;
             let summary = load_summary(context, &drop.product.id).await?;
             Some((id.to_owned(), ProductSummary { is_early_access: drop.access.is_some(), ..summary }))
         };
@@ -53,7 +55,7 @@ impl ProductLookup {
 }
 
 async fn load_summary(context: &RequestContext, product_id: &str) -> Option<ProductSummary> {
-    let product: Product = context.api().get(format!("/v1/products/{product_id}")).await.ok()?;
+    let product = context.api().get(op::ReadProduct::new(product_id)).await.ok()?;
     let picture = ProductImage::of(&product).url(160);
     Some(ProductSummary { name: product.name, picture, is_early_access: false })
 }

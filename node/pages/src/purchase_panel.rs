@@ -3,13 +3,12 @@
 //! It contains the forms for every status of the drop, and the status fragment's CSS class selects the visible one. So
 //! when a drop opens or sells out, one small update is enough and no page is reloaded.
 
-use livedrop_proto::rest::List;
-use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::draws::DrawEntry;
-use livedrop_proto::rest::drops::{Drop, DropAccess, DropStatus};
+use livedrop_proto::rest::drops::{Drop, DropAccess, DropStage, DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::messaging::Channels;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{Order, OrderStatus};
-use livedrop_proto::rest::products::Product;
 use livedrop_proto::rest::waitlist::WaitlistPlace;
 use livedrop_texts::Value;
 
@@ -74,12 +73,12 @@ impl PurchasePanel {
             let Some(_) = signed_in else { return (None, None, None, false, Channels::default()) };
             tokio::join!(
                 find_active_hold(context, id),
-                async { api.get_optional::<WaitlistPlace>(format!("/v1/drops/{id}/waitlist")).await.ok().flatten() },
+                async { api.get_optional(op::ReadWaitlistPlace::new(id)).await.ok().flatten() },
                 find_entry(context, drop),
                 async { is_following(context, &drop.creator_id).await },
                 async {
                     match drop.status {
-                        DropStatus::Upcoming => api.get("/v1/me/channels").await.unwrap_or_default(),
+                        DropStatus::Upcoming => api.get(op::ReadChannels::new()).await.unwrap_or_default(),
                         _ => Channels::default(),
                     }
                 },
@@ -87,9 +86,9 @@ impl PurchasePanel {
         };
         let view = DropView::new(drop, context.now());
         let (product, creator, early, (held, waiting, entry, follows, channels)) = tokio::join!(
-            api.get::<Product>(format!("/v1/products/{}", drop.product.id)),
+            api.get(op::ReadProduct::new(&drop.product.id)),
             // A creator who has closed the account has no page any more, but buyers still look at past drops.
-            api.get_optional::<Creator>(format!("/v1/creators/{}", drop.creator_id)),
+            api.get_optional(op::ReadCreator::new(&drop.creator_id)),
             find_early_access(context, drop, &view),
             personal
         );
@@ -193,13 +192,13 @@ impl PurchasePanel {
 
 /// The newest unpaid order for the drop.
 async fn find_active_hold(context: &RequestContext, drop_id: &str) -> Option<ActiveHold> {
-    let orders = context.api().get::<List<Order>>("/v1/me/orders?limit=20").await.ok()?.items;
+    let orders = context.api().get(op::ListOwnOrders::new().with_query(Page::first(20))).await.ok()?.items;
     let order = orders.iter().find(|order| order.drop_id == drop_id && is_unpaid(order))?;
     Some(ActiveHold::new(context, order))
 }
 
 async fn find_offered_hold(context: &RequestContext, order_id: &str) -> Option<ActiveHold> {
-    let order = context.api().get::<Order>(format!("/v1/orders/{order_id}")).await.ok()?;
+    let order = context.api().get(op::ReadOrder::new(order_id)).await.ok()?;
     is_unpaid(&order).then(|| ActiveHold::new(context, &order))
 }
 
@@ -220,7 +219,7 @@ impl ActiveHold {
 /// The visitor's entry in the draw, if there is one and they take part.
 pub async fn find_entry(context: &RequestContext, drop: &Drop) -> Option<DrawEntry> {
     drop.draw.as_ref()?;
-    let entry = context.api().get_optional::<DrawEntry>(format!("/v1/drops/{}/entry", drop.id)).await.ok()?;
+    let entry = context.api().get_optional(op::ReadDrawEntry::new(&drop.id)).await.ok()?;
     entry.filter(|entry| entry.standing == "in")
 }
 
@@ -229,12 +228,13 @@ async fn find_early_access(context: &RequestContext, drop: &Drop, view: &DropVie
     if drop.access.is_some() || !matches!(view.class(), "upcoming" | "entering") {
         return None;
     }
-    let same = format!("/v1/drops?product_id={}&status=live&limit=100", drop.product.id);
-    let same = context.api().get::<List<Drop>>(same).await.ok()?.items.into_iter();
+    let live = ListDrops { status: Some(DropStage::Live), limit: Some(100), ..ListDrops::default() };
+    let same = op::ListDrops::new().with_query(live).with_extra_query(OfProduct::new(&drop.product.id));
+    let same = context.api().get(same).await.ok()?.items.into_iter();
     same.filter(|other| other.status == DropStatus::Live).find_map(|other| Some((other.id, other.access?)))
 }
 
 pub async fn is_following(context: &RequestContext, creator_id: &str) -> bool {
-    let followed = context.api().request(http::Method::GET, format!("/v1/me/following/{creator_id}"));
+    let followed = context.api().request(op::CheckFollowing::new(creator_id));
     followed.execute().await.is_ok()
 }

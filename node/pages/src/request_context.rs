@@ -15,9 +15,9 @@ use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri};
 use jiff::Timestamp;
 use livedrop_proto::input::display_email;
-use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts::{Account, Role};
-use livedrop_proto::rest::notifications::Notification;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 use livedrop_texts::Language;
 
 use crate::api::ApiClient;
@@ -325,8 +325,8 @@ pub async fn provide_context(State(pages): State<Pages>, mut request: Request, n
     response
 }
 
-/// Whether a part of the path has an escaped `/`, `?` or `#`. No id has one, and pages put ids into addresses of the API,
-/// where it would lead to another route, such as an endless stream. Names of legal pages are not put there.
+/// Whether a part of the path has an escaped `/`, `?` or `#`. No id has one, and pages put ids into their links and
+/// redirects, where it would lead to another page. Names of legal pages are not put there.
 fn has_escaped_delimiter(address: &str) -> bool {
     let path = address.split('?').next().unwrap_or_default().to_ascii_lowercase();
     !path.starts_with("/pages/") && ["%2f", "%3f", "%23"].iter().any(|delimiter| path.contains(delimiter))
@@ -369,7 +369,7 @@ async fn authenticate(
         RefreshOutcome::Ended => return anonymous(forget()),
     };
     let signed_in = api.clone().with_token(&tokens.access);
-    match signed_in.get::<Account>("/v1/me").await {
+    match signed_in.get(op::ReadMe::new()).await {
         Ok(account) => {
             // The API stores internationalised domains in ASCII form.
             let account = Account { email: display_email(&account.email), ..account };
@@ -382,7 +382,7 @@ async fn authenticate(
 
 /// Whether the newest notification is unread. An error counts as no.
 async fn has_unread(api: &ApiClient) -> bool {
-    let newest = api.get::<List<Notification>>("/v1/me/notifications?limit=1").await;
+    let newest = api.get(op::ListNotifications::new().with_query(Page::first(1))).await;
     newest.is_ok_and(|list| list.items.first().is_some_and(|newest| !newest.read))
 }
 

@@ -8,9 +8,10 @@ use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
-use http::{HeaderMap, HeaderValue, Method};
+use http::{HeaderMap, HeaderValue};
 use jiff::Timestamp;
 use livedrop_proto::rest::accounts::{Refresh, Session};
+use livedrop_proto::rest::operations as op;
 use tokio::sync::OnceCell;
 
 use crate::Settings;
@@ -119,8 +120,9 @@ impl SessionRefresher {
         let exchange = tokio::spawn(async move {
             next.get_or_try_init(|| async {
                 // The refresh token is its own idempotency key, so that all nodes return the same tokens.
-                let call = api.request(Method::POST, "/v1/sessions/refresh").idempotency_key(&refresh_token);
-                match call.json(&Refresh { refresh_token }).send::<Session>().await {
+                let refresh = Refresh { refresh_token: refresh_token.clone() };
+                let call = api.request(op::RefreshSession::new(refresh)).idempotency_key(&refresh_token);
+                match call.send().await {
                     Ok(session) => Ok(Some(Tokens::new(&session, now))),
                     Err(PageError::Refused(problem)) if problem.status < 500 => Ok(None),
                     Err(error) => Err(error),

@@ -24,8 +24,9 @@ use futures_util::future::BoxFuture;
 use futures_util::stream::{self, StreamExt};
 use futures_util::{FutureExt, future};
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
-use http::{HeaderMap, HeaderName, HeaderValue, Method};
-use livedrop_proto::rest::accounts::{Account, CreateAccount, Session, SignIn};
+use http::{HeaderMap, HeaderName, HeaderValue};
+use livedrop_proto::rest::accounts::{CreateAccount, Session, SignIn};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 use tokio::time::{Instant, timeout};
@@ -91,15 +92,16 @@ struct QueueUpdate<'a> {
 
 impl SessionRequest {
     async fn send(&self, context: &RequestContext, prefer: &str) -> Result<Session, PageError> {
-        let post = |path| context.api().request(Method::POST, path).header("prefer", prefer);
+        let api = context.api();
         let sign_in = match self {
             SessionRequest::SignIn(sign_in) => sign_in.clone(),
             SessionRequest::SignUp(new) => {
-                let account: Account = post("/v1/accounts").idempotent().json(new).send().await?;
+                let call = api.request(op::CreateAccount::new(new.clone())).header("prefer", prefer);
+                let account = call.idempotent().send().await?;
                 SignIn { email: account.email, password: new.password.clone() }
             }
         };
-        post("/v1/sessions").json(&sign_in).send().await
+        api.request(op::SignIn::new(sign_in)).header("prefer", prefer).send().await
     }
 }
 

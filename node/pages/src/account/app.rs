@@ -1,7 +1,8 @@
 //! Adding an authenticator app, which shows a new code every half minute.
 
 use askama::Template;
-use http::{Method, StatusCode};
+use http::StatusCode;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::passkeys::{AppSecret, ConfirmApp};
 use qrcode::{Color, EcLevel, QrCode};
 use serde::Deserialize;
@@ -32,7 +33,7 @@ impl AppPage {
 /// Shows a new secret, which counts once a code of it has come back.
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
     context.require_account()?;
-    let app: AppSecret = context.api().request(Method::POST, "/v1/me/authenticator_app").send().await?;
+    let app = context.api().request(op::CreateAppSecret::new()).send().await?;
     Page::render(&AppPage::new(&context, app, None))
 }
 
@@ -46,7 +47,7 @@ pub struct AppForm {
 pub async fn confirm(context: RequestContext, Form(form): Form<AppForm>) -> Result<Page, PageError> {
     context.require_account()?;
     let body = ConfirmApp { secret: form.secret, code: form.code };
-    match context.api().request(Method::PUT, "/v1/me/authenticator_app").json(&body).execute().await {
+    match context.api().request(op::ConfirmApp::new(body.clone())).execute().await {
         Ok(()) => Ok(Page::redirect("/settings/sign-in")),
         Err(error) => {
             let wrong = refusal(error, t("account-app-wrong-code"))?;

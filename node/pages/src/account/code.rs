@@ -2,9 +2,9 @@
 
 use askama::Template;
 use axum::extract::{Query, State};
-use http::{HeaderMap, Method, StatusCode};
-use livedrop_proto::rest::accounts::Session;
+use http::{HeaderMap, StatusCode};
 use livedrop_proto::rest::messaging::SignInByCode;
+use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
 use super::{request_mail, second_step};
@@ -58,12 +58,12 @@ pub async fn submit(
     let (next, email) = (local_redirect(form.next.as_deref()), form.email.trim());
     let (code, wrong) = match &form.code {
         None => {
-            let wrong = request_mail(&context, "/v1/sign_in_codes", email).await?;
+            let wrong = request_mail(&context, op::RequestSignInCode::new, email).await?;
             (wrong.is_none().then_some(""), wrong)
         }
         Some(code) => {
             let body = SignInByCode { email: email.to_owned(), code: code.clone() };
-            match context.api().request(Method::POST, "/v1/sessions/by_code").json(&body).send::<Session>().await {
+            match context.api().request(op::SignInByCode::new(body)).send().await {
                 Ok(session) => return Ok(start_session(&pages, &context, &headers, &session, next).await),
                 Err(error) => match second_step::address(&context, &error, next) {
                     Some(address) => return Ok(Page::redirect(&address)),

@@ -2,10 +2,10 @@
 
 use askama::Template;
 use axum::extract::Query;
-use http::{Method, StatusCode};
-use livedrop_proto::rest::api_keys::{ApiKey, KeySite, NewApiKey, Right};
+use http::StatusCode;
+use livedrop_proto::rest::api_keys::{KeySite, NewApiKey, Right};
 use livedrop_proto::rest::creators::Creator;
-use livedrop_proto::rest::drops::Drop;
+use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
 use crate::error_page::PageError;
@@ -48,8 +48,8 @@ impl ConnectParams {
     }
 
     async fn creator(&self, context: &RequestContext) -> Result<Creator, PageError> {
-        let drop: Drop = context.api().get(format!("/v1/drops/{}", percent_encode(&self.drop))).await?;
-        context.api().get(format!("/v1/creators/{}", drop.creator_id)).await
+        let drop = context.api().get(op::ReadDrop::new(&self.drop)).await?;
+        context.api().get(op::ReadCreator::new(&drop.creator_id)).await
     }
 }
 
@@ -88,7 +88,7 @@ pub async fn allow(
             site: Some(site),
             ..NewApiKey::default()
         };
-        let key: ApiKey = context.api().request(Method::POST, "/v1/me/api_keys").json(&new).send().await?;
+        let key = context.api().request(op::CreateApiKey::new(new)).send().await?;
         page.key = key.key;
     }
     page.respond()

@@ -3,15 +3,15 @@
 use askama::Template;
 use axum::extract::Path;
 use bytes::Bytes;
-use http::{Method, StatusCode};
+use http::StatusCode;
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::messaging::{AnswerInvitation, Invitation};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::{link_ended, notice, to_the_shop};
 use crate::error_page::PageError;
-use crate::format::percent_encode;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::t;
@@ -33,7 +33,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
 
 /// `name` is one that was refused, unless the status is a success.
 async fn render_page(context: &RequestContext, id: &str, status: StatusCode, name: String) -> Result<Page, PageError> {
-    match context.api().get::<Invitation>(address_of(id)).await {
+    match context.api().get(op::ReadInvitation::new(id)).await {
         Ok(invitation) => {
             let email = display_email(&invitation.email);
             let is_wrong = !status.is_success();
@@ -57,7 +57,7 @@ pub async fn answer(context: RequestContext, Path(id): Path<String>, body: Bytes
     let form: AnswerForm = serde_urlencoded::from_bytes(&body).unwrap_or_default();
     let (accept, name) = (form.answer == "yes", form.name.trim());
     let display_name = Some(name.to_owned()).filter(|name| accept && !name.is_empty());
-    let call = context.api().request(Method::PUT, address_of(&id)).json(&AnswerInvitation { accept, display_name });
+    let call = context.api().request(op::AnswerInvitation::new(&id, AnswerInvitation { accept, display_name }));
     match call.execute().await {
         Ok(()) if accept => {
             notice(&context, t("account-invited-follows"), t("account-invited-follows-text"), to_the_shop())
@@ -71,10 +71,6 @@ pub async fn answer(context: RequestContext, Path(id): Path<String>, body: Bytes
         }
         Err(error) => ended(&context, error),
     }
-}
-
-fn address_of(id: &str) -> String {
-    format!("/v1/invitations/{}", percent_encode(id))
 }
 
 fn ended(context: &RequestContext, error: PageError) -> Result<Page, PageError> {

@@ -2,11 +2,11 @@
 
 use askama::Template;
 use axum::extract::Path;
-use http::{Method, StatusCode};
+use http::StatusCode;
 use livedrop_proto::input;
-use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::api_keys::{ApiKey, NewApiKey, Right};
+use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
 use super::delete;
@@ -90,7 +90,7 @@ async fn render_page(
     wrong: String,
 ) -> Result<Page, PageError> {
     let offered = if context.require_account()?.role == Role::Creator { RIGHTS.len() } else { 2 };
-    let keys: List<ApiKey> = context.api().get("/v1/me/api_keys").await?;
+    let keys = context.api().get(op::ListApiKeys::new()).await?;
     let choice = |&(right, name, id): &(Right, &'static str, &'static str)| Choice {
         name,
         text: t(id),
@@ -114,7 +114,7 @@ pub async fn create(context: RequestContext, form: UploadForm) -> Result<Page, P
     let is_chosen = |name: &str| form.fields.iter().any(|(field, value)| field == "right" && value == name);
     let rights: Vec<Right> = RIGHTS.iter().filter(|(_, name, _)| is_chosen(name)).map(|(right, ..)| *right).collect();
     let wrong = match typed.new_key(rights.clone()) {
-        Ok(new) => match context.api().request(Method::POST, "/v1/me/api_keys").json(&new).send::<ApiKey>().await {
+        Ok(new) => match context.api().request(op::CreateApiKey::new(new)).send().await {
             Ok(fresh) => return render_page(&context, Some(fresh), &[], KeyForm::default(), String::new()).await,
             Err(error) => refusal(error, &LABELS)?,
         },
@@ -158,6 +158,6 @@ pub async fn revoke(
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    delete(&context, &format!("/v1/me/api_keys/{id}")).await?;
+    delete(&context, op::RevokeApiKey::new(&id)).await?;
     Ok(back().await)
 }

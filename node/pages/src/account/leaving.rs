@@ -3,7 +3,8 @@
 use askama::Template;
 use axum::extract::Query;
 use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, Method, StatusCode};
+use http::{HeaderMap, StatusCode};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
@@ -18,7 +19,7 @@ use crate::t;
 /// Downloads all that the shop has of the visitor, streamed from the API.
 pub async fn download(context: RequestContext) -> Result<Response, PageError> {
     context.require_account()?;
-    match context.api().request(Method::GET, "/v1/me/data").stream().await {
+    match context.api().request(op::ReadOwnData::new()).stream().await {
         // Back to the link: a download would leave the form to sign in on the screen.
         Err(error) if error.code() == Some(code::SIGN_IN_AGAIN) => {
             Ok(Page::redirect("/sign-in?again=yes&next=%2Fsettings").into_response())
@@ -60,7 +61,7 @@ pub async fn close(
 ) -> Result<Page, PageError> {
     context.require_account()?;
     let wrong = match form.sure {
-        Some(_) => match context.api().request(Method::DELETE, "/v1/me").execute().await {
+        Some(_) => match context.api().request(op::CloseAccount::new()).execute().await {
             Ok(()) => return Ok(end_session(&context, &headers, "/settings/close?done=yes").await),
             // A drop has not ended, or a parcel was not sent.
             Err(error) if error.code() == Some(code::WRONG_STATUS) => error.message(),

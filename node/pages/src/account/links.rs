@@ -2,15 +2,14 @@
 
 use askama::Template;
 use axum::extract::Path;
-use http::Method;
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::accounts::Account;
+use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
 use super::{Button, link_ended, notice, to_the_shop};
 use crate::error_page::PageError;
 use crate::form::{EmptyForm, Form};
-use crate::format::percent_encode;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::t;
@@ -38,7 +37,7 @@ fn to_the_settings() -> Button {
 }
 
 pub async fn show_confirm(context: RequestContext, Path(token): Path<String>) -> Result<Page, PageError> {
-    match context.api().get::<Account>(email_verification(&token)).await {
+    match context.api().get(op::ReadEmailVerification::new(&token)).await {
         Ok(account) => {
             let account = Account { email: display_email(&account.email), ..account };
             Page::render(&ConfirmPage { frame: context.frame(), account })
@@ -61,7 +60,7 @@ pub async fn confirm(
     if form.answer.is_some() {
         return disown(&context, &token).await;
     }
-    match context.api().request(Method::PUT, email_verification(&token)).execute().await {
+    match context.api().request(op::VerifyEmail::new(&token)).execute().await {
         Ok(()) => notice(&context, t("confirm-done"), t("confirm-done-text"), to_the_shop()),
         Err(error) => verification_ended(&context, error),
     }
@@ -70,14 +69,10 @@ pub async fn confirm(
 /// Keeps the person out who has opened an account with the address of the visitor.
 async fn disown(context: &RequestContext, token: &str) -> Result<Page, PageError> {
     let button = (t("confirm-choose-password"), "/forgot");
-    match context.api().request(Method::DELETE, email_verification(token)).execute().await {
+    match context.api().request(op::DisownAccount::new(token)).execute().await {
         Ok(()) => notice(context, t("confirm-disowned"), t("confirm-disowned-text"), button),
         Err(error) => link_ended(context, error, t("confirm-disown-ended"), button),
     }
-}
-
-fn email_verification(token: &str) -> String {
-    format!("/v1/email_verifications/{}", percent_encode(token))
 }
 
 fn verification_ended(context: &RequestContext, error: PageError) -> Result<Page, PageError> {
@@ -94,7 +89,7 @@ pub async fn change_email(
     Path(token): Path<String>,
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
-    match context.api().request(Method::PUT, email_change(&token)).execute().await {
+    match context.api().request(op::ConfirmEmailChange::new(&token)).execute().await {
         Ok(()) => notice(&context, t("account-new-email-done"), t("account-new-email-done-text"), to_the_shop()),
         Err(error) => link_ended(&context, error, t("account-new-email-ended"), to_the_settings()),
     }
@@ -111,17 +106,13 @@ pub async fn undo_email_change(
     Path(token): Path<String>,
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
-    match context.api().request(Method::DELETE, email_change(&token)).execute().await {
+    match context.api().request(op::UndoEmailChange::new(&token)).execute().await {
         Ok(()) => {
             let button = (t("account-reset"), "/forgot");
             notice(&context, t("account-old-email-done"), t("account-old-email-done-text"), button)
         }
         Err(error) => link_ended(&context, error, t("account-old-email-ended"), to_the_shop()),
     }
-}
-
-fn email_change(token: &str) -> String {
-    format!("/v1/email_changes/{}", percent_encode(token))
 }
 
 pub async fn show_lost(context: RequestContext) -> Result<Page, PageError> {
@@ -134,9 +125,8 @@ pub async fn reset_second_step(
     Path(token): Path<String>,
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
-    let path = format!("/v1/second_factor_resets/{}", percent_encode(&token));
     let sign_in = (t("account-sign-in"), "/sign-in");
-    match context.api().request(Method::DELETE, path).execute().await {
+    match context.api().request(op::ResetSecondFactor::new(&token)).execute().await {
         Ok(()) => notice(&context, t("account-lost-done"), t("account-lost-done-text"), sign_in),
         Err(error) => link_ended(&context, error, t("account-lost-ended"), sign_in),
     }
@@ -150,8 +140,7 @@ pub async fn show_leave(context: RequestContext) -> Result<Page, PageError> {
 /// Ends news by mail. Mail programs send this by themselves (RFC 8058), without a cookie and with a body of their own:
 /// the link is the proof.
 pub async fn leave(context: RequestContext, Path(token): Path<String>) -> Result<Page, PageError> {
-    let path = format!("/v1/unsubscribe/{}", percent_encode(&token));
-    match context.api().request(Method::POST, path).execute().await {
+    match context.api().request(op::Unsubscribe::new(&token)).execute().await {
         Ok(()) => notice(&context, t("account-done"), t("account-leave-done"), to_the_settings()),
         Err(error) => link_ended(&context, error, t("account-leave-ended"), to_the_settings()),
     }

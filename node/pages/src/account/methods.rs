@@ -3,7 +3,8 @@
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use http::{Method, StatusCode};
+use http::StatusCode;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::passkeys::{NewPasskey, SignInMethods};
 use serde::Deserialize;
 
@@ -26,9 +27,6 @@ struct MethodsPage {
 /// The API's fields, and the ids of what the form calls them.
 const LABELS: [(&str, &str); 2] = [("name", "account-field-name"), ("credential", "account-field-passkey")];
 
-/// For the script, which hands it to the browser.
-const CHALLENGE: &str = "/v1/me/passkeys/challenge";
-
 impl MethodsPage {
     /// Creators and operators have more to lose than their own orders.
     fn needs_second_step(&self) -> bool {
@@ -48,7 +46,7 @@ pub async fn show(context: RequestContext) -> Result<Page, PageError> {
 
 async fn render_page(context: &RequestContext, wrong: Option<String>) -> Result<Page, PageError> {
     context.require_account()?;
-    let methods: SignInMethods = context.api().get("/v1/me/sign_in_methods").await?;
+    let methods = context.api().get(op::ReadSignInMethods::new()).await?;
     let status = if wrong.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     Page::render_with_status(status, &MethodsPage { frame: context.frame(), methods, wrong })
 }
@@ -66,9 +64,10 @@ async fn finish(context: &RequestContext, outcome: Result<(), PageError>) -> Res
     }
 }
 
+/// For the script, which hands it to the browser.
 pub async fn challenge(context: RequestContext) -> Result<Response, PageError> {
     context.require_account()?;
-    context.api().request(Method::POST, CHALLENGE).stream().await
+    context.api().request(op::CreateNewPasskeyChallenge::new()).stream().await
 }
 
 #[derive(Deserialize)]
@@ -82,7 +81,7 @@ pub async fn add_passkey(context: RequestContext, Form(form): Form<PasskeyForm>)
     context.require_account()?;
     let Ok(credential) = serde_json::from_str(&form.answer) else {
         // The script got no challenge, or the browser no passkey. The API knows whether the visitor has to sign in again.
-        return match context.api().request(Method::POST, CHALLENGE).execute().await {
+        return match context.api().request(op::CreateNewPasskeyChallenge::new()).execute().await {
             Ok(()) => render_page(&context, Some(t("account-passkey-missing").to_owned())).await,
             refused => finish(&context, refused).await,
         };
@@ -92,7 +91,7 @@ pub async fn add_passkey(context: RequestContext, Form(form): Form<PasskeyForm>)
         name => name,
     };
     let new = NewPasskey { name: name.to_owned(), credential };
-    finish(&context, context.api().request(Method::POST, "/v1/me/passkeys").json(&new).execute().await).await
+    finish(&context, context.api().request(op::AddPasskey::new(new)).execute().await).await
 }
 
 pub async fn remove_passkey(
@@ -101,7 +100,7 @@ pub async fn remove_passkey(
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    finish(&context, delete(&context, &format!("/v1/me/passkeys/{id}")).await).await
+    finish(&context, delete(&context, op::RemovePasskey::new(&id)).await).await
 }
 
 #[derive(Deserialize)]
@@ -111,11 +110,16 @@ pub struct SecondStepForm {
 
 pub async fn change_second_step(context: RequestContext, Form(form): Form<SecondStepForm>) -> Result<Page, PageError> {
     context.require_account()?;
-    let method = if form.ask == "yes" { Method::PUT } else { Method::DELETE };
-    finish(&context, context.api().request(method, "/v1/me/second_factor").execute().await).await
+    let api = context.api();
+    let call = if form.ask == "yes" {
+        api.request(op::RequireSecondFactor::new())
+    } else {
+        api.request(op::RemoveSecondFactor::new())
+    };
+    finish(&context, call.execute().await).await
 }
 
 pub async fn remove_password(context: RequestContext, Form(EmptyForm {}): Form<EmptyForm>) -> Result<Page, PageError> {
     context.require_account()?;
-    finish(&context, context.api().request(Method::DELETE, "/v1/me/password").execute().await).await
+    finish(&context, context.api().request(op::RemovePassword::new()).execute().await).await
 }

@@ -17,8 +17,9 @@ pub mod sessions;
 pub mod settings;
 
 use askama::Template;
-use http::{Method, StatusCode};
+use http::StatusCode;
 use livedrop_proto::rest::messaging::MailRequest;
+use livedrop_proto::rest::operations::Operation;
 use livedrop_proto::rest::problem::code as error_code;
 
 use crate::error_page::PageError;
@@ -69,18 +70,23 @@ fn link_ended(
     Page::render_with_status(StatusCode::NOT_FOUND, &page)
 }
 
-/// Deletes what is at this path of the API, unless it is gone already.
-async fn delete(context: &RequestContext, path: &str) -> Result<(), PageError> {
-    match context.api().request(Method::DELETE, path).execute().await {
+/// Sends an operation that deletes something. It is no error if that is gone already.
+async fn delete(context: &RequestContext, operation: impl Operation<Response = ()>) -> Result<(), PageError> {
+    match context.api().request(operation).execute().await {
         Err(error) if error.code() != Some(error_code::NOT_FOUND) => Err(error),
         _ => Ok(()),
     }
 }
 
-/// Asks the API at `path` for a mail to this address. Returns why the form was refused, if it was.
-async fn request_mail(context: &RequestContext, path: &str, email: &str) -> Result<Option<&'static str>, PageError> {
+/// Asks the API for a mail to this address, by the operation that `new` returns.
+/// Returns why the form was refused, if it was.
+async fn request_mail<O: Operation>(
+    context: &RequestContext,
+    new: fn(MailRequest) -> O,
+    email: &str,
+) -> Result<Option<&'static str>, PageError> {
     let body = MailRequest { email: email.to_owned() };
-    match context.api().request(Method::POST, path).json(&body).execute().await {
+    match context.api().request(new(body)).execute().await {
         Ok(()) => Ok(None),
         Err(error) => sign_in::refusal(error, t("account-wrong-email")).map(Some),
     }

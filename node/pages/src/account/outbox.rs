@@ -1,8 +1,8 @@
 //! The mails of a demo, which sends none: visitors read them here.
 
 use askama::Template;
-use livedrop_proto::rest::List;
 use livedrop_proto::rest::messaging::OutboxMail;
+use livedrop_proto::rest::operations as op;
 
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
@@ -16,6 +16,6 @@ struct OutboxPage {
 }
 
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
-    let mails: List<OutboxMail> = context.api().get("/v1/outbox").await?;
+    let mails = context.api().get(op::ReadOutbox::new()).await?;
     Page::render(&OutboxPage { frame: context.frame(), mails: mails.items })
 }

@@ -2,15 +2,15 @@
 
 use askama::Template;
 use axum::extract::Path;
-use http::{HeaderMap, Method, StatusCode};
+use http::{HeaderMap, StatusCode};
 use livedrop_proto::rest::messaging::NewPassword;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::{link_ended, notice, request_mail};
 use crate::error_page::PageError;
 use crate::form::Form;
-use crate::format::percent_encode;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::shop::sign_in::end_session;
@@ -43,7 +43,7 @@ pub struct EmailForm {
 
 pub async fn send_link(context: RequestContext, Form(form): Form<EmailForm>) -> Result<Page, PageError> {
     let email = form.email.trim();
-    match request_mail(&context, "/v1/password_resets", email).await? {
+    match request_mail(&context, op::RequestPasswordReset::new, email).await? {
         None => {
             let button = (t("account-to-sign-in"), "/sign-in");
             notice(&context, t("account-check-mail"), t("account-mail-sent"), button)
@@ -72,8 +72,8 @@ pub async fn reset(
     Form(form): Form<PasswordForm>,
 ) -> Result<Page, PageError> {
     let body = NewPassword { new_password: form.password };
-    let call = context.api().request(Method::PUT, format!("/v1/password_resets/{}", percent_encode(&token)));
-    let Err(error) = call.json(&body).execute().await else {
+    let call = context.api().request(op::ResetPassword::new(&token, body));
+    let Err(error) = call.execute().await else {
         return Ok(end_session(&context, &headers, "/sign-in?new_password=yes").await);
     };
     let wrong = match error.code() {

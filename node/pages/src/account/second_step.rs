@@ -5,8 +5,8 @@
 
 use askama::Template;
 use axum::extract::{Query, State};
-use http::{HeaderMap, Method, StatusCode};
-use livedrop_proto::rest::accounts::Session;
+use http::{HeaderMap, StatusCode};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::passkeys::{SecondFactor, Ticket};
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
@@ -80,8 +80,8 @@ pub async fn submit(
         None => t("account-second-wrong-passkey"),
     };
     let second = SecondFactor { ticket: form.ticket, code, passkey: serde_json::from_str(&form.answer).ok() };
-    let call = context.api().request(Method::POST, "/v1/sessions/by_second_factor").json(&second);
-    match call.send::<Session>().await {
+    let call = context.api().request(op::SignInBySecondFactor::new(second.clone()));
+    match call.send().await {
         Ok(session) => Ok(start_session(&pages, &context, &headers, &session, next).await),
         Err(error) => refuse(&context, &second.ticket, next, error, if_wrong),
     }
@@ -114,7 +114,7 @@ pub struct LostForm {
 /// Mails a link that switches the second step off.
 pub async fn send_link(context: RequestContext, Form(form): Form<LostForm>) -> Result<Page, PageError> {
     let (next, ticket) = (local_redirect(form.next.as_deref()), Ticket { ticket: form.ticket });
-    match context.api().request(Method::POST, "/v1/second_factor_resets").json(&ticket).execute().await {
+    match context.api().request(op::RequestSecondFactorReset::new(ticket.clone())).execute().await {
         Ok(()) => {
             let button = (t("account-to-sign-in"), "/sign-in");
             notice(&context, t("account-check-mail"), t("account-second-mailed"), button)

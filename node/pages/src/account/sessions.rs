@@ -2,8 +2,8 @@
 
 use askama::Template;
 use axum::extract::Path;
-use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts::OpenSession;
+use livedrop_proto::rest::operations as op;
 
 use super::delete;
 use crate::error_page::PageError;
@@ -24,7 +24,7 @@ pub async fn show(context: RequestContext) -> Result<Page, PageError> {
 }
 
 async fn sessions(context: &RequestContext) -> Result<Vec<OpenSession>, PageError> {
-    let sessions: List<OpenSession> = context.api().get("/v1/sessions").await?;
+    let sessions = context.api().get(op::ListSessions::new()).await?;
     Ok(sessions.items)
 }
 
@@ -45,7 +45,7 @@ pub async fn end(
         _ => vec![id],
     };
     for id in ids {
-        delete(&context, &format!("/v1/sessions/{id}")).await?;
+        delete(&context, op::EndSession::new(&id)).await?;
     }
     Ok(back().await)
 }

@@ -4,10 +4,10 @@ use askama::Template;
 use axum::Json;
 use axum::extract::Query;
 use axum::response::{IntoResponse, Response};
-use http::{Method, StatusCode};
-use livedrop_proto::rest::List;
+use http::StatusCode;
 use livedrop_proto::rest::accounts::{EditAccount, NewEmail};
-use livedrop_proto::rest::messaging::{Channels, PushDevice};
+use livedrop_proto::rest::messaging::Channels;
+use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
@@ -76,7 +76,7 @@ impl ChannelView {
 impl SettingsPage {
     async fn load(context: &RequestContext) -> Result<Self, PageError> {
         let account = context.require_account()?;
-        let Channels { mail, push } = context.api().get("/v1/me/channels").await?;
+        let Channels { mail, push } = context.api().get(op::ReadChannels::new()).await?;
         let by_mail = context.sends_mail().then(|| ChannelView::new("mail", t("settings-by-mail"), &BY_MAIL, &mail));
         let on_devices = ChannelView::new("push", t("settings-on-devices"), &ON_DEVICES, &push);
         Ok(SettingsPage {
@@ -120,15 +120,15 @@ pub async fn change(context: RequestContext, Form(fields): Form<Vec<(String, Str
     let mail = match context.sends_mail() {
         true => checked("mail"),
         // The form has no boxes for it, and what was chosen stays.
-        false => api.get::<Channels>("/v1/me/channels").await?.mail,
+        false => api.get(op::ReadChannels::new()).await?.mail,
     };
     let channels = Channels { mail, push: checked("push") };
-    api.request(Method::PUT, "/v1/me/channels").json(&channels).execute().await?;
+    api.request(op::SetChannels::new(channels)).execute().await?;
     let saved = || Page::redirect("/settings?saved=yes");
     let name = fields.iter().find(|(name, _)| name == "name").map(|(_, typed)| typed.trim().to_owned());
     let Some(name) = name.filter(|name| *name != account.display_name) else { return Ok(saved()) };
     let edit = EditAccount { display_name: Some(name.clone()), language: None };
-    match api.request(Method::PATCH, "/v1/me").json(&edit).execute().await {
+    match api.request(op::EditMe::new(edit)).execute().await {
         Ok(()) => Ok(saved()),
         Err(error) => {
             let wrong_name = Some(sign_in::refusal(error, t("account-wrong-name"))?);
@@ -147,7 +147,7 @@ pub struct EmailForm {
 pub async fn change_email(context: RequestContext, Form(form): Form<EmailForm>) -> Result<Page, PageError> {
     context.require_account()?;
     let new_email = form.email.trim().to_owned();
-    let call = context.api().request(Method::PUT, "/v1/me/email").json(&NewEmail { email: new_email.clone() });
+    let call = context.api().request(op::ChangeEmail::new(NewEmail { email: new_email.clone() }));
     let (status, wrong_email) = match call.full_response().await {
         Ok((StatusCode::ACCEPTED, ..)) => (StatusCode::OK, None),
         Ok(_) => return Ok(Page::redirect("/settings?saved=yes")),
@@ -176,7 +176,7 @@ pub struct VerifyForm {
 /// Sends the link again that confirms the address.
 pub async fn send_link(context: RequestContext, Form(form): Form<VerifyForm>) -> Result<Page, PageError> {
     context.require_account()?;
-    context.api().request(Method::POST, "/v1/me/email/verify").execute().await?;
+    context.api().request(op::RequestEmailVerification::new()).execute().await?;
     let from = crate::format::percent_encode(form.next.as_deref().unwrap_or("/settings"));
     Ok(Page::redirect(&format!("/settings?sent_from={from}")))
 }
@@ -192,20 +192,21 @@ pub struct DevicesForm {
 /// The endpoints of the devices that get alerts, for the script: a browser does not know what others have ended.
 pub async fn devices(context: RequestContext) -> Result<Json<Vec<String>>, PageError> {
     context.require_account()?;
-    let devices: List<PushDevice> = context.api().get("/v1/me/push_subscriptions").await?;
+    let devices = context.api().get(op::ListPushSubscriptions::new()).await?;
     Ok(Json(devices.items.into_iter().map(|device| device.endpoint).collect()))
 }
 
 /// Adds the device, or removes all.
 pub async fn change_devices(context: RequestContext, Form(form): Form<DevicesForm>) -> Result<Response, PageError> {
     context.require_account()?;
-    let call = |method| context.api().request(method, "/v1/me/push_subscriptions");
     if let Some(subscription) = form.subscription {
-        call(Method::PUT).body("application/json", subscription).execute().await?;
+        let body = op::Body::new("application/json", subscription);
+        let request = op::Request::new(op::AddPushSubscription::DEFINITION, &[]).with_body(body);
+        context.api().request_encoded::<()>(request).execute().await?;
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
     if form.stop.as_deref() == Some("all") {
-        call(Method::DELETE).execute().await?;
+        context.api().request(op::RemovePushSubscriptions::new()).execute().await?;
         return Ok(Page::redirect("/settings?saved=yes").into_response());
     }
     let next = form.next.as_deref().unwrap_or("/settings");

@@ -8,10 +8,11 @@ use askama::Template;
 use axum::Router;
 use axum::body::Body;
 use bytes::Bytes;
-use http::Method;
 use http_body_util::BodyExt;
 use jiff::Timestamp;
-use livedrop_proto::rest::drops::Drop;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::drops::ReadDrop;
+use livedrop_proto::rest::operations as op;
 use livedrop_texts::Language;
 use tokio::sync::watch;
 
@@ -94,10 +95,7 @@ impl DropFeeds {
         sender: &watch::Sender<Bytes>,
         before: &mut Option<DropView>,
     ) -> FeedEnd {
-        let address = format!("/v1/drops/{drop_id}");
-        // What the stream reports has already been applied on this node.
-        let now_here = format!("{address}?consistency=local");
-        let mut events = match self.0.api.request(Method::GET, format!("{address}/events")).stream().await {
+        let mut events = match self.0.api.request(op::StreamDropEvents::new(drop_id)).stream().await {
             Ok(events) => events.into_body(),
             Err(PageError::Refused(problem)) if problem.status == 404 || problem.code == "stopping" => {
                 return FeedEnd::Closed;
@@ -105,7 +103,9 @@ impl DropFeeds {
             Err(_) => return FeedEnd::Retry,
         };
         loop {
-            match self.0.api.get::<Drop>(&now_here).await {
+            // What the stream reports has already been applied on this node.
+            let read = op::ReadDrop::new(drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
+            match self.0.api.get(read).await {
                 Ok(drop) => {
                     let drop = DropView::new(&drop, (self.0.now)());
                     let announcement = before.as_ref().and_then(|before| announce(before, &drop));

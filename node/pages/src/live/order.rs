@@ -5,8 +5,8 @@ use std::hash::{DefaultHasher, Hasher};
 use askama::Template;
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt};
-use http::Method;
-use livedrop_proto::rest::orders::{Order, OrderStatus};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::{Order, OrderStatus, ReadOrder};
 
 use super::drops::sse_message;
 use crate::orders::show::{OrderFragment, was_sent};
@@ -23,7 +23,7 @@ struct OrderUpdate {
 /// Polls an order and remembers what the page shows.
 struct OrderPoller {
     context: RequestContext,
-    address: String,
+    order_id: String,
     shown: String,
     /// The order as it was read last, and its ETag.
     last: Option<Order>,
@@ -41,8 +41,8 @@ pub fn order_version(order: &Order) -> String {
 /// The order's HTML fragment, whenever it differs from the version that is shown. Ends when the API does not respond or
 /// the access token has expired: the page then reconnects with a new one.
 pub fn follow(context: RequestContext, order_id: &str, shown: String) -> BoxStream<'static, Option<Bytes>> {
-    let address = format!("/v1/orders/{order_id}");
-    let poller = OrderPoller { context, address, shown, last: None, etag: String::new() };
+    let order_id = order_id.to_owned();
+    let poller = OrderPoller { context, order_id, shown, last: None, etag: String::new() };
     stream::unfold(Some(poller), |follower| async move {
         let mut poller = follower?;
         match poller.next().await {
@@ -57,8 +57,9 @@ impl OrderPoller {
     async fn next(&mut self) -> Option<Bytes> {
         loop {
             // The page may be older than the order: the first poll returns at once.
-            let poll = self.context.api().request(Method::GET, format!("{}?wait=20s", self.address));
-            let Some((etag, order)) = poll.send_unless_known::<Order>(&self.etag).await.ok()? else { continue };
+            let query = ReadOrder { wait: Some("20s".to_owned()), ..ReadOrder::default() };
+            let poll = self.context.api().request(op::ReadOrder::new(&self.order_id).with_query(query));
+            let Some((etag, order)) = poll.send_unless_known(&self.etag).await.ok()? else { continue };
             self.etag = etag;
             let before = self.last.replace(order.clone());
             let version = order_version(&order);

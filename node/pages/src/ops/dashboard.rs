@@ -8,6 +8,7 @@ use futures_util::stream::{self, BoxStream, StreamExt};
 use livedrop_proto::rest::admin::{Member, MemberState, Nodes};
 use livedrop_proto::rest::cluster::NodeRole;
 use livedrop_proto::rest::health::ClusterHealth;
+use livedrop_proto::rest::operations as op;
 
 use super::chart::Chart;
 use super::monitor::ClusterMonitor;
@@ -173,8 +174,8 @@ fn node_details(state: &MemberState) -> Vec<(&'static str, String)> {
 
 impl Dashboard {
     pub async fn load(context: &RequestContext, monitor: &ClusterMonitor) -> Result<Self, PageError> {
-        let Nodes { nodes } = context.api().get("/v1/admin/nodes").await?;
-        let seen: ClusterHealth = context.api().get("/v1/cluster/health").await?;
+        let Nodes { nodes } = context.api().get(op::ListNodes::new()).await?;
+        let seen = context.api().get(op::ReadClusterHealth::new()).await?;
         let events = monitor.recent_events(EVENTS_SHOWN).into_iter().map(|event| {
             let at = event.at.to_string();
             EventView { ago: format::ago(context.current_time(), &at), at, what: event.what }

@@ -18,8 +18,7 @@ pub use monitor::ClusterMonitor;
 
 use askama::Template;
 use axum::extract::{Path, State};
-use http::Method;
-use livedrop_proto::rest::admin::Changed;
+use livedrop_proto::rest::operations as op;
 
 use crate::Pages;
 use crate::error_page::PageError;
@@ -49,10 +48,12 @@ pub async fn change(
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    if !["lead", "promote"].contains(&what.as_str()) {
-        return Err(PageError::not_found());
-    }
-    context.api().request(Method::POST, format!("/v1/admin/nodes/{id}/{what}")).send::<Changed>().await?;
+    let call = match what.as_str() {
+        "lead" => context.api().request(op::TransferLeadership::new(&id)),
+        "promote" => context.api().request(op::PromoteNode::new(&id)),
+        _ => return Err(PageError::not_found()),
+    };
+    call.send().await?;
     // Polls, so that the next page shows the change.
     pages.0.monitor.poll().await;
     Ok(Page::redirect("/ops"))

@@ -6,9 +6,9 @@ use std::sync::{Arc, Mutex, MutexGuard, Weak};
 use std::time::Duration;
 
 use axum::Router;
-use http::Method;
 use jiff::Timestamp;
 use livedrop_proto::rest::cluster::Cluster;
+use livedrop_proto::rest::operations as op;
 use tokio::sync::watch;
 
 use super::chart::Chart;
@@ -78,8 +78,8 @@ impl ClusterMonitor {
 
     /// Records the current state. Without metrics the charts are empty.
     pub async fn poll(&self) {
-        let cluster = self.api.get::<Cluster>("/v1/cluster").await;
-        let metrics = self.api.request(Method::GET, "/metrics").full_response().await;
+        let cluster = self.api.get(op::ReadCluster::new()).await;
+        let metrics = self.api.request(op::ReadMetrics::new()).full_response().await;
         let at = (self.now)();
         {
             let mut history = self.history();

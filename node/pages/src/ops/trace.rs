@@ -3,11 +3,11 @@
 use askama::Template;
 use axum::extract::Query;
 use livedrop_proto::rest::admin::{Happened, Moment};
+use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
 use super::chart::format_number;
 use crate::error_page::PageError;
-use crate::format;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 
@@ -32,7 +32,7 @@ pub async fn show(context: RequestContext, Query(TraceParams { id }): Query<Trac
     if id.is_empty() {
         return Ok(Page::redirect("/ops"));
     }
-    let happened = context.api().get_optional(format!("/v1/admin/errors/{}", format::percent_encode(&id))).await?;
+    let happened = context.api().get_optional(op::TraceRequest::new(&id)).await?;
     Page::render(&RequestTracePage { frame: context.frame(), id, happened })
 }
 

@@ -1,8 +1,8 @@
 //! What the page of an order says about its parcel.
 
-use livedrop_proto::rest::List;
-use livedrop_proto::rest::delivery::{Address, Shipment};
+use livedrop_proto::rest::delivery::Shipment;
 use livedrop_proto::rest::drops::Drop;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{Order, OrderShipping, OrderStatus};
 
 use super::countries;
@@ -29,17 +29,17 @@ impl Delivery {
         let (api, id) = (context.api(), &order.id);
         let address = async {
             match shipping.country {
-                Some(_) => api.get_optional::<Address>(format!("/v1/orders/{id}/address")).await,
+                Some(_) => api.get_optional(op::ReadOrderAddress::new(id)).await,
                 None => Ok(None),
             }
         };
         let shipments = async {
             match shipping.shipped_at {
-                Some(_) => api.get::<List<Shipment>>(format!("/v1/orders/{id}/shipments")).await.map(|list| list.items),
+                Some(_) => api.get(op::ListShipments::new(id)).await.map(|list| list.items),
                 None => Ok(Vec::new()),
             }
         };
-        let drop = api.get::<Drop>(format!("/v1/drops/{}", order.drop_id));
+        let drop = api.get(op::ReadDrop::new(&order.drop_id));
         let (drop, address, shipments) = tokio::join!(drop, address, shipments);
         let (drop, address, shipments) = (drop?, address?, shipments?);
         let (is_reserved, awaits_parcel) = (order.status == OrderStatus::Reserved, shipping.shipped_at.is_none());
@@ -47,7 +47,8 @@ impl Delivery {
         let form = match awaits_parcel {
             true => {
                 // The form begins with the last address that the buyer gave.
-                let known = if address.is_some() { address } else { api.get_optional("/v1/me/address").await? };
+                let known =
+                    if address.is_some() { address } else { api.get_optional(op::ReadLatestAddress::new()).await? };
                 // Postage and tax of a paid order depend on its country.
                 let fixed = shipping.country.as_deref().filter(|_| !is_reserved);
                 let countries = countries::all().into_iter().filter(|(code, _)| match fixed {

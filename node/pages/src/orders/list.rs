@@ -2,6 +2,7 @@
 
 use askama::Template;
 use axum::extract::Query;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{Order, OrderStatus};
 
 use super::names::NameLookup;
@@ -31,7 +32,8 @@ struct OrderRow {
 
 pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     context.require_account()?;
-    let ListPage { items, more } = from.fetch::<Order>(&context, "/v1/me/orders", 20, "/orders").await?;
+    let list = |page| op::ListOwnOrders::new().with_query(page);
+    let ListPage { items, more } = from.fetch(&context, list, 20, "/orders").await?;
     let products = ProductLookup::for_products(&context, items.iter().map(|order| order.product_id.as_str())).await;
     let ids: Vec<&str> = items.iter().map(|order| order.id.as_str()).collect();
     let names = NameLookup::load(&context, &ids).await?;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_proto::rest::List;
-use livedrop_proto::rest::delivery::OrderNames;
+use livedrop_proto::rest::delivery::{OrderNames, ReadOrderNames};
 use livedrop_proto::rest::list::LIMIT_MAX;
+use livedrop_proto::rest::operations as op;
 
 use crate::error_page::PageError;
 use crate::request_context::RequestContext;
@@ -16,7 +16,7 @@ impl NameLookup {
     pub async fn load(context: &RequestContext, order_ids: &[&str]) -> Result<Self, PageError> {
         let mut found = BTreeMap::new();
         for ids in order_ids.chunks(LIMIT_MAX as usize) {
-            let names: List<OrderNames> = context.api().get(format!("/v1/order_names?ids={}", ids.join(","))).await?;
+            let names = context.api().get(op::ReadOrderNames::new(ReadOrderNames::new(ids))).await?;
             found.extend(names.items.into_iter().map(|names| (names.order_id.clone(), names)));
         }
         Ok(NameLookup(found))

@@ -2,7 +2,8 @@
 
 use askama::Template;
 use axum::extract::Path;
-use livedrop_proto::rest::delivery::{Address, Receipt};
+use livedrop_proto::rest::delivery::Receipt;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{Order, OrderStatus};
 
 use crate::address;
@@ -24,10 +25,8 @@ struct ReceiptPage {
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     context.require_account()?;
     let api = context.api();
-    let (receipt, address) = tokio::join!(
-        api.get::<Receipt>(format!("/v1/orders/{id}/receipt")),
-        api.get_optional::<Address>(format!("/v1/orders/{id}/address")),
-    );
+    let (receipt, address) =
+        tokio::join!(api.get(op::ReadReceipt::new(&id)), api.get_optional(op::ReadOrderAddress::new(&id)));
     let receipt = receipt?;
     let mut units = receipt.unit_price.clone();
     units.amount *= u64::from(receipt.quantity);

@@ -2,12 +2,12 @@
 
 use askama::Template;
 use axum::extract::{Path, Query};
-use http::{Method, StatusCode};
+use http::StatusCode;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::accounts::Role;
-use livedrop_proto::rest::orders::{Order, OrderStatus, PayOrder};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::{HowToPay, Order, OrderStatus, PayOrder};
 use livedrop_proto::rest::problem::code;
-use livedrop_proto::rest::products::Product;
 use livedrop_texts::Value;
 use serde::Deserialize;
 
@@ -173,7 +173,7 @@ async fn render_page(
     refused: Option<(TypedAddress, Vec<String>)>,
 ) -> Result<Page, PageError> {
     let account = context.require_account()?;
-    let order: Order = context.api().get(format!("/v1/orders/{id}")).await?;
+    let order = context.api().get(op::ReadOrder::new(id)).await?;
     // The creator of the drop can read it, and finds it in the studio. This page is for those who pay.
     if account.role == Role::Creator && account.id != order.buyer_id {
         return Err(PageError::not_found());
@@ -181,7 +181,7 @@ async fn render_page(
     let ids = [order.id.as_str()];
     let (names, product, fragment) = tokio::join!(
         NameLookup::load(context, &ids),
-        context.api().get::<Product>(format!("/v1/products/{}", order.product_id)),
+        context.api().get(op::ReadProduct::new(&order.product_id)),
         OrderFragment::load(context, order.clone()),
     );
     let (product, mut fragment) = (product?, fragment?);
@@ -209,8 +209,8 @@ pub async fn set_address(
     context.require_account()?;
     let wrong = match address::request_body(&typed) {
         Ok(body) => {
-            let call = context.api().request(Method::PUT, format!("/v1/orders/{id}/address")).json(&body);
-            match call.send::<Order>().await {
+            let call = context.api().request(op::SetOrderAddress::new(&id, body));
+            match call.send().await {
                 Err(PageError::Refused(problem)) if !address::refused_fields(&problem).is_empty() => {
                     address::refused_fields(&problem)
                 }
@@ -235,12 +235,9 @@ pub async fn pay(
 ) -> Result<Page, PageError> {
     context.require_account()?;
     let pay = PayOrder { payment_method: form.payment_method };
-    let call = context
-        .api()
-        .request(Method::POST, format!("/v1/orders/{id}/pay?hold_on_decline=true"))
-        .idempotency_key(&form.key)
-        .json(&pay);
-    back_to_order(&id, call.send::<Order>().await)
+    let pay = op::PayOrder::new(&id, pay).with_query(HowToPay { hold_on_decline: Some(true) });
+    let call = context.api().request(pay).idempotency_key(&form.key);
+    back_to_order(&id, call.send().await)
 }
 
 pub async fn cancel(
@@ -249,7 +246,7 @@ pub async fn cancel(
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    back_to_order(&id, context.api().request(Method::POST, format!("/v1/orders/{id}/cancel")).send::<Order>().await)
+    back_to_order(&id, context.api().request(op::CancelOrder::new(&id)).send().await)
 }
 
 /// The address of a form, opened as a page.

@@ -6,7 +6,7 @@ use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use http::{HeaderValue, StatusCode};
-use livedrop_proto::rest::products::Product;
+use livedrop_proto::rest::operations as op;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree};
 
@@ -29,7 +29,7 @@ static DRAWING: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
 /// Serves the drawing of an existing product as PNG.
 pub async fn serve_preview(State(pages): State<Pages>, Path(id): Path<String>) -> Response {
     let api = ApiClient::anonymous(pages.0.api.clone());
-    let product = match api.get::<Product>(format!("/v1/products/{id}")).await {
+    let product = match api.get(op::ReadProduct::new(&id)).await {
         Ok(product) => product,
         Err(error) => return error.into_response(),
     };

@@ -2,9 +2,9 @@
 
 use askama::Template;
 use axum::extract::Path;
-use http::Method;
 use livedrop_proto::rest::creators::Creator;
-use livedrop_proto::rest::search::SearchPage;
+use livedrop_proto::rest::operations::{self as op, Operation};
+use livedrop_proto::rest::search::{SearchProducts, SearchSort};
 use serde::Deserialize;
 
 use super::card::ProductCard;
@@ -30,10 +30,16 @@ struct CreatorPage {
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    let creator: Creator = context.api().get(format!("/v1/creators/{id}")).await?;
+    let creator = context.api().get(op::ReadCreator::new(&id)).await?;
     let is_own = context.account().is_some_and(|account| account.id == id);
     let follows = context.account().is_some() && !is_own && is_following(&context, &id).await;
-    let found = context.api().get::<SearchPage>(format!("/v1/search?creator_id={id}&sort=newest&limit=24")).await.ok();
+    let newest = SearchProducts {
+        creator_id: Some(id.clone()),
+        sort: Some(SearchSort::Newest),
+        limit: Some(24),
+        ..SearchProducts::default()
+    };
+    let found = context.api().get(op::SearchProducts::new().with_query(newest)).await.ok();
     let products = found.as_ref().map(|page| page.items.as_slice()).unwrap_or_default();
     let cards: Vec<ProductCard> = products.iter().map(|found| ProductCard::new(found, context.now())).collect();
     let preview = LinkPreview::for_creator(context.branding(), &creator, products.first());
@@ -58,7 +64,7 @@ pub async fn follow(
     Path(id): Path<String>,
     Form(form): Form<ReturnForm>,
 ) -> Result<Page, PageError> {
-    set_following(&context, Method::PUT, &id, &form).await
+    set_following(&context, op::Follow::new(&id), &id, &form).await
 }
 
 pub async fn unfollow(
@@ -66,17 +72,17 @@ pub async fn unfollow(
     Path(id): Path<String>,
     Form(form): Form<ReturnForm>,
 ) -> Result<Page, PageError> {
-    set_following(&context, Method::DELETE, &id, &form).await
+    set_following(&context, op::Unfollow::new(&id), &id, &form).await
 }
 
 async fn set_following(
     context: &RequestContext,
-    method: Method,
+    operation: impl Operation<Response = ()>,
     id: &str,
     form: &ReturnForm,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    context.api().request(method, format!("/v1/me/following/{id}")).execute().await?;
+    context.api().request(operation).execute().await?;
     let here = format!("/creators/{id}");
     Ok(Page::redirect(form.next.as_deref().map_or(&here, |next| local_redirect(Some(next)))))
 }

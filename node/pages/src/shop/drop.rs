@@ -2,12 +2,14 @@
 
 use askama::Template;
 use axum::extract::Path;
-use http::{Method, StatusCode};
-use livedrop_proto::rest::draws::{DrawEntry, EnterDraw, Unlock};
-use livedrop_proto::rest::drops::{Drop, DropStatus, Item};
-use livedrop_proto::rest::orders::{Order, PlaceOrder};
+use http::StatusCode;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::draws::{EnterDraw, Unlock};
+use livedrop_proto::rest::drops::{Drop, DropStatus, Item, ReadDrop};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::problem::code;
-use livedrop_proto::rest::search::SearchPage;
+use livedrop_proto::rest::search::{SearchProducts, SearchSort};
 use livedrop_proto::rest::waitlist::{JoinWaitlist, WaitlistPlace};
 use serde::Deserialize;
 
@@ -58,10 +60,10 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
 /// A drop as this node knows it, so that it can also be seen without a majority. One that this node does not know may be
 /// new.
 pub async fn load_drop(context: &RequestContext, id: &str) -> Result<Drop, PageError> {
-    let address = format!("/v1/drops/{id}");
-    match context.api().get_optional(format!("{address}?consistency=local")).await? {
+    let local = op::ReadDrop::new(id).with_query(ReadDrop::new(Some(Consistency::Local)));
+    match context.api().get_optional(local).await? {
         Some(drop) => Ok(drop),
-        None => context.api().get(address).await,
+        None => context.api().get(op::ReadDrop::new(id)).await,
     }
 }
 
@@ -76,8 +78,14 @@ async fn render_page(
     status: StatusCode,
     refused: Refusal,
 ) -> Result<Page, PageError> {
-    let others = format!("/v1/search?creator_id={}&sort=newest&limit=5", drop.creator_id);
-    let (panel, others) = tokio::join!(PurchasePanel::load(context, &drop), context.api().get::<SearchPage>(others));
+    let newest = SearchProducts {
+        creator_id: Some(drop.creator_id.clone()),
+        sort: Some(SearchSort::Newest),
+        limit: Some(5),
+        ..SearchProducts::default()
+    };
+    let others = op::SearchProducts::new().with_query(newest);
+    let (panel, others) = tokio::join!(PurchasePanel::load(context, &drop), context.api().get(others));
     let panel = PurchasePanel { needs_code: refused.needs_code, ..panel? };
     let others = others.map(|page| page.items).unwrap_or_default();
     let others = others.iter().filter(|found| found.id != panel.product_id).take(4);
@@ -130,8 +138,8 @@ pub async fn buy(
     Form(form): Form<PurchaseForm>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    let call = context.api().request(Method::POST, "/v1/orders").idempotency_key(&form.key).json(&form.order(&id));
-    match call.send::<Order>().await {
+    let call = context.api().request(op::PlaceOrder::new(form.order(&id))).idempotency_key(&form.key);
+    match call.send().await {
         Ok(order) => Ok(Page::redirect(&format!("/orders/{}", order.id))),
         Err(error) => render_refusal(&context, &id, error, Some(form)).await,
     }
@@ -185,8 +193,8 @@ pub async fn enter(
 ) -> Result<Page, PageError> {
     context.require_account()?;
     let entry = EnterDraw { sku: form.sku, quantity: form.quantity };
-    let call = context.api().request(Method::PUT, format!("/v1/drops/{id}/entry")).json(&entry);
-    match call.send::<DrawEntry>().await {
+    let call = context.api().request(op::EnterDraw::new(&id, entry));
+    match call.send().await {
         Ok(_) => Ok(Page::redirect(&format!("/drops/{id}"))),
         Err(error) => render_refusal(&context, &id, error, None).await,
     }
@@ -199,7 +207,7 @@ pub async fn quit(
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    match context.api().request(Method::DELETE, format!("/v1/drops/{id}/entry")).execute().await {
+    match context.api().request(op::LeaveDraw::new(&id)).execute().await {
         Ok(()) => Ok(Page::redirect(&format!("/drops/{id}"))),
         Err(error) => render_refusal(&context, &id, error, None).await,
     }
@@ -217,7 +225,7 @@ pub async fn unlock(
     Form(form): Form<CodeForm>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    let call = context.api().request(Method::PUT, format!("/v1/drops/{id}/access")).json(&Unlock { code: form.code });
+    let call = context.api().request(op::UnlockDrop::new(&id, Unlock { code: form.code }));
     match call.execute().await {
         Ok(()) => Ok(Page::redirect(&format!("/drops/{id}"))),
         Err(error) => {
@@ -248,8 +256,8 @@ pub async fn wait(
 ) -> Result<Page, PageError> {
     context.require_account()?;
     let join = JoinWaitlist { sku: form.sku, quantity: form.quantity };
-    let call = context.api().request(Method::PUT, format!("/v1/drops/{id}/waitlist")).json(&join);
-    match call.send::<WaitlistPlace>().await {
+    let call = context.api().request(op::JoinWaitlist::new(&id, join));
+    match call.send().await {
         // Units became available at that moment.
         Ok(WaitlistPlace { order_id: Some(order), .. }) => Ok(Page::redirect(&format!("/orders/{order}"))),
         Ok(_) => Ok(Page::redirect(&format!("/drops/{id}"))),
@@ -263,6 +271,6 @@ pub async fn leave(
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    context.api().request(Method::DELETE, format!("/v1/drops/{id}/waitlist")).execute().await?;
+    context.api().request(op::LeaveWaitlist::new(&id)).execute().await?;
     Ok(Page::redirect(&format!("/drops/{id}")))
 }

@@ -1,10 +1,9 @@
 //! The home page: a live drop, the next one, and the newest products.
 
 use askama::Template;
-use livedrop_proto::rest::List;
-use livedrop_proto::rest::drops::{Drop, DropProduct, DropStatus};
-use livedrop_proto::rest::products::Product;
-use livedrop_proto::rest::search::SearchPage;
+use livedrop_proto::rest::drops::{Drop, DropProduct, DropStage, DropStatus, ListDrops};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::search::{FoundStatus, SearchProducts, SearchSort};
 
 use super::card::ProductCard;
 use super::drop::load_drop;
@@ -39,18 +38,22 @@ struct UpcomingDrop {
 
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
     let api = context.api();
+    let drops = |stage, limit| ListDrops { status: Some(stage), limit: Some(limit), ..ListDrops::default() };
+    let newest = SearchProducts { sort: Some(SearchSort::Newest), limit: Some(12), ..SearchProducts::default() };
     let (open, coming, found) = tokio::join!(
-        api.get::<List<Drop>>("/v1/drops?status=live&limit=30"),
-        api.get::<List<Drop>>("/v1/drops?status=upcoming&limit=100"),
-        api.get::<SearchPage>("/v1/search?sort=newest&limit=12"),
+        api.get(op::ListDrops::new().with_query(drops(DropStage::Live, 30))),
+        api.get(op::ListDrops::new().with_query(drops(DropStage::Upcoming, 100))),
+        api.get(op::SearchProducts::new().with_query(newest)),
     );
     let (mut open, mut coming) = (open?, coming?);
     // The lists have the newest, and search knows whether an older one is on sale, or opens before them.
     if open.has_more && !open.items.iter().any(is_for_all) {
-        open.items.extend(find_drop(&context, DropStatus::Live, "status=live&sort=newest").await);
+        open.items.extend(find_drop(&context, DropStatus::Live, FoundStatus::Live, SearchSort::Newest).await);
     }
     if coming.has_more {
-        coming.items.extend(find_drop(&context, DropStatus::Upcoming, "status=upcoming&sort=starts_at").await);
+        coming
+            .items
+            .extend(find_drop(&context, DropStatus::Upcoming, FoundStatus::Upcoming, SearchSort::StartsAt).await);
     }
     // The newest drop that is open to all; else the next to open; else the newest of the others.
     let next = coming.items.iter().min_by_key(|drop| (drop.access.is_some(), &drop.starts_at));
@@ -82,8 +85,15 @@ fn is_for_all(drop: &Drop) -> bool {
 }
 
 /// The first drop that search finds, unless it is unavailable.
-async fn find_drop(context: &RequestContext, status: DropStatus, query: &str) -> Option<Drop> {
-    let found = context.api().get::<SearchPage>(format!("/v1/search?{query}&limit=1")).await.ok()?;
+async fn find_drop(
+    context: &RequestContext,
+    status: DropStatus,
+    indexed_as: FoundStatus,
+    sort: SearchSort,
+) -> Option<Drop> {
+    let query =
+        SearchProducts { status: Some(indexed_as), sort: Some(sort), limit: Some(1), ..SearchProducts::default() };
+    let found = context.api().get(op::SearchProducts::new().with_query(query)).await.ok()?;
     let id = &found.items.first()?.drop.as_ref()?.id;
     let drop = load_drop(context, id).await.ok()?;
     // The index may be a moment behind.
@@ -91,7 +101,7 @@ async fn find_drop(context: &RequestContext, status: DropStatus, query: &str) ->
 }
 
 async fn load_upcoming(context: &RequestContext, drop: &Drop) -> UpcomingDrop {
-    let tags = context.api().get::<Product>(format!("/v1/products/{}", drop.product.id)).await;
+    let tags = context.api().get(op::ReadProduct::new(&drop.product.id)).await;
     let tags = tags.map(|product| product.tags).unwrap_or_default();
     let DropProduct { id, name, image_url, pictures, .. } = &drop.product;
     UpcomingDrop {

@@ -2,8 +2,8 @@
 
 use askama::Template;
 use axum::extract::{Path, Query};
-use http::Method;
-use livedrop_proto::rest::draws::{LatePurchase, Signed};
+use livedrop_proto::rest::draws::{LatePurchase, ReadLatePurchase, Signed};
+use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
 use super::drop::{PurchaseForm, load_drop};
@@ -30,7 +30,7 @@ struct LedgerPage {
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let drop = load_drop(&context, &id).await?;
     // The file is written while it is read, and only its beginning is asked for.
-    let file = context.api().request(Method::GET, format!("/v1/drops/{id}/ledger"));
+    let file = context.api().request(op::ReadLedger::new(&id));
     let has_file = !matches!(file.stream().await, Err(PageError::Refused(problem)) if problem.status == 404);
     let (view, set_aside) = (DropView::new(&drop, context.now()), drop.set_aside.unwrap_or_default());
     Page::render(&LedgerPage {
@@ -50,8 +50,8 @@ pub async fn explain(
     Form(purchase): Form<PurchaseForm>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    let call = context.api().request(Method::POST, "/v1/statements").idempotency_key(&purchase.key);
-    let Signed { token, .. } = call.json(&purchase.order(&id)).send().await?;
+    let call = context.api().request(op::SignSoldOut::new(purchase.order(&id))).idempotency_key(&purchase.key);
+    let Signed { token, .. } = call.send().await?;
     Ok(Page::redirect(&format!("/drops/{id}/line?statement={}", format::percent_encode(&token))))
 }
 
@@ -76,8 +76,8 @@ pub async fn show_late_purchase(
     Path(id): Path<String>,
     Query(LatePurchaseParams { statement }): Query<LatePurchaseParams>,
 ) -> Result<Page, PageError> {
-    let late = format!("/v1/drops/{id}/line?statement={}", format::percent_encode(&statement));
-    let (drop, late) = tokio::join!(load_drop(&context, &id), context.api().get_optional::<LatePurchase>(late));
+    let late = op::ReadLatePurchase::new(&id, ReadLatePurchase { statement: statement.clone() });
+    let (drop, late) = tokio::join!(load_drop(&context, &id), context.api().get_optional(late));
     let (drop, late) = (drop?, late?);
     // A drop from before the shop kept a ledger.
     let text = late.map_or_else(|| t("ledger-none").to_owned(), |late| describe(&late));

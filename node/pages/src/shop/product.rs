@@ -2,9 +2,9 @@
 
 use askama::Template;
 use axum::extract::Path;
-use livedrop_proto::rest::List;
 use livedrop_proto::rest::creators::Creator;
-use livedrop_proto::rest::drops::{Drop, DropStatus};
+use livedrop_proto::rest::drops::{DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::products::Product;
 
 use crate::error_page::PageError;
@@ -31,8 +31,10 @@ struct ProductPage {
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    let product: Product = context.api().get(format!("/v1/products/{id}")).await?;
-    let drops: List<Drop> = context.api().get(format!("/v1/drops?product_id={}&limit=100", product.id)).await?;
+    let product = context.api().get(op::ReadProduct::new(&id)).await?;
+    let query = ListDrops { limit: Some(100), ..ListDrops::default() };
+    let list = op::ListDrops::new().with_query(query).with_extra_query(OfProduct::new(&product.id));
+    let drops = context.api().get(list).await?;
     let its_own = drops.items.iter().filter(|drop| drop.status != DropStatus::Cancelled);
     let nearest = its_own.min_by_key(|drop| match drop.status {
         DropStatus::Ended | DropStatus::Cancelled => (5, ""),
@@ -46,7 +48,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     if let Some(drop) = nearest {
         return Ok(Page::redirect(&format!("/drops/{}", drop.id)));
     }
-    let creator: Creator = context.api().get(format!("/v1/creators/{}", product.creator_id)).await?;
+    let creator = context.api().get(op::ReadCreator::new(&product.creator_id)).await?;
     let is_own = context.account().is_some_and(|account| account.id == creator.id);
     let follows = context.account().is_some() && !is_own && is_following(&context, &creator.id).await;
     let image = ProductImage::of(&product);

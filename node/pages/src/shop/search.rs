@@ -3,6 +3,7 @@
 use askama::Template;
 use axum::extract::Query;
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::search::{CurrencyCount, Facets, FoundStatus, PriceCount, SearchPage};
 use serde::Deserialize;
 
@@ -73,7 +74,11 @@ const SORTS: [(&str, &str); 5] = [
 ];
 
 pub async fn show(context: RequestContext, Query(params): Query<SearchParams>) -> Result<Page, PageError> {
-    let found: SearchPage = context.api().get(format!("/v1/search?limit=24&{}", params.query(&[]))).await?;
+    // The API parses the parameters, and says what is wrong with them.
+    let search = op::Request::new(op::SearchProducts::DEFINITION, &[])
+        .with_query(&[("limit", 24)])
+        .with_query(&params.pairs(&[]));
+    let found = context.api().request_encoded::<SearchPage>(search).send().await?;
     let cards: Vec<ProductCard> = found.items.iter().map(|found| ProductCard::new(found, context.now())).collect();
     let more = found.next_cursor.map(|cursor| format!("/search?{}", params.query(&[("cursor", &cursor)])));
     if context.wants_fragment() && !params.cursor.is_empty() {
@@ -102,8 +107,14 @@ pub async fn show(context: RequestContext, Query(params): Query<SearchParams>) -
 }
 
 impl SearchParams {
-    /// The query string with some parameters changed. Changing a filter resets the cursor.
+    /// The query string with some parameters changed.
     fn query(&self, changed: &[(&str, &str)]) -> String {
+        let encode = |(name, value)| format!("{name}={}", format::percent_encode(value));
+        self.pairs(changed).into_iter().map(encode).collect::<Vec<_>>().join("&")
+    }
+
+    /// The parameters that are set, with some of them changed. Changing a filter resets the cursor.
+    fn pairs<'a>(&'a self, changed: &[(&str, &'a str)]) -> Vec<(&'static str, &'a str)> {
         let cursor = if changed.is_empty() { self.cursor.as_str() } else { "" };
         let all = [
             ("q", self.q.as_str()),
@@ -118,10 +129,7 @@ impl SearchParams {
         ];
         let now =
             |(name, value)| (name, changed.iter().find(|(other, _)| *other == name).map_or(value, |(_, new)| *new));
-        let active = all.map(now).into_iter().filter(|(_, value)| !value.is_empty());
-        let pairs: Vec<String> =
-            active.map(|(name, value)| format!("{name}={}", format::percent_encode(value))).collect();
-        pairs.join("&")
+        all.map(now).into_iter().filter(|(_, value)| !value.is_empty()).collect()
     }
 
     /// The active filters.

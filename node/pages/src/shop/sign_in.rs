@@ -3,8 +3,9 @@
 use askama::Template;
 use axum::extract::{Query, State};
 use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, Method, StatusCode};
+use http::{HeaderMap, StatusCode};
 use livedrop_proto::rest::accounts::{Session, SignIn};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::passkeys::PasskeyAnswer;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
@@ -112,8 +113,8 @@ pub async fn submit_passkey(
     let next = local_redirect(form.next.as_deref());
     let wrong = match serde_json::from_str::<PasskeyAnswer>(&form.answer) {
         Ok(answer) => {
-            let call = context.api().request(Method::POST, "/v1/sessions/by_passkey").json(&answer);
-            match call.send::<Session>().await {
+            let call = context.api().request(op::SignInByPasskey::new(answer));
+            match call.send().await {
                 Ok(session) => return Ok(start_session(&pages, &context, &headers, &session, next).await),
                 Err(error) => refusal(error, wrong_passkey)?,
             }
@@ -162,7 +163,7 @@ pub async fn end_session(context: &RequestContext, headers: &HeaderMap, next: &s
 }
 
 async fn close_session(context: &RequestContext) {
-    if let Err(error) = context.api().request(Method::DELETE, "/v1/sessions/current").execute().await {
+    if let Err(error) = context.api().request(op::EndCurrentSession::new()).execute().await {
         tracing::debug!(%error, "the session was not closed and will expire");
     }
 }

@@ -7,15 +7,15 @@ use axum::extract::{Path, Query};
 use axum::response::Response;
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt};
-use http::{Method, StatusCode};
+use http::StatusCode;
 use jiff::Timestamp;
 use livedrop_proto::input::moment_to_type;
-use livedrop_proto::rest::drops::{Drop, DropStats, DropStatus, Restock};
+use livedrop_proto::rest::drops::{Drop, DropStats, DropStatus, ReadDrop, Restock};
 use livedrop_proto::rest::messaging::AlertCounts;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{Dispute, Order, OrderStatus, RefundRequest};
 use livedrop_proto::rest::problem::code;
-use livedrop_proto::rest::products::Product;
-use livedrop_proto::rest::{List, Money};
+use livedrop_proto::rest::{Consistency, Money};
 use livedrop_texts::{t, text};
 use serde::Deserialize;
 use tokio::sync::watch;
@@ -151,14 +151,14 @@ pub async fn render_page(
 ) -> Result<Page, PageError> {
     context.require_creator()?;
     let api = context.api();
-    let found = api.request(Method::GET, format!("/v1/drops/{id}")).send_unless_known::<Drop>("").await?;
+    let found = api.request(op::ReadDrop::new(id)).send_unless_known("").await?;
     let (version, drop) = found.ok_or_else(PageError::not_found)?;
     context.require_owner(&drop.creator_id)?;
     let view = DropView::new(&drop, context.now());
     let (numbers, alerts, product, buyers, early) = tokio::join!(
         SalesNumbers::load(context, &drop),
-        api.get::<List<AlertCounts>>(format!("/v1/drops/{id}/alerts")),
-        api.get::<Product>(format!("/v1/products/{}", drop.product.id)),
+        api.get(op::ReadDropAlerts::new(id)),
+        api.get(op::ReadProduct::new(&drop.product.id)),
         Buyers::load(context, id, params),
         find_early_access(context, &drop, &view),
     );
@@ -234,8 +234,8 @@ impl Buyers {
         let (from, wanted) = (PageParams { cursor: params.cursor }, params.order.trim().to_owned());
         let ListPage { items, more } = match wanted.is_empty() {
             true => {
-                let (list, address) = (format!("/v1/drops/{drop_id}/orders"), format!("/studio/drops/{drop_id}"));
-                from.fetch::<Order>(context, &list, 10, &address).await?
+                let list = |page| op::ListDropOrders::new(drop_id).with_query(page);
+                from.fetch(context, list, 10, &format!("/studio/drops/{drop_id}")).await?
             }
             false => ListPage { items: find_order(context, drop_id, &wanted).await?, more: None },
         };
@@ -253,7 +253,7 @@ impl Buyers {
 
 /// The order with this id, if it is one of the drop.
 async fn find_order(context: &RequestContext, drop_id: &str, id: &str) -> Result<Vec<Order>, PageError> {
-    let order = context.api().get_optional::<Order>(format!("/v1/orders/{}", format::percent_encode(id))).await?;
+    let order = context.api().get_optional(op::ReadOrder::new(id)).await?;
     Ok(order.into_iter().filter(|order| order.drop_id == drop_id).collect())
 }
 
@@ -287,7 +287,7 @@ impl BuyerRow {
 
 impl SalesNumbers {
     async fn load(context: &RequestContext, drop: &Drop) -> Result<Self, PageError> {
-        let stats: DropStats = context.api().get(format!("/v1/drops/{}/stats", drop.id)).await?;
+        let stats = context.api().get(op::ReadDropStats::new(&drop.id)).await?;
         let now = context.current_time();
         let mut sales = SalesChart::new(60);
         sales.add(&stats.per_minute, now);
@@ -354,8 +354,8 @@ impl Follower {
             changed = self.changes.changed() => changed.ok()?,
             () = tokio::time::sleep_until(next_read), if self.next_read.is_some() => {}
         }
-        let address = format!("/v1/drops/{}?consistency=local", self.drop_id);
-        let drop: Drop = self.context.api().get(address).await.ok()?;
+        let read = op::ReadDrop::new(&self.drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
+        let drop = self.context.api().get(read).await.ok()?;
         let numbers = SalesNumbers::load(&self.context, &drop).await.ok()?;
         // Read before the buyers, so an order that changes in between is noticed next time.
         let orders = DropStats { waiting: 0, per_minute: Vec::new(), ..numbers.stats.clone() };
@@ -381,10 +381,14 @@ pub async fn change_status(
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    if !["pause", "resume", "end", "cancel"].contains(&what.as_str()) {
-        return Err(PageError::not_found());
-    }
-    match context.api().request(Method::POST, format!("/v1/drops/{id}/{what}")).idempotent().send::<Drop>().await {
+    let call = match what.as_str() {
+        "pause" => context.api().request(op::PauseDrop::new(&id)),
+        "resume" => context.api().request(op::ResumeDrop::new(&id)),
+        "end" => context.api().request(op::EndDrop::new(&id)),
+        "cancel" => context.api().request(op::CancelDrop::new(&id)),
+        _ => return Err(PageError::not_found()),
+    };
+    match call.idempotent().send().await {
         // The status has changed in the meantime, and the page shows it.
         Err(error) if error.code() != Some(code::WRONG_STATUS) => Err(error),
         _ => Ok(Page::redirect(&format!("/studio/drops/{id}"))),
@@ -406,20 +410,14 @@ pub async fn restock(
 ) -> Result<Page, PageError> {
     context.require_creator()?;
     let restock = Restock { sku: form.sku, quantity: form.quantity };
-    context
-        .api()
-        .request(Method::POST, format!("/v1/drops/{id}/restock"))
-        .idempotent()
-        .json(&restock)
-        .send::<Drop>()
-        .await?;
+    context.api().request(op::RestockDrop::new(&id, restock)).idempotent().send().await?;
     Ok(Page::redirect(&format!("/studio/drops/{id}")))
 }
 
 /// Exports all orders of a drop as CSV, streamed from the API.
 pub async fn export(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {
     context.require_creator()?;
-    let call = context.api().request(Method::GET, format!("/v1/drops/{id}/orders")).header("accept", "text/csv");
+    let call = context.api().request(op::ListDropOrders::new(&id)).header("accept", "text/csv");
     download(call.stream().await?, &id, Spreadsheet::default())
 }
 
@@ -454,9 +452,9 @@ pub async fn refund(
     let units = form.units.filter(|units| Some(*units) != form.all_units);
     let amount = form.amount.filter(|_| units.is_none());
     let refund = RefundRequest { amount, restock: form.restock.is_some(), units };
-    let call = context.api().request(Method::POST, format!("/v1/orders/{id}/refund"));
+    let call = context.api().request(op::RefundOrder::new(&id, refund));
     let key = form.key.unwrap_or_else(|| format!("studio-refund-{id}"));
-    let order = call.idempotency_key(&key).json(&refund).send::<Order>().await?;
+    let order = call.idempotency_key(&key).send().await?;
     let shown = form.wanted.map(|_| format!("?order={}", order.id)).unwrap_or_default();
     Ok(Page::redirect(&format!("/studio/drops/{}{shown}", order.drop_id)))
 }

@@ -1,11 +1,12 @@
 //! Bringing followers: people on a creator's list are asked once by mail, and decide themselves.
 
 use askama::Template;
-use http::{Method, StatusCode};
+use http::StatusCode;
 use livedrop_proto::input::InputError;
 use livedrop_proto::input::file::{EncodingHint, EntryLocation, ImportFile, PEOPLE_COLUMNS};
 use livedrop_proto::rest::follows::IMPORT_MAX;
 use livedrop_proto::rest::messaging::{InvitationCounts, InvitationError, InvitePeople, PeopleInvited};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 use serde::Deserialize;
@@ -42,7 +43,7 @@ async fn render_page(
     wrong: String,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    let counts: InvitationCounts = context.api().get("/v1/me/invitations").await?;
+    let counts = context.api().get(op::CountInvitations::new()).await?;
     let status = if wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     Page::render_with_status(status, &FollowersPage { frame: context.frame(), counts, invited, table, wrong })
 }
@@ -65,8 +66,8 @@ pub async fn invite(context: RequestContext, Form(InviteForm { table }): Form<In
     };
     let mut wrong = String::new();
     for people in people.chunks(IMPORT_MAX) {
-        let call = context.api().request(Method::POST, "/v1/me/invitations");
-        match call.json(&InvitePeople { people: people.to_vec() }).send::<PeopleInvited>().await {
+        let call = context.api().request(op::InvitePeople::new(InvitePeople { people: people.to_vec() }));
+        match call.send().await {
             Ok(more) => {
                 invited.invited += more.invited;
                 invited.known += more.known;

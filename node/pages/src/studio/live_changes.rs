@@ -1,9 +1,10 @@
 //! Changes of a drop that sells already: its rules, its stock, and the day of sending.
 
 use axum::extract::Path;
-use http::{Method, StatusCode};
+use http::StatusCode;
 use livedrop_proto::input::{self, moment_with_zone};
 use livedrop_proto::rest::drops::{ChangeDrop, DelayDrop, Drop, Withdraw};
+use livedrop_proto::rest::operations as op;
 use livedrop_texts::t;
 use serde::Deserialize;
 
@@ -63,7 +64,7 @@ pub async fn change_rules(
     Path(id): Path<String>,
     Form(form): Form<ChangeForm>,
 ) -> Result<Page, PageError> {
-    let call = |change: ChangeDrop| context.api().request(Method::PATCH, format!("/v1/drops/{id}")).json(&change);
+    let call = |change: ChangeDrop| context.api().request(op::EditDrop::new(&id, change));
     submit(&context, &id, "rules", form.rules().map(call), form).await
 }
 
@@ -72,9 +73,7 @@ pub async fn withdraw(
     Path(id): Path<String>,
     Form(form): Form<ChangeForm>,
 ) -> Result<Page, PageError> {
-    let call = |units: Withdraw| {
-        context.api().request(Method::POST, format!("/v1/drops/{id}/withdraw")).idempotent().json(&units)
-    };
+    let call = |units: Withdraw| context.api().request(op::WithdrawUnits::new(&id, units)).idempotent();
     submit(&context, &id, "withdraw", form.units().map(call), form).await
 }
 
@@ -84,9 +83,7 @@ pub async fn delay(
     Path(id): Path<String>,
     Form(form): Form<ChangeForm>,
 ) -> Result<Page, PageError> {
-    let call = |delay: DelayDrop| {
-        context.api().request(Method::POST, format!("/v1/drops/{id}/delay")).idempotent().json(&delay)
-    };
+    let call = |delay: DelayDrop| context.api().request(op::DelayDrop::new(&id, delay)).idempotent();
     submit(&context, &id, "delay", form.later_day().map(call), form).await
 }
 
@@ -95,12 +92,12 @@ async fn submit(
     context: &RequestContext,
     id: &str,
     form: &'static str,
-    call: Result<RequestBuilder<'_>, String>,
+    call: Result<RequestBuilder<'_, Drop>, String>,
     typed: ChangeForm,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
     let why = match call {
-        Ok(call) => match call.send::<Drop>().await {
+        Ok(call) => match call.send().await {
             Ok(_) => return Ok(Page::redirect(&format!("/studio/drops/{id}"))),
             Err(error) => refusal(error, &LABELS)?,
         },

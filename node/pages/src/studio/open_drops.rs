@@ -1,7 +1,7 @@
 //! The drops of a product that are planned or sell, for pages that link to them.
 
-use livedrop_proto::rest::List;
-use livedrop_proto::rest::drops::Drop;
+use livedrop_proto::rest::drops::{Drop, DropStage, ListDrops, OfProduct};
+use livedrop_proto::rest::operations as op;
 
 use super::wording::drop_name;
 use crate::format;
@@ -18,9 +18,11 @@ impl OpenDrop {
     /// None if they cannot be read: what they stand beside works all the same.
     pub async fn of_product(context: &RequestContext, product_id: &str) -> Vec<Self> {
         let api = context.api();
-        let list =
-            |status| api.get::<List<Drop>>(format!("/v1/drops?product_id={product_id}&status={status}&limit=100"));
-        let found = tokio::try_join!(list("upcoming"), list("live"));
+        let list = |stage| {
+            let query = ListDrops { status: Some(stage), limit: Some(100), ..ListDrops::default() };
+            api.get(op::ListDrops::new().with_query(query).with_extra_query(OfProduct::new(product_id)))
+        };
+        let found = tokio::try_join!(list(DropStage::Upcoming), list(DropStage::Live));
         let drops = found.map(|(planned, on_sale)| [planned.items, on_sale.items].concat()).unwrap_or_default();
         drops.iter().map(OpenDrop::new).collect()
     }

@@ -5,11 +5,10 @@ use std::collections::BTreeMap;
 use askama::Template;
 use axum::extract::Query;
 use futures_util::future::join_all;
-use livedrop_proto::rest::creators::Creator;
-use livedrop_proto::rest::drops::{Drop, DropStats, DropStatus};
-use livedrop_proto::rest::passkeys::SignInMethods;
-use livedrop_proto::rest::products::Product;
-use livedrop_proto::rest::{List, Money};
+use livedrop_proto::rest::drops::{Drop, DropStats, DropStatus, ListDrops};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::products::{ListProducts, Product};
+use livedrop_proto::rest::{List, Money, list};
 use livedrop_texts::text;
 
 use super::chart::SalesChart;
@@ -27,7 +26,7 @@ const DROPS_PER_PAGE: usize = 10;
 const PRODUCTS_PER_PAGE: usize = 12;
 /// How many drops the figures count, the newest. The shop keeps a sum for each drop and none for a creator, so a page
 /// that counts all would take longer with each one.
-const DROPS_COUNTED: u64 = 100;
+const DROPS_COUNTED: u32 = 100;
 
 #[derive(Template)]
 #[template(path = "studio/overview.html")]
@@ -78,13 +77,13 @@ struct ProductRow {
 pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     let account = context.require_creator()?;
     let (api, now) = (context.api(), context.now());
-    let products = format!("/v1/products?creator_id={}", account.id);
-    let drops = format!("/v1/drops?creator_id={}&limit={DROPS_COUNTED}", account.id);
+    let products = |page| products_of(&account.id, page);
+    let drops = drops_of(&account.id, list::Page::first(DROPS_COUNTED));
     let (creator, drops, products, methods) = tokio::join!(
-        api.get::<Creator>(format!("/v1/creators/{}", account.id)),
-        api.get::<List<Drop>>(drops),
-        from.fetch::<Product>(&context, &products, PRODUCTS_PER_PAGE, "/studio"),
-        api.get::<SignInMethods>("/v1/me/sign_in_methods"),
+        api.get(op::ReadCreator::new(&account.id)),
+        api.get(drops),
+        from.fetch(&context, products, PRODUCTS_PER_PAGE, "/studio"),
+        api.get(op::ReadSignInMethods::new()),
     );
     let (List { items: mut drops, has_more, .. }, ListPage { items: products, more }) = (drops?, products?);
     drops.sort_by_key(|drop| match drop.status {
@@ -115,7 +114,7 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
         followers: creator.map(|creator| creator.follower_count).unwrap_or_default(),
         revenue: earned.in_words("EUR"),
         units,
-        counted: has_more.then(|| text("studio-newest-drops").with("count", DROPS_COUNTED).to_string()),
+        counted: has_more.then(|| text("studio-newest-drops").with("count", u64::from(DROPS_COUNTED)).to_string()),
         chart: sales.to_svg(),
         live: stream_of(&rows),
         rows,
@@ -127,22 +126,32 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
 
 /// All drops of a creator, newest first.
 pub async fn drops(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
-    let list = format!("/v1/drops?creator_id={}", context.require_creator()?.id);
-    let ListPage { items, more } = from.fetch::<Drop>(&context, &list, DROPS_PER_PAGE, "/studio/drops").await?;
+    let account = context.require_creator()?;
+    let drops = |page| drops_of(&account.id, page);
+    let ListPage { items, more } = from.fetch(&context, drops, DROPS_PER_PAGE, "/studio/drops").await?;
     let rows = load_rows(&context, &items, &load_stats(&context, &items).await).await;
     Page::render(&DropsPage { frame: context.frame(), live: stream_of(&rows), rows, more })
 }
 
+fn products_of(creator_id: &str, list::Page { limit, cursor, .. }: list::Page) -> op::ListProducts {
+    let creator_id = Some(creator_id.to_owned());
+    op::ListProducts::new().with_query(ListProducts { creator_id, limit, cursor, ..ListProducts::default() })
+}
+
+fn drops_of(creator_id: &str, list::Page { limit, cursor, .. }: list::Page) -> op::ListDrops {
+    let creator_id = Some(creator_id.to_owned());
+    op::ListDrops::new().with_query(ListDrops { creator_id, limit, cursor, ..ListDrops::default() })
+}
+
 /// The statistics of each drop; `None` where they cannot be read.
 async fn load_stats(context: &RequestContext, drops: &[Drop]) -> Vec<Option<DropStats>> {
-    join_all(drops.iter().map(|drop| async { context.api().get(format!("/v1/drops/{}/stats", drop.id)).await.ok() }))
-        .await
+    join_all(drops.iter().map(|drop| async { context.api().get(op::ReadDropStats::new(&drop.id)).await.ok() })).await
 }
 
 async fn load_rows(context: &RequestContext, drops: &[Drop], stats: &[Option<DropStats>]) -> Vec<DropRow> {
     let row = async |drop: &Drop, stats: &Option<DropStats>| {
         let id = &drop.product.id;
-        let product = context.api().get::<Product>(format!("/v1/products/{id}")).await.ok();
+        let product = context.api().get(op::ReadProduct::new(id)).await.ok();
         let revenue = stats.as_ref().map(|stats| Revenue::new(stats).in_words(&drop.product.price.currency));
         DropRow {
             drop: DropView::new(drop, context.now()),

@@ -3,10 +3,10 @@
 use askama::Template;
 use axum::extract::{Path, Query};
 use axum::response::Response;
-use http::{Method, StatusCode};
-use livedrop_proto::rest::List;
-use livedrop_proto::rest::delivery::{NewShipment, Parcel, ParcelsShipped, Shipment};
-use livedrop_proto::rest::drops::{DEFAULT_SKU, Drop};
+use http::StatusCode;
+use livedrop_proto::rest::delivery::{NewShipment, Parcel, ParcelsShipped};
+use livedrop_proto::rest::drops::DEFAULT_SKU;
+use livedrop_proto::rest::operations::{self as op, Operation};
 use serde::Deserialize;
 
 use super::spreadsheet::{Spreadsheet, download};
@@ -106,11 +106,10 @@ async fn render_page(
     news: News,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    let (list, address) = (format!("/v1/drops/{id}/shipments"), format!("/studio/drops/{id}/parcels"));
-    let (drop, parcels) = tokio::join!(
-        context.api().get::<Drop>(format!("/v1/drops/{id}")),
-        from.fetch_filtered::<Parcel>(context, &list, PARCELS, &address),
-    );
+    let list = |page| op::ListParcels::new(id).with_query(page);
+    let address = format!("/studio/drops/{id}/parcels");
+    let (drop, parcels) =
+        tokio::join!(context.api().get(op::ReadDrop::new(id)), from.fetch_filtered(context, list, PARCELS, &address));
     let (drop, ListPage { items, more }) = (drop?, parcels?);
     // The last parcel of this page was sent, and there are others before it.
     if items.is_empty() && more.is_none() && !from.cursor.is_empty() && news.wrong.is_empty() {
@@ -131,7 +130,7 @@ async fn render_page(
 /// Exports all parcels to send, for a spreadsheet.
 pub async fn export(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {
     context.require_creator()?;
-    let call = context.api().request(Method::GET, format!("/v1/drops/{id}/shipments")).header("accept", "text/csv");
+    let call = context.api().request(op::ListParcels::new(&id)).header("accept", "text/csv");
     download(call.stream().await?, &format!("{id}-parcels"), Spreadsheet::default())
 }
 
@@ -147,8 +146,9 @@ pub async fn import(
     Form(ImportForm { table }): Form<ImportForm>,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    let call = context.api().request(Method::POST, format!("/v1/drops/{id}/shipments"));
-    let (status, news) = match call.body("text/csv", table.clone()).send::<ParcelsShipped>().await {
+    let body = op::Body::new("text/csv", table.clone());
+    let request = op::Request::new(op::ShipParcels::DEFINITION, &[&id]).with_body(body);
+    let (status, news) = match context.api().request_encoded::<ParcelsShipped>(request).send().await {
         Ok(imported) => {
             let table = if imported.failed.is_empty() { String::new() } else { table };
             (StatusCode::OK, News { imported: Some(imported), table, ..News::default() })
@@ -182,10 +182,10 @@ pub async fn ship(
     let given = |typed: &str| Some(typed.trim().to_owned()).filter(|text| !text.is_empty());
     let shipment =
         NewShipment { carrier: form.carrier.trim().to_owned(), number: given(&form.number), link: given(&form.link) };
-    let call = context.api().request(Method::POST, format!("/v1/orders/{id}/shipments")).json(&shipment);
-    // Escaped, so that the drop leads to no other route of the API.
+    let call = context.api().request(op::ShipOrder::new(&id, shipment));
+    // Escaped, so that the drop leads to no other page.
     let (drop, from) = (format::percent_encode(&form.drop), PageParams { cursor: form.cursor.clone() });
-    match call.send::<List<Shipment>>().await {
+    match call.send().await {
         Ok(_) => Ok(Page::redirect(&from.url(&format!("/studio/drops/{drop}/parcels")))),
         Err(error) => {
             let news = News { wrong: refusal(error, &LABELS)?, typed: Some((id, form)), ..News::default() };
@@ -201,11 +201,10 @@ pub async fn show_slips(
     Query(from): Query<PageParams>,
 ) -> Result<Page, PageError> {
     let account = context.require_creator()?;
-    let (list, address) = (format!("/v1/drops/{id}/shipments"), format!("/studio/drops/{id}/slips"));
-    let (drop, parcels) = tokio::join!(
-        context.api().get::<Drop>(format!("/v1/drops/{id}")),
-        from.fetch_filtered::<Parcel>(&context, &list, SLIPS, &address),
-    );
+    let list = |page| op::ListParcels::new(&id).with_query(page);
+    let address = format!("/studio/drops/{id}/slips");
+    let (drop, parcels) =
+        tokio::join!(context.api().get(op::ReadDrop::new(&id)), from.fetch_filtered(&context, list, SLIPS, &address));
     let (drop, ListPage { items, more }) = (drop?, parcels?);
     let order_ids: Vec<&str> = items.iter().map(|parcel| parcel.order_id.as_str()).collect();
     let names = NameLookup::load(&context, &order_ids).await?;

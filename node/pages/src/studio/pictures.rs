@@ -10,14 +10,14 @@ use askama::Template;
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
+use http::StatusCode;
 use http::header::CONTENT_TYPE;
-use http::{Method, StatusCode};
-use livedrop_proto::rest::pictures::{NewPictureUpload, Picture};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::pictures::NewPictureUpload;
 use livedrop_proto::rest::problem::MEDIA_TYPE;
 use livedrop_texts::t;
 use serde::Deserialize;
 
-use crate::api::RequestBuilder;
 use crate::error_page::PageError;
 use crate::form::{UploadForm, field_error_text};
 use crate::request_context::RequestContext;
@@ -45,15 +45,11 @@ impl PictureField {
     }
 }
 
-fn send_file(context: &RequestContext, file: Bytes) -> RequestBuilder<'_> {
-    context.api().request(Method::POST, "/v1/pictures").body("application/octet-stream", file)
-}
-
 /// Stores the files that came with a form. Returns their ids, and why some were refused.
 pub async fn store(context: &RequestContext, files: Vec<Bytes>) -> Result<(Vec<String>, Option<String>), PageError> {
     let (mut ids, mut refusals) = (Vec::new(), Vec::new());
     for file in files {
-        match send_file(context, file).send::<Picture>().await {
+        match context.api().request(op::UploadPicture::new(file)).send().await {
             Ok(picture) => ids.push(picture.id),
             Err(error @ PageError::Refused(_)) => refusals.push(error.message()),
             Err(error) => return Err(error),
@@ -76,15 +72,16 @@ struct BucketForm {
 pub async fn upload(context: RequestContext, mut form: UploadForm) -> Result<Response, PageError> {
     context.require_creator()?;
     let BucketForm { bytes, upload } = form.parse()?;
-    let call = match (form.files.pop(), bytes, upload) {
-        (Some(file), ..) => send_file(&context, file),
+    let api = context.api();
+    let response = match (form.files.pop(), bytes, upload) {
+        (Some(file), ..) => api.request(op::UploadPicture::new(file)).full_response().await,
         (None, Some(bytes), _) => {
-            context.api().request(Method::POST, "/v1/picture_uploads").json(&NewPictureUpload { bytes })
+            api.request(op::BeginPictureUpload::new(NewPictureUpload { bytes })).full_response().await
         }
-        (None, None, Some(id)) => context.api().request(Method::PUT, format!("/v1/picture_uploads/{id}")),
+        (None, None, Some(id)) => api.request(op::CompletePictureUpload::new(&id)).full_response().await,
         (None, None, None) => return Err(PageError::InvalidForm(t("studio-picture-missing").to_owned())),
     };
-    match call.full_response().await {
+    match response {
         Ok((status, _, body)) => Ok((status, [(CONTENT_TYPE, "application/json")], body).into_response()),
         Err(PageError::Refused(mut problem)) => {
             if !problem.errors.is_empty() {

@@ -2,9 +2,10 @@
 
 use askama::Template;
 use axum::extract::Path;
-use http::{Method, StatusCode};
+use http::StatusCode;
 use livedrop_proto::input;
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::products::{ChangeProduct, NewProduct, Product};
 use livedrop_texts::t;
@@ -86,7 +87,7 @@ pub async fn create(context: RequestContext, form: UploadForm) -> Result<Page, P
         tags: fields.tags(),
         pictures: fields.pictures.clone(),
     };
-    match context.api().request(Method::POST, "/v1/products").idempotent().json(&product).send::<Product>().await {
+    match context.api().request(op::CreateProduct::new(product)).idempotent().send().await {
         Ok(product) => Ok(Page::redirect(&format!("/studio/drops/new?product={}", product.id))),
         Err(error) => render_page(&context, None, fields, Some(form_error(error)?)).await,
     }
@@ -109,8 +110,8 @@ pub async fn change(context: RequestContext, Path(id): Path<String>, form: Uploa
         Ok(edit) => edit,
         Err(wrong) => return render_page(&context, Some(id), fields, Some(wrong)).await,
     };
-    let call = context.api().request(Method::PATCH, format!("/v1/products/{id}"));
-    match call.header("if-match", &fields.version).json(&edit).send::<Product>().await {
+    let call = context.api().request(op::EditProduct::new(&id, edit));
+    match call.header("if-match", &fields.version).send().await {
         Ok(_) => Ok(Page::redirect("/studio")),
         Err(error) => render_page(&context, Some(id), fields, Some(form_error(error)?)).await,
     }
@@ -122,7 +123,7 @@ pub async fn retire(
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    context.api().request(Method::DELETE, format!("/v1/products/{id}")).execute().await?;
+    context.api().request(op::RetireProduct::new(&id)).execute().await?;
     Ok(Page::redirect("/studio"))
 }
 
@@ -163,8 +164,7 @@ impl ProductForm {
 
     /// The form for an existing product of this creator.
     async fn load(context: &RequestContext, id: &str) -> Result<Self, PageError> {
-        let (_, headers, body) =
-            context.api().request(Method::GET, format!("/v1/products/{id}")).full_response().await?;
+        let (_, headers, body) = context.api().request(op::ReadProduct::new(id)).full_response().await?;
         let product: Product = serde_json::from_slice(&body).map_err(|error| PageError::Internal(error.to_string()))?;
         context.require_owner(&product.creator_id)?;
         let version = headers.get(http::header::ETAG).and_then(|etag| etag.to_str().ok()).unwrap_or_default();

@@ -1,8 +1,9 @@
 //! What a creator's page says: text, links and portrait.
 
 use askama::Template;
-use http::{Method, StatusCode};
+use http::StatusCode;
 use livedrop_proto::input;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pictures::Profile;
 use livedrop_texts::text;
 use serde::Deserialize;
@@ -40,7 +41,7 @@ const LABELS: [(&str, &str); 3] =
 
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
     context.require_creator()?;
-    let Profile { text, links, picture } = context.api().get("/v1/me/profile").await?;
+    let Profile { text, links, picture } = context.api().get(op::ReadProfile::new()).await?;
     let fields = ProfileForm { text, links: links.join("\n"), keep: picture.unwrap_or_default() };
     render_page(&context, fields, None)
 }
@@ -54,8 +55,8 @@ pub async fn save(context: RequestContext, form: UploadForm) -> Result<Page, Pag
     }
     let wrong = match refused.map_or_else(|| fields.profile(), Err) {
         Ok(profile) => {
-            let call = context.api().request(Method::PUT, "/v1/me/profile").json(&profile);
-            match call.send::<Profile>().await {
+            let call = context.api().request(op::SetProfile::new(profile));
+            match call.send().await {
                 Ok(_) => return Ok(Page::redirect(&format!("/creators/{}", account.id))),
                 Err(error) => refusal(error, &LABELS)?,
             }

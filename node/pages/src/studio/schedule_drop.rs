@@ -9,14 +9,14 @@ use std::ops::RangeInclusive;
 
 use askama::Template;
 use axum::extract::{Path, Query};
-use http::{Method, StatusCode};
+use http::StatusCode;
 use jiff::{SignedDuration, Timestamp};
 use livedrop_proto::input::{self, moment_with_zone};
-use livedrop_proto::rest::List;
 use livedrop_proto::rest::draws::{BeaconName, DrawStatus, DropDraw, DropMode};
 use livedrop_proto::rest::drops::{DEFAULT_SKU, Drop, DropStatus, EditDrop, Item, NewDrop, NewItem};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_proto::rest::products::Product;
+use livedrop_proto::rest::products::{ListProducts, Product};
 use livedrop_texts::{Text, t, text};
 use serde::Deserialize;
 
@@ -166,12 +166,11 @@ async fn render_page(
     wrong: Option<String>,
 ) -> Result<Page, PageError> {
     let account = context.require_creator()?;
-    let address = format!("/v1/products?creator_id={}&limit=100", account.id);
-    let mut products = context.api().get::<List<Product>>(address).await?.items;
+    let query = ListProducts { creator_id: Some(account.id.clone()), limit: Some(100), ..ListProducts::default() };
+    let mut products = context.api().get(op::ListProducts::new().with_query(query)).await?.items;
     // The studio links here for older ones, too.
     if !form.product.is_empty() && products.iter().all(|product| product.id != form.product) {
-        let address = format!("/v1/products/{}", format::percent_encode(&form.product));
-        let older = context.api().get_optional::<Product>(address).await?;
+        let older = context.api().get_optional(op::ReadProduct::new(&form.product)).await?;
         products.extend(older.filter(|product| product.creator_id == account.id && !product.retired));
     }
     let chosen = products.iter().find(|product| product.id == form.product);
@@ -208,7 +207,7 @@ pub async fn create(context: RequestContext, Form(mut form): Form<ScheduleForm>)
     // Postage is in the currency of the product.
     let currency = match form.ships_to.trim() {
         "" => String::new(),
-        _ => context.api().get::<Product>(format!("/v1/products/{}", form.product)).await?.price.currency,
+        _ => context.api().get(op::ReadProduct::new(&form.product)).await?.price.currency,
     };
     let now = context.now();
     let valid = form.promises(&currency, now);
@@ -265,19 +264,18 @@ pub async fn create(context: RequestContext, Form(mut form): Form<ScheduleForm>)
 async fn schedule(context: &RequestContext, early: Option<NewDrop>, drop: &NewDrop) -> Result<Drop, PageError> {
     let api = context.api();
     let Some(early) = early else {
-        return api.request(Method::POST, "/v1/drops").idempotent().json(drop).send().await;
+        return api.request(op::CreateDrop::new(drop.clone())).idempotent().send().await;
     };
-    let early = api.request(Method::POST, "/v1/drops").idempotent_part("early").json(&early).send::<Drop>().await?;
-    let address = format!("/v1/drops/{}", early.id);
+    let early = api.request(op::CreateDrop::new(early)).idempotent_part("early").send().await?;
     // This form was sent before, and its main drop was refused.
-    if api.get::<Drop>(&address).await?.status == DropStatus::Cancelled {
+    if api.get(op::ReadDrop::new(&early.id)).await?.status == DropStatus::Cancelled {
         return Err(PageError::StaleForm);
     }
-    let created = api.request(Method::POST, "/v1/drops").idempotent().json(drop).send::<Drop>().await;
+    let created = api.request(op::CreateDrop::new(drop.clone())).idempotent().send().await;
     // The creator will try again, with another drop for early access.
     let is_refused = |error: &PageError| error.code() != Some(code::OUTCOME_UNKNOWN) && !error.is_busy();
     if created.as_ref().is_err_and(is_refused) {
-        let cancelled = api.request(Method::POST, format!("{address}/cancel")).execute().await;
+        let cancelled = api.request(op::CancelDrop::new(&early.id)).execute().await;
         if let Err(error) = cancelled {
             tracing::warn!(drop = %early.id, %error, "a drop for early access has no main drop");
         }
@@ -299,7 +297,7 @@ pub async fn change(
         ends_at: ends.map(|at| moment_with_zone(at, &form.zone)),
         ..EditDrop::default()
     };
-    match context.api().request(Method::PATCH, format!("/v1/drops/{id}")).json(&edit).send::<Drop>().await {
+    match context.api().request(op::EditDrop::new(&id, edit.into())).send().await {
         // It has opened in the meantime, and the page shows that.
         Err(error) if error.code() != Some(code::WRONG_STATUS) => Err(error),
         _ => Ok(Page::redirect(&format!("/studio/drops/{id}"))),

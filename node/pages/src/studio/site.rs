@@ -4,10 +4,10 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use http::header::CONTENT_DISPOSITION;
-use http::{HeaderValue, Method, StatusCode};
-use livedrop_proto::rest::List;
+use http::{HeaderValue, StatusCode};
 use livedrop_proto::rest::api_keys::Sites;
-use livedrop_proto::rest::drops::Drop;
+use livedrop_proto::rest::drops::{Drop, DropStage, ListDrops};
+use livedrop_proto::rest::operations as op;
 
 use crate::error_page::PageError;
 use crate::form::{Form, refusal};
@@ -38,7 +38,7 @@ struct ExamplePage<'a> {
 
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
     context.require_creator()?;
-    let sites: Sites = context.api().get("/v1/me/sites").await?;
+    let sites = context.api().get(op::ReadSites::new()).await?;
     render_page(&context, sites.origins, None).await
 }
 
@@ -48,8 +48,16 @@ async fn render_page(
     wrong: Option<String>,
 ) -> Result<Page, PageError> {
     let (api, creator) = (context.api(), &context.require_creator()?.id);
-    let list = |status| api.get::<List<Drop>>(format!("/v1/drops?creator_id={creator}&status={status}&limit=100"));
-    let (planned, on_sale) = tokio::try_join!(list("upcoming"), list("live"))?;
+    let list = |stage| {
+        let query = ListDrops {
+            status: Some(stage),
+            creator_id: Some(creator.clone()),
+            limit: Some(100),
+            ..ListDrops::default()
+        };
+        api.get(op::ListDrops::new().with_query(query))
+    };
+    let (planned, on_sale) = tokio::try_join!(list(DropStage::Upcoming), list(DropStage::Live))?;
     if origins.len() < SITES {
         origins.push(String::new());
     }
@@ -62,7 +70,7 @@ pub async fn save(context: RequestContext, Form(fields): Form<Vec<(String, Strin
     context.require_creator()?;
     let typed = fields.iter().filter(|(name, address)| name == "origin" && !address.trim().is_empty());
     let sites = Sites { origins: typed.map(|(_, address)| origin_of(address)).collect() };
-    match context.api().request(Method::PUT, "/v1/me/sites").json(&sites).execute().await {
+    match context.api().request(op::SetSites::new(sites.clone())).execute().await {
         Ok(()) => Ok(Page::redirect("/studio/site")),
         Err(error) => {
             let wrong = refusal(error, &[("origins", "studio-each-address")])?;
@@ -85,7 +93,7 @@ fn origin_of(address: &str) -> String {
 /// Downloads a page with the drop, to try it or to begin with.
 pub async fn example(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {
     let creator = &context.require_creator()?.display_name;
-    let drop: Drop = context.api().get(format!("/v1/drops/{id}")).await?;
+    let drop = context.api().get(op::ReadDrop::new(&id)).await?;
     context.require_owner(&drop.creator_id)?;
     let page = Page::render(&ExamplePage { shop: context.branding().public_url(), creator, drop })?;
     let mut response = page.into_response();

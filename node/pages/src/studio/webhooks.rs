@@ -3,8 +3,9 @@
 use askama::Template;
 use axum::extract::Path;
 use futures_util::future::join_all;
-use http::{Method, StatusCode};
-use livedrop_proto::rest::List;
+use http::StatusCode;
+use livedrop_proto::rest::list;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::webhooks::{
     Delivery, DeliveryState, EditWebhookEndpoint, NewWebhookEndpoint, RotateWebhookSecret, WebhookEndpoint,
@@ -76,10 +77,10 @@ async fn render_page(
     refused: Option<RefusedEndpoint>,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    let endpoints: List<WebhookEndpoint> = context.api().get("/v1/webhook_endpoints").await?;
+    let endpoints = context.api().get(op::ListWebhookEndpoints::new()).await?;
     let listed = async |endpoint: WebhookEndpoint| {
-        let address = format!("/v1/webhook_endpoints/{}/deliveries?limit=8", endpoint.id);
-        let deliveries = context.api().get::<List<Delivery>>(address).await.map(|page| page.items).unwrap_or_default();
+        let latest = op::ListDeliveries::new(&endpoint.id).with_query(list::Page::first(8));
+        let deliveries = context.api().get(latest).await.map(|page| page.items).unwrap_or_default();
         EndpointView {
             endpoint,
             deliveries: deliveries.into_iter().map(|delivery| delivery_row(context, delivery)).collect(),
@@ -120,14 +121,7 @@ pub async fn create(context: RequestContext, Form(form): Form<NewEndpointForm>) 
     let is_discord = form.format == "discord";
     let format = is_discord.then_some(WebhookFormat::Discord);
     let endpoint = NewWebhookEndpoint { url: form.url.trim().to_owned(), events: Vec::new(), format };
-    match context
-        .api()
-        .request(Method::POST, "/v1/webhook_endpoints")
-        .idempotent()
-        .json(&endpoint)
-        .send::<WebhookEndpoint>()
-        .await
-    {
+    match context.api().request(op::CreateWebhookEndpoint::new(endpoint.clone())).idempotent().send().await {
         Ok(fresh) => render_page(&context, StatusCode::OK, Some(fresh), None).await,
         Err(PageError::Refused(problem)) if problem.code == code::INVALID_REQUEST => {
             let refused = RefusedEndpoint { url: endpoint.url, is_discord };
@@ -144,20 +138,17 @@ pub async fn change(
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    let (api, address) = (context.api(), format!("/v1/webhook_endpoints/{id}"));
+    let api = context.api();
     let switched = |enabled| EditWebhookEndpoint { enabled: Some(enabled), ..EditWebhookEndpoint::default() };
     match what.as_str() {
         "rotate" => {
-            let call = api
-                .request(Method::POST, format!("{address}/rotate"))
-                .idempotent()
-                .json(&RotateWebhookSecret::default());
+            let call = api.request(op::RotateWebhookSecret::new(&id, RotateWebhookSecret::default())).idempotent();
             let fresh = call.send().await?;
             return render_page(&context, StatusCode::OK, Some(fresh), None).await;
         }
-        "enable" => api.request(Method::PATCH, address).json(&switched(true)).execute().await?,
-        "disable" => api.request(Method::PATCH, address).json(&switched(false)).execute().await?,
-        "delete" => api.request(Method::DELETE, address).execute().await?,
+        "enable" => api.request(op::EditWebhookEndpoint::new(&id, switched(true))).execute().await?,
+        "disable" => api.request(op::EditWebhookEndpoint::new(&id, switched(false))).execute().await?,
+        "delete" => api.request(op::DeleteWebhookEndpoint::new(&id)).execute().await?,
         _ => return Err(PageError::not_found()),
     }
     Ok(Page::redirect("/studio/webhooks"))
@@ -169,7 +160,6 @@ pub async fn resend(
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    let address = format!("/v1/webhook_endpoints/{id}/deliveries/{delivery}/resend");
-    context.api().request(Method::POST, address).idempotent().execute().await?;
+    context.api().request(op::ResendDelivery::new(&id, &delivery)).idempotent().execute().await?;
     Ok(Page::redirect("/studio/webhooks"))
 }

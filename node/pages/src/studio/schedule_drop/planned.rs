@@ -2,11 +2,12 @@
 //! what was changed is sent, because the fields cannot say everything that a drop may have.
 
 use axum::extract::Path;
-use http::{Method, StatusCode};
+use http::StatusCode;
 use jiff::Timestamp;
 use livedrop_proto::input::country::{EU, OTHER};
 use livedrop_proto::rest::delivery::Destination;
 use livedrop_proto::rest::drops::{ChangeDrop, DEFAULT_SKU, Drop, Item, NewDrop};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::t;
 
@@ -25,8 +26,8 @@ pub async fn change(
     Form(form): Form<ScheduleForm>,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    let (address, page) = (format!("/v1/drops/{id}"), format!("/studio/drops/{id}"));
-    let found = context.api().request(Method::GET, &address).send_unless_known::<Drop>("").await?;
+    let page = format!("/studio/drops/{id}");
+    let found = context.api().request(op::ReadDrop::new(&id)).send_unless_known("").await?;
     let (version, drop) = found.ok_or_else(PageError::not_found)?;
     context.require_owner(&drop.creator_id)?;
     let why = match form.changes(&drop, context.now(), context.sends_mail()) {
@@ -35,8 +36,8 @@ pub async fn change(
         Ok(change) if change.items.is_some() && version != form.version => t("studio-drop-changed-since").to_owned(),
         Ok(change) => {
             // A value that the drop had when the form was filled in would look like a change.
-            let call = context.api().request(Method::PATCH, &address).header("if-match", &form.version);
-            match call.json(&change).send::<Drop>().await {
+            let call = context.api().request(op::EditDrop::new(&id, change)).header("if-match", &form.version);
+            match call.send().await {
                 Ok(_) => return Ok(Page::redirect(&page)),
                 Err(error) if error.code() == Some(code::CHANGED_SINCE) => t("studio-drop-changed-since").to_owned(),
                 Err(error) => refusal(error, &LABELS)?,
