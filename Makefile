@@ -5,7 +5,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help set-up build profile dist dist-test harness bin demo package check lint test proto scenarios jepsen simulation simulation-build simulation-test decoders ledger injected-bugs bench bench-peers
+.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package check lint test proto scenarios jepsen simulation simulation-build simulation-test decoders ledger injected-bugs bench bench-peers
 
 # One feature set and one target folder for everything, so that little is compiled twice. The folder is outside the
 # checkout: a fresh clone finds it again.
@@ -18,7 +18,7 @@ with-settings = settings=$$(scripts/env $(config)) && eval "$$settings"
 cargo = $(with-settings) && cargo
 config =
 simulation-build simulation-test: config = scripts/quick.toml scripts/simulation.toml
-demo: config = scripts/quick.toml scripts/demo.toml
+demo-build: config = scripts/quick.toml scripts/demo.toml
 # What `make bin` prints: the folder of the build that was asked for last.
 last := $(CARGO_TARGET_DIR)/last
 remember = mkdir -p $(CARGO_TARGET_DIR) && ln -sfn $(1) $(last)
@@ -57,11 +57,17 @@ harness: set-up
 bin: ## prints the folder of the binaries, for PATH
 	@readlink $(last) || echo $(bin)
 
-demo: set-up ## three nodes with a seeded shop on 8081, 8082, 8083; DEMO="--empty --dir DIR" passes flags on
+demo-build: set-up
 	@$(with-settings) && CARGO_BUILD_BUILD_DIR=$(CARGO_TARGET_DIR) CARGO_TARGET_DIR=$(CARGO_TARGET_DIR)/quick \
 		cargo $(config:%=--config %) build --release --locked --package livedrop-node --package livedrop-client --bins
 	@$(call remember,$(quick))
+
+demo: demo-build ## three nodes with a seeded shop on 8081, 8082, 8083; DEMO="--empty --dir DIR" passes flags on
 	@exec $(quick)/livedropd demo $(DEMO)
+
+screenshots: demo-build ## retakes the README's screenshots from a new demo; installs Chromium if it is missing
+	@scripts/set-up browser
+	@scripts/screenshots $(quick)/livedropd
 
 package: dist ## a Debian package of the binaries; TO=DIR says where to
 	@scripts/set-up package
