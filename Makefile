@@ -79,10 +79,10 @@ check: set-up ## formatting, clippy and unit tests of what changed and what depe
 lint: set-up ## the rules for dependencies, scripts, stylesheets, and files for containers
 	@scripts/lint
 
-# What tests need is installed while they compile. Without localstripe, Varnish, HAProxy, nginx, promtool, Chromium, moto,
-# http_ece, drand's clients, fido2, generators of clients, LibreOffice, Redocly, Spectral or a systemd to try the package
-# with, their tests are counted as ignored, with the reason; REQUIRE_ALL=1 makes them fail.
-test: set-up ## everything that a change must pass
+# It lists the missing system packages and, on a terminal, asks before it installs them. Tools are installed while the
+# tests compile. A test whose tool is missing is counted as ignored, with the reason. With CI=true that fails the run if the
+# tool could have been installed; with REQUIRE_ALL=1 every skipped test does.
+test: ## everything that a change must pass
 	@scripts/check --all
 
 proto: ## the Rust code of the peer protocol from proto/proto/*.proto, after a change there

@@ -6,7 +6,7 @@ use std::process::{Command, Output};
 
 use livedrop_harness::api::Api;
 use livedrop_harness::cluster::{Cluster, KilledOnDrop, Options, STATE_TIMEOUT, binary};
-use livedrop_harness::external::{Trial, external_test};
+use livedrop_harness::external::{Trial, external_test, privileged_test};
 use livedrop_harness::wait;
 
 const FILES: &str = "../cluster-config";
@@ -15,9 +15,10 @@ const EXIT_MISSING_REQUIREMENT: i32 = 3;
 
 pub fn tests() -> Vec<Trial> {
     vec![
-        external_test(
+        privileged_test(
             "a_package_is_installed_run_upgraded_and_removed",
-            missing_requirement(),
+            missing_tool(),
+            missing_capability(),
             a_package_is_installed_run_upgraded_and_removed,
         ),
         external_test("the_nodes_of_compose_take_the_certificates_made_for_them", None, compose_creates_certificates),
@@ -29,11 +30,14 @@ pub fn tests() -> Vec<Trial> {
     ]
 }
 
-/// The missing requirement for building or testing the package.
-fn missing_requirement() -> Option<String> {
-    if Command::new("dpkg-shlibdeps").arg("--version").output().is_err() {
-        return Some("dpkg-dev is not installed; `scripts/set-up package` does it where apt is".to_owned());
-    }
+/// The tool that is missing to build the package.
+fn missing_tool() -> Option<String> {
+    let is_missing = Command::new("dpkg-shlibdeps").arg("--version").output().is_err();
+    is_missing.then(|| "dpkg-dev is not installed; `scripts/set-up package` does it where apt is".to_owned())
+}
+
+/// Why this machine cannot try the package.
+fn missing_capability() -> Option<String> {
     let able = script("debian/test").output().unwrap();
     (able.status.code() == Some(EXIT_MISSING_REQUIREMENT))
         .then(|| String::from_utf8_lossy(&able.stderr).trim().to_owned())

@@ -119,7 +119,7 @@ async fn promtool(arguments: &[&str], input: &str, report: &mut Report) -> Resul
     let program: PathBuf = match find("promtool") {
         Ok(program) => program,
         Err(error) if error.is::<NotInstalled>() => {
-            return external::skip(&format!("promtool {}", arguments[..2].join(" ")), &error.to_string());
+            return external::skip_without_tool(&format!("promtool {}", arguments[..2].join(" ")), &error.to_string());
         }
         Err(error) => return Err(error),
     };

@@ -154,7 +154,7 @@ fn check_requests(requests: &[PushRequest], devices: usize, opens_at: Instant) -
 /// Has another program open the messages, where it is installed.
 async fn check_contents(service: &PushService, drop_id: &str, devices: usize, report: &mut Report) -> Result<()> {
     if let Some(why) = push_service::missing_requirement() {
-        return external::skip("the contents of the messages", &why);
+        return external::skip_without_tool("the contents of the messages", &why);
     }
     let (opened, page) = (service.open_requests().await?, format!("/drops/{drop_id}"));
     ensure!(opened.len() == devices, "{} of {devices} messages were opened", opened.len());

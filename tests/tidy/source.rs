@@ -79,8 +79,8 @@ fn collect(folder: &Path, ends: &[&str], files: &mut Vec<Source>) {
         let path = entry.unwrap().path();
         let name = path.file_name().unwrap().to_string_lossy().into_owned();
         if path.is_dir() {
-            // Generated code has its own style.
-            if !["target", "generated"].contains(&name.as_str()) && !name.starts_with('.') {
+            // Generated and installed code has its own style.
+            if !["target", "generated", "node_modules"].contains(&name.as_str()) && !name.starts_with('.') {
                 collect(&path, ends, files);
             }
         } else if ends.iter().any(|end| name.ends_with(end)) {

@@ -1,5 +1,5 @@
 //! Tests that need external programs. Where these are not installed, the tests are reported as ignored, with the
-//! reason. `REQUIRE_ALL=1` makes them fail instead.
+//! reason. `REQUIRE_TOOLS=1` makes them fail instead, and `REQUIRE_ALL=1` also fails what this machine cannot do.
 
 use std::future::Future;
 use std::io::Write;
@@ -10,13 +10,24 @@ use anyhow::{Result, ensure};
 use libtest_mimic::Arguments;
 pub use libtest_mimic::Trial;
 
-/// A test with its name, and the missing requirement, if there is one.
+/// A test with its name, and the tool that it lacks, if there is one.
 pub fn external_test<R: Future<Output = ()>>(
     name: &str,
-    missing_requirement: Option<String>,
+    missing_tool: Option<String>,
     run: impl FnOnce() -> R + Send + 'static,
 ) -> Trial {
-    let skipped = missing_requirement.filter(|_| !is_all_required());
+    privileged_test(name, missing_tool, None, run)
+}
+
+/// As [`external_test`], for a test that also needs what no installation can provide, such as root or namespaces.
+pub fn privileged_test<R: Future<Output = ()>>(
+    name: &str,
+    missing_tool: Option<String>,
+    missing_capability: Option<String>,
+    run: impl FnOnce() -> R + Send + 'static,
+) -> Trial {
+    let missing_tool = missing_tool.filter(|_| !are_tools_required());
+    let skipped = missing_tool.or(missing_capability.filter(|_| !is_all_required()));
     if let Some(why) = &skipped {
         eprintln!("==================== SKIPPED: {name}: {why} ====================");
     }
@@ -28,8 +39,22 @@ pub fn external_test<R: Future<Output = ()>>(
     Trial::test(name, run).with_ignored_flag(skipped.is_some())
 }
 
+fn is_set(variable: &str) -> bool {
+    std::env::var_os(variable).is_some_and(|value| !value.is_empty())
+}
+
 fn is_all_required() -> bool {
-    std::env::var_os("REQUIRE_ALL").is_some_and(|value| !value.is_empty())
+    is_set("REQUIRE_ALL")
+}
+
+fn are_tools_required() -> bool {
+    is_set("REQUIRE_TOOLS") || is_all_required()
+}
+
+/// Reports a part of a test whose tool is not installed. Errors: `REQUIRE_TOOLS=1` or `REQUIRE_ALL=1` is set.
+pub fn skip_without_tool(what: &str, why: &str) -> Result<()> {
+    ensure!(!are_tools_required(), "{what}: {why}");
+    skip(what, why)
 }
 
 /// Reports a part of a test that is not possible here. Errors: `REQUIRE_ALL=1` is set.
