@@ -115,11 +115,11 @@ impl AppState {
         F: Future<Output = Result<(String, Option<S>), Problem>> + Send + 'static,
     {
         let (state, next) = (self.clone(), Arc::new(next));
-        let next = move |state| {
+        let next = move |position| {
             let (state, next) = (state.clone(), Arc::clone(&next));
             async move {
                 let _turn = state.0.file_part.lock().await;
-                next(state).await
+                next(position).await
             }
         };
         let policy = HeaderValue::from_static("public, max-age=10");
