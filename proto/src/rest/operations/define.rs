@@ -55,6 +55,7 @@ macro_rules! operations {
             // `#[inline]` leaves code generation to the crates that use an operation.
             impl $name {
                 #[allow(clippy::new_without_default, reason = "all operations are constructed alike")]
+                #[allow(clippy::redundant_field_names, reason = "a macro cannot be a shorthand field")]
                 #[inline]
                 pub fn new($($($parameter: &str,)+)? $(query: $required_query,)? $(body: $body)?) -> Self {
                     Self {
