@@ -1,5 +1,6 @@
 //! Test helpers shared by the server's crates.
 
+pub mod authenticators;
 mod backend;
 mod metrics;
 pub mod reference;

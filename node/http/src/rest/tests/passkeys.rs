@@ -2,90 +2,15 @@
 
 use std::sync::Arc;
 
-use aws_lc_rs::digest::{SHA256, digest};
-use aws_lc_rs::rand::SystemRandom;
-use aws_lc_rs::signature::{ECDSA_P256_SHA256_ASN1_SIGNING, EcdsaKeyPair, KeyPair};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use livedrop_domain::accounts::PASSKEYS_MAX;
+use livedrop_testing::authenticators::{Device, PRESENT, VERIFIED};
 use serde_json::{Value, json};
 
 use super::messaging::with_mail;
 use super::{Node, PASSWORD, PUBLIC_URL, TestResponse, caller_limits};
 use livedrop_workers::mail::links::Purpose;
-
-/// Its user was there, and was checked.
-const VERIFIED: u8 = 0b101;
-/// Its user was there.
-pub const PRESENT: u8 = 0b001;
-/// A new key follows.
-const ATTESTED: u8 = 0b100_0000;
-
-/// A device with one passkey.
-pub struct Device {
-    key: EcdsaKeyPair,
-    id: Vec<u8>,
-    /// As the shop names its owner.
-    user: String,
-    pub flags: u8,
-    origin: &'static str,
-    sign_count: u32,
-}
-
-fn encode(bytes: impl AsRef<[u8]>) -> String {
-    BASE64_URL_SAFE_NO_PAD.encode(bytes)
-}
-
-impl Device {
-    fn new(user: &str) -> Self {
-        let key = EcdsaKeyPair::generate(&ECDSA_P256_SHA256_ASN1_SIGNING).expect("the system provides random bytes");
-        let point: &[u8] = key.public_key().as_ref();
-        let id = point[1..17].to_vec();
-        Device { key, id, user: user.to_owned(), flags: VERIFIED, origin: PUBLIC_URL, sign_count: 0 }
-    }
-
-    pub fn passkey_id(&self) -> String {
-        encode(&self.id)
-    }
-
-    fn client_data(&self, kind: &str, challenge: &str) -> String {
-        json!({"type": kind, "challenge": challenge, "origin": self.origin, "crossOrigin": false}).to_string()
-    }
-
-    fn authenticator_data(&self, flags: u8) -> Vec<u8> {
-        [digest(&SHA256, b"shop.example").as_ref(), &[flags][..], &self.sign_count.to_be_bytes()[..]].concat()
-    }
-
-    /// What a browser sends for `navigator.credentials.create`.
-    fn register(&self, challenge: &str) -> Value {
-        let point: &[u8] = self.key.public_key().as_ref();
-        // Two maps in CBOR: {1: 2, 3: -7, -1: 1, -2: x, -3: y} and {"fmt": "none", "attStmt": {}, "authData": data}.
-        let (before_x, before_y) = (b"\xa5\x01\x02\x03\x26\x20\x01\x21\x58\x20", b"\x22\x58\x20");
-        let public_key = [&before_x[..], &point[1..33], &before_y[..], &point[33..]].concat();
-        let id_length = [0, self.id.len() as u8];
-        let credential = [&[0_u8; 16][..], &id_length[..], &self.id[..], &public_key[..]].concat();
-        let data = [self.authenticator_data(self.flags | ATTESTED), credential].concat();
-        let data_length = [data.len() as u8];
-        let before_data = b"\xa3cfmtdnonegattStmt\xa0hauthData\x58";
-        let object = [&before_data[..], &data_length[..], &data[..]].concat();
-        let client_data = encode(self.client_data("webauthn.create", challenge));
-        let response = json!({"clientDataJSON": client_data, "attestationObject": encode(object), "transports": []});
-        json!({"id": encode(&self.id), "rawId": encode(&self.id), "type": "public-key", "response": response})
-    }
-
-    /// What a browser sends for `navigator.credentials.get`.
-    pub fn answer(&self, challenge: &str) -> Value {
-        let client_data = self.client_data("webauthn.get", challenge);
-        let data = self.authenticator_data(self.flags);
-        let signed = [&data[..], digest(&SHA256, client_data.as_bytes()).as_ref()].concat();
-        let signature = self.key.sign(&SystemRandom::new(), &signed).expect("the key is valid");
-        let response = json!({
-            "clientDataJSON": encode(client_data), "authenticatorData": encode(data), "signature": encode(signature),
-            "userHandle": self.user,
-        });
-        json!({"id": encode(&self.id), "rawId": encode(&self.id), "type": "public-key", "response": response})
-    }
-}
 
 impl Node {
     /// Begins to add a passkey to the account of a session.
@@ -97,7 +22,7 @@ impl Node {
     pub async fn add_passkey(&self, token: &str) -> Device {
         let new = self.new_passkey_challenge(token).await;
         let text = |field: &str| new[field].as_str().expect("it is text");
-        let device = Device::new(text("user_id"));
+        let device = Device::new(text("user_id"), PUBLIC_URL);
         let body = json!({"name": "Phone", "credential": device.register(text("challenge"))});
         let added = self.post("/v1/me/passkeys", body).token(token).send().await.expect(201);
         assert_eq!(added.text_at("id"), device.passkey_id());
@@ -188,7 +113,7 @@ async fn wrong_answers_are_all_refused_in_the_same_way() {
     device.user = own["user_id"].as_str().expect("it is text").to_owned();
     let challenge = own["challenge"].as_str().expect("it is text");
     refuse("to a challenge for something else", device.answer(challenge)).await;
-    refuse("to a challenge of its own", device.answer(&encode([7_u8; 40]))).await;
+    refuse("to a challenge of its own", device.answer(&BASE64_URL_SAFE_NO_PAD.encode([7_u8; 40]))).await;
     let mut answer = device.answer(&node.passkey_challenge().await);
     answer["response"]["userHandle"] = Value::Null;
     refuse("without an owner", answer).await;

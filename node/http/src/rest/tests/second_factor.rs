@@ -1,40 +1,22 @@
 //! Tests of the second step of signing in: by an app, by a passkey, and without what was lost.
 
-use aws_lc_rs::hmac;
-use data_encoding::BASE32_NOPAD;
 use livedrop_consensus::backend::Backend;
-use livedrop_domain::Timestamp;
+use livedrop_testing::authenticators::{App, PRESENT};
 use serde_json::{Value, json};
 
 use super::messaging::with_mail;
-use super::passkeys::PRESENT;
 use super::{Node, OPERATOR_TOKEN, PASSWORD, TestResponse, caller_limits};
 use livedrop_workers::mail::links::Purpose;
 
 const NEW_PASSWORD: &str = "marble-heron-4-compass";
 const DAY_MS: u64 = 86_400_000;
 
-/// An authenticator app.
-pub struct App(Vec<u8>);
-
-impl App {
-    /// The digits that it shows (RFC 6238).
-    fn code(&self, now: Timestamp) -> String {
-        let key = hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, &self.0);
-        let tag = hmac::sign(&key, &(now.0 / 30_000).to_be_bytes());
-        let bytes: &[u8] = tag.as_ref();
-        let at = usize::from(bytes[19] & 15);
-        let number = u32::from_be_bytes(bytes[at..at + 4].try_into().expect("they are four"));
-        format!("{:06}", (number & 0x7fff_ffff) % 1_000_000)
-    }
-}
-
 impl Node {
     /// Adds an authenticator app to the account of a session.
     pub async fn add_app(&self, token: &str) -> App {
         let new = self.call("POST", "/v1/me/authenticator_app").token(token).send().await.expect(200);
         let secret = new.text_at("secret");
-        let app = App(BASE32_NOPAD.decode(secret.as_bytes()).expect("it is base32"));
+        let app = App::new(&secret);
         let body = json!({"secret": secret, "code": app.code(self.backend.now())});
         self.call("PUT", "/v1/me/authenticator_app").json(body).token(token).send().await.expect(204);
         app
