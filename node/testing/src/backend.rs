@@ -48,6 +48,8 @@ struct State {
     unreadable: bool,
     /// Whether all events count as sent.
     publishes: bool,
+    /// Whether the next entry changes no rows.
+    loses_next_write: bool,
 }
 
 impl FakeBackend {
@@ -140,6 +142,11 @@ impl FakeBackend {
         self.state().failure = why;
     }
 
+    /// Makes the next command succeed without changing any row, as if an acknowledged write were lost.
+    pub fn lose_next_write(&self) {
+        self.state().loses_next_write = true;
+    }
+
     /// Makes reads fail, or work again.
     pub fn fail_reads(&self, fail: bool) {
         self.state().unreadable = fail;
@@ -180,7 +187,9 @@ impl State {
         self.index += 1;
         let mut writes = WriteBuffer::default();
         let applied = apply(&self.view, &mut writes, self.index, &batch.finish(self.now)).expect("applying succeeds");
-        self.view.apply_writes(&mut writes);
+        if !std::mem::take(&mut self.loses_next_write) {
+            self.view.apply_writes(&mut writes);
+        }
         self.events.extend(applied.events.iter().cloned());
         let (index, proposed_at, events) = (applied.index, applied.at, applied.events);
         let committed = CommittedEvents { index, proposed_at, events, applied_at: Instant::now(), resync: false };

@@ -4,7 +4,7 @@ use http::{StatusCode, header};
 use livedrop_pages::{Branding, BrandingSources, Settings};
 
 use super::browser::{Browser, settings};
-use super::fake_api::FakeApi;
+use super::sample_shop::sample_shop;
 
 const LOGO: &str = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 300 100'><path d='M0 0h300v100H0z'/></svg>";
 
@@ -25,8 +25,8 @@ fn own_look() -> Settings {
 
 #[tokio::test]
 async fn every_page_has_the_look_of_the_shop() {
-    let api = FakeApi::new();
-    let mut browser = Browser::with_settings(&api, own_look());
+    let shop = sample_shop().await;
+    let mut browser = Browser::with_settings(&shop, own_look());
     for address in ["/", "/sign-in", "/pages/terms"] {
         let page = browser.get(address).await.text;
         for part in [
@@ -57,8 +57,8 @@ async fn every_page_has_the_look_of_the_shop() {
 
 #[tokio::test]
 async fn legal_pages_are_shown_without_their_raw_html() {
-    let api = FakeApi::new();
-    let mut browser = Browser::with_settings(&api, own_look());
+    let shop = sample_shop().await;
+    let mut browser = Browser::with_settings(&shop, own_look());
     let page = browser.get("/pages/terms").await.text;
     assert!(page.contains("<h1 dir=\"auto\">Terms</h1>") && page.contains("<p>We sell pots.</p>"), "{page}");
     assert_eq!(browser.get("/pages/privacy").await.status, StatusCode::NOT_FOUND);
@@ -66,8 +66,8 @@ async fn legal_pages_are_shown_without_their_raw_html() {
 
 #[tokio::test]
 async fn a_shop_without_a_logo_has_no_addresses_for_one() {
-    let api = FakeApi::new();
-    let mut browser = Browser::new(&api);
+    let shop = sample_shop().await;
+    let mut browser = Browser::new(&shop);
     for address in ["/logo", "/logo.png", "/icon.png"] {
         assert_eq!(browser.get(address).await.status, StatusCode::NOT_FOUND, "{address}");
     }

@@ -1,20 +1,34 @@
-//! A minimal browser: keeps cookies and submits forms.
+//! A minimal browser: keeps cookies and submits forms. Tests send and see the names of ids; see [`Shop::name`].
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
 
 use axum::Router;
-use axum::body::Body;
+use axum::body::{Body, to_bytes};
 use http::{HeaderMap, Method, Request, Response, StatusCode, header};
 use http_body_util::BodyExt;
+use livedrop_consensus::backend::Backend;
 use livedrop_pages::{Branding, Settings};
+use livedrop_test_shop::{PASSWORD, PUBLIC_URL, Shop, email};
+use livedrop_testing::FakeBackend;
 use tower::ServiceExt;
 
-use super::fake_api::{FakeApi, NOW};
+/// How long a stream may take to deliver what a test waits for.
+const STREAM_TIMEOUT: Duration = Duration::from_secs(60);
+
+thread_local! {
+    /// The backend whose clock the pages read. They get it as a plain function, and each test has its own thread.
+    static CLOCK: RefCell<Option<Arc<FakeBackend>>> = const { RefCell::new(None) };
+}
 
 pub struct Browser {
+    shop: Shop,
     pages: Router,
     pub cookies: BTreeMap<String, String>,
     pub host: &'static str,
+    pub user_agent: Option<&'static str>,
 }
 
 /// A response.
@@ -22,47 +36,59 @@ pub struct PageResponse {
     pub status: StatusCode,
     pub headers: HeaderMap,
     pub text: String,
+    /// Of the body as it was sent, in bytes.
+    pub size: usize,
+}
+
+/// An open event stream.
+pub struct Updates {
+    shop: Shop,
+    body: Body,
+}
+
+fn now() -> jiff::Timestamp {
+    let now = CLOCK.with_borrow(|backend| backend.as_ref().expect("a browser has set the clock").now());
+    jiff::Timestamp::from_millisecond(now.0 as i64).expect("a time")
 }
 
 /// The settings of a node with the test gateway.
 pub fn settings() -> Settings {
     Settings {
-        now: || NOW.parse().expect("a time"),
+        now,
         session_s: 5_000_000,
         sandbox: true,
         demo_accounts: &[],
         card_payments: None,
         mail: true,
         outbox: true,
-        branding: Branding::plain("https://shop.example"),
+        branding: Branding::plain(PUBLIC_URL),
         bucket: None,
         draw_delay_s: 600,
     }
 }
 
 impl Browser {
-    pub fn new(api: &FakeApi) -> Self {
-        Browser::with_settings(api, settings())
+    pub fn new(shop: &Shop) -> Self {
+        Browser::with_settings(shop, settings())
     }
 
-    pub fn with_settings(api: &FakeApi, settings: Settings) -> Self {
-        let pages = livedrop_pages::router(api.router(), settings);
-        Browser { pages, cookies: BTreeMap::new(), host: "127.0.0.1:8081" }
+    pub fn with_settings(shop: &Shop, settings: Settings) -> Self {
+        CLOCK.set(Some(shop.backend().clone()));
+        let pages = livedrop_pages::router(shop.router(0), settings);
+        Browser { shop: shop.clone(), pages, cookies: BTreeMap::new(), host: "127.0.0.1:8081", user_agent: None }
     }
 
     /// Another window with the same cookies.
     pub fn window(&self) -> Self {
-        Browser { pages: self.pages.clone(), cookies: self.cookies.clone(), host: self.host }
+        Browser { shop: self.shop.clone(), pages: self.pages.clone(), cookies: self.cookies.clone(), ..*self }
     }
 
-    pub async fn signed_in(api: &FakeApi, name: &str) -> Self {
-        Browser::new(api).sign_in(name).await
+    pub async fn signed_in(shop: &Shop, name: &str) -> Self {
+        Browser::new(shop).sign_in(name).await
     }
 
     pub async fn sign_in(mut self, name: &str) -> Self {
-        let seen = self
-            .submit_form("/sign-in", "/sign-in", &[("email", &format!("{name}@demo.example")), ("password", "right")])
-            .await;
+        let seen = self.submit_form("/sign-in", "/sign-in", &[("email", &email(name)), ("password", PASSWORD)]).await;
         assert_eq!((seen.status, seen.location()), (StatusCode::SEE_OTHER, "/"), "{}", seen.text);
         self
     }
@@ -89,11 +115,23 @@ impl Browser {
     }
 
     /// Opens an event stream.
-    pub async fn connect(&self, address: &str) -> Body {
-        self.request(Request::get(address).body(Body::empty()).unwrap()).await.into_body()
+    pub async fn connect(&self, address: &str) -> Updates {
+        self.connect_with(Request::get(address).body(Body::empty()).unwrap()).await
     }
 
-    pub async fn request(&self, mut request: Request<Body>) -> Response<Body> {
+    pub async fn connect_with(&self, request: Request<Body>) -> Updates {
+        let response = self.request(request).await;
+        assert_eq!(response.headers()[header::CONTENT_TYPE], "text/event-stream");
+        Updates { shop: self.shop.clone(), body: response.into_body() }
+    }
+
+    /// Sends a request, and returns the response as it is.
+    pub async fn request(&self, request: Request<Body>) -> Response<Body> {
+        let (mut head, body) = request.into_parts();
+        head.uri = self.shop.with_ids(&head.uri.to_string()).parse().unwrap();
+        let body = self.shop.bytes_with_ids(&to_bytes(body, usize::MAX).await.unwrap());
+        let mut request = Request::from_parts(head, Body::from(body));
+        request.headers_mut().extend(self.user_agent.map(|agent| (header::USER_AGENT, agent.parse().unwrap())));
         let cookies: Vec<String> = self.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
         request.headers_mut().insert(header::HOST, self.host.parse().unwrap());
         request.headers_mut().insert(header::COOKIE, cookies.join("; ").parse().unwrap());
@@ -101,7 +139,7 @@ impl Browser {
     }
 
     pub async fn send(&mut self, request: Request<Body>) -> PageResponse {
-        let (head, body) = self.request(request).await.into_parts();
+        let (mut head, body) = self.request(request).await.into_parts();
         for cookie in head.headers.get_all(header::SET_COOKIE) {
             let text = cookie.to_str().unwrap();
             let (name, value) = text.split(';').next().unwrap().split_once('=').unwrap();
@@ -120,7 +158,39 @@ impl Browser {
             // Pictures are no text.
             None => String::from_utf8_lossy(&bytes).into_owned(),
         };
-        PageResponse { status: head.status, headers: head.headers, text }
+        for name in [header::LOCATION, header::CONTENT_DISPOSITION] {
+            if let Some(value) = head.headers.get_mut(name) {
+                *value = self.shop.with_names(value.to_str().unwrap()).parse().unwrap();
+            }
+        }
+        PageResponse {
+            status: head.status,
+            headers: head.headers,
+            text: self.shop.with_names(&text),
+            size: bytes.len(),
+        }
+    }
+}
+
+impl Updates {
+    /// Reads until the stream contains these words, and returns what was read.
+    pub async fn read_until(&mut self, words: &str) -> String {
+        let mut all = String::new();
+        let reading = async {
+            while !all.contains(words) {
+                let frame = self.body.frame().await.expect("the stream is open").unwrap();
+                all +=
+                    &self.shop.with_names(std::str::from_utf8(frame.data_ref().expect("the frame has data")).unwrap());
+            }
+        };
+        let read = tokio::time::timeout(STREAM_TIMEOUT, reading).await;
+        assert!(read.is_ok(), "the stream does not contain {words}:\n{all}");
+        all
+    }
+
+    pub async fn read_to_end(&mut self) {
+        let reading = async { while self.body.frame().await.is_some() {} };
+        tokio::time::timeout(STREAM_TIMEOUT, reading).await.expect("the stream ends");
     }
 }
 
@@ -132,6 +202,12 @@ impl PageResponse {
     /// The target of a redirect.
     pub fn location(&self) -> &str {
         self.header(header::LOCATION)
+    }
+
+    /// The value of a hidden field of the form with this action.
+    pub fn hidden(&self, action: &str, name: &str) -> String {
+        let field = self.form(action).into_iter().find(|(other, _)| other == name);
+        field.unwrap_or_else(|| panic!("no {name} in\n{}", self.text)).1
     }
 
     /// The hidden fields of the form with this action.

@@ -1,21 +1,25 @@
 //! Draws, early access, and what anybody can check.
 
 use http::{StatusCode, header};
+use livedrop_consensus::backend::Backend;
 use livedrop_pages::Settings;
-use livedrop_proto::rest::draws::DrawStatus;
-use livedrop_proto::rest::drops::{Drop, DropAccess, DropStatus, Item};
-use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_test_shop::{Fault, Shop, text_at};
+use serde_json::{Value, json};
 
 use super::browser::{Browser, PageResponse, settings};
-use super::fake_api::{FakeApi, draw, drop, entry, order};
+use super::sample_shop::{add_drop, add_drop_of, change_status, sample_shop, shop_with_terms};
 
 const PAGE: &str = "/drops/drp_live";
 
-/// A shop whose first drop has a draw.
-fn shop_with_draw(status: DrawStatus) -> FakeApi {
-    let api = FakeApi::new();
-    api.drops.lock().unwrap()[0].draw = Some(draw(status));
-    api
+/// A shop whose `drp_live` is a draw for one unit, which these people have entered.
+async fn shop_with_draw(entrants: &[&str]) -> Shop {
+    let terms =
+        json!({"stock": 1, "mode": "draw", "draw_at": "2026-11-27T17:00:00Z", "ends_at": null, "offer_seconds": 600});
+    let shop = shop_with_terms(terms).await;
+    for entrant in entrants {
+        shop.call(entrant, "PUT /v1/drops/drp_live/entry", json!({})).await;
+    }
+    shop
 }
 
 #[track_caller]
@@ -27,71 +31,83 @@ fn assert_contains(page: &PageResponse, texts: &[&str]) {
 
 #[tokio::test]
 async fn a_draw_is_entered_and_left_without_scripts() {
-    let api = shop_with_draw(DrawStatus::Open);
-    let stranger = Browser::new(&api).get(PAGE).await;
-    assert_contains(&stranger, &["class=\"state entering\"", "Enter by <time", "<strong>212</strong> entries for 100"]);
+    let shop = shop_with_draw(&["ben", "fan"]).await;
+    let stranger = Browser::new(&shop).get(PAGE).await;
+    assert_contains(&stranger, &["class=\"state entering\"", "Enter by <time", "<strong>2</strong> entries for 1"]);
     assert!(!stranger.text.to_lowercase().contains("first come"), "{}", stranger.text);
 
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
     assert_eq!(ada.submit_form(PAGE, "/drops/drp_live/enter", &[]).await.location(), PAGE);
-    assert_eq!(api.count_requests(r#"PUT /v1/drops/drp_live/entry {"quantity":1}"#), 1);
+    assert_eq!(shop.count_requests(r#"PUT /v1/drops/drp_live/entry {"quantity":1}"#), 1);
     // The page may still be open when the draw has taken place.
     assert_contains(&ada.get(PAGE).await, &["You have entered the draw.", "See your place"]);
     assert_eq!(ada.submit_form(PAGE, "/drops/drp_live/quit", &[]).await.location(), PAGE);
-    assert_eq!(api.count_requests("DELETE /v1/drops/drp_live/entry"), 1);
+    assert_eq!(shop.count_requests("DELETE /v1/drops/drp_live/entry"), 1);
     // People come back to this address when they have signed in again.
     assert_eq!(ada.get("/drops/drp_live/enter").await.location(), PAGE);
 }
 
 #[tokio::test]
 async fn people_see_as_which_number_they_were_drawn() {
-    let api = shop_with_draw(DrawStatus::Drawn);
-    api.drops.lock().unwrap()[0].status = DropStatus::SoldOut;
-    let mut ada = Browser::signed_in(&api, "ada").await;
-    *api.entry.lock().unwrap() = Some(entry(Some(17)));
-    *api.order.lock().unwrap() = Some(order(OrderStatus::Reserved));
-    let won = ada.get(PAGE).await;
-    assert_contains(&won, &["You are 17th: yours for another", "Go to checkout", "Drawn <time", "Check the draw"]);
-
-    *api.entry.lock().unwrap() = Some(entry(Some(61)));
-    *api.order.lock().unwrap() = None;
-    *api.waits.lock().unwrap() = true;
-    let waits =
-        ["You are 61st of 212.", "You move up when others do not pay, and are number 4 on the waiting list now."];
-    assert_contains(&ada.get(PAGE).await, &waits);
+    let entrants = ["ada", "ben", "fan"];
+    let shop = shop_with_draw(&entrants).await;
+    shop.draw("drp_live").await;
+    let mut places = Vec::new();
+    for entrant in entrants {
+        let place = shop.get(entrant, "/v1/drops/drp_live/entry").await["place"].as_u64().expect("there was a draw");
+        let texts: &[&str] = match place {
+            1 => &["You are 1st: yours for another", "Go to checkout", "Drawn <time", "Check the draw"],
+            2 => &["You are 2nd of 3."],
+            _ => {
+                &["You are 3rd of 3.", "You move up when others do not pay, and are number 2 on the waiting list now."]
+            }
+        };
+        assert_contains(&Browser::signed_in(&shop, entrant).await.get(PAGE).await, texts);
+        places.push(place);
+    }
+    places.sort();
+    assert_eq!(places, [1, 2, 3]);
 }
 
 #[tokio::test]
 async fn the_page_of_a_draw_says_how_to_check_it() {
-    let api = shop_with_draw(DrawStatus::Drawn);
-    *api.entry.lock().unwrap() = Some(entry(Some(17)));
-    let usual = Browser::new(&api).get("/").await.header(header::CONTENT_SECURITY_POLICY).to_owned();
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let shop = shop_with_draw(&["ada", "ben", "nell"]).await;
+    let usual = Browser::new(&shop).get("/").await.header(header::CONTENT_SECURITY_POLICY).to_owned();
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    assert!(!ada.get("/drops/drp_live/draw").await.text.contains("Check it here"), "there is nothing to check yet");
+
+    shop.draw("drp_live").await;
+    let draw = shop.get("", "/v1/drops/drp_live").await["draw"].take();
+    let entry = shop.get("ada", "/v1/drops/drp_live/entry").await;
     let page = ada.get("/drops/drp_live/draw").await;
-    let root = "5e1f".repeat(16);
-    let own = "data-alias=\"als_6EME3RMCTB4G26KMASZY20PS1M\" data-place=\"17\"";
-    let parts =
-        [root.as_str(), "round 37,154,412", "180 have confirmed", "href=\"/v1/drops/drp_live/draw\" download", own];
-    assert_contains(&page, &parts);
-    assert_contains(&page, &["Check it here", "entry.signed.token", "import hashlib"]);
+    let round = draw["round"].as_u64().expect("a draw has a round");
+    let round = format!("round {},{:03},{:03}", round / 1_000_000, round / 1_000 % 1_000, round % 1_000);
+    let own = format!("data-alias={} data-place=\"{}\"", entry["alias"], entry["place"]);
+    let download = "href=\"/v1/drops/drp_live/draw\" download";
+    assert_contains(&page, &[&text_at(&draw, "root"), &round, "2 have confirmed", download, &own]);
+    assert_contains(&page, &["Check it here", &text_at(&entry, "statement"), "import hashlib"]);
     assert_eq!(page.header(header::CONTENT_SECURITY_POLICY), usual);
     let verifier = page.text.split_once("data-verifier=\"").and_then(|(_, after)| after.split_once('"'));
     let file = ada.get(verifier.expect("the page names the program").0).await;
     assert_eq!((file.status, file.header(header::CONTENT_TYPE)), (StatusCode::OK, "text/javascript; charset=utf-8"));
 
-    api.drops.lock().unwrap()[0].draw = Some(draw(DrawStatus::Open));
-    assert!(!ada.get("/drops/drp_live/draw").await.text.contains("Check it here"), "there is nothing to check yet");
-    api.drops.lock().unwrap()[0].draw = Some(draw(DrawStatus::Failed));
-    assert_contains(&ada.get("/drops/drp_live/draw").await, &["The number did not come within a day."]);
+    let terms = json!({"mode": "draw", "draw_at": "2026-11-28T17:00:00Z", "ends_at": null});
+    add_drop(&shop, "failed", "Sundial", terms).await;
+    shop.close_draw("drp_failed").await;
+    shop.advance(86_400_000);
+    assert_contains(&ada.get("/drops/drp_failed/draw").await, &["The number did not come within a day."]);
     assert_eq!(ada.get("/drops/drp_soon/draw").await.status, StatusCode::NOT_FOUND);
 }
 
 #[tokio::test]
 async fn a_buyer_who_came_too_late_reads_why() {
-    let api = FakeApi::new();
-    *api.refusal.lock().unwrap() = Some("sold_out");
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let shop = shop_with_terms(json!({"stock": 1})).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    shop.reserve("ben", "ord_1", "drp_live", 1).await;
+    let last_entry = shop.backend().applied();
+    shop.advance(400);
     let refused = ada.submit_form(PAGE, "/drops/drp_live/buy", &[("key", "key_of_the_purchase")]).await;
+    let refused_entry = shop.backend().applied();
     assert_eq!(refused.status, StatusCode::CONFLICT);
     let form = refused.form("/drops/drp_live/why");
     assert!(form.contains(&("key".to_owned(), "key_of_the_purchase".to_owned())), "{form:?}");
@@ -99,26 +115,36 @@ async fn a_buyer_who_came_too_late_reads_why() {
     let asked = ada.post("/drops/drp_live/why", &fields).await;
     let purchase = r#"{"drop_id":"drp_live","quantity":1}"#;
     for path in ["orders", "statements"] {
-        assert_eq!(api.count_requests(&format!("POST /v1/{path} {purchase}")), 1, "{path}");
+        assert_eq!(shop.count_requests(&format!("POST /v1/{path} {purchase}")), 1, "{path}");
     }
-    assert_eq!(asked.location(), "/drops/drp_live/line?statement=sold.out.token");
-    let why = Browser::new(&api).get(asked.location()).await;
-    let text = "You asked in entry 48,213. The last one had gone in 48,190, 0.4 s before. 2 came back and went to the \
-                waiting list.";
-    assert_contains(&why, &[text, "sold.out.token"]);
+    let statement = asked.location().strip_prefix("/drops/drp_live/line?statement=").expect("it leads to the reason");
+
+    shop.call("fan", "PUT /v1/drops/drp_live/waitlist", json!({})).await;
+    shop.call("ben", "POST /v1/orders/ord_1/cancel", Value::Null).await;
+    shop.advance(1);
+    let why = Browser::new(&shop).get(asked.location()).await;
+    let text = format!(
+        "You asked in entry {refused_entry}. The last one had gone in {last_entry}, 0.4 s before. 1 came back and went \
+         to the waiting list."
+    );
+    assert_contains(&why, &[&text, statement]);
 }
 
 #[tokio::test]
 async fn who_asks_for_more_than_are_left_reads_that_there_are_some() {
-    let api = FakeApi::new();
-    *api.refusal.lock().unwrap() = Some("sold_out");
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
     // Three are left. Who asks for as many was too late all the same, as others wait for them.
     for (quantity, is_gone) in [("4", false), ("3", true)] {
+        if is_gone {
+            shop.inject(Fault::Refuse(409, "sold_out").on("POST /v1/orders"));
+        }
         let refused = ada.submit_form("/drops/drp_low", "/drops/drp_low/buy", &[("quantity", quantity)]).await;
-        for (text, is_said) in
-            [("As the test has it.", !is_gone), ("Join the waiting list: ", is_gone), ("/drops/drp_low/why", is_gone)]
-        {
+        for (text, is_said) in [
+            ("There are not enough units left.", !is_gone),
+            ("Join the waiting list: ", is_gone),
+            ("/drops/drp_low/why", is_gone),
+        ] {
             assert_eq!(refused.text.contains(text), is_said, "{text} for {quantity} in\n{}", refused.text);
         }
     }
@@ -126,15 +152,20 @@ async fn who_asks_for_more_than_are_left_reads_that_there_are_some() {
 
 #[tokio::test]
 async fn everybody_sees_where_each_one_went() {
-    let api = FakeApi::new();
-    for drop in api.drops.lock().unwrap().iter_mut() {
-        drop.set_aside = Some(4);
+    let shop = sample_shop().await;
+    add_drop(&shop, "done", "Sundial", json!({"stock": 104, "per_customer_limit": 0})).await;
+    for drop in ["drp_live", "drp_done"] {
+        shop.call("mira", &format!("POST /v1/drops/{drop}/withdraw"), json!({"quantity": 4})).await;
     }
-    let mut browser = Browser::new(&api);
+    shop.buy("fan", "ord_done", "drp_done", 100).await;
+    change_status(&shop, "drp_done", "end").await;
+    // As for a drop from before ledgers were kept.
+    shop.inject(Fault::Refuse(404, "not_found").on("GET /v1/drops/drp_off/ledger"));
+    let mut browser = Browser::new(&shop);
     assert_contains(&browser.get(PAGE).await, &["4 more set aside by <bdi>Mira</bdi>"]);
-    assert_contains(&browser.get("/drops/drp_over").await, &["href=\"/drops/drp_over/ledger\">Where each one went"]);
-    let over = browser.get("/drops/drp_over/ledger").await;
-    assert_contains(&over, &["100 for sale, 4 set aside, 100 sold", "href=\"/v1/drops/drp_over/ledger\" download"]);
+    assert_contains(&browser.get("/drops/drp_done").await, &["href=\"/drops/drp_done/ledger\">Where each one went"]);
+    let over = browser.get("/drops/drp_done/ledger").await;
+    assert_contains(&over, &["100 for sale, 4 set aside, 100 sold", "href=\"/v1/drops/drp_done/ledger\" download"]);
     for (id, text) in
         [("drp_live", "When the drop is over, the shop publishes"), ("drp_off", "This drop is from before")]
     {
@@ -145,28 +176,32 @@ async fn everybody_sees_where_each_one_went() {
 
 #[tokio::test]
 async fn a_code_opens_early_access() {
-    let api = FakeApi::new();
-    let early = Drop {
-        access: Some(DropAccess { code: true, followers_since: Some("2026-11-01T00:00:00.000Z".into()) }),
-        ..drop("soon", "Tide Clock", DropStatus::Live, 10)
-    };
-    api.drops.lock().unwrap().push(Drop { id: "drp_early".into(), ..early });
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let shop = sample_shop().await;
+    let terms = json!({"stock": 1, "access_code": "LANTERN", "followers_since": "2026-11-01T00:00:00Z"});
+    add_drop_of(&shop, "early", "prd_soon", terms).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
     let who = "is open for people with a code, or who have followed <bdi>Mira</bdi> since <time";
     assert_contains(&ada.get("/drops/drp_soon").await, &["<a href=\"/drops/drp_early\">Early access</a>", who]);
 
     // Whatever becomes of early access, the product leads to the sale for all.
-    for status in [DropStatus::SoldOut, DropStatus::Paused, DropStatus::Live] {
-        api.drops.lock().unwrap().last_mut().unwrap().status = status;
-        assert_eq!(ada.get("/products/prd_soon").await.location(), "/drops/drp_soon", "{status:?}");
+    shop.call("ben", "PUT /v1/drops/drp_early/access", json!({"code": "LANTERN"})).await;
+    for (status, caller, request, body) in [
+        ("sold_out", "ben", "POST /v1/orders", json!({"drop_id": "drp_early", "quantity": 1})),
+        ("live", "mira", "POST /v1/drops/drp_early/restock", json!({"quantity": 9})),
+        ("paused", "mira", "POST /v1/drops/drp_early/pause", Value::Null),
+    ] {
+        shop.call(caller, request, body).await;
+        assert_eq!(shop.get("", "/v1/drops/drp_early").await["status"], status);
+        assert_eq!(ada.get("/products/prd_soon").await.location(), "/drops/drp_soon", "{status}");
     }
+    change_status(&shop, "drp_early", "resume").await;
 
-    *api.refusal.lock().unwrap() = Some("access_needed");
     let page = "/drops/drp_early";
     let refused = ada.submit_form(page, "/drops/drp_early/buy", &[]).await;
     assert!(refused.status == StatusCode::CONFLICT && refused.text.contains("name=\"code\""), "{}", refused.text);
     let unlock = "/drops/drp_early/unlock";
-    for (code, why) in [("ANCHOR", "This is not the code of this drop."), ("AGAIN", "Too many attempts.")] {
+    shop.inject(Fault::Refuse(429, "too_many_requests").on("PUT /v1/drops/drp_early/access").times(1));
+    for (code, why) in [("AGAIN", "Too many attempts."), ("ANCHOR", "This is not the code of this drop.")] {
         let wrong = ada.submit_form(page, unlock, &[("code", code)]).await;
         assert_eq!(wrong.status, StatusCode::UNPROCESSABLE_ENTITY);
         assert_contains(&wrong, &[why, "name=\"code\""]);
@@ -176,11 +211,11 @@ async fn a_code_opens_early_access() {
 
 #[tokio::test]
 async fn people_wait_for_a_size_that_is_sold_out_while_others_are_left() {
-    let api = FakeApi::new();
-    let size = |sku: &str, available| Item { sku: sku.into(), stock: 9, available, held: 0, sold: 9 - available };
-    let sizes = Drop { items: vec![size("S", 0), size("M", 4)], ..drop("sizes", "Tide Shirt", DropStatus::Live, 4) };
-    api.drops.lock().unwrap().push(sizes);
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let shop = sample_shop().await;
+    let items = json!([{"sku": "S", "stock": 1}, {"sku": "M", "stock": 4}]);
+    add_drop(&shop, "sizes", "Tide Shirt", json!({"stock": null, "items": items})).await;
+    shop.call("ben", "POST /v1/orders", json!({"drop_id": "drp_sizes", "sku": "S", "quantity": 1})).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
     let page = "/drops/drp_sizes";
     let text = ada.get(page).await.text;
     let (_, gone) = text.split_once("id=\"gone-drp_sizes\"").unwrap();
@@ -190,10 +225,13 @@ async fn people_wait_for_a_size_that_is_sold_out_while_others_are_left() {
     let (_, all) = text.split_once("id=\"wait-drp_sizes\"").unwrap();
     let all = all.split_once("</form>").unwrap().0;
     assert!(all.contains("value=\"M\" required>") && !all.contains("<small>"), "{all}");
-    api.drops.lock().unwrap().last_mut().unwrap().items[0].available = 1;
-    assert!(ada.get(page).await.text.contains("id=\"gone-drp_sizes\" class=\"sizes\" hidden"), "one was given back");
-    ada.submit_form(page, "/drops/drp_sizes/wait", &[("sku", "S")]).await;
-    assert_eq!(api.count_requests("PUT /v1/drops/drp_sizes/waitlist"), 1);
+    assert_eq!(ada.submit_form(page, "/drops/drp_sizes/wait", &[("sku", "S")]).await.location(), page);
+    assert_eq!(shop.count_requests("PUT /v1/drops/drp_sizes/waitlist"), 1);
+    // One is offered to Ada, and one is for sale.
+    shop.call("mira", "POST /v1/drops/drp_sizes/restock", json!({"sku": "S", "quantity": 2})).await;
+    shop.advance(1);
+    let restocked = Browser::signed_in(&shop, "fan").await.get(page).await;
+    assert_contains(&restocked, &["id=\"gone-drp_sizes\" class=\"sizes\" hidden"]);
     assert!(!ada.get("/drops/drp_live").await.text.contains("id=\"gone-"), "it has no sizes");
 }
 
@@ -201,7 +239,7 @@ async fn people_wait_for_a_size_that_is_sold_out_while_others_are_left() {
 async fn the_form_says_when_a_draw_takes_place() {
     for (draw_delay_s, text) in [(600, "10 minutes afterwards"), (10, "10 seconds afterwards")] {
         let settings = Settings { draw_delay_s, ..settings() };
-        let mut mira = Browser::with_settings(&FakeApi::new(), settings).sign_in("mira").await;
+        let mut mira = Browser::with_settings(&sample_shop().await, settings).sign_in("mira").await;
         let page = mira.get("/studio/drops/new?step=3&product=prd_live&stock=40").await;
         assert_contains(&page, &[text]);
     }
@@ -209,8 +247,8 @@ async fn the_form_says_when_a_draw_takes_place() {
 
 #[tokio::test]
 async fn early_access_and_a_draw_are_scheduled_together() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let numbers = "stock=40&early=10&code=LANTERN&since=2026-11-01";
     let second = mira.get(&format!("/studio/drops/new?step=2&product=prd_live&{numbers}")).await;
     assert_contains(&second, &["name=\"early\" value=\"10\"", "10 for early access"]);
@@ -218,16 +256,17 @@ async fn early_access_and_a_draw_are_scheduled_together() {
     let draws = ("draws", "2026-11-27T18:00");
     let times =
         [("start", "later"), ("starts", "2026-11-24T18:00"), ("mode", "draw"), draws, ("zone", "Europe/Berlin")];
-    // The draw comes ten minutes after closing. The drop for early access must not be left alone.
-    let too_early = [&times[..], &[("ends", "2026-11-27T18:05")]].concat();
+    // The draw comes ten seconds after closing. The drop for early access must not be left alone.
+    let too_early = [&times[..], &[("ends", "2026-11-27T18:00:05")]].concat();
     let refused = mira.submit_form(&third, "/studio/drops/new", &too_early).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert_contains(&refused, &["The end must be after the draw.", "name=\"draws\" value=\"2026-11-27T18:00\""]);
-    assert_eq!(api.count_requests("POST /v1/drops/drp_new7/cancel"), 1);
+    assert_contains(&refused, &["The end must be later than the draw", "name=\"draws\" value=\"2026-11-27T18:00\""]);
+    assert_eq!(shop.count_requests("POST /v1/drops/drp_1/cancel"), 1);
 
     let created = mira.submit_form(&third, "/studio/drops/new", &times).await;
-    assert_eq!(created.location(), "/studio/drops/drp_new9");
-    let requests = api.requests.lock().unwrap();
+    let main = created.location().strip_prefix("/studio/drops/").expect("it leads to a drop");
+    assert_eq!(shop.get("", &format!("/v1/drops/{main}")).await["items"][0]["stock"], 30);
+    let requests = shop.requests();
     let sent: Vec<&String> = requests.iter().filter(|request| request.starts_with("POST /v1/drops {")).collect();
     let [.., early, main] = &sent[..] else { panic!("two drops are created: {sent:?}") };
     for part in [

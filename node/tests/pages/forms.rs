@@ -2,16 +2,17 @@
 
 use axum::body::Body;
 use http::{Request, StatusCode, header};
-use livedrop_proto::rest::Money;
-use livedrop_proto::rest::drops::DropStatus;
+use livedrop_consensus::propose::ProposeError;
+use livedrop_test_shop::{Fault, PASSWORD};
+use serde_json::json;
 
 use super::browser::{Browser, PageResponse};
-use super::fake_api::{FakeApi, NOW, drop};
+use super::sample_shop::{NOW, add_drop, add_product, sample_shop};
 
 #[tokio::test]
 async fn buying_and_paying_work_without_scripts() {
-    let api = FakeApi::new();
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
     let held = ada.submit_form("/drops/drp_live", "/drops/drp_live/buy", &[]).await;
     assert_eq!(held.location(), "/orders/ord_1");
     let checkout = ada.get("/orders/ord_1").await;
@@ -20,7 +21,7 @@ async fn buying_and_paying_work_without_scripts() {
     let paid = ada.submit_form("/orders/ord_1", "/orders/ord_1/pay", &card).await;
     assert_eq!(paid.location(), "/orders/ord_1");
     assert!(ada.get("/orders/ord_1").await.text.contains("Order confirmed"));
-    let requests = api.requests.lock().unwrap().join("\n");
+    let requests = shop.requests().join("\n");
     assert!(requests.contains(r#"POST /v1/orders {"drop_id":"drp_live","quantity":1}"#), "{requests}");
     assert!(
         requests.contains(r#"POST /v1/orders/ord_1/pay?hold_on_decline=true {"payment_method":"pm_card_ok"}"#),
@@ -30,12 +31,12 @@ async fn buying_and_paying_work_without_scripts() {
 
 #[tokio::test]
 async fn cross_site_forms_are_refused() {
-    let api = FakeApi::new();
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
     let token = ada.get("/drops/drp_live").await.form("/drops/drp_live/buy");
     let token = token.iter().find(|(name, _)| name == "form_token").expect("every form has a token").1.clone();
-    let mallory = Browser::signed_in(&api, "mallory").await;
-    let foreign = mallory.cookies["livedrop_form"].clone();
+    let ben = Browser::signed_in(&shop, "ben").await;
+    let foreign = ben.cookies["livedrop_form"].clone();
     for wrong in ["", "guess", &foreign] {
         let response = ada.post("/drops/drp_live/buy", &[("form_token", wrong), ("key", "k"), ("quantity", "1")]).await;
         assert_eq!(response.status, StatusCode::FORBIDDEN, "{wrong:?}");
@@ -44,15 +45,15 @@ async fn cross_site_forms_are_refused() {
         .header("sec-fetch-site", "cross-site")
         .body(Body::from(format!("form_token={token}&key=k&quantity=1")));
     assert_eq!(ada.send(from_elsewhere.unwrap()).await.status, StatusCode::FORBIDDEN);
-    assert_eq!(api.count_requests("POST /v1/orders"), 0);
+    assert_eq!(shop.count_requests("POST /v1/orders"), 0);
     let response = ada.post("/drops/drp_live/buy", &[("form_token", &token), ("key", "k"), ("quantity", "1")]).await;
     assert_eq!(response.status, StatusCode::SEE_OTHER);
 }
 
 #[tokio::test]
 async fn a_form_of_another_type_or_without_its_end_gets_a_page() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let part = "--b\r\ncontent-disposition: form-data; name=\"table\"\r\n\r\nemail";
     for (media_type, body) in [
         ("text/plain", "table=email"),
@@ -70,13 +71,13 @@ async fn a_form_of_another_type_or_without_its_end_gets_a_page() {
         );
         assert_eq!(page.header(header::CONTENT_TYPE), "text/html; charset=utf-8");
     }
-    assert_eq!(api.count_requests("POST /v1/me/invitations"), 0);
+    assert_eq!(shop.count_requests("POST /v1/me/invitations"), 0);
 }
 
 #[tokio::test]
 async fn a_wrong_password_is_reported_and_keeps_the_email() {
-    let api = FakeApi::new();
-    let mut browser = Browser::new(&api);
+    let shop = sample_shop().await;
+    let mut browser = Browser::new(&shop);
     let fields = [("email", "ada@demo.example"), ("password", "wrong")];
     let response = browser.submit_form("/sign-in", "/sign-in", &fields).await;
     assert_eq!(response.status, StatusCode::UNPROCESSABLE_ENTITY);
@@ -89,19 +90,19 @@ async fn a_wrong_password_is_reported_and_keeps_the_email() {
 
 #[tokio::test]
 async fn signing_out_ends_the_session_in_the_browser_and_the_cluster() {
-    let api = FakeApi::new();
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
     assert_eq!(ada.submit_form("/", "/sign-out", &[]).await.location(), "/");
     assert!(!ada.cookies.contains_key("livedrop_session"));
-    assert_eq!(api.count_requests("DELETE /v1/sessions/current"), 1);
+    assert_eq!(shop.count_requests("DELETE /v1/sessions/current"), 1);
 }
 
 #[tokio::test]
 async fn the_session_cookie_is_secure_unless_the_host_is_loopback() {
-    let api = FakeApi::new();
-    let mut browser = Browser::new(&api);
+    let shop = sample_shop().await;
+    let mut browser = Browser::new(&shop);
     browser.host = "shop.example";
-    let fields = [("email", "ada@demo.example"), ("password", "right")];
+    let fields = [("email", "ada@demo.example"), ("password", PASSWORD)];
     let response = browser.submit_form("/sign-in", "/sign-in", &fields).await;
     let cookie = response.header(header::SET_COOKIE);
     for mark in ["__Host-livedrop_session=", "HttpOnly", "SameSite=Lax", "Secure", "Path=/", "Max-Age=5000000"] {
@@ -122,40 +123,41 @@ fn set_token_expiry(browser: &mut Browser, second: i64) {
 
 #[tokio::test]
 async fn concurrent_requests_refresh_a_session_once() {
-    let api = FakeApi::new();
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
     expire_access_token(&mut ada);
     let mut windows: Vec<Browser> = (0..8).map(|_| ada.window()).collect();
     let responses = futures_util::future::join_all(windows.iter_mut().map(|window| window.get("/orders"))).await;
     assert!(responses.iter().all(|page| page.status == StatusCode::OK), "all pages stay signed in");
-    assert_eq!(api.count_requests("POST /v1/sessions/refresh"), 1);
+    assert_eq!(shop.count_requests("POST /v1/sessions/refresh"), 1);
     // A later request with the old cookie gets the new tokens too.
     assert_eq!(ada.get("/orders").await.status, StatusCode::OK);
-    assert_eq!(ada.cookies, windows[0].cookies);
+    assert_eq!(ada.cookies["livedrop_session"], windows[0].cookies["livedrop_session"]);
 }
 
 #[tokio::test]
 async fn only_page_loads_renew_a_session_that_is_still_valid() {
-    let api = FakeApi::new();
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
     let now: jiff::Timestamp = NOW.parse().expect("a time");
     for (asks_for, renewals) in [("empty", 0), ("image", 0), ("document", 1)] {
         set_token_expiry(&mut ada, now.as_second() + 60);
         let request = Request::get("/orders").header("sec-fetch-dest", asks_for).body(Body::empty()).unwrap();
         assert_eq!(ada.send(request).await.status, StatusCode::OK);
-        assert_eq!(api.count_requests("POST /v1/sessions/refresh"), renewals, "{asks_for}");
+        assert_eq!(shop.count_requests("POST /v1/sessions/refresh"), renewals, "{asks_for}");
     }
 }
 
 #[tokio::test]
 async fn the_cookie_of_an_ended_session_is_removed() {
-    let api = FakeApi::new();
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
     let old = ada.cookies["livedrop_session"].clone();
     expire_access_token(&mut ada);
     ada.get("/orders").await;
-    // A node without the cached renewal treats the old token as stolen.
-    let mut thief = Browser::new(&api);
+    // After a minute, a node without the cached renewal treats the old token as stolen.
+    shop.advance(61_000);
+    let mut thief = Browser::new(&shop);
     thief.cookies.insert("livedrop_session".into(), old);
     expire_access_token(&mut thief);
     let response = thief.get("/orders").await;
@@ -165,9 +167,10 @@ async fn the_cookie_of_an_ended_session_is_removed() {
 
 #[tokio::test]
 async fn without_a_majority_the_catalogue_can_be_read() {
-    let api = FakeApi::new();
-    let mut ada = Browser::signed_in(&api, "ada").await;
-    *api.lacks_majority.lock().unwrap() = true;
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    shop.reserve("ada", "ord_1", "drp_live", 1).await;
+    shop.backend().fail_with(Some(ProposeError::NoQuorum));
     let catalogue = ["/", "/search", "/drops/drp_live", "/drops/drp_gone/draw", "/drops/drp_over/ledger"];
     for is_signed_in in [true, false] {
         for address in catalogue {
@@ -176,19 +179,19 @@ async fn without_a_majority_the_catalogue_can_be_read() {
             assert_eq!(page.text.contains("action=\"/sign-out\""), is_signed_in, "{address}: {}", page.text);
         }
         // To sign in again would not help.
-        assert_eq!(ada.get("/orders").await.status, StatusCode::SERVICE_UNAVAILABLE);
+        assert_eq!(ada.get("/orders/ord_1").await.status, StatusCode::SERVICE_UNAVAILABLE);
         // It cannot be renewed now.
         expire_access_token(&mut ada);
     }
     assert_eq!(ada.get("/sign-in").await.status, StatusCode::SERVICE_UNAVAILABLE);
-    *api.lacks_majority.lock().unwrap() = false;
-    assert_eq!(ada.get("/orders").await.status, StatusCode::OK, "the browser has kept the session");
+    shop.backend().fail_with(None);
+    assert_eq!(ada.get("/orders/ord_1").await.status, StatusCode::OK, "the browser has kept the session");
 }
 
 #[tokio::test]
 async fn a_creator_schedules_a_drop_in_three_steps() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let first = mira.get("/studio/drops/new").await.text;
     assert!(first.contains("value=\"prd_live\""), "{first}");
     let second = mira.get("/studio/drops/new?step=2&product=prd_live").await.text;
@@ -196,7 +199,7 @@ async fn a_creator_schedules_a_drop_in_three_steps() {
     let third = "/studio/drops/new?step=3&product=prd_live&sizes=S+40%2C+M+60&limit=2&hold=15&offer=24&verified=yes";
     let fields = [("start", "later"), ("starts", "2026-11-24T18:00"), ("zone", "Europe/Berlin")];
     mira.submit_form(third, "/studio/drops/new", &fields).await;
-    let requests = api.requests.lock().unwrap().join("\n");
+    let requests = shop.requests().join("\n");
     for part in [
         r#""starts_at":"2026-11-24T17:00:00Z[Europe/Berlin]""#,
         r#"{"sku":"S","stock":40}"#,
@@ -220,8 +223,8 @@ async fn going_back_in_the_planner_loses_nothing() {
     };
     let has_all =
         |page: &str| ["value=\"40\"", "value=\"7\"", "Mira\nKai 1</textarea>"].iter().all(|text| page.contains(text));
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let second = mira.get("/studio/drops/new?product=prd_live").await;
     let typed = [("stock", "40"), ("limit", "7"), ("hold", "10"), ("seller", "Mira\nKai 1")];
     let first = mira.get(&press(&second, &[&typed[..], &[("step", "1")]].concat())).await;
@@ -239,13 +242,13 @@ async fn going_back_in_the_planner_loses_nothing() {
     let second = mira.get(back.location()).await;
     assert!(has_all(&second.text), "{}", second.text);
     assert!(second.form(PLANNER).contains(&("starts".to_owned(), "2027-06-15T18:00".to_owned())));
-    assert_eq!(api.count_requests("POST /v1/drops"), 0);
+    assert_eq!(shop.count_requests("POST /v1/drops"), 0);
 }
 
 #[tokio::test]
 async fn a_long_form_is_sent_again_after_signing_in() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let profile = "/studio/profile";
     let mut form = mira.get(profile).await.form(profile);
     form.push(("text".into(), "I make lamps.".into()));
@@ -263,15 +266,16 @@ async fn a_long_form_is_sent_again_after_signing_in() {
 
     mira.cookies = mira.window().sign_in("mira").await.cookies;
     assert_eq!(mira.post(profile, &form).await.location(), "/creators/usr_mira");
-    assert_eq!(api.count_requests(r#"PUT /v1/me/profile {"text":"I make lamps."#), 1);
+    assert_eq!(shop.count_requests(r#"PUT /v1/me/profile {"text":"I make lamps."#), 1);
 }
 
 #[tokio::test]
 async fn a_form_that_a_busy_shop_refuses_is_sent_again_as_it_was() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     for (status, code) in [(503, "no_quorum"), (429, "rate_limited")] {
-        *api.failure.lock().unwrap() = Some((status, code));
+        shop.clear_faults();
+        shop.inject(Fault::Refuse(status, code));
         let busy = mira.post("/studio/profile", &[("text", "I make lamps.")]).await;
         assert_eq!(busy.status.as_u16(), status);
         assert!(busy.text.contains("Reload this page to send it again."), "{}", busy.text);
@@ -282,51 +286,51 @@ async fn a_form_that_a_busy_shop_refuses_is_sent_again_as_it_was() {
 
 #[tokio::test]
 async fn a_drop_that_opens_at_once_has_the_time_zone_of_its_creator() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let third = "/studio/drops/new?step=3&product=prd_live&stock=5";
     for (zone, sent) in [
         ("Europe/Berlin", r#""starts_at":"1970-01-01T00:00:00Z[Europe/Berlin]","#),
         ("UTC", r#""product_id":"prd_live","items""#),
     ] {
         mira.submit_form(third, "/studio/drops/new", &[("start", "now"), ("zone", zone)]).await;
-        let requests = api.requests.lock().unwrap().join("\n");
+        let requests = shop.requests().join("\n");
         assert!(requests.contains(sent), "{sent} in\n{requests}");
     }
 }
 
 #[tokio::test]
 async fn a_product_with_a_hundred_newer_ones_is_sold_again() {
-    let api = FakeApi::new();
+    let shop = sample_shop().await;
     for number in 0..100 {
-        api.drops.lock().unwrap().insert(0, drop(&format!("new{number}"), "Tide Clock", DropStatus::Ended, 0));
+        add_product(&shop, &format!("new{number}"), "Tide Clock").await;
     }
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = mira.get("/studio/drops/new?product=prd_live").await.text;
     assert!(page.contains("Ceramic Moon Lamp") && page.contains("name=\"stock\""), "{page}");
 }
 
 #[tokio::test]
 async fn editing_one_field_sends_only_that_field() {
-    let api = FakeApi::new();
+    let shop = sample_shop().await;
     // A currency that the form does not offer.
-    api.drops.lock().unwrap()[0].product.price = Money { amount: 18_600, currency: "KWD".into() };
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    shop.call("mira", "PATCH /v1/products/prd_live", json!({"price": {"amount": 18_600, "currency": "KWD"}})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let form = mira.get("/studio/products/prd_live").await.text;
     assert!(form.contains("<option selected>KWD</option>") && form.contains("value=\"18.600\""), "{form}");
     let shown = [("name", "Ceramic Moon Lamp"), ("price", "18.600"), ("currency", "KWD"), ("image_url", "")];
     let corrected = [("tags", "home, tea & \"cake\""), ("description", "Thrown by hand.\r\nGlazed twice.")];
     let fields: Vec<_> = shown.into_iter().chain(corrected).collect();
     mira.submit_form("/studio/products/prd_live", "/studio/products/prd_live", &fields).await;
-    let requests = api.requests.lock().unwrap().join("\n");
+    let requests = shop.requests().join("\n");
     let sent = r#"PATCH /v1/products/prd_live {"description":"Thrown by hand.\nGlazed twice."}"#;
     assert!(requests.contains(sent), "{sent} in\n{requests}");
 }
 
 #[tokio::test]
 async fn an_unclear_price_is_refused_with_its_reason() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     for (price, currency, why) in [
         ("1,234", "EUR", "may be 1234 or 1.234"),
         ("$20", "EUR", "is not in EUR"),
@@ -338,13 +342,13 @@ async fn an_unclear_price_is_refused_with_its_reason() {
         assert_eq!(response.status, StatusCode::UNPROCESSABLE_ENTITY, "{price}");
         assert!(response.text.contains(why) && response.text.contains("value=\"Mug\""), "{price}: {}", response.text);
     }
-    assert_eq!(api.count_requests("POST /v1/products"), 0);
+    assert_eq!(shop.count_requests("POST /v1/products"), 0);
 }
 
 #[tokio::test]
 async fn a_drop_with_an_unclear_time_is_not_created() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let third = "/studio/drops/new?step=3&product=prd_live&stock=5&limit=1&hold=10";
     for (starts, ends, why) in [
         ("", "", "Say on which day and at what time it opens"),
@@ -364,13 +368,13 @@ async fn a_drop_with_an_unclear_time_is_not_created() {
     // A time together with "at once" is ambiguous.
     let fields = [("start", "now"), ("starts", "2027-06-15T18:00")];
     assert_eq!(mira.submit_form(third, "/studio/drops/new", &fields).await.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert_eq!(api.count_requests("POST /v1/drops"), 0);
+    assert_eq!(shop.count_requests("POST /v1/drops"), 0);
 }
 
 #[tokio::test]
 async fn the_preview_shows_the_start_with_its_time_zone() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let input = "start=later&starts=2027-06-15T18%3A00&zone=Europe%2FBerlin";
     let page = mira.get(&format!("/studio/drops/new?step=3&product=prd_live&stock=5&{input}")).await.text;
     assert!(page.contains("Opens Tue 15 Jun 2027, 18:00 in Europe/Berlin (UTC+02:00)"), "{page}");
@@ -378,29 +382,25 @@ async fn the_preview_shows_the_start_with_its_time_zone() {
 
 #[tokio::test]
 async fn a_rescheduled_drop_keeps_its_time_zone() {
-    let script = FakeApi::new();
-    for drop in script.drops.lock().unwrap().iter_mut().filter(|drop| drop.id == "drp_soon") {
-        drop.starts_at = "2027-06-15T16:00:00.000Z".into();
-        drop.ends_at = None;
-        drop.time_zone = Some("Europe/Berlin".into());
-    }
-    let mut mira = Browser::signed_in(&script, "mira").await;
-    let page = mira.get("/studio/drops/drp_soon").await.text;
+    let shop = sample_shop().await;
+    add_drop(&shop, "june", "Sundial", json!({"starts_at": "2027-06-15T18:00[Europe/Berlin]", "ends_at": null})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let page = mira.get("/studio/drops/drp_june").await.text;
     assert!(page.contains("Opens Tue 15 Jun 2027, 18:00 in Europe/Berlin (UTC+02:00)"), "{page}");
     assert!(page.contains("name=\"starts\" value=\"2027-06-15T18:00\""), "{page}");
-    let change = ["/studio/drops/drp_soon", "/studio/drops/drp_soon/times"];
+    let change = ["/studio/drops/drp_june", "/studio/drops/drp_june/times"];
     let seen = mira.submit_form(change[0], change[1], &[("starts", "")]).await;
     assert!(seen.status == StatusCode::BAD_REQUEST && seen.text.contains("Say on which day"), "{}", seen.text);
-    assert_eq!(script.count_requests("PATCH"), 0);
+    assert_eq!(shop.count_requests("PATCH"), 0);
     mira.submit_form(change[0], change[1], &[("starts", "2027-12-15T18:00")]).await;
-    let sent = r#"PATCH /v1/drops/drp_soon {"starts_at":"2027-12-15T17:00:00Z[Europe/Berlin]"}"#;
-    assert_eq!(script.count_requests(sent), 1);
+    let sent = r#"PATCH /v1/drops/drp_june {"starts_at":"2027-12-15T17:00:00Z[Europe/Berlin]"}"#;
+    assert_eq!(shop.count_requests(sent), 1);
 }
 
 #[tokio::test]
 async fn unclear_numbers_are_refused_in_the_step_that_asks_for_them() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     for (typed, why) in [
         ("sizes=S+40%2C+M", "`M` does not say a size"),
         ("stock=50&sizes=S+40%2C+M+60", "There are 50, and 100 in sizes"),
@@ -417,13 +417,13 @@ async fn unclear_numbers_are_refused_in_the_step_that_asks_for_them() {
 
 #[tokio::test]
 async fn restocking_accepts_whole_numbers_only() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let add = ["/studio/drops/drp_live", "/studio/drops/drp_live/restock"];
     let response = mira.submit_form(add[0], add[1], &[("quantity", "ten")]).await;
     assert_eq!(response.status, StatusCode::BAD_REQUEST);
     assert!(response.text.contains("`ten` is not a whole number"), "{}", response.text);
-    assert_eq!(api.count_requests("POST /v1/drops/drp_live/restock"), 0);
+    assert_eq!(shop.count_requests("POST /v1/drops/drp_live/restock"), 0);
     mira.submit_form(add[0], add[1], &[("quantity", "1 000")]).await;
-    assert_eq!(api.count_requests(r#"POST /v1/drops/drp_live/restock {"quantity":1000}"#), 1);
+    assert_eq!(shop.count_requests(r#"POST /v1/drops/drp_live/restock {"quantity":1000}"#), 1);
 }

@@ -1,10 +1,9 @@
-//! Tests the pages over HTTP, with a fake API behind them.
+//! Tests the pages over HTTP, with the real API behind them.
 
 mod branding;
 mod browser;
 mod delivery;
 mod draws;
-mod fake_api;
 mod forms;
 mod languages;
 mod live;
@@ -15,4 +14,5 @@ mod own_site;
 mod passkeys;
 mod previews;
 mod rendering;
+mod sample_shop;
 mod studio;

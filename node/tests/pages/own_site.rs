@@ -1,19 +1,20 @@
 //! A drop on a creator's own site: what the creator copies, and what a visitor allows.
 
 use http::{StatusCode, header};
-use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_test_shop::PASSWORD;
+use serde_json::json;
 
 use super::browser::Browser;
-use super::fake_api::{FakeApi, order};
+use super::sample_shop::sample_shop;
 
 const CONNECT: &str = "/connect?drop=drp_live&origin=https://mira.example";
 
 #[tokio::test]
 async fn a_visitor_allows_a_site_to_place_orders() {
-    let api = FakeApi::new();
-    let mut ada = Browser::new(&api);
+    let shop = sample_shop().await;
+    let mut ada = Browser::new(&shop);
     let sign_in = ada.get(CONNECT).await.location().to_owned();
-    let fields = [("email", "ada@demo.example"), ("password", "right")];
+    let fields = [("email", "ada@demo.example"), ("password", PASSWORD)];
     assert_eq!(ada.submit_form(&sign_in, "/sign-in", &fields).await.location(), CONNECT);
 
     let page = ada.get(CONNECT).await;
@@ -23,11 +24,14 @@ async fn a_visitor_allows_a_site_to_place_orders() {
     let form = page.form(&CONNECT.replace('&', "&#38;"));
     let fields: Vec<_> = form.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     let allowed = ada.post(CONNECT, &fields).await;
-    let handed_over = "data-key=\"ldk_secret\" data-origin=\"https://mira.example\"";
-    assert!(allowed.text.contains("connect.js") && allowed.text.contains(handed_over), "{}", allowed.text);
+    let (_, after) = allowed.text.split_once("data-key=\"").expect("the page hands the key over");
+    let (key, after) = after.split_once('"').unwrap();
+    let is_for_site = after.starts_with(" data-origin=\"https://mira.example\"");
+    assert!(allowed.text.contains("connect.js") && is_for_site, "{}", allowed.text);
+    shop.reserve(key, "ord_1", "drp_live", 1).await;
     assert_eq!(allowed.header(header::CACHE_CONTROL), "private, no-store");
     let sent = r#"POST /v1/me/api_keys {"rights":["buy"],"expires_in_days":90,"site":{"creator_id":"usr_mira","origin":"https://mira.example"}}"#;
-    assert_eq!(api.count_requests(sent), 1, "{:?}", api.requests.lock().unwrap());
+    assert_eq!(shop.count_requests(sent), 1, "{:?}", shop.requests());
 
     for other in ["https://mira.example.org", "http://mira.example", "null", ""] {
         let address = format!("/connect?drop=drp_live&origin={other}");
@@ -36,31 +40,33 @@ async fn a_visitor_allows_a_site_to_place_orders() {
             assert!(page.text.contains("This site may not sell this drop") && !page.text.contains("ldk_"), "{other}");
         }
     }
-    assert_eq!(api.count_requests("POST /v1/me/api_keys"), 1);
+    assert_eq!(shop.count_requests("POST /v1/me/api_keys"), 1);
 }
 
 #[tokio::test]
 async fn an_order_of_another_buyer_leads_to_a_key_of_the_visitor() {
-    let api = FakeApi::new();
-    let mut ben = Browser::signed_in(&api, "ben").await;
+    let shop = sample_shop().await;
+    shop.reserve("ada", "ord_1", "drp_live", 1).await;
+    let mut ben = Browser::signed_in(&shop, "ben").await;
     let placed = "/orders/ord_1?drop=drp_live&origin=https%3A%2F%2Fmira.example";
     assert_eq!(ben.get(placed).await.location(), "/connect?drop=drp_live&origin=https%3A%2F%2Fmira.example");
     assert_eq!(ben.get("/orders/ord_1").await.status, StatusCode::NOT_FOUND);
-    *api.order.lock().unwrap() = Some(order(OrderStatus::Reserved));
-    assert_eq!(ben.get(placed).await.status, StatusCode::OK, "this one is his");
+    shop.reserve("ben", "ord_2", "drp_live", 1).await;
+    assert_eq!(ben.get(&placed.replace("ord_1", "ord_2")).await.status, StatusCode::OK, "this one is his");
 }
 
 #[tokio::test]
 async fn a_creator_names_a_site_and_copies_a_drop_into_it() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = "/studio/site";
     let typed = [("origin", "mira.example/lamps"), ("origin", " "), ("origin", "http://localhost:8000")];
     assert_eq!(mira.submit_form(page, page, &typed).await.location(), page);
-    assert_eq!(api.sites.lock().unwrap().origins, ["https://mira.example", "http://localhost:8000"]);
+    let sites = shop.get("mira", "/v1/me/sites").await;
+    assert_eq!(sites["origins"], json!(["https://mira.example", "http://localhost:8000"]));
     let refused = mira.submit_form(page, page, &[("origin", "http://mira.example")]).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
-    for text in ["Each address must begin with https.", "value=\"http://mira.example\""] {
+    for text in ["Each address must be the beginning of an address", "value=\"http://mira.example\""] {
         assert!(refused.text.contains(text), "{text} in\n{}", refused.text);
     }
 
@@ -71,7 +77,7 @@ async fn a_creator_names_a_site_and_copies_a_drop_into_it() {
     assert_eq!(example.header(header::CONTENT_DISPOSITION), "attachment; filename=\"index.html\"");
     let script = "<script async src=\"https://shop.example/embed.js\"\n  data-drop=\"drp_live\"></script>";
     assert!(example.text.contains(script), "{}", example.text);
-    let script = Browser::new(&api).get("/embed.js").await;
+    let script = Browser::new(&shop).get("/embed.js").await;
     assert_eq!(script.header(header::CONTENT_TYPE), "text/javascript; charset=utf-8");
     assert_eq!(script.header(header::CACHE_CONTROL), "public, max-age=3600");
 }

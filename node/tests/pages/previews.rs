@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use http::{StatusCode, header};
-use livedrop_proto::rest::pictures::Profile;
-use serde_json::Value;
+use livedrop_test_shop::Fault;
+use serde_json::{Value, json};
 
 use super::browser::Browser;
-use super::fake_api::FakeApi;
+use super::sample_shop::sample_shop;
 
 /// The tags of a page, by name, and its data.
 async fn read(browser: &mut Browser, address: &str) -> (BTreeMap<String, String>, Option<Value>) {
@@ -31,8 +31,9 @@ async fn read(browser: &mut Browser, address: &str) -> (BTreeMap<String, String>
 
 #[tokio::test]
 async fn every_page_that_is_shared_has_a_preview() {
-    let api = FakeApi::new();
-    let mut browser = Browser::new(&api);
+    let shop = sample_shop().await;
+    shop.inject(Fault::Replace("\"follower_count\":0", "\"follower_count\":1284"));
+    let mut browser = Browser::new(&shop);
     let on_sale = "https://schema.org/InStock";
     let gone = "https://schema.org/SoldOut";
     let over = "https://schema.org/Discontinued";
@@ -44,7 +45,7 @@ async fn every_page_that_is_shared_has_a_preview() {
             "prd_soon",
             "https://schema.org/PreOrder",
         ),
-        ("/drops/drp_live", "Ceramic Moon Lamp · €49", "On sale now. 100 pieces by Mira.", "prd_live", on_sale),
+        ("/drops/drp_live", "Ceramic Moon Lamp · €49", "On sale now. 37 pieces by Mira.", "prd_live", on_sale),
         (
             "/drops/drp_paused",
             "Paused: Salt Glaze Mug",
@@ -55,7 +56,7 @@ async fn every_page_that_is_shared_has_a_preview() {
         (
             "/drops/drp_gone",
             "Sold out: Harbor Lantern",
-            "All 100 pieces by Mira are gone. There is a waiting list.",
+            "All 10 pieces by Mira are gone. There is a waiting list.",
             "prd_gone",
             gone,
         ),
@@ -94,10 +95,11 @@ async fn every_page_that_is_shared_has_a_preview() {
 
 #[tokio::test]
 async fn an_opening_is_by_the_clocks_of_its_creator() {
-    let api = FakeApi::new();
-    let mut browser = Browser::new(&api);
+    let shop = sample_shop().await;
+    let mut browser = Browser::new(&shop);
     for (zone, opens) in [("Europe/Berlin", "14:22 (Berlin)"), ("America/New_York", "08:22 (New York)")] {
-        api.drops.lock().unwrap().iter_mut().for_each(|drop| drop.time_zone = Some(zone.into()));
+        shop.call("mira", "PATCH /v1/drops/drp_soon", json!({"starts_at": format!("2026-11-23T13:22:12Z[{zone}]")}))
+            .await;
         let (tags, _) = read(&mut browser, "/drops/drp_soon").await;
         let expected = format!("Opens Monday, 23 November, {opens}. 100 pieces by Mira.");
         assert_eq!(tags["og:description"], expected);
@@ -106,20 +108,24 @@ async fn an_opening_is_by_the_clocks_of_its_creator() {
 
 #[tokio::test]
 async fn uploaded_pictures_are_shown_on_pages_and_in_previews() {
-    let api = FakeApi::new();
-    api.drops.lock().unwrap()[0].product.pictures = vec!["pic_1".into(), "pic_2".into()];
-    let mut browser = Browser::new(&api);
+    let shop = sample_shop().await;
+    for picture in ["pic_1", "pic_2", "pic_me"] {
+        shop.add_picture("mira", picture).await;
+    }
+    shop.call("mira", "PATCH /v1/products/prd_live", json!({"pictures": ["pic_1", "pic_2"]})).await;
+    let mut browser = Browser::new(&shop);
     let (tags, _) = read(&mut browser, "/drops/drp_live").await;
     assert_eq!(tags["og:image"], "https://shop.example/pictures/pic_1/preview");
     let page = browser.get("/drops/drp_live").await.text;
     assert!(page.contains("<img src=\"/pictures/pic_1/960\"") && page.contains("<a href=\"/pictures/pic_2/1600\">"));
     assert!(browser.get("/search").await.text.contains("<img src=\"/pictures/pic_1/480\""));
 
-    *api.profile.lock().unwrap() = Profile {
-        text: "I make lamps.\n\nBy hand, near the <harbor>.".into(),
-        links: vec!["https://mira.example/".into()],
-        picture: Some("pic_me".into()),
-    };
+    let profile = json!({
+        "text": "I make lamps.\n\nBy hand, near the <harbor>.",
+        "links": ["https://mira.example/"],
+        "picture": "pic_me",
+    });
+    shop.call("mira", "PUT /v1/me/profile", profile).await;
     let (tags, data) = read(&mut browser, "/creators/usr_mira").await;
     assert_eq!(tags["og:image"], "https://shop.example/pictures/pic_me/preview");
     assert_eq!(tags["og:description"], "I make lamps. By hand, near the <harbor>.");
@@ -136,8 +142,8 @@ async fn uploaded_pictures_are_shown_on_pages_and_in_previews() {
 
 #[tokio::test]
 async fn products_without_a_picture_have_a_drawing_that_chats_show() {
-    let api = FakeApi::new();
-    let mut browser = Browser::new(&api);
+    let shop = sample_shop().await;
+    let mut browser = Browser::new(&shop);
     for _ in 0..2 {
         let drawing = browser.get("/art/preview/prd_live").await;
         assert_eq!((drawing.status, drawing.header(header::CONTENT_TYPE)), (StatusCode::OK, "image/png"));

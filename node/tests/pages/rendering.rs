@@ -5,11 +5,11 @@ use axum::body::Body;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use http::{Request, StatusCode, header};
-use livedrop_proto::rest::drops::{Drop, DropStatus};
-use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_test_shop::{Fault, INJECTED_REQUEST_ID, PASSWORD, Shop, euros};
+use serde_json::{Value, json};
 
 use super::browser::Browser;
-use super::fake_api::{FakeApi, drop, order};
+use super::sample_shop::{add_drop, add_drop_of, add_links, add_product, change_status, sample_shop, shop_with_terms};
 
 /// Limits for one page, in bytes.
 const HTML_MAX: usize = 30 << 10;
@@ -22,7 +22,7 @@ const PUBLIC_PAGES: [&str; 20] = [
     "/drops/drp_live",
     "/drops/drp_soon",
     "/drops/drp_gone/draw",
-    "/drops/drp_gone/line?statement=a.b.c",
+    "/drops/drp_low/line?statement=tok_late",
     "/drops/drp_over/ledger",
     "/creators/usr_mira",
     "/sign-in",
@@ -30,7 +30,7 @@ const PUBLIC_PAGES: [&str; 20] = [
     "/forgot",
     "/reset/good",
     "/code",
-    "/confirm/good",
+    "/confirm/tok_nell",
     "/email/good",
     "/email/good/undo",
     "/lost/good",
@@ -41,7 +41,7 @@ const PUBLIC_PAGES: [&str; 20] = [
 const BUYER_PAGES: [&str; 13] = [
     "/orders",
     "/orders/ord_1",
-    "/orders/ord_1/receipt",
+    "/orders/ord_2/receipt",
     "/following",
     "/inbox",
     "/settings",
@@ -73,29 +73,56 @@ const DATA: &str = "script type=\"application/ld+json\"";
 
 const OPERATOR_PAGES: [&str; 2] = ["/ops", "/ops/requests?id=req_1"];
 
+/// A shop in which each of those pages has something to show.
+async fn busy_shop() -> Shop {
+    let ships_to = json!([{"country": "DE", "postage": euros(490)}]);
+    let shop = shop_with_terms(json!({"per_customer_limit": 2, "ships_to": ships_to})).await;
+    add_links(&shop).await;
+    shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
+    add_drop(&shop, "new", "Tide Clock", json!({})).await;
+
+    shop.reserve("ada", "ord_1", "drp_new", 1).await;
+    shop.reserve("ada", "ord_2", "drp_live", 1).await;
+    let address = json!({"name": "Ada", "line1": "Kai 1", "postal_code": "01067", "city": "Dresden", "country": "DE"});
+    shop.call("ada", "PUT /v1/orders/ord_2/address", address).await;
+    shop.pay("ada", "ord_2").await;
+
+    shop.sign_in("ada").await;
+    shop.add_passkey("ada").await;
+    shop.call("ada", "POST /v1/me/api_keys", json!({"name": "Till", "rights": ["read"]})).await;
+    shop.send_mails().await;
+
+    let mut ben = Browser::signed_in(&shop, "ben").await;
+    let purchase = [("key", "late"), ("quantity", "4")];
+    let refused = ben.submit_form("/drops/drp_low", "/drops/drp_low/buy", &purchase).await;
+    let token = refused.hidden("/drops/drp_low/buy", "form_token");
+    let asked = ben.post("/drops/drp_low/why", &[&purchase[..], &[("form_token", &token)]].concat()).await;
+    shop.name("tok_late", asked.location().split_once("statement=").expect("the shop signs a statement").1);
+    shop
+}
+
 #[tokio::test]
 async fn pages_are_small_and_load_only_files_of_this_site() {
-    let api = FakeApi::new();
-    *api.order.lock().unwrap() = Some(order(OrderStatus::Reserved));
+    let shop = busy_shop().await;
     let visitors = [
-        (Browser::new(&api), &PUBLIC_PAGES[..]),
-        (Browser::signed_in(&api, "ada").await, &BUYER_PAGES[..]),
-        (Browser::signed_in(&api, "mira").await, &CREATOR_PAGES[..]),
-        (Browser::signed_in(&api, "ops").await, &OPERATOR_PAGES[..]),
+        (Browser::new(&shop), &PUBLIC_PAGES[..]),
+        (Browser::signed_in(&shop, "ada").await, &BUYER_PAGES[..]),
+        (Browser::signed_in(&shop, "mira").await, &CREATOR_PAGES[..]),
+        (Browser::signed_in(&shop, "ops").await, &OPERATOR_PAGES[..]),
     ];
     for (mut browser, addresses) in visitors {
         for address in addresses {
             let page = browser.get(address).await;
             assert_eq!(page.status, StatusCode::OK, "{address}: {}", page.text);
-            assert!(page.text.len() <= HTML_MAX, "{address}: {} bytes", page.text.len());
+            assert!(page.size <= HTML_MAX, "{address}: {} bytes", page.size);
             let (mut css, mut scripts) = (0, 0);
             for file in linked_files(&page.text) {
                 assert!(file.starts_with('/') && !file.starts_with("//"), "{address} asks for {file}");
                 let found = browser.get(&file).await;
                 assert_eq!(found.status, StatusCode::OK, "{address}: {file}");
                 match found.header(header::CONTENT_TYPE) {
-                    kind if kind.starts_with("text/css") => css += found.text.len(),
-                    kind if kind.starts_with("text/javascript") => scripts += found.text.len(),
+                    kind if kind.starts_with("text/css") => css += found.size,
+                    kind if kind.starts_with("text/javascript") => scripts += found.size,
                     _ => {}
                 }
             }
@@ -118,8 +145,8 @@ fn linked_files(html: &str) -> Vec<String> {
 
 #[tokio::test]
 async fn pages_have_no_inline_scripts_or_styles() {
-    let api = FakeApi::new();
-    let mut browser = Browser::signed_in(&api, "ada").await;
+    let shop = sample_shop().await;
+    let mut browser = Browser::signed_in(&shop, "ada").await;
     for address in ["/", "/drops/drp_live", "/search?q=%3Cscript%3Ealert(1)%3C/script%3E", "/nothing"] {
         let page = browser.get(address).await;
         let policy = page.header(header::CONTENT_SECURITY_POLICY);
@@ -136,8 +163,8 @@ async fn pages_have_no_inline_scripts_or_styles() {
 
 #[tokio::test]
 async fn styles_are_inlined_in_the_first_page_and_linked_afterwards() {
-    let api = FakeApi::new();
-    let mut browser = Browser::new(&api);
+    let shop = sample_shop().await;
+    let mut browser = Browser::new(&shop);
     let first = browser.get("/").await;
     let policy = first.header(header::CONTENT_SECURITY_POLICY).to_owned();
     let styles: Vec<&str> = first
@@ -162,11 +189,12 @@ async fn styles_are_inlined_in_the_first_page_and_linked_afterwards() {
 
 #[tokio::test]
 async fn user_input_is_escaped() {
-    let api = FakeApi::new();
+    let shop = sample_shop().await;
     let name = "<img src=x onerror=alert(1)> & \"friends\"";
-    api.drops.lock().unwrap()[0] = drop("live", name, DropStatus::Live, 37);
-    let mut browser = Browser::signed_in(&api, "ada").await;
-    for address in ["/", "/drops/drp_live", "/search", "/inbox", "/creators/usr_mira"] {
+    shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
+    add_drop(&shop, "odd", name, json!({})).await;
+    let mut browser = Browser::signed_in(&shop, "ada").await;
+    for address in ["/", "/drops/drp_odd", "/search", "/inbox", "/creators/usr_mira"] {
         let page = browser.get(address).await;
         assert!(page.text.contains("friends"), "{address}");
         assert!(!page.text.contains("<img src=x") && !page.text.contains("<script>"), "{address}");
@@ -176,18 +204,19 @@ async fn user_input_is_escaped() {
 #[tokio::test]
 async fn user_input_has_its_own_text_direction() {
     const HEBREW: &str = "כוס קרמיקה 12";
-    let api = FakeApi::new();
-    *api.order.lock().unwrap() = Some(order(OrderStatus::Reserved));
+    let shop = busy_shop().await;
     let visitors = [
-        (Browser::new(&api), &PUBLIC_PAGES[..]),
-        (Browser::signed_in(&api, "ada").await, &BUYER_PAGES[..]),
-        (Browser::signed_in(&api, "mira").await, &CREATOR_PAGES[..]),
+        (Browser::new(&shop), &PUBLIC_PAGES[..]),
+        (Browser::signed_in(&shop, "ada").await, &BUYER_PAGES[..]),
+        (Browser::signed_in(&shop, "mira").await, &CREATOR_PAGES[..]),
     ];
     // Names, descriptions, tags and sizes.
     let written =
         ["Mira", "Ada", "Ceramic Moon Lamp", "Harbor Lantern", "Tide Clock", "Hand-thrown, glazed twice.", "home"];
-    *api.replacements.lock().unwrap() = written.map(|text| (text, HEBREW)).to_vec();
-    api.replacements.lock().unwrap().push(("\"sku\":\"default\"", "\"sku\":\"כוס קרמיקה 12\""));
+    for text in written {
+        shop.inject(Fault::Replace(text, HEBREW));
+    }
+    shop.inject(Fault::Replace("\"sku\":\"default\"", "\"sku\":\"כוס קרמיקה 12\""));
     let mut seen = 0;
     for (mut browser, addresses) in visitors {
         for address in addresses.iter().chain(&["/products/prd_live"]) {
@@ -208,12 +237,11 @@ async fn user_input_has_its_own_text_direction() {
 
 #[tokio::test]
 async fn every_text_has_its_values_in_every_language() {
-    let api = FakeApi::new();
-    *api.order.lock().unwrap() = Some(order(OrderStatus::Reserved));
+    let shop = busy_shop().await;
     let visitors = [
-        (Browser::new(&api), &PUBLIC_PAGES[..]),
-        (Browser::signed_in(&api, "ada").await, &BUYER_PAGES[..]),
-        (Browser::signed_in(&api, "mira").await, &CREATOR_PAGES[..]),
+        (Browser::new(&shop), &PUBLIC_PAGES[..]),
+        (Browser::signed_in(&shop, "ada").await, &BUYER_PAGES[..]),
+        (Browser::signed_in(&shop, "mira").await, &CREATOR_PAGES[..]),
     ];
     for (mut browser, addresses) in visitors {
         for language in ["en", "de", "fr", "es"] {
@@ -230,10 +258,10 @@ async fn every_text_has_its_values_in_every_language() {
 
 #[tokio::test]
 async fn every_drop_status_shows_its_actions() {
-    let api = FakeApi::new();
-    let mut browser = Browser::signed_in(&api, "ada").await;
+    let shop = sample_shop().await;
+    let mut browser = Browser::signed_in(&shop, "ada").await;
     let states = [
-        ("drp_live", "live", "<strong>37</strong> of 100 left"),
+        ("drp_low", "live", "<strong>3</strong> of 100 left"),
         ("drp_soon", "upcoming", "04:12"),
         ("drp_gone", "sold-out", "Sold out"),
         ("drp_paused", "paused", "Paused"),
@@ -253,64 +281,70 @@ async fn every_drop_status_shows_its_actions() {
 
 #[tokio::test]
 async fn a_product_leads_to_its_drop_behind_a_hundred_newer_ones() {
-    let api = FakeApi::new();
+    let shop = sample_shop().await;
+    add_product(&shop, "boat", "Paper Boat").await;
     for number in 0..100 {
-        api.drops.lock().unwrap().insert(0, drop(&format!("newer{number}"), "Paper Boat", DropStatus::Live, 100));
+        add_drop_of(&shop, &format!("newer{number}"), "prd_boat", json!({})).await;
     }
-    assert_eq!(Browser::new(&api).get("/products/prd_live").await.location(), "/drops/drp_live");
-    let page = Browser::signed_in(&api, "mira").await.get("/studio/site").await.text;
+    assert_eq!(Browser::new(&shop).get("/products/prd_live").await.location(), "/drops/drp_live");
+    let page = Browser::signed_in(&shop, "mira").await.get("/studio/site").await.text;
     assert!(page.contains("data-drop=\"drp_soon\""), "{page}");
 }
 
 #[tokio::test]
 async fn the_next_drop_is_announced_before_a_hundred_newer_ones() {
-    let api = FakeApi::new();
+    let shop = sample_shop().await;
+    add_product(&shop, "boat", "Paper Boat").await;
     for number in 0..100 {
-        let later = drop(&format!("later{number}"), "Paper Boat", DropStatus::Upcoming, 100);
-        api.drops.lock().unwrap().insert(0, Drop { starts_at: "2026-12-24T18:00:00.000Z".into(), ..later });
+        let terms = json!({"starts_at": "2026-12-24T18:00:00Z", "ends_at": null});
+        add_drop_of(&shop, &format!("later{number}"), "prd_boat", terms).await;
     }
-    let page = Browser::new(&api).get("/").await.text;
+    let page = Browser::new(&shop).get("/").await.text;
     assert!(page.contains("Next: <b dir=\"auto\">Tide Clock</b>"), "{page}");
 }
 
 #[tokio::test]
 async fn what_is_on_sale_is_found_behind_a_hundred_sold_out_drops() {
-    let api = FakeApi::new();
+    let shop = sample_shop().await;
+    add_product(&shop, "boat", "Paper Boat").await;
     for number in 0..100 {
-        let gone = drop(&format!("gone{number}"), "Paper Boat", DropStatus::SoldOut, 0);
-        api.drops.lock().unwrap().insert(0, gone);
+        add_drop_of(&shop, &format!("gone{number}"), "prd_boat", json!({"stock": 1})).await;
+        shop.reserve("fan", &format!("ord_gone{number}"), &format!("drp_gone{number}"), 1).await;
     }
-    let page = Browser::new(&api).get("/").await.text;
+    let page = Browser::new(&shop).get("/").await.text;
     assert!(page.contains("<h1 dir=\"auto\">Ceramic Moon Lamp</h1>"), "{page}");
 }
 
 #[tokio::test]
 async fn a_past_drop_stays_when_its_creator_closes_the_account() {
-    let api = FakeApi::new();
-    let past = Drop { creator_id: "usr_closed".into(), ..drop("past", "Paper Boat", DropStatus::Ended, 0) };
-    api.drops.lock().unwrap().push(past);
-    let page = Browser::new(&api).get("/drops/drp_past").await;
+    let shop = sample_shop().await;
+    for drop in ["drp_live", "drp_low", "drp_gone", "drp_paused"] {
+        change_status(&shop, drop, "end").await;
+    }
+    change_status(&shop, "drp_soon", "cancel").await;
+    shop.call("ops", "DELETE /v1/admin/accounts/usr_mira", Value::Null).await;
+    let page = Browser::new(&shop).get("/drops/drp_over").await;
     assert!(page.status == StatusCode::OK && page.text.contains(">a former creator</a>"), "{}", page.text);
 }
 
 #[tokio::test]
 async fn an_anonymous_visitor_is_redirected_to_sign_in_and_back() {
-    let api = FakeApi::new();
-    let mut browser = Browser::new(&api);
+    let shop = sample_shop().await;
+    let mut browser = Browser::new(&shop);
     for address in ["/orders", "/inbox", "/studio", "/orders/ord_1"] {
         let response = browser.get(address).await;
         assert_eq!(response.status, StatusCode::SEE_OTHER);
         assert_eq!(response.location(), format!("/sign-in?next={}", address.replace('/', "%2F")));
     }
-    let fields = [("email", "ada@demo.example"), ("password", "right")];
+    let fields = [("email", "ada@demo.example"), ("password", PASSWORD)];
     let response = browser.submit_form("/sign-in?next=%2Forders", "/sign-in", &fields).await;
     assert_eq!(response.location(), "/orders");
 }
 
 #[tokio::test]
 async fn only_public_pages_are_cacheable() {
-    let api = FakeApi::new();
-    let mut anonymous = Browser::new(&api);
+    let shop = sample_shop().await;
+    let mut anonymous = Browser::new(&shop);
     let shared = anonymous.get("/").await;
     assert!(shared.header(header::CACHE_CONTROL).starts_with("public"));
     assert!(shared.headers.get(header::SET_COOKIE).is_none());
@@ -323,7 +357,7 @@ async fn only_public_pages_are_cacheable() {
     }
     let fragment = Request::get("/").header("hx-request", "true").body(Body::empty()).unwrap();
     assert_eq!(anonymous.send(fragment).await.header(header::CACHE_CONTROL), "private, no-store");
-    let mut ada = Browser::signed_in(&api, "ada").await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
     assert_eq!(ada.get("/").await.header(header::CACHE_CONTROL), "private, no-store");
     let style = linked_files(&shared.text)
         .into_iter()
@@ -339,8 +373,8 @@ async fn only_public_pages_are_cacheable() {
 
 #[tokio::test]
 async fn whole_pages_name_the_rules_for_links() {
-    let api = FakeApi::new();
-    let mut browser = Browser::new(&api);
+    let shop = sample_shop().await;
+    let mut browser = Browser::new(&shop);
     let page = browser.get("/").await;
     let rules = page.headers["speculation-rules"].to_str().unwrap().trim_matches('"').to_owned();
     let file = browser.get(&rules).await;
@@ -353,33 +387,35 @@ async fn whole_pages_name_the_rules_for_links() {
 
 #[tokio::test]
 async fn errors_are_explained_with_the_request_id() {
-    let api = FakeApi::new();
-    let mut browser = Browser::new(&api);
+    let shop = sample_shop().await;
+    let mut browser = Browser::new(&shop);
     let nothing = Request::get("/nothing").header(header::ACCEPT, "text/html").body(Body::empty()).unwrap();
     let nothing = browser.send(nothing).await;
     assert_eq!(nothing.status, StatusCode::NOT_FOUND);
     assert!(nothing.text.contains("We can&#39;t find that"), "{}", nothing.text);
     let gone = browser.get("/drops/drp_none").await;
     assert_eq!(gone.status, StatusCode::NOT_FOUND);
-    *api.failure.lock().unwrap() = Some((503, "no_quorum"));
+    shop.inject(Fault::Refuse(503, "no_quorum"));
     let busy = browser.get("/").await;
     assert_eq!(busy.status, StatusCode::SERVICE_UNAVAILABLE);
-    assert!(!busy.text.contains("charged") && busy.text.contains("req_test"), "{}", busy.text);
+    assert!(!busy.text.contains("charged") && busy.text.contains(INJECTED_REQUEST_ID), "{}", busy.text);
     assert!(busy.text.contains(">Try again</a>"), "{}", busy.text);
 }
 
 #[tokio::test]
 async fn an_order_that_cannot_be_read_denies_no_payment_and_reloads() {
-    let api = FakeApi::new();
-    *api.order.lock().unwrap() = Some(order(OrderStatus::Confirmed));
-    let mut ada = Browser::signed_in(&api, "ada").await;
-    for failure in [(503, "no_quorum"), (503, "overloaded"), (503, "behind"), (500, "internal"), (429, "rate_limited")]
+    let shop = sample_shop().await;
+    shop.buy("ada", "ord_1", "drp_live", 1).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    for (status, code) in
+        [(503, "no_quorum"), (503, "overloaded"), (503, "behind"), (500, "internal"), (429, "rate_limited")]
     {
-        *api.failure.lock().unwrap() = Some(failure);
+        shop.clear_faults();
+        shop.inject(Fault::Refuse(status, code));
         for address in ["/orders/ord_1", "/orders/ord_1/receipt", "/orders?cursor=older"] {
             let page = ada.get(address).await.text;
             for text in ["We can&#39;t show your order", "Please don&#39;t pay again", "http-equiv=\"refresh\""] {
-                assert!(page.contains(text), "{failure:?}: {text} in\n{page}");
+                assert!(page.contains(text), "{code}: {text} in\n{page}");
             }
         }
         // An earlier try of the same form may have been charged, and a refresh would not send it again.
@@ -390,18 +426,18 @@ async fn an_order_that_cannot_be_read_denies_no_payment_and_reloads() {
 
 #[tokio::test]
 async fn a_page_asks_no_other_route_than_its_own() {
-    let api = FakeApi::new();
+    let shop = sample_shop().await;
     for address in ["/drops/drp_live%2Fevents", "/drops/drp_live%3Flimit=1", "/creators/usr_mira%2fx?next=%2F"] {
-        assert_eq!(Browser::new(&api).get(address).await.status, StatusCode::NOT_FOUND, "{address}");
+        assert_eq!(Browser::new(&shop).get(address).await.status, StatusCode::NOT_FOUND, "{address}");
     }
-    assert_eq!(api.count_requests("GET /v1/drops") + api.count_requests("GET /v1/creators"), 0);
+    assert_eq!(shop.count_requests("GET /v1/drops") + shop.count_requests("GET /v1/creators"), 0);
 }
 
 #[tokio::test]
 async fn a_form_with_an_unknown_outcome_is_sent_again_as_it_was() {
-    let api = FakeApi::new();
-    let mut ada = Browser::signed_in(&api, "ada").await;
-    *api.failure.lock().unwrap() = Some((503, "outcome_unknown"));
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    shop.inject(Fault::Refuse(503, "outcome_unknown"));
     let unknown = ada.post("/drops/drp_live/buy", &[]).await;
     assert_eq!(unknown.status, StatusCode::SERVICE_UNAVAILABLE);
     assert!(unknown.text.contains("Reload this page to send it again."), "{}", unknown.text);

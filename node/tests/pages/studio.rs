@@ -1,40 +1,54 @@
 //! The studio: its lists, what creators change before a drop opens, buyers, and forms with pictures, with and without
 //! their script.
 
+use axum::Router;
 use axum::body::Body;
 use http::{Request, StatusCode, header};
 use livedrop_pages::Settings;
-use livedrop_proto::rest::drops::{Drop, DropAccess, DropStatus};
-use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_test_shop::{Fault, Options, photo};
 use serde_json::{Value, json};
+use tokio::net::TcpListener;
 
 use super::browser::{Browser, PageResponse, settings};
-use super::fake_api::{FakeApi, drop, order};
+use super::sample_shop::{add_drop_of, change_status, sample_shop, shop_with_options};
 
 const NEW_PRODUCT: &str = "/studio/products/new";
 const PROFILE: &str = "/studio/profile";
 const SCRIPT: &str = "/studio/pictures";
+const NO_PICTURE: &[u8] = b"A shopping list";
+const NO_PICTURE_DETAIL: &str = "This is no picture in the format JPEG, PNG or WebP.";
 
 /// Sends a form as browsers do when it has a field for files.
-async fn post_parts(browser: &mut Browser, action: &str, fields: &[(&str, &str)], files: &[&str]) -> PageResponse {
-    let part = |name: &str, content: &str| {
-        format!("--edge\r\nContent-Disposition: form-data; name=\"{name}\r\n\r\n{content}\r\n")
+async fn post_parts(browser: &mut Browser, action: &str, fields: &[(&str, &str)], files: &[&[u8]]) -> PageResponse {
+    let part = |name: &str, content: &[u8]| {
+        let head = format!("--edge\r\nContent-Disposition: form-data; name=\"{name}\r\n\r\n");
+        [head.as_bytes(), content, b"\r\n"].concat()
     };
-    let mut body: String = fields.iter().map(|(name, value)| part(&format!("{name}\""), value)).collect();
-    body.extend(files.iter().map(|file| part("picture\"; filename=\"photo.jpg\"", file)));
+    let mut body: Vec<u8> =
+        fields.iter().flat_map(|(name, value)| part(&format!("{name}\""), value.as_bytes())).collect();
+    body.extend(files.iter().flat_map(|file| part("picture\"; filename=\"photo.jpg\"", file)));
     if files.is_empty() {
-        body += &part("picture\"; filename=\"\"", "");
+        body.extend(part("picture\"; filename=\"\"", b""));
     }
+    body.extend(b"--edge--\r\n");
     let request = Request::post(action).header(header::CONTENT_TYPE, "multipart/form-data; boundary=edge");
-    browser.send(request.body(Body::from(body + "--edge--\r\n")).unwrap()).await
+    browser.send(request.body(Body::from(body)).unwrap()).await
 }
 
 /// Loads the page of a form, fills it in, and submits it.
-async fn submit(browser: &mut Browser, address: &str, fields: &[(&str, &str)], files: &[&str]) -> PageResponse {
+async fn submit(browser: &mut Browser, address: &str, fields: &[(&str, &str)], files: &[&[u8]]) -> PageResponse {
     let hidden = browser.get(address).await.form(address);
     let hidden = hidden.iter().map(|(name, value)| (name.as_str(), value.as_str()));
     let all: Vec<(&str, &str)> = hidden.chain(fields.iter().copied()).collect();
     post_parts(browser, address, &all, files).await
+}
+
+/// Starts a bucket that has a photo under every key, and returns its URL.
+async fn start_bucket() -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(axum::serve(listener, Router::new().fallback(async || photo(4))).into_future());
+    url
 }
 
 #[track_caller]
@@ -47,31 +61,32 @@ fn assert_refused(page: &PageResponse, texts: &[&str]) {
 
 #[tokio::test]
 async fn figures_that_leave_out_older_drops_say_so() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let counted = "<small>your newest 100 drops</small>";
     assert!(!mira.get("/studio").await.text.contains(counted));
-    api.replacements.lock().unwrap().push(("\"has_more\":false", "\"has_more\":true"));
+    shop.inject(Fault::Replace("\"has_more\":false", "\"has_more\":true"));
     let page = mira.get("/studio").await.text;
     assert_eq!(page.matches(counted).count(), 2, "revenue and units: {page}");
 }
 
 #[tokio::test]
 async fn refunded_units_are_not_sold() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
-    let sold = "<small>Sold</small><b>420</b>";
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let sold = "<small>Sold</small><b>267</b>";
     let page = mira.get("/studio").await.text;
     assert!(page.contains(sold), "{page}");
-    // One unit of each of the five drops that have sold any.
-    api.replacements.lock().unwrap().push(("\"refunded_units\":0", "\"refunded_units\":1"));
+    for order in ["ord_low", "ord_paused"] {
+        shop.call("mira", &format!("POST /v1/orders/{order}/refund"), json!({"units": 1, "restock": false})).await;
+    }
     let page = mira.get("/studio").await.text;
-    assert!(page.contains(&sold.replace("420", "415")), "{page}");
+    assert!(page.contains(&sold.replace("267", "265")), "{page}");
 }
 
 #[tokio::test]
 async fn a_product_names_the_drops_that_keep_its_price_and_go_on_without_it() {
-    let mut mira = Browser::signed_in(&FakeApi::new(), "mira").await;
+    let mut mira = Browser::signed_in(&sample_shop().await, "mira").await;
     let page = mira.get("/studio/products/prd_soon").await.text;
     let link = "<a href=\"/studio/drops/drp_soon\" dir=\"auto\">Tide Clock</a>";
     for text in [format!("already keep theirs: {link} €49"), format!("Cancel them first:</b> {link}")] {
@@ -85,12 +100,9 @@ async fn a_product_names_the_drops_that_keep_its_price_and_go_on_without_it() {
 
 #[tokio::test]
 async fn early_access_is_named_and_found_from_the_sale_to_all() {
-    let api = FakeApi::new();
-    let access = Some(DropAccess { code: true, followers_since: None });
-    let mut early = Drop { access, ..drop("early", "Tide Clock", DropStatus::Live, 10) };
-    early.product.id = "prd_soon".into();
-    api.drops.lock().unwrap().push(early);
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    add_drop_of(&shop, "early", "prd_soon", json!({"stock": 10, "access_code": "LANTERN"})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let name = "Tide Clock (early access)";
     for address in
         ["/studio", "/studio/drops", "/studio/site", "/studio/drops/drp_early", "/studio/drops/drp_early/parcels"]
@@ -101,8 +113,7 @@ async fn early_access_is_named_and_found_from_the_sale_to_all() {
     let link = format!("<a href=\"/studio/drops/drp_early\" dir=\"auto\">{name}</a>");
     assert!(mira.get("/studio/drops/drp_soon").await.text.contains(&link));
     // It goes on when the other one is cancelled.
-    let is_soon = |drop: &&mut Drop| drop.id == "drp_soon";
-    api.drops.lock().unwrap().iter_mut().find(is_soon).expect("it is planned").status = DropStatus::Cancelled;
+    change_status(&shop, "drp_soon", "cancel").await;
     assert!(mira.get("/studio/drops/drp_soon").await.text.contains(&link));
     for address in ["/studio/drops/drp_early", "/studio/drops/drp_live"] {
         assert!(!mira.get(address).await.text.contains(&link), "{address}");
@@ -111,45 +122,45 @@ async fn early_access_is_named_and_found_from_the_sale_to_all() {
 
 #[tokio::test]
 async fn a_planned_drop_is_corrected_before_it_opens() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let (page, form) = ("/studio/drops/drp_soon", "/studio/drops/drp_soon/plan");
     let shown = mira.get(page).await.text;
     assert!(
         shown.contains(&format!("action=\"{form}\"")) && shown.contains("max=\"1000000000\" value=\"100\""),
         "{shown}"
     );
-    let as_it_is = [("sizes", ""), ("limit", "1"), ("hold", "10"), ("offer", ""), ("ships_by", ""), ("seller", "")];
+    let as_it_is = [("sizes", ""), ("limit", "1"), ("hold", "10"), ("offer", "24"), ("ships_by", ""), ("seller", "")];
     let submit = async |mira: &mut Browser, typed: &[(&str, &str)]| {
         mira.submit_form(page, form, &[&as_it_is[..], typed].concat()).await
     };
     let same = [("stock", "100"), ("ships_to", ""), ("tax", "")];
     assert_eq!(submit(&mut mira, &same).await.location(), page);
-    assert_eq!(api.count_requests("PATCH"), 0, "nothing has changed");
+    assert_eq!(shop.count_requests("PATCH"), 0, "nothing has changed");
     let other = [("stock", "40"), ("ships_to", "DE 4.90"), ("tax", "7")];
     assert_eq!(submit(&mut mira, &other).await.location(), page);
     let sent = r#"PATCH /v1/drops/drp_soon {"items":[{"sku":"default","stock":40}],"low_stock_threshold":4,"ships_to":[{"country":"DE","postage":{"amount":490,"currency":"EUR"}}],"tax_percent":"7"}"#;
-    assert_eq!(api.count_requests(sent), 1, "{:?}", api.requests.lock().unwrap());
+    assert_eq!(shop.count_requests(sent), 1, "{:?}", shop.requests());
 
     let refused = submit(&mut mira, &[("stock", "100"), ("ships_to", "Germany 5"), ("tax", "7")]).await;
     assert_refused(&refused, &["`Germany` is not the code", "value=\"Germany 5\"", "value=\"7\""]);
-    assert_eq!(api.count_requests("PATCH"), 1);
+    assert_eq!(shop.count_requests("PATCH"), 1);
     assert!(!mira.get("/studio/drops/drp_live").await.text.contains("/plan\""), "it is open");
 }
 
 #[tokio::test]
 async fn an_order_is_found_by_its_id_and_refunded() {
-    let api = FakeApi::new();
-    *api.order.lock().unwrap() = Some(order(OrderStatus::Confirmed));
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    shop.buy("ada", "ord_1", "drp_live", 1).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = mira.get("/studio/drops/drp_live").await.text;
     assert!(page.contains("name=\"order\" value=\"\""), "{page}");
-    let lists = api.count_requests("GET /v1/drops/drp_live/orders");
+    let lists = shop.count_requests("GET /v1/drops/drp_live/orders");
     let found = "/studio/drops/drp_live?order=ord_1";
     let page = mira.get(&format!("{found}+")).await.text;
     assert!(page.contains("<tr id=\"ord_1\">") && page.contains("All buyers"), "{page}");
     assert!(!page.contains("id=\"orders\""), "newer orders would take its place");
-    assert_eq!(api.count_requests("GET /v1/drops/drp_live/orders"), lists);
+    assert_eq!(shop.count_requests("GET /v1/drops/drp_live/orders"), lists);
     // The answer has it, too.
     assert_eq!(mira.submit_form(found, "/studio/orders/ord_1/refund", &[]).await.location(), found);
     let page = mira.get("/studio/drops/drp_low?order=ord_1").await.text;
@@ -159,8 +170,10 @@ async fn an_order_is_found_by_its_id_and_refunded() {
 
 #[tokio::test]
 async fn photos_are_added_to_a_product_without_a_script() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    shop.add_picture("mira", "pic_a").await;
+    shop.add_picture("mira", "pic_b").await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let shown = [
         ("name", "Ceramic Moon Lamp"),
         ("price", "49"),
@@ -171,81 +184,80 @@ async fn photos_are_added_to_a_product_without_a_script() {
         ("pictures", "pic_b"),
         ("pictures", "pic_a"),
     ];
-    let saved = submit(&mut mira, "/studio/products/prd_live", &shown, &["one", "two"]).await;
+    let saved = submit(&mut mira, "/studio/products/prd_live", &shown, &[&photo(1), &photo(2)]).await;
     assert_eq!(saved.location(), "/studio", "{}", saved.text);
-    let requests = api.requests.lock().unwrap().join("\n");
-    let sent = r#"PATCH /v1/products/prd_live {"pictures":["pic_b","pic_a","pic_one","pic_two"]}"#;
+    let requests = shop.requests().join("\n");
+    let sent = r#"PATCH /v1/products/prd_live {"pictures":["pic_b","pic_a","pic_1","pic_2"]}"#;
+    assert_eq!(shop.sent_bodies("POST /v1/pictures"), [photo(1), photo(2)]);
     assert!(requests.contains(sent), "{sent} in\n{requests}");
 }
 
 #[tokio::test]
 async fn what_is_refused_keeps_the_rest_of_the_form() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let typed = [("name", "Mug"), ("price", "20"), ("currency", "EUR")];
-    let page = submit(&mut mira, NEW_PRODUCT, &typed, &["one", "GIF89a"]).await;
-    assert_refused(&page, &["As the test has it.", "value=\"Mug\"", "value=\"pic_one\" checked"]);
-    let typed = [("name", "Mug"), ("price", "1,234"), ("currency", "EUR"), ("pictures", "pic_one")];
-    let page = submit(&mut mira, NEW_PRODUCT, &typed, &["two"]).await;
-    assert_refused(&page, &["may be 1234 or 1.234", "value=\"pic_one\" checked", "value=\"pic_two\" checked"]);
-    assert_eq!(api.count_requests("POST /v1/products"), 0);
+    let page = submit(&mut mira, NEW_PRODUCT, &typed, &[&photo(1), NO_PICTURE]).await;
+    assert_refused(&page, &[NO_PICTURE_DETAIL, "value=\"Mug\"", "value=\"pic_1\" checked"]);
+    let typed = [("name", "Mug"), ("price", "1,234"), ("currency", "EUR"), ("pictures", "pic_1")];
+    let page = submit(&mut mira, NEW_PRODUCT, &typed, &[&photo(2)]).await;
+    assert_refused(&page, &["may be 1234 or 1.234", "value=\"pic_1\" checked", "value=\"pic_2\" checked"]);
+    assert_eq!(shop.count_requests("POST /v1/products"), 0);
 }
 
 #[tokio::test]
 async fn a_creator_edits_what_their_page_says() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    shop.add_picture("mira", "pic_old").await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let links = "example.com/mira\r\n\r\nhttps://mira.example";
     let typed = [("text", "I make lamps.\r\nBy hand."), ("links", links), ("keep", "pic_old")];
-    assert_eq!(submit(&mut mira, PROFILE, &typed, &["one"]).await.location(), "/creators/usr_mira");
-    let sent = r#"PUT /v1/me/profile {"text":"I make lamps.\nBy hand.","links":["https://example.com/mira","https://mira.example"],"picture":"pic_one"}"#;
-    assert_eq!(api.count_requests(sent), 1, "{:?}", api.requests.lock().unwrap());
+    assert_eq!(submit(&mut mira, PROFILE, &typed, &[&photo(1)]).await.location(), "/creators/usr_mira");
+    let sent = r#"PUT /v1/me/profile {"text":"I make lamps.\nBy hand.","links":["https://example.com/mira","https://mira.example"],"picture":"pic_1"}"#;
+    assert_eq!(shop.count_requests(sent), 1, "{:?}", shop.requests());
     let page = mira.get(PROFILE).await.text;
-    assert!(
-        page.contains("value=\"pic_one\" checked") && page.contains("https://example.com/mira\nhttps://"),
-        "{page}"
-    );
+    assert!(page.contains("value=\"pic_1\" checked") && page.contains("https://example.com/mira\nhttps://"), "{page}");
 
-    let typed = [("text", "Ask me."), ("links", "ftp://mira.example"), ("keep", "pic_one")];
+    let typed = [("text", "Ask me."), ("links", "ftp://mira.example"), ("keep", "pic_1")];
     let page = submit(&mut mira, PROFILE, &typed, &[]).await;
     let why = "The link ftp://mira.example must begin with https://.";
-    assert_refused(&page, &[why, "Ask me.", "value=\"pic_one\" checked"]);
-    assert_eq!(api.count_requests("PUT /v1/me/profile"), 1);
+    assert_refused(&page, &[why, "Ask me.", "value=\"pic_1\" checked"]);
+    assert_eq!(shop.count_requests("PUT /v1/me/profile"), 1);
     // Without the box, the portrait is taken away.
     assert_eq!(submit(&mut mira, PROFILE, &typed[..1], &[]).await.location(), "/creators/usr_mira");
-    assert_eq!(api.count_requests(r#"PUT /v1/me/profile {"text":"Ask me.","links":[]}"#), 1);
+    assert_eq!(shop.count_requests(r#"PUT /v1/me/profile {"text":"Ask me.","links":[]}"#), 1);
 }
 
 #[tokio::test]
 async fn the_script_gets_the_answers_of_the_api() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = shop_with_options(Options { bucket_url: Some(start_bucket().await), ..Options::default() }).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let form = mira.get(NEW_PRODUCT).await.form(NEW_PRODUCT);
     let token = form.iter().find(|(name, _)| name == "form_token").expect("every form has a token").1.as_str();
     let token = ("form_token", token);
-    let stored = post_parts(&mut mira, SCRIPT, &[token], &["one"]).await;
-    assert!(stored.status.is_success() && stored.text.contains(r#""id":"pic_one""#), "{}", stored.text);
+    let stored = post_parts(&mut mira, SCRIPT, &[token], &[&photo(1)]).await;
+    assert!(stored.status.is_success() && stored.text.contains(r#""id":"pic_1""#), "{}", stored.text);
     assert_eq!(stored.header(header::CONTENT_TYPE), "application/json");
-    let refused = post_parts(&mut mira, SCRIPT, &[token], &["GIF89a"]).await;
-    assert_refused(&refused, &[r#""detail":"As the test has it.""#]);
+    let refused = post_parts(&mut mira, SCRIPT, &[token], &[NO_PICTURE]).await;
+    assert_refused(&refused, &[&format!(r#""detail":"{NO_PICTURE_DETAIL}""#)]);
     assert_eq!(refused.header(header::CONTENT_TYPE), "application/problem+json");
 
     let place = mira.post(SCRIPT, &[token, ("bytes", "1000000")]).await;
-    assert!(place.text.contains(r#""id":"pic_far""#) && place.text.contains(r#""url":"#), "{}", place.text);
-    assert_eq!(api.count_requests(r#"POST /v1/picture_uploads {"bytes":1000000}"#), 1);
-    let stored = mira.post(SCRIPT, &[token, ("upload", "pic_far")]).await;
-    assert!(stored.status.is_success() && stored.text.contains(r#""id":"pic_far""#), "{}", stored.text);
-    assert_eq!(api.count_requests("PUT /v1/picture_uploads/pic_far"), 1);
+    assert!(place.text.contains(r#""id":"pic_2""#) && place.text.contains(r#""url":"#), "{}", place.text);
+    assert_eq!(shop.count_requests(r#"POST /v1/picture_uploads {"bytes":1000000}"#), 1);
+    let stored = mira.post(SCRIPT, &[token, ("upload", "pic_2")]).await;
+    assert!(stored.status.is_success() && stored.text.contains(r#""id":"pic_2""#), "{}", stored.text);
+    assert_eq!(shop.count_requests("PUT /v1/picture_uploads/pic_2"), 1);
 
     assert_eq!(mira.post(SCRIPT, &[token]).await.status, StatusCode::BAD_REQUEST);
-    let foreign = post_parts(&mut mira, SCRIPT, &[("form_token", "guess")], &["two"]).await;
-    assert_eq!((foreign.status, api.count_requests("POST /v1/pictures two")), (StatusCode::FORBIDDEN, 0));
+    let foreign = post_parts(&mut mira, SCRIPT, &[("form_token", "guess")], &[&photo(2)]).await;
+    assert_eq!((foreign.status, shop.count("POST /v1/pictures")), (StatusCode::FORBIDDEN, 2), "no third upload");
 }
 
 #[tokio::test]
 async fn the_script_for_tables_learns_the_encoding_or_offers_words_to_choose_from() {
-    let api = FakeApi::new();
-    let mut mira = Browser::signed_in(&api, "mira").await;
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
     let form = mira.get("/studio/followers").await.form("/studio/followers");
     let (_, token) = form.iter().find(|(name, _)| name == "form_token").expect("each form has one");
     // A Czech Windows has written `Dvořák`.
@@ -266,10 +278,10 @@ async fn the_script_for_tables_learns_the_encoding_or_offers_words_to_choose_fro
 
 #[tokio::test]
 async fn only_pages_that_upload_connect_to_the_bucket() {
-    let api = FakeApi::new();
+    let shop = sample_shop().await;
     let bucket = "https://bucket.example";
     let settings = Settings { bucket: Some(bucket), ..settings() };
-    let mut mira = Browser::with_settings(&api, settings).sign_in("mira").await;
+    let mut mira = Browser::with_settings(&shop, settings).sign_in("mira").await;
     for (address, uploads) in
         [(NEW_PRODUCT, true), ("/studio/products/prd_live", true), (PROFILE, true), ("/studio", false)]
     {

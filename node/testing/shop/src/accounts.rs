@@ -1,0 +1,98 @@
+//! Accounts, their ways to sign in, and the secrets in their mails.
+
+use livedrop_domain::accounts::{self, Account};
+use livedrop_domain::messaging::{self, Kind};
+use livedrop_testing::authenticators::{App, Device};
+use livedrop_workers::mail::links::{self, Purpose};
+use serde_json::{Value, json};
+
+use crate::{PUBLIC_URL, Shop, lock, text_at};
+
+/// The password of all accounts.
+pub const PASSWORD: &str = "plum-otter-9-lantern";
+
+/// The email address of the account with this name.
+pub fn email(name: &str) -> String {
+    format!("{name}@demo.example")
+}
+
+impl Shop {
+    /// Creates an account and opens a session. For `ada`, its id is `usr_ada` and its display name `Ada`.
+    pub async fn add_account(&self, name: &str, role: &str) {
+        let display_name = name[..1].to_uppercase() + &name[1..];
+        let account = json!({"email": email(name), "password": PASSWORD, "display_name": display_name, "role": role});
+        let created = self.call(self.operator_token(0), "POST /v1/admin/accounts", account).await;
+        self.name(&format!("usr_{name}"), &text_at(&created, "id"));
+        self.sign_in(name).await;
+    }
+
+    /// Opens a new session, which [`call`](Shop::call) and [`token`](Shop::token) use from now on.
+    pub async fn sign_in(&self, name: &str) -> Value {
+        let session = self.call("", "POST /v1/sessions", json!({"email": email(name), "password": PASSWORD})).await;
+        lock(&self.0.tokens).insert(name.to_owned(), text_at(&session, "access_token"));
+        session
+    }
+
+    /// An access token of the account with this name. Any other text is returned as it is.
+    pub fn token(&self, name: &str) -> String {
+        lock(&self.0.tokens).get(name).map_or(name, String::as_str).to_owned()
+    }
+
+    /// The token in the data directory of the node with this index.
+    pub fn operator_token(&self, node: usize) -> &str {
+        &self.0.nodes[node].operator_token
+    }
+
+    pub async fn verify_email(&self, name: &str) {
+        let request = format!("PUT /v1/email_verifications/{}", self.link(Purpose::VerifyEmail, name));
+        self.call("", &request, Value::Null).await;
+    }
+
+    /// The token of the link in the newest mail of this purpose to an account.
+    pub fn link(&self, purpose: Purpose, name: &str) -> String {
+        let (account, now) = (self.account(name), self.now());
+        self.read(|view| links::token(view, purpose, &account, now)).expect("a mail was asked for")
+    }
+
+    /// The code in the newest mail to an account that has asked for one.
+    pub fn mailed_code(&self, name: &str) -> String {
+        let account_id = self.account(name).id;
+        let requests = self.read(|view| messaging::requests(view, account_id, Kind::SignInCode));
+        format!("{:06}", requests.expect("a code was asked for").code())
+    }
+
+    /// Invites a person to follow a creator, and returns the id of the invitation.
+    pub async fn invite(&self, creator: &str, email: &str) -> String {
+        self.call(creator, "POST /v1/me/invitations", json!({"people": [email]})).await;
+        let keys = self.read(messaging::keys).expect("the shop has its keys");
+        links::invitation_id(&keys, Some(self.account(creator).id), email).to_string()
+    }
+
+    /// Adds a passkey named `Phone`. The session of the account must be of the last hour.
+    pub async fn add_passkey(&self, name: &str) -> Device {
+        let new = self.call(name, "POST /v1/me/passkeys/challenge", Value::Null).await;
+        let device = Device::new(&text_at(&new, "user_id"), PUBLIC_URL);
+        let passkey = json!({"name": "Phone", "credential": device.register(&text_at(&new, "challenge"))});
+        self.call(name, "POST /v1/me/passkeys", passkey).await;
+        device
+    }
+
+    /// Adds an authenticator app, which turns two-factor authentication on. The session must be of the last hour.
+    pub async fn add_app(&self, name: &str) -> App {
+        let secret = text_at(&self.call(name, "POST /v1/me/authenticator_app", Value::Null).await, "secret");
+        let app = App::new(&secret);
+        self.call(name, "PUT /v1/me/authenticator_app", json!({"secret": secret, "code": app.code(self.now())})).await;
+        app
+    }
+
+    /// Waits for the next code of an app, since each is valid once.
+    pub fn next_code(&self, app: &App) -> String {
+        self.advance(30_000);
+        app.code(self.now())
+    }
+
+    fn account(&self, name: &str) -> Account {
+        let id = self.with_ids(&format!("usr_{name}")).parse().expect("the account was added");
+        self.read(|view| accounts::get(view, id)).expect("the account is open")
+    }
+}

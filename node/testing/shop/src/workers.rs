@@ -1,0 +1,117 @@
+//! What a node does in the background. Here most of it is done before each request, so that tests are repeatable.
+
+use std::net::Ipv4Addr;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use livedrop_consensus::raft::Leadership;
+use livedrop_domain::payments;
+use livedrop_http::auth::{HashPermit, WaitLimit};
+use livedrop_workers::mail::MailWorker;
+use livedrop_workers::payments::Gateways;
+use livedrop_workers::payments::worker::{PaymentWorker, WorkerLimits};
+use livedrop_workers::search::testing::Indexed;
+use livedrop_workers::search::{IndexIdentity, Settings};
+use serde_json::Value;
+use tokio::sync::{Mutex, MutexGuard, watch};
+use tokio_util::sync::CancellationToken;
+
+use crate::Shop;
+use crate::members::CLUSTER_ID;
+use crate::node::SharedParts;
+
+const MAIL_TIMEOUT: Duration = Duration::from_secs(60);
+const MAIL_POLL_INTERVAL: Duration = Duration::from_millis(10);
+
+pub struct Workers {
+    payments: Arc<PaymentWorker>,
+    holds_payments: AtomicBool,
+    /// Built for the first search, since most tests need none.
+    index: Mutex<Option<Indexed>>,
+}
+
+impl Workers {
+    pub fn new(parts: &SharedParts) -> Self {
+        let gateways = Gateways::open(&parts.config.payments, parts.backend.clone());
+        let limits = WorkerLimits { concurrent_calls: 4, backoff_max: Duration::from_millis(1) };
+        Workers {
+            payments: PaymentWorker::new(parts.backend.clone(), gateways.expect("the sandbox needs nothing"), &limits),
+            holds_payments: AtomicBool::new(false),
+            index: Mutex::default(),
+        }
+    }
+}
+
+impl Shop {
+    /// Does the background work that a request for this path may depend on.
+    ///
+    /// The request holds the result until it has its response. So searches take turns here: the API refuses those that
+    /// wait long in its own queue, as they would on a busy machine.
+    pub(crate) async fn catch_up(&self, path: &str) -> Option<MutexGuard<'_, Option<Indexed>>> {
+        for event in self.backend().take_events() {
+            self.0.nodes.iter().for_each(|node| node.state.auth.apply_event(&event));
+        }
+        if !self.0.workers.holds_payments.load(Ordering::Relaxed) {
+            self.finish_payments().await;
+        }
+        if !path.starts_with("/v1/search") {
+            return None;
+        }
+        let mut index = self.0.workers.index.lock().await;
+        index.get_or_insert_with(|| self.build_index()).catch_up();
+        Some(index)
+    }
+
+    fn build_index(&self) -> Indexed {
+        let settings = Settings {
+            root: self.0.parts.folder.path().join("search"),
+            identity: IndexIdentity { cluster_id: CLUSTER_ID.into(), node_id: 1, incarnation: "00".into() },
+            writer_bytes: 15_000_000,
+            commit_every: Duration::from_millis(20),
+        };
+        Indexed::of(self.backend().clone(), self.0.parts.search.clone(), settings)
+    }
+
+    /// From now on payments stay open until [`finish_payments`](Shop::finish_payments).
+    pub fn hold_payments(&self) {
+        self.0.workers.holds_payments.store(true, Ordering::Relaxed);
+    }
+
+    /// Takes all open payments and refunds through the sandbox gateway.
+    pub async fn finish_payments(&self) {
+        for payment in self.read(|view| payments::open(view, None, 1_000)) {
+            self.0.workers.payments.process_until_done(payment.order_id).await;
+        }
+    }
+
+    /// Runs the mail worker until no mail is pending or being sent, and returns the outbox, newest first.
+    pub async fn send_mails(&self) -> Vec<Value> {
+        let parts = &self.0.parts;
+        let worker = MailWorker::new(parts.backend.clone(), parts.mailer.clone(), parts.address_keys.clone(), 1);
+        let (_leadership, leads) =
+            watch::channel(Leadership { term: 1, leader: Some(1), is_leader: true, has_quorum: true });
+        let stop = CancellationToken::new();
+        let running = tokio::spawn(worker.run(leads, stop.clone()));
+        let is_open = |mail: &Value| mail["state"] == "pending" || mail["state"] == "sending";
+        let sent = async {
+            while items(self.get(self.operator_token(0), "/v1/admin/mail").await).iter().any(is_open) {
+                tokio::time::sleep(MAIL_POLL_INTERVAL).await;
+            }
+        };
+        tokio::time::timeout(MAIL_TIMEOUT, sent).await.expect("the mails are sent");
+        stop.cancel();
+        running.await.expect("the worker does not panic");
+        items(self.get("", "/v1/outbox").await)
+    }
+
+    /// Makes sign-ins at the first node wait in line for as long as the result is held.
+    pub async fn occupy_password_hashing(&self) -> HashPermit {
+        let passwords = &self.0.nodes[0].state.auth.passwords;
+        passwords.acquire(WaitLimit::default_for(Ipv4Addr::LOCALHOST.into())).await.expect("the queue is empty")
+    }
+}
+
+fn items(mut list: Value) -> Vec<Value> {
+    serde_json::from_value(list["items"].take()).expect("a list has items")
+}
