@@ -1,9 +1,14 @@
 //! `livedropctl bench` against a correct cluster and against faulty ones.
 
-use crate::support::ctl::{CommandOutput, Shell};
-use crate::support::{FakeCluster, Fault, closed_endpoint};
+use std::collections::HashSet;
+
 use livedrop_proto::rest::problem::code;
+use livedrop_proto::rest::{INDEX_HEADER, MIN_INDEX_HEADER};
+use livedrop_test_shop::{Fault, text_at};
 use serde_json::Value;
+
+use crate::support::ctl::{CommandOutput, Shell};
+use crate::support::{Cluster, closed_endpoint};
 
 async fn bench(endpoints: &str, flags: &str) -> (CommandOutput, Value) {
     run(endpoints, &format!("purchase --buyers 4 {flags}")).await
@@ -17,7 +22,7 @@ async fn run(endpoints: &str, line: &str) -> (CommandOutput, Value) {
 
 #[tokio::test]
 async fn a_drop_sells_out_and_the_audit_passes() {
-    let cluster = FakeCluster::start(0, 3).await;
+    let cluster = Cluster::with_nodes(3).await;
     let (ended, report) = bench(&cluster.endpoints, "--units 500 -c 8 --audit 0").await;
     assert_eq!(ended.code, 0, "{report:#}");
     assert!(!ended.stderr.contains("429"), "{}", ended.stderr);
@@ -25,12 +30,12 @@ async fn a_drop_sells_out_and_the_audit_passes() {
     assert_eq!(report["refusals"]["409 sold_out"], 8, "one refusal for each connection");
     assert_eq!(report["audit"]["keys_checked"], 508);
     assert_eq!(report["audit"]["nodes"].as_array().unwrap().len(), 3);
-    assert_eq!(cluster.shop().held, 500);
+    assert_eq!(cluster.held().await, 500);
 }
 
 #[tokio::test]
 async fn one_unit_is_sold_once() {
-    let cluster = FakeCluster::start(0, 3).await;
+    let cluster = Cluster::with_nodes(3).await;
     let (ended, report) = bench(&cluster.endpoints, "--units 1 -c 50 --audit 0").await;
     assert_eq!(ended.code, 0, "{report:#}");
     assert_eq!((&report["purchases"], &report["refusals"]["409 sold_out"]), (&1.into(), &50.into()));
@@ -38,7 +43,7 @@ async fn one_unit_is_sold_once() {
 
 #[tokio::test]
 async fn with_a_limit_the_run_ends_when_every_buyer_has_reached_it() {
-    let cluster = FakeCluster::start(0, 1).await;
+    let cluster = Cluster::with_nodes(1).await;
     let (ended, report) = bench(&cluster.endpoints, "--units 500 -c 3 --per-customer-limit 2").await;
     assert_eq!(ended.code, 0, "{report:#}");
     assert_eq!(report["purchases"], 8, "four buyers with two units each");
@@ -46,7 +51,7 @@ async fn with_a_limit_the_run_ends_when_every_buyer_has_reached_it() {
 
 #[tokio::test]
 async fn an_open_loop_keeps_its_rate() {
-    let cluster = FakeCluster::start(0, 3).await;
+    let cluster = Cluster::with_nodes(3).await;
     let (ended, report) = bench(&cluster.endpoints, "-c 4 --rate 200 --duration 1 --warm-up 0").await;
     assert_eq!(ended.code, 0, "{report:#}");
     let sent = report["purchases"].as_u64().unwrap() + report["overdue"].as_u64().unwrap();
@@ -55,9 +60,9 @@ async fn an_open_loop_keeps_its_rate() {
 
 #[tokio::test]
 async fn unknown_outcomes_are_settled_with_the_same_key() {
-    let cluster = FakeCluster::start(0, 2).await;
-    cluster.shop().faults.extend([Fault::ApplyThenRefuse(code::OUTCOME_UNKNOWN); 5]);
-    cluster.shop().faults.extend([Fault::Refuse(code::NO_QUORUM); 5]);
+    let cluster = Cluster::with_nodes(2).await;
+    cluster.inject(Fault::ApplyThenRefuse(503, code::OUTCOME_UNKNOWN).on("POST /v1/orders").times(5));
+    cluster.inject(Fault::Refuse(503, code::NO_QUORUM).on("POST /v1/orders").times(5));
     let endpoints = format!("{},{}", cluster.endpoints, closed_endpoint().await);
     let (ended, report) = bench(&endpoints, "--units 40 -c 3 --audit 0").await;
     assert_eq!(ended.code, 0, "{report:#}");
@@ -68,8 +73,8 @@ async fn unknown_outcomes_are_settled_with_the_same_key() {
 
 #[tokio::test]
 async fn a_run_that_meets_the_rate_limits_says_so() {
-    let cluster = FakeCluster::start(0, 1).await;
-    cluster.shop().faults.extend([Fault::Refuse(code::TOO_MANY_REQUESTS); 3]);
+    let cluster = Cluster::with_nodes(1).await;
+    cluster.inject(Fault::Refuse(429, code::TOO_MANY_REQUESTS).on("POST /v1/orders").times(3));
     let (ended, report) = bench(&cluster.endpoints, "--units 20 -c 2").await;
     assert_eq!((ended.code, &report["refusals"]["429 too_many_requests"]), (0, &3.into()), "{report:#}");
     assert!(ended.stderr.contains("3 answers were 429"), "{}", ended.stderr);
@@ -77,8 +82,8 @@ async fn a_run_that_meets_the_rate_limits_says_so() {
 
 #[tokio::test]
 async fn a_lost_order_fails_the_audit() {
-    let cluster = FakeCluster::start(0, 1).await;
-    cluster.shop().faults.extend([Fault::Forget]);
+    let cluster = Cluster::with_nodes(1).await;
+    cluster.inject(Fault::Forget.on("POST /v1/orders").times(1));
     let (ended, report) = bench(&cluster.endpoints, "--units 20 -c 2 --audit 0").await;
     assert_eq!(ended.code, 1, "{report:#}");
     let findings = report["audit"]["findings"].to_string();
@@ -87,44 +92,47 @@ async fn a_lost_order_fails_the_audit() {
 
 #[tokio::test]
 async fn overselling_fails_the_audit() {
-    let cluster = FakeCluster::start(0, 1).await;
-    cluster.shop().constant_fault = Some(Fault::Oversell);
-    let (ended, report) = bench(&cluster.endpoints, "--units 5 -c 2 --duration 0.2 --warm-up 0").await;
+    let cluster = Cluster::with_nodes(1).await;
+    cluster.inject(Fault::Replace("\"held\":5,", "\"held\":6,").on("GET /v1/drops/"));
+    let (ended, report) = bench(&cluster.endpoints, "--units 5 -c 2").await;
     assert_eq!(ended.code, 1, "{report:#}");
     assert!(report["audit"]["findings"].to_string().contains("oversold"), "{report:#}");
 }
 
 #[tokio::test]
 async fn printed_tokens_are_readable_by_their_owner_only() {
-    let cluster = FakeCluster::start(0, 1).await;
-    let shell = Shell::new(&cluster.endpoints);
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
     let file = shell.home.path().join("tokens");
     let ended = shell.run(&format!("bench purchase --buyers 3 --units 9 --print-tokens {}", file.display())).await;
     assert_eq!((ended.code, ended.stdout.as_str()), (0, "drp_1\n"), "{}", ended.stderr);
     let tokens = std::fs::read_to_string(&file).unwrap();
     assert_eq!(tokens.lines().count(), 3);
-    assert!(tokens.lines().all(|token| token.starts_with("token-of-")));
+    for token in tokens.lines() {
+        assert_eq!(cluster.get(token, "/v1/me").await["role"], "buyer");
+    }
     assert_eq!(cluster.count("POST /v1/orders"), 0);
 
     let line = format!("bench purchase --tokens {} --drop drp_1 -c 2 --duration 5 --warm-up 0 -o json", file.display());
     let ended = shell.run(&line).await;
     assert_eq!(ended.code, 0, "{}", ended.stdout);
-    assert_eq!(cluster.shop().held, 9);
+    assert_eq!(cluster.held().await, 9);
 }
 
 #[tokio::test]
 async fn reads_are_spread_over_the_nodes_the_drop_and_the_lists() {
-    let cluster = FakeCluster::start(0, 3).await;
+    let cluster = Cluster::with_nodes(3).await;
     let (ended, report) = run(&cluster.endpoints, "read -c 6 --lists 50 --duration 0.3 --warm-up 0").await;
     assert_eq!((ended.code, &report["errors"]), (0, &0.into()), "{report:#}");
     assert!(report["reads"].as_u64().unwrap() >= 6, "{report:#}");
+    cluster.name("drp_1", &text_at(&cluster.list("/v1/drops").await[0], "id"));
     let lists = cluster.count("GET /v1/drops") + cluster.count("GET /v1/products");
     assert!(lists.abs_diff(cluster.count("GET /v1/drops/drp_1")) <= 6 + 3, "as many, but for those under way: {lists}");
 }
 
 #[tokio::test]
 async fn reads_on_schedule_keep_their_rate() {
-    let cluster = FakeCluster::start(0, 2).await;
+    let cluster = Cluster::with_nodes(2).await;
     let (ended, report) = run(&cluster.endpoints, "read -c 4 --rate 200 --duration 1 --warm-up 0").await;
     assert_eq!(ended.code, 0, "{report:#}");
     let due = report["reads"].as_u64().unwrap() + report["overdue"].as_u64().unwrap();
@@ -133,29 +141,33 @@ async fn reads_on_schedule_keep_their_rate() {
 
 #[tokio::test]
 async fn one_read_that_is_refused_fails_the_run() {
-    let cluster = FakeCluster::start(0, 1).await;
-    cluster.shop().refused_lists = 1;
-    let (ended, report) = run(&cluster.endpoints, "read -c 2 --duration 0.3 --warm-up 0").await;
+    let cluster = Cluster::with_nodes(1).await;
+    cluster.inject(Fault::Refuse(503, code::OVERLOADED).on("GET /v1/drops?").times(1));
+    let (ended, report) = run(&cluster.endpoints, "read -c 2 --lists 100 --duration 0.3 --warm-up 0").await;
     assert_eq!((ended.code, &report["errors"]), (1, &1.into()), "{report:#}");
     assert_eq!(report["refusals"]["503 overloaded"], 1, "{report:#}");
 }
 
 #[tokio::test]
 async fn follower_counts_are_audited() {
-    let cluster = FakeCluster::start(0, 3).await;
+    let cluster = Cluster::with_nodes(3).await;
     let line = "follow -c 5 --followers 3 --creators 3 --duration 0.3 --warm-up 0";
     let (ended, report) = run(&cluster.endpoints, line).await;
     assert_eq!(ended.code, 0, "{report:#}");
     assert!(report["changes"].as_u64().unwrap() >= 5, "{report:#}");
-    assert_eq!(report["audit"]["following"], cluster.shop().following.len(), "{report:#}");
+    let mut following = 0;
+    for account in cluster.list("/v1/admin/accounts").await.iter().filter(|account| account["role"] == "creator") {
+        following += cluster.list(&format!("/v1/creators/{}/followers", text_at(account, "id"))).await.len();
+    }
+    assert_eq!(report["audit"]["following"], following, "{report:#}");
     assert_eq!(report["audit"]["counts_checked"], 9, "three creators at three nodes");
 }
 
 #[tokio::test]
 async fn a_lost_follower_fails_the_audit() {
-    let cluster = FakeCluster::start(0, 1).await;
+    let cluster = Cluster::with_nodes(1).await;
     // Forgets all follows, however many there is time for, so that at least one is missing at the end.
-    cluster.shop().forgotten_followers = usize::MAX;
+    cluster.inject(Fault::Forget.on("PUT /v1/me/following/"));
     let line = "follow -c 1 --rate 10 --followers 1 --creators 20 --duration 0.9 --warm-up 0";
     let (ended, report) = run(&cluster.endpoints, line).await;
     assert_eq!(ended.code, 1, "{report:#}");
@@ -164,13 +176,16 @@ async fn a_lost_follower_fails_the_audit() {
 
 #[tokio::test]
 async fn searches_wait_for_the_first_products_but_not_for_those_that_are_created_meanwhile() {
-    let cluster = FakeCluster::start(0, 2).await;
-    let line = "search --products 3 --creators 1 --changes 5 --rate 20 --duration 0.5";
+    let cluster = Cluster::with_nodes(2).await;
+    // Otherwise clients would also ask for the index of their last result, which needs no waiting.
+    cluster.inject(Fault::DropHeader(INDEX_HEADER).on("GET /v1/search"));
+    let line = "search --products 3 --creators 1 --changes 5 -c 2 --rate 20 --duration 0.5";
     let (ended, report) = run(&cluster.endpoints, line).await;
     assert_eq!(ended.code, 0, "{report:#}");
-    let shop = cluster.shop();
-    assert!(shop.products.len() > 3, "{report:#}");
-    assert_eq!(shop.search_min_indexes, [3].into());
+    assert!(cluster.list("/v1/products").await.len() > 3, "{report:#}");
+    let min_indexes = cluster.sent_headers("GET /v1/search", MIN_INDEX_HEADER);
+    assert_eq!(min_indexes.len(), cluster.count("GET /v1/search"));
+    assert_eq!(min_indexes.iter().collect::<HashSet<_>>().len(), 1, "{min_indexes:?}");
 }
 
 #[tokio::test]

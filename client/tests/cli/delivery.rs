@@ -1,34 +1,56 @@
 //! Drops that are sent: postage, addresses, parcels and receipts; and changes while a drop sells.
 
+use livedrop_test_shop::{Fault, euros};
 use serde_json::{Value, json};
 
-use crate::support::FakeCluster;
+use crate::support::Cluster;
 use crate::support::ctl::Shell;
 
 /// A shop whose drop is sent to Germany.
-async fn shipping_shop() -> (FakeCluster, Shell) {
-    let cluster = FakeCluster::start(9, 1).await;
-    let destination = json!([{"country": "DE", "postage": {"amount": 490, "currency": "EUR"}}]);
-    cluster.shop().terms.insert("ships_to".to_owned(), destination);
-    let shell = Shell::new(&cluster.endpoints);
+async fn shipping_shop() -> (Cluster, Shell) {
+    let terms = json!({
+        "stock": 9,
+        "per_customer_limit": 3,
+        "ends_at": "2027-01-31T18:00[Europe/Berlin]",
+        "ships_to": [{"country": "DE", "postage": euros(490)}],
+        "ships_by": "2027-03-14",
+        "tax_percent": "19",
+        "seller": "Noor Atelier\nVAT DE123456789",
+    });
+    let cluster = Cluster::with_drop(terms).await;
+    let shell = cluster.shell();
     (cluster, shell)
+}
+
+/// Ben orders to an address in Germany, and pays.
+async fn buy_parcel(cluster: &Cluster, order: &str, quantity: u32) {
+    cluster.reserve("ben", order, "drp_1", quantity).await;
+    let address =
+        json!({"name": "Ben", "line1": "Hauptstr. 5", "postal_code": "01067", "city": "Dresden", "country": "DE"});
+    cluster.call("ben", &format!("PUT /v1/orders/{order}/address"), address).await;
+    cluster.pay("ben", order).await;
 }
 
 #[tokio::test]
 async fn a_drop_is_planned_with_postage_and_tax() {
-    let cluster = FakeCluster::start(0, 1).await;
-    let shell = Shell::new(&cluster.endpoints);
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
     assert_eq!(shell.run("product create --name Lantern --price 49 --token ada").await.code, 0);
     let line = "drop create --product prd_1 --stock 5 --token ada";
     assert_eq!(shell.run(line).await.code, 0);
-    assert!(cluster.shop().terms.is_empty(), "an older node would refuse new fields");
+    let sent: Value = serde_json::from_slice(&cluster.sent_bodies("POST /v1/drops")[0]).unwrap();
+    for field in
+        ["ships_to", "ships_by", "tax_percent", "seller", "offer_seconds", "verified_email", "mode", "access_code"]
+    {
+        assert_eq!(sent.get(field), None, "an older node would refuse {field}");
+    }
 
     let wrong = shell.run_with(line, &["--ships-to", "DE"]).await;
     assert!(wrong.code == 2 && wrong.stderr.contains("does not say a country and its postage"), "{wrong:?}");
     let terms =
-        ["--ships-to", "DE 4.90, other 24.90", "--ships-by", "2037-03-14", "--tax", "19", "--seller", "Noor A."];
+        ["--ships-to", "DE 4.90, other 24.90", "--ships-by", "2027-03-14", "--tax", "19", "--seller", "Noor A."];
     let planned = shell.run_with(line, &terms).await;
-    for words in ["DE for 4.90 EUR", "other for 24.90 EUR", "2037-03-14", "19 % included", "Noor A."] {
+    for words in ["DE for 4.90 EUR", "other for 24.90 EUR", "2027-03-14", "19 % included", "Noor A."] {
         assert!(planned.code == 0 && planned.stdout.contains(words), "{words}: {planned:?}");
     }
     assert_eq!(cluster.count("POST /v1/drops"), 2);
@@ -36,19 +58,18 @@ async fn a_drop_is_planned_with_postage_and_tax() {
 
 #[tokio::test]
 async fn a_drop_changes_while_it_sells() {
-    let cluster = FakeCluster::start(5, 1).await;
-    let shell = Shell::new(&cluster.endpoints);
+    let (_cluster, shell) = shipping_shop().await;
     assert_eq!(shell.run("drop edit drp_1 --token ada").await.code, 2, "nothing would change");
     let (none, delay): (&[&str], &[&str]) = (&[], &["--reason", "The glass arrived broken."]);
     for (line, more, words) in [
         ("drop edit drp_1 --per-customer-limit 4 --hold-seconds 900", none, ["per customer  4", "900 s"]),
-        ("drop withdraw drp_1 --quantity 2", none, ["3 available", "of 3"]),
-        ("drop delay drp_1 --ships-by 2037-04-01", delay, ["2037-04-01", delay[1]]),
+        ("drop withdraw drp_1 --quantity 2", none, ["7 available", "of 7"]),
+        ("drop delay drp_1 --ships-by 2027-04-01", delay, ["2027-04-01", delay[1]]),
     ] {
         let changed = shell.run_with(&format!("{line} --token ada"), more).await;
         assert!(changed.code == 0 && words.iter().all(|word| changed.stdout.contains(word)), "{line}: {changed:?}");
     }
-    assert_eq!(shell.run("drop withdraw drp_1 --quantity 4 --token ada").await.code, 5);
+    assert_eq!(shell.run("drop withdraw drp_1 --quantity 8 --token ada").await.code, 5);
 }
 
 #[tokio::test]
@@ -76,8 +97,12 @@ async fn an_order_gets_an_address_before_it_is_paid() {
 
 #[tokio::test]
 async fn an_order_is_sent_receipted_and_refunded_in_part() {
-    let (_cluster, shell) = shipping_shop().await;
-    assert_eq!(shell.run("buy drp_1 --quantity 2 --key k1 --token ada").await.code, 0);
+    let (cluster, shell) = shipping_shop().await;
+    // In Berlin it is a day later than in UTC.
+    cluster.advance_to("2026-12-31T23:30:00Z");
+    cluster.sign_in("ada").await;
+    cluster.sign_in("ben").await;
+    buy_parcel(&cluster, "ord_1", 2).await;
     let line = "order ship ord_1 --token ada";
     assert_eq!(shell.run(&format!("{line} --number 1")).await.code, 2, "there is no carrier");
     for _ in 0..2 {
@@ -87,7 +112,7 @@ async fn an_order_is_sent_receipted_and_refunded_in_part() {
         assert_eq!(sent.stdout.lines().count(), 2, "it is listed once: {}", sent.stdout);
     }
     let receipt = shell.run("order receipt ord_1 --token ada").await;
-    for words in ["VAT DE123456789", "1 Jan 2027, 00:30 in Europe/Berlin", "54.89 EUR", "8.76 EUR included (19 %)"] {
+    for words in ["VAT DE123456789", "1 Jan 2027, 00:30 in Europe/Berlin", "104.88 EUR", "16.75 EUR included (19 %)"] {
         assert!(receipt.code == 0 && receipt.stdout.contains(words), "{words}: {receipt:?}");
     }
     assert_eq!(shell.run("order refund ord_1 --units 1 --amount 5 --yes --token ada").await.code, 2);
@@ -100,12 +125,12 @@ async fn an_order_is_sent_receipted_and_refunded_in_part() {
 async fn parcels_are_exported_and_imported() {
     let (cluster, shell) = shipping_shop().await;
     for order in ["ord_1", "ord_2", "ord_3"] {
-        let address = json!({"name": "Ada", "line1": "Hauptstr. 5", "city": "Dresden", "country": "DE"});
-        cluster.shop().addresses.insert(order.to_owned(), serde_json::from_value(address).unwrap());
+        buy_parcel(&cluster, order, 1).await;
     }
     let line = "drop parcels drp_1 --token ada";
+    cluster.inject(Fault::PageSize(2).on("GET /v1/drops/drp_1/shipments").times(1));
     let page = shell.run(line).await;
-    assert!(page.code == 0 && page.stdout.lines().count() == 3 && page.stderr.contains("--cursor 2"), "{page:?}");
+    assert!(page.code == 0 && page.stdout.lines().count() == 3 && page.stderr.contains("--cursor "), "{page:?}");
     let file = shell.home.path().join("parcels.csv");
     assert_eq!(shell.run(&format!("{line} --csv {}", file.display())).await.code, 0);
     let table = livedrop_proto::input::file::text(std::fs::read(&file).unwrap()).unwrap();
@@ -120,15 +145,16 @@ async fn parcels_are_exported_and_imported() {
     for (shipped, known) in [(1, 0), (0, 1)] {
         let ended = shell.run(&import).await;
         assert_eq!(ended.code, 1, "two rows failed: {ended:?}");
-        assert!(ended.stderr.contains("line 4: There is no") && ended.stderr.contains("line 5: "), "{}", ended.stderr);
+        assert!(ended.stderr.contains("line 4: ") && ended.stderr.contains("line 5: "), "{}", ended.stderr);
         let sum: Value = serde_json::from_str(&ended.stdout).unwrap();
         assert_eq!((&sum["shipped"], &sum["known"], &sum["skipped"]), (&json!(shipped), &json!(known), &json!(1)));
     }
 
-    let many: String = (0..1_001).map(|number| format!("ord_2,Post,{number}\n")).collect();
-    let many = shell.file("many.csv", &format!("order_id,carrier,tracking_number\n{many}"));
+    // An order has only so many parcels, so all rows name the same one.
+    let many = shell.file("many.csv", &format!("order_id,carrier,tracking_number\n{}", "ord_2,Post,7\n".repeat(1_001)));
     let before = cluster.count("POST /v1/drops/drp_1/shipments");
-    assert_eq!(shell.run(&format!("{line} --import {}", many.display())).await.code, 0);
+    let ended = shell.run(&format!("{line} -o json --import {}", many.display())).await;
+    let sum: Value = serde_json::from_str(&ended.stdout).unwrap();
+    assert_eq!((ended.code, &sum["shipped"], &sum["known"]), (0, &json!(1), &json!(1_000)), "{ended:?}");
     assert_eq!(cluster.count("POST /v1/drops/drp_1/shipments") - before, 2);
-    assert_eq!(cluster.shop().shipments["ord_2"].len(), 1_001);
 }

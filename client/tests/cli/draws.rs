@@ -1,19 +1,21 @@
 //! Draws, early access, and the files that anybody can check.
 
 use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
+use axum::routing::get;
+use axum::{Json, Router};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use livedrop_client::{Client, IdempotencyKey};
+use http::StatusCode;
+use livedrop_client::IdempotencyKey;
 use livedrop_proto::beacon::{self, DEMO_SECRET, QUICKNET_KEY};
 use livedrop_proto::rest::Wide;
 use livedrop_proto::rest::draws::{DrawProof, StatementKind, StockLedger};
 use livedrop_proto::rest::drops::Item;
-use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::problem::code;
 use serde_json::{Value, json};
 
-use crate::support::FakeCluster;
 use crate::support::ctl::Shell;
+use crate::support::{Cluster, serve};
 
 /// Root and order are those of the program in the documentation.
 const DRAW_ROOT: &str = "226d9f30a62974d6683fcb90fd179cf7a08f3c6632fccb6f09131a23fc6ecb13";
@@ -21,12 +23,12 @@ const DRAWN: [&str; 2] = ["als_6EME3RMCTB4G26KMASZY20PS1M 0 2 in bought", "als_0
 const LEDGER_ROOT: &str = "ef488100d21d090a1b57efe9f49885b70e2018e361d77fa80cf18313d422272a";
 
 /// A shop whose only drop is drawn.
-async fn drawing_shop() -> (FakeCluster, Shell) {
-    let cluster = FakeCluster::start(0, 1).await;
-    let shell = Shell::new(&cluster.endpoints);
+async fn drawing_shop() -> (Cluster, Shell) {
+    let cluster = Cluster::with_product().await;
+    let shell = cluster.shell();
     let line = "drop create --product prd_1 --stock 3 --token ada --draw-at 2037-03-05T18:00Z";
     let planned = shell.run(&format!("{line} --access-code lantern --followers-since 2037-01-01T00:00Z")).await;
-    for words in ["entries close", "2037-03-05T18:00Z", "with the code", "followers since 2037-01-01T00:00Z"] {
+    for words in ["entries close", "2037-03-05T18:00", "with the code", "followers since 2037-01-01T00:00"] {
         assert!(planned.code == 0 && planned.stdout.contains(words), "{words}: {planned:?}");
     }
     (cluster, shell)
@@ -64,26 +66,56 @@ fn proof() -> DrawProof {
     }
 }
 
+fn ledger() -> StockLedger {
+    let lines = [
+        "101 2027-03-01T09:00:00.000Z stocked 0 3 -",
+        "200 2027-03-05T17:00:00.000Z held 0 2 als_04QX7M2K9TRZB3W5N8VCD1FGHJ",
+        "260 2027-03-05T17:10:00.000Z given_back 0 1 als_04QX7M2K9TRZB3W5N8VCD1FGHJ",
+    ];
+    StockLedger {
+        drop_id: "drp_1".to_owned(),
+        through: Wide(300),
+        skus: vec!["default".to_owned()],
+        items: vec![Item { sku: "default".to_owned(), stock: 3, available: 2, held: 0, sold: 1 }],
+        set_aside: 0,
+        lines: lines.map(str::to_owned).into(),
+        root: LEDGER_ROOT.to_owned(),
+        statement: sign(&key_of_the_shop(), StatementKind::Ledger, None, Some(LEDGER_ROOT)),
+        statement_key: BASE64_URL_SAFE_NO_PAD.encode(key_of_the_shop().public_key()),
+    }
+}
+
 #[tokio::test]
 async fn a_draw_is_entered_shown_and_left() {
     let (cluster, shell) = drawing_shop().await;
-    let entered = shell.run("draw enter drp_1 --quantity 2 --token ada").await;
-    assert!(entered.code == 0 && entered.stdout.contains("a.signed.statement"), "{entered:?}");
+    for name in ["ada", "ben"] {
+        cluster.call(name, "PUT /v1/drops/drp_1/access", json!({"code": "lantern"})).await;
+        let entered = shell.run(&format!("draw enter drp_1 --quantity 2 --token {name}")).await;
+        let entry = cluster.get(name, "/v1/drops/drp_1/entry").await;
+        assert!(entered.code == 0 && entered.stdout.contains(entry["statement"].as_str().unwrap()), "{entered:?}");
+        assert_eq!(entry["quantity"], 2);
+    }
+    assert_eq!(shell.run("draw leave drp_1 --token ben").await.code, 0);
+    assert_eq!(cluster.count("DELETE /v1/drops/drp_1/entry"), 1);
+
+    cluster.draw("drp_1").await;
+    // Years have passed.
+    cluster.sign_in("ada").await;
+    cluster.sign_in("operator").await;
+    let round = cluster.get("", "/v1/drops/drp_1").await["draw"]["round"].take();
     let shown = async |line: &str| {
         let ended = shell.run(line).await;
         assert_eq!(ended.code, 0, "{ended:?}");
         serde_json::from_str::<Value>(&ended.stdout).unwrap()
     };
     let mine = shown("draw show drp_1 --token ada -o json").await;
-    assert_eq!((&mine["draw"]["round"], &mine["entry"]["place"]), (&json!(42), &json!(17)));
-    for line in ["draw show drp_1 -o json", "draw show drp_1 --token late -o json"] {
+    assert_eq!((&mine["draw"]["round"], &mine["entry"]["place"]), (&round, &json!(1)));
+    for line in ["draw show drp_1 -o json", "draw show drp_1 --token operator -o json"] {
         assert_eq!(shown(line).await["entry"], Value::Null, "{line}");
     }
-    assert_eq!(shell.run("draw leave drp_1 --token ada").await.code, 0);
-    assert_eq!(cluster.count("DELETE /v1/drops/drp_1/entry"), 1);
 
-    cluster.shop().terms.clear();
-    let first_come = shell.run("draw show drp_1").await;
+    cluster.add_drop("ada", "drp_2", json!({"product_id": "prd_1", "stock": 1})).await;
+    let first_come = shell.run("draw show drp_2").await;
     assert!(first_come.code == 4 && first_come.stderr.contains("it has no draw"), "{first_come:?}");
 }
 
@@ -91,24 +123,31 @@ async fn a_draw_is_entered_shown_and_left() {
 async fn a_code_opens_a_drop() {
     let (_cluster, shell) = drawing_shop().await;
     assert_eq!(shell.run("drop unlock drp_1 lantern --token ada").await.code, 0);
-    assert_eq!(shell.run("drop unlock drp_1 candle --token ada").await.code, 5);
+    assert_eq!(shell.run("drop unlock drp_1 candle --token ben").await.code, 5);
 }
 
 #[tokio::test]
 async fn the_beacon_is_handed_in_or_read_from_its_address() {
     let (cluster, shell) = drawing_shop().await;
-    assert_eq!(shell.run("draw beacon drp_1 95a9").await.code, 0);
-    let line = format!("draw beacon drp_1 --from {}", cluster.endpoints);
-    assert_eq!(shell.run(&line).await.code, 0);
-    assert_eq!(cluster.shop().beacons, ["95a9", "signature of 42"]);
+    let same_round = json!({"product_id": "prd_1", "stock": 1, "mode": "draw", "draw_at": "2037-03-05T18:00:00Z"});
+    cluster.add_drop("ada", "drp_2", same_round).await;
+    let round = cluster.get("", "/v1/drops/drp_1").await["draw"]["round"].take();
+    let path = format!("/public/{round}");
+    let signature = cluster.close_draw("drp_1").await;
 
-    cluster.shop().terms["draw"]["round"] = json!(43);
-    let early = shell.run(&line).await;
-    assert!(early.code == 1 && early.stderr.contains("/public/43: HTTP status client error (425"), "{early:?}");
-    cluster.shop().terms["draw"]["beacon"] = json!("demo");
+    let too_early = serve(Router::new().route(&path, get(StatusCode::TOO_EARLY))).await;
+    let early = shell.run(&format!("draw beacon drp_1 --from {too_early}")).await;
+    assert!(early.code == 1 && early.stderr.contains(&format!("{path}: HTTP status client error (425")), "{early:?}");
     let unknown = shell.run("draw beacon drp_1").await;
     assert!(unknown.code == 2 && unknown.stderr.contains("those of a demo"), "{unknown:?}");
-    assert_eq!(cluster.shop().beacons.len(), 2);
+    assert_eq!(cluster.count("POST /v1/drops/drp_1/beacon"), 0);
+
+    let beacon = serve(Router::new().route(&path, get(Json(json!({"round": round, "signature": signature}))))).await;
+    for (drop, source) in [("drp_1", signature.clone()), ("drp_2", format!("--from {beacon}"))] {
+        let handed_in = shell.run(&format!("draw beacon {drop} {source}")).await;
+        assert_eq!(handed_in.code, 0, "{handed_in:?}");
+        assert_eq!(cluster.get("", &format!("/v1/drops/{drop}/draw")).await["signature"], signature);
+    }
 }
 
 #[tokio::test]
@@ -117,10 +156,14 @@ async fn a_draw_is_repeated_without_a_node() {
     let file = shell.home.path().join("draw.json");
     let save = format!("draw show drp_1 --file {}", file.display());
     assert_eq!(shell.run(&save).await.code, 5, "the list is not fixed yet");
-    cluster.shop().files.insert("draw", json!(proof()));
+    cluster.draw("drp_1").await;
     assert_eq!(shell.run(&save).await.code, 0);
+    let saved: Value = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
+    assert_eq!(saved, cluster.get("", "/v1/drops/drp_1/draw").await);
+    // The shop has the beacon of a demo. This draw is by a round of quicknet.
+    std::fs::write(&file, json!(proof()).to_string()).unwrap();
 
-    let requests = cluster.shop().requests.len();
+    let requests = cluster.requests().len();
     let mine = sign(&key_of_the_shop(), StatementKind::Entry, Some("als_04QX7M2K9TRZB3W5N8VCD1FGHJ"), None);
     let line = format!("draw verify {}", file.display());
     let verified = shell.run(&format!("{line} --root {DRAW_ROOT} --statement {mine}")).await;
@@ -144,7 +187,7 @@ async fn a_draw_is_repeated_without_a_node() {
     let text = format!("\u{feff}{}", std::fs::read_to_string(&file).unwrap());
     std::fs::write(&file, text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>()).unwrap();
     assert_eq!(shell.run(&line).await.code, 0);
-    assert_eq!(cluster.shop().requests.len(), requests);
+    assert_eq!(cluster.requests().len(), requests);
 }
 
 #[tokio::test]
@@ -188,32 +231,28 @@ async fn a_draw_that_proves_nothing_exits_with_1() {
 
 #[tokio::test]
 async fn a_ledger_is_saved_and_added_up() {
-    let (cluster, shell) = drawing_shop().await;
-    let lines = [
-        "101 2027-03-01T09:00:00.000Z stocked 0 3 -",
-        "200 2027-03-05T17:00:00.000Z held 0 2 als_04QX7M2K9TRZB3W5N8VCD1FGHJ",
-        "260 2027-03-05T17:10:00.000Z given_back 0 1 als_04QX7M2K9TRZB3W5N8VCD1FGHJ",
-    ];
-    let mut ledger = StockLedger {
-        drop_id: "drp_1".to_owned(),
-        through: Wide(300),
-        skus: vec!["default".to_owned()],
-        items: vec![Item { sku: "default".to_owned(), stock: 3, available: 2, held: 0, sold: 1 }],
-        set_aside: 0,
-        lines: lines.map(str::to_owned).into(),
-        root: LEDGER_ROOT.to_owned(),
-        statement: sign(&key_of_the_shop(), StatementKind::Ledger, None, Some(LEDGER_ROOT)),
-        statement_key: BASE64_URL_SAFE_NO_PAD.encode(key_of_the_shop().public_key()),
-    };
-    cluster.shop().files.insert("ledger", json!(ledger));
+    let cluster = Cluster::selling(3, 1).await;
+    let shell = cluster.shell();
+    cluster.buy("ada", "ord_1", "drp_1", 1).await;
+    cluster.reserve("ada", "ord_2", "drp_1", 2).await;
+    let (ben, key) = (cluster.client("ben"), IdempotencyKey::random());
+    ben.place_order(&cluster.order(), &key).await.unwrap_err();
+    let refused = ben.sold_out_statement(&cluster.order(), &key).await.unwrap();
+    cluster.call("ada", "POST /v1/orders/ord_2/cancel", Value::Null).await;
+    cluster.call("ada", "POST /v1/drops/drp_1/end", Value::Null).await;
+
     let file = shell.home.path().join("ledger.json");
     let shown = shell.run(&format!("drop ledger drp_1 --file {}", file.display())).await;
     assert!(shown.code == 0 && shown.stdout.contains("default: 2 available, 0 held, 1 sold of 3"), "{shown:?}");
-    let refused = sign(&key_of_the_shop(), StatementKind::SoldOut, None, None);
-    let verified = shell.run(&format!("draw verify {} --statement {refused}", file.display())).await;
+    let verified = shell.run(&format!("draw verify {} --statement {}", file.display(), refused.token)).await;
     assert_eq!((verified.code, verified.stdout), (0, shown.stdout), "{}", verified.stderr);
-    assert!(verified.stderr.contains("genuine, about log entry 7"), "{}", verified.stderr);
+    let genuine = format!("genuine, about log entry {}", refused.statement.log_index);
+    assert!(verified.stderr.contains(&genuine), "{}", verified.stderr);
 
+    let shell = Shell::new("http://127.0.0.1:1");
+    let mut ledger = ledger();
+    let known = shell.file("known.json", &serde_json::to_string(&ledger).unwrap());
+    assert_eq!(shell.run(&format!("draw verify {}", known.display())).await.code, 0);
     ledger.items[0].sold = 0;
     let changed = shell.file("changed.json", &serde_json::to_string(&ledger).unwrap());
     let ended = shell.run(&format!("draw verify {}", changed.display())).await;
@@ -222,9 +261,9 @@ async fn a_ledger_is_saved_and_added_up() {
 
 #[tokio::test]
 async fn a_statement_confirms_a_purchase_that_came_too_late() {
-    let cluster = FakeCluster::start(1, 1).await;
-    let client = Client::new(cluster.endpoints.parse().unwrap()).with_token("ada");
-    let order = PlaceOrder { drop_id: "drp_1".to_owned(), sku: None, quantity: 1, payment_method: None };
+    let cluster = Cluster::selling(1, 1).await;
+    let client = cluster.client("ada");
+    let order = cluster.order();
     let [first, late] = ["first", "late"].map(|key| key.parse::<IdempotencyKey>().unwrap());
     client.place_order(&order, &first).await.unwrap();
     assert_eq!(client.place_order(&order, &late).await.unwrap_err().code(), Some(code::SOLD_OUT));

@@ -1,4 +1,4 @@
-//! Tests the library and `livedropctl` against a fake cluster.
+//! Tests the library and `livedropctl` against the real API on an in-memory backend.
 
 mod bench;
 mod cert;

@@ -1,19 +1,41 @@
 //! Mails, alerts and invitations.
 
 use std::fs::File;
+use std::process::Stdio;
+use std::time::Duration;
 
+use aws_lc_rs::agreement::{ECDH_P256, PrivateKey};
+use axum::Router;
+use axum::routing::post;
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use http::StatusCode;
+use livedrop_test_shop::{Fault, Options, email};
 use serde_json::{Value, json};
+use tokio::io::AsyncWriteExt;
 
-use crate::support::FakeCluster;
 use crate::support::ctl::Shell;
+use crate::support::{Cluster, serve};
 
 #[tokio::test]
 async fn a_code_from_a_mail_signs_in() {
-    let cluster = FakeCluster::start(1, 1).await;
-    let shell = Shell::new(&cluster.endpoints);
-    for (typed, code) in [("204 815\n", 0), ("000000\n", 5), ("", 2)] {
+    let cluster = Cluster::selling(1, 1).await;
+    let shell = cluster.shell();
+    let line = "login --email ada@demo.example --by-code";
+    let mut login =
+        shell.command(line).stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
+    while cluster.list("/v1/admin/mail").await.is_empty() {
+        assert_eq!(login.try_wait().unwrap(), None, "it asks for a mail and waits for the code");
+        tokio::time::sleep(Duration::from_millis(10)).await;
+    }
+    let mailed = format!("{}\n", cluster.mailed_code("ada"));
+    login.stdin.take().unwrap().write_all(mailed.as_bytes()).await.unwrap();
+    let login = login.wait_with_output().await.unwrap();
+    assert_eq!(login.status.code(), Some(0), "{login:?}");
+
+    for (typed, code) in [("000000\n", 5), ("", 2)] {
         let typed = File::open(shell.file("code", typed)).unwrap();
-        let login = shell.command("login --email ada@example.com --by-code").stdin(typed).output().await.unwrap();
+        let login = shell.command(line).stdin(typed).output().await.unwrap();
         assert_eq!(login.status.code(), Some(code), "{login:?}");
     }
     assert_eq!(cluster.count("POST /v1/sign_in_codes"), 3);
@@ -22,46 +44,70 @@ async fn a_code_from_a_mail_signs_in() {
 
 #[tokio::test]
 async fn mails_are_listed_resent_and_tested() {
-    let cluster = FakeCluster::start(1, 1).await;
-    let shell = Shell::new(&cluster.endpoints);
-    let list = shell.run("mail list --state unknown --limit 2 --token operator").await;
-    assert!(list.code == 0 && list.stderr.contains("--cursor 2"), "{list:?}");
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
+    for name in ["ada", "ben", "operator"] {
+        cluster.call("", "POST /v1/password_resets", json!({"email": email(name)})).await;
+    }
+    cluster.send_mails().await;
+    cluster.inject(Fault::PageSize(1).on("GET /v1/admin/mail"));
+    let list = shell.run("mail list --state sent --limit 2 --token operator").await;
+    assert!(list.code == 0 && list.stderr.contains("--cursor "), "{list:?}");
     let rows: Vec<&str> = list.stdout.lines().collect();
-    assert!(rows.len() == 3 && rows[2].starts_with("msg_1 ") && rows[2].contains("unknown"), "{list:?}");
+    assert!(rows.len() == 3 && rows[2].starts_with("msg_2 ") && rows[2].contains("sent"), "{list:?}");
     let all = shell.run("mail list --token operator -o json").await;
     let all: Value = serde_json::from_str(&all.stdout).unwrap();
     assert_eq!((all["items"].as_array().unwrap().len(), &all["next_cursor"]), (3, &Value::Null));
 
     let resent = shell.run("mail resend msg_1 --token operator").await;
     assert!(resent.code == 0 && resent.stdout.contains("pending"), "{resent:?}");
-    for (to, code, answer) in [("ada@example.com", 0, "250 taken"), ("ben@example.com", 1, "550 unknown")] {
-        let tested = shell.run(&format!("mail test {to} --token operator")).await;
-        assert!(tested.code == code && tested.stdout.contains(answer), "{tested:?}");
-    }
+    let line = "mail test ada@demo.example --token operator";
+    let accepted = shell.run(line).await;
+    assert!(accepted.code == 0 && accepted.stdout.contains("in the outbox"), "{accepted:?}");
+    // An outbox refuses nothing.
+    cluster.inject(Fault::Edit(|tested| *tested = json!({"accepted": false, "answer": "550 unknown"})).on("POST"));
+    let refused = shell.run(line).await;
+    assert!(refused.code == 1 && refused.stdout.contains("550 unknown"), "{refused:?}");
 }
 
 #[tokio::test]
 async fn a_push_test_succeeds_if_a_device_got_it() {
-    let cluster = FakeCluster::start(1, 1).await;
-    let shell = Shell::new(&cluster.endpoints);
-    for (token, code, words) in [("ada", 0, "push.example  yes"), ("stale", 1, "push.example  no"), ("late", 1, "")] {
+    let cluster = Cluster::with_options(Options { allow_private: true, ..Options::default() }).await;
+    let shell = cluster.shell();
+    let devices = Router::new().route("/ada", post(StatusCode::CREATED)).route("/ben", post(StatusCode::GONE));
+    let push_service = serve(devices).await;
+    for name in ["ada", "ben"] {
+        let point = PrivateKey::generate(&ECDH_P256).unwrap().compute_public_key().unwrap();
+        let keys =
+            json!({"p256dh": BASE64_URL_SAFE_NO_PAD.encode(point), "auth": BASE64_URL_SAFE_NO_PAD.encode([5; 16])});
+        let device = json!({"endpoint": format!("{push_service}/{name}"), "keys": keys});
+        cluster.call(name, "PUT /v1/me/push_subscriptions", device).await;
+    }
+    for (token, code, words) in [("ada", 0, "127.0.0.1     yes"), ("ben", 1, "127.0.0.1     no"), ("operator", 1, "")] {
         let tested = shell.run(&format!("push test --token {token}")).await;
         assert!(tested.code == code && tested.stdout.contains(words), "{token}: {tested:?}");
-        assert_eq!(tested.stderr.contains("no device"), token == "late", "{tested:?}");
+        assert_eq!(tested.stderr.contains("no device"), token == "operator", "{tested:?}");
     }
 }
 
 #[tokio::test]
 async fn people_are_invited_from_the_list_of_a_mail_tool() {
-    let cluster = FakeCluster::start(1, 1).await;
-    let shell = Shell::new(&cluster.endpoints);
+    let cluster = Cluster::selling(1, 1).await;
+    let shell = cluster.shell();
+    cluster.verify_email("ada").await;
     let text = "Email Address,Status\nada@example.com,subscribed\nben@example.com,unsubscribed\n\
                 ida@invalid.example,subscribed\nben,subscribed\n";
+    // Only the API refuses it.
+    let too_long = format!("ida@{}example", "long-name.".repeat(25));
+    let text = &text.replace("ida@invalid.example", &too_long);
     let line = format!("follow invite {} --token ada -o json", shell.file("people.csv", text).display());
     for (invited, known) in [(1, 0), (0, 1)] {
         let ended = shell.run(&line).await;
         assert_eq!(ended.code, 1, "two people cannot be asked: {ended:?}");
-        assert!(ended.stderr.contains("line 4: gets no mail") && ended.stderr.contains("line 5: "), "{ended:?}");
+        assert!(
+            ended.stderr.contains("line 4: the e-mail address is too long") && ended.stderr.contains("line 5: "),
+            "{ended:?}"
+        );
         let sum: Value = serde_json::from_str(&ended.stdout).unwrap();
         assert_eq!((&sum["invited"], &sum["known"], &sum["skipped"]), (&json!(invited), &json!(known), &json!(1)));
     }
@@ -74,18 +120,18 @@ async fn people_are_invited_from_the_list_of_a_mail_tool() {
 
 #[tokio::test]
 async fn confirmed_addresses_are_imported_and_asked_for() {
-    let cluster = FakeCluster::start(1, 1).await;
-    let shell = Shell::new(&cluster.endpoints);
+    let cluster = Cluster::with_product().await;
+    let shell = cluster.shell();
     let people = shell.file("people.csv", "Name,E-Mail\nAda,ada@example.com\n");
     let line = format!("account import {} --token operator", people.display());
     for (flag, verified) in [("", 0), (" --verified", 1)] {
         assert_eq!(shell.run(&format!("{line}{flag}")).await.code, 0);
-        assert_eq!(cluster.shop().verified_imports, verified);
+        assert_eq!(cluster.count_requests("POST /v1/admin/accounts/import?verified=true"), verified);
     }
     let line = "drop create --product prd_1 --stock 5 --offer-hours 48 --verified-email --token ada";
     let created = shell.run(line).await;
     assert!(created.code == 0 && created.stdout.contains("172800 s"), "{created:?}");
-    assert_eq!(cluster.shop().terms["verified_email"], true);
+    assert_eq!(cluster.get("", "/v1/drops/drp_1").await["verified_email"], true);
     let edited = shell.run("drop edit drp_1 --offer-hours 1 --token ada").await;
     assert!(edited.code == 0 && edited.stdout.contains("3600 s"), "{edited:?}");
 }

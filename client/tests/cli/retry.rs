@@ -4,18 +4,18 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use crate::support::{FakeCluster, Fault, closed_endpoint};
+use crate::support::{Cluster, closed_endpoint};
 use livedrop_client::{Client, Error, IdempotencyKey, Policy};
 use livedrop_proto::rest::accounts::{CreateAccount, PublicRole};
 use livedrop_proto::rest::drops::Withdraw;
-use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::problem::code;
+use livedrop_test_shop::{Fault, Options, PASSWORD, photo, text_at};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpListener;
 
 fn client(endpoints: &str) -> Client {
     let quick = Policy { first_pause: Duration::from_millis(1), ..Policy::default() };
-    Client::new(endpoints.parse().unwrap()).with_policy(quick).with_token("a-token")
+    Client::new(endpoints.parse().unwrap()).with_policy(quick)
 }
 
 fn new_account() -> CreateAccount {
@@ -23,8 +23,9 @@ fn new_account() -> CreateAccount {
     CreateAccount { email, password, display_name, role: PublicRole::Buyer }
 }
 
-fn new_order() -> PlaceOrder {
-    PlaceOrder { drop_id: "drp_1".to_owned(), sku: None, quantity: 1, payment_method: None }
+/// A client of Ada that tries these endpoints.
+fn ada(cluster: &Cluster, endpoints: &str) -> Client {
+    client(endpoints).with_token(cluster.token("ada"))
 }
 
 /// A proxy without a reachable node, which responds with an HTML error page.
@@ -80,10 +81,10 @@ async fn a_request_ends_when_it_is_to_wait_for_ages() {
 
 #[tokio::test]
 async fn an_unreachable_node_is_skipped() {
-    let cluster = FakeCluster::start(1, 1).await;
-    let client = client(&format!("{},{}", closed_endpoint().await, cluster.endpoints));
-    let placed = client.place_order(&new_order(), &IdempotencyKey::random()).await.unwrap();
-    assert_eq!(placed.body.id, "ord_1");
+    let cluster = Cluster::selling(1, 1).await;
+    let client = ada(&cluster, &format!("{},{}", closed_endpoint().await, cluster.endpoints));
+    let placed = client.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap();
+    assert_eq!(placed.body.drop_id, cluster.with_ids("drp_1"));
     assert!(!placed.replayed);
 }
 
@@ -100,36 +101,36 @@ async fn an_unreachable_cluster_names_every_node() {
 
 #[tokio::test]
 async fn a_node_without_a_quorum_says_why_although_the_others_are_unreachable() {
-    let cluster = FakeCluster::start(5, 1).await;
-    cluster.shop().constant_fault = Some(Fault::Refuse(code::NO_QUORUM));
+    let cluster = Cluster::selling(5, 1).await;
+    cluster.inject(Fault::Refuse(503, code::NO_QUORUM).on("POST /v1/orders"));
     let twice = Policy { attempts: 2, ..Policy::default() };
-    let client = client(&format!("{},{}", cluster.endpoints, closed_endpoint().await)).with_policy(twice);
-    let error = client.place_order(&new_order(), &IdempotencyKey::random()).await.unwrap_err();
+    let client = ada(&cluster, &format!("{},{}", cluster.endpoints, closed_endpoint().await)).with_policy(twice);
+    let error = client.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap_err();
     assert_eq!(error.code(), Some(code::NO_QUORUM), "{error:?}");
     assert_eq!(cluster.count("POST /v1/orders"), 1);
 }
 
 #[tokio::test]
 async fn a_purchase_without_a_response_is_retried_with_the_same_key() {
-    let cluster = FakeCluster::start(5, 1).await;
-    let client = client(&format!("{},{}", hanging_node().await, cluster.endpoints));
-    cluster.shop().faults.extend([Fault::ApplyThenRefuse(code::OUTCOME_UNKNOWN)]);
-    let placed = client.place_order(&new_order(), &IdempotencyKey::random()).await.unwrap();
+    let cluster = Cluster::selling(5, 1).await;
+    let client = ada(&cluster, &format!("{},{}", hanging_node().await, cluster.endpoints));
+    cluster.inject(Fault::ApplyThenRefuse(503, code::OUTCOME_UNKNOWN).on("POST /v1/orders").times(1));
+    let placed = client.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap();
     assert!(placed.replayed);
-    assert_eq!(cluster.shop().held, 1, "the order was placed once");
-    let ids = cluster.shop().request_ids.clone();
+    assert_eq!(cluster.held().await, 1, "the order was placed once");
+    let ids = cluster.sent_headers("POST /v1/orders", "x-request-id");
     assert_eq!(ids.len(), 2);
     assert_eq!(ids[0], ids[1], "all attempts have the same request id");
 }
 
 #[tokio::test]
 async fn an_unknown_purchase_outcome_is_reported_whatever_later_attempts_say() {
-    let cluster = FakeCluster::start(5, 1).await;
-    cluster.shop().constant_fault = Some(Fault::Refuse(code::NO_QUORUM));
+    let cluster = Cluster::selling(5, 1).await;
+    cluster.inject(Fault::Refuse(503, code::NO_QUORUM).on("POST /v1/orders"));
     for next in [closed_endpoint().await, cluster.endpoints.clone(), server_with(NODE_FAULT).await.0] {
         let twice = Policy { attempts: 2, ..Policy::default() };
-        let client = client(&format!("{},{next}", hanging_node().await)).with_policy(twice);
-        let error = client.place_order(&new_order(), &IdempotencyKey::random()).await.unwrap_err();
+        let client = ada(&cluster, &format!("{},{next}", hanging_node().await)).with_policy(twice);
+        let error = client.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap_err();
         assert!(matches!(error, Error::Unanswered { .. }), "{next}: {error:?}");
     }
     assert_eq!(cluster.count("POST /v1/orders"), 1);
@@ -137,53 +138,52 @@ async fn an_unknown_purchase_outcome_is_reported_whatever_later_attempts_say() {
 
 #[tokio::test]
 async fn a_keyed_write_is_retried_when_all_nodes_support_its_key() {
-    let cluster = FakeCluster::start(5, 1).await;
+    let cluster = Cluster::with_options(Options { state_version: 2, ..Options::default() }).await;
     let endpoints = format!("{},{}", hanging_node().await, cluster.endpoints);
     let error = client(&endpoints).create_account(&new_account()).await.unwrap_err();
     assert!(matches!(error, Error::Unanswered { .. }), "{error:?}");
-    assert_eq!(cluster.shop().requests, ["GET /v1/cluster"]);
-    cluster.shop().rules = 3;
+    assert_eq!((cluster.requests().len(), cluster.count("GET /v1/cluster")), (1, 1));
+    cluster.backend().activate_version(3);
     client(&endpoints).create_account(&new_account()).await.unwrap();
     assert_eq!(cluster.count("POST /v1/accounts"), 1);
 }
 
 #[tokio::test]
 async fn a_write_stays_unknown_when_its_token_ends_before_the_retry() {
-    let cluster = FakeCluster::start(5, 1).await;
-    cluster.shop().rules = 3;
+    let cluster = Cluster::selling(5, 1).await;
     let client = client(&format!("{},{}", hanging_node().await, cluster.endpoints)).with_token("stale");
-    let error = client.withdraw("drp_1", &Withdraw { sku: None, quantity: 1 }).await.unwrap_err();
+    let error = client.withdraw(&cluster.with_ids("drp_1"), &Withdraw { sku: None, quantity: 1 }).await.unwrap_err();
     assert!(matches!(error, Error::Unanswered { .. }), "who signs in and repeats it could do it twice: {error:?}");
     assert_eq!(cluster.count("POST /v1/drops/drp_1/withdraw"), 1);
 }
 
 #[tokio::test]
 async fn a_picture_without_a_response_is_not_uploaded_again() {
-    let cluster = FakeCluster::start(5, 1).await;
-    let client = client(&format!("{},{}", hanging_node().await, cluster.endpoints));
-    let error = client.upload_picture(vec![7; 100]).await.unwrap_err();
+    let cluster = Cluster::selling(5, 1).await;
+    let client = ada(&cluster, &format!("{},{}", hanging_node().await, cluster.endpoints));
+    let error = client.upload_picture(photo(4)).await.unwrap_err();
     assert!(matches!(error, Error::Unanswered { .. }), "{error:?}");
-    assert!(cluster.shop().requests.is_empty());
+    assert!(cluster.requests().is_empty());
     // The client has turned to the next node meanwhile.
-    assert_eq!(client.upload_picture(vec![7; 100]).await.unwrap().id, "pic_1");
+    assert_eq!(client.upload_picture(photo(4)).await.unwrap().width, 4);
 }
 
 #[tokio::test]
 async fn a_token_refresh_without_a_response_is_retried() {
-    let cluster = FakeCluster::start(5, 1).await;
+    let cluster = Cluster::selling(5, 1).await;
     let client = client(&format!("{},{}", hanging_node().await, cluster.endpoints));
-    client.refresh("rt_once").await.unwrap();
+    client.refresh(&text_at(&cluster.sign_in("ada").await, "refresh_token")).await.unwrap();
     assert_eq!(cluster.count("POST /v1/sessions/refresh"), 1);
 }
 
 #[tokio::test]
 async fn an_interrupted_token_refresh_can_be_repeated_by_another_process() {
-    let cluster = FakeCluster::start(5, 1).await;
+    let cluster = Cluster::selling(5, 1).await;
     for token in ["rt_once", "rt_once", "rt_other"] {
         // Each client stands for a process. Only what it sends matters.
         let _ = client(&cluster.endpoints).refresh(token).await;
     }
-    let keys = cluster.shop().refresh_keys.clone();
+    let keys = cluster.sent_headers("POST /v1/sessions/refresh", "idempotency-key");
     let [first, again, other] = &keys[..] else { panic!("{keys:?}") };
     assert!(first == again && first != other, "{keys:?}");
     assert!(!first.contains("once"), "the key may be in the logs of a proxy");
@@ -208,39 +208,40 @@ async fn a_request_that_waits_for_a_change_may_take_longer_than_others() {
 
 #[tokio::test]
 async fn a_sign_in_without_a_response_is_retried() {
-    let cluster = FakeCluster::start(5, 1).await;
+    let cluster = Cluster::selling(5, 1).await;
     let client = client(&format!("{},{}", hanging_node().await, cluster.endpoints));
-    client.sign_in("ada@example.com", "secret").await.unwrap();
+    client.sign_in("ada@demo.example", PASSWORD).await.unwrap();
     assert_eq!(cluster.count("POST /v1/sessions"), 1);
 }
 
 #[tokio::test]
 async fn a_read_without_a_response_is_retried() {
-    let cluster = FakeCluster::start(5, 1).await;
+    let cluster = Cluster::selling(5, 1).await;
     let client = client(&format!("{},{}", hanging_node().await, cluster.endpoints));
-    assert_eq!(client.cluster().await.unwrap().cluster_id, "c1");
+    assert_eq!(client.cluster().await.unwrap().cluster_id, "shop");
 }
 
 #[tokio::test]
 async fn requests_without_a_quorum_are_retried_until_the_policy_ends() {
-    let cluster = FakeCluster::start(5, 1).await;
-    cluster.shop().faults.extend([Fault::Refuse(code::NO_QUORUM); 3]);
-    let client = client(&cluster.endpoints);
-    client.place_order(&new_order(), &IdempotencyKey::random()).await.unwrap();
+    let cluster = Cluster::selling(5, 1).await;
+    cluster.inject(Fault::Refuse(503, code::NO_QUORUM).on("POST /v1/orders").times(3));
+    let client = ada(&cluster, &cluster.endpoints);
+    client.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap();
     assert_eq!(cluster.count("POST /v1/orders"), 4);
 
-    cluster.shop().constant_fault = Some(Fault::Refuse(code::NO_QUORUM));
+    cluster.inject(Fault::Refuse(503, code::NO_QUORUM).on("POST /v1/orders"));
     let short = client.with_policy(Policy { attempts: 5, ..Policy::default() });
-    let error = short.place_order(&new_order(), &IdempotencyKey::random()).await.unwrap_err();
+    let error = short.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap_err();
     assert_eq!(error.code(), Some(code::NO_QUORUM));
     assert_eq!(cluster.count("POST /v1/orders"), 9);
 }
 
 #[tokio::test]
 async fn a_refusal_is_final() {
-    let cluster = FakeCluster::start(0, 2).await;
-    let error = client(&cluster.endpoints).place_order(&new_order(), &IdempotencyKey::random()).await.unwrap_err();
+    let cluster = Cluster::selling(0, 2).await;
+    let error =
+        ada(&cluster, &cluster.endpoints).place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap_err();
     assert_eq!((error.status(), error.code()), (Some(409), Some(code::SOLD_OUT)));
-    assert_eq!(error.request_id(), "req_of_the_node");
+    assert_eq!(cluster.sent_headers("POST /v1/orders", "x-request-id"), [error.request_id()]);
     assert_eq!(cluster.count("POST /v1/orders"), 1);
 }

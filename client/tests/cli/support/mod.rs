@@ -1,135 +1,126 @@
-//! A fake cluster: one shop in memory, served at one or more addresses, with injected faults.
-#![allow(dead_code, reason = "no test uses all of it")]
+//! A shop with the real API, served at one or more addresses.
 
 pub mod ctl;
-mod routes;
 
-use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::ops::Deref;
 
-use livedrop_proto::rest::api_keys::ApiKey;
-use livedrop_proto::rest::delivery::{Address, Shipment};
-use livedrop_proto::rest::orders::Order;
+use axum::Router;
+use livedrop_client::Client;
+use livedrop_proto::rest::orders::PlaceOrder;
+use livedrop_test_shop::{Options, Shop, euros};
+use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
-/// A fault of a purchase.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Fault {
-    /// Responds with this code, and 503 or 429, without placing the order.
-    Refuse(&'static str),
-    /// Places the order, and responds with 503 and this code.
-    ApplyThenRefuse(&'static str),
-    /// Responds with an order and forgets it.
-    Forget,
-    /// Places an order although nothing is left.
-    Oversell,
-}
+use ctl::Shell;
 
-#[derive(Debug, Default)]
-pub struct FakeShop {
-    pub stock: u64,
-    pub held: u64,
-    pub per_customer_limit: u32,
-    /// By token and key.
-    pub orders: HashMap<(String, String), Result<Order, &'static str>>,
-    /// The active state version.
-    pub rules: u32,
-    /// Applied to the next purchases, in order.
-    pub faults: VecDeque<Fault>,
-    /// Applied to every purchase.
-    pub constant_fault: Option<Fault>,
-    /// All requests, as `METHOD path`.
-    pub requests: Vec<String>,
-    /// The `X-Request-Id` headers of purchases.
-    pub request_ids: Vec<String>,
-    pub orders_placed: u64,
-    pub refreshed: bool,
-    /// The idempotency keys of token refreshes.
-    pub refresh_keys: Vec<String>,
-    /// The state hash of each node.
-    pub hashes: Vec<&'static str>,
-    /// Imported followers.
-    pub followers: HashSet<String>,
-    /// Names of imported accounts, by address.
-    pub accounts: BTreeMap<String, String>,
-    /// Imports whose addresses are known to be right.
-    pub verified_imports: usize,
-    /// People who were asked to follow.
-    pub invited: HashSet<String>,
-    /// The log index of a new one is their number.
-    pub products: Vec<serde_json::Value>,
-    /// The log indexes that searches have asked to include.
-    pub search_min_indexes: HashSet<u64>,
-    /// Uploaded files; the first one is `pic_1`.
-    pub pictures: Vec<Vec<u8>>,
-    /// What the drop says about parcels and tax, by field.
-    pub terms: serde_json::Map<String, serde_json::Value>,
-    /// Published files, as `draw` and `ledger`.
-    pub files: BTreeMap<&'static str, serde_json::Value>,
-    /// What was handed in for the draw.
-    pub beacons: Vec<String>,
-    /// By order, as the shipments.
-    pub addresses: BTreeMap<String, Address>,
-    pub shipments: BTreeMap<String, Vec<Shipment>>,
-    /// Nodes, by index, that refuse the next import as overloaded.
-    pub busy: HashSet<usize>,
-    /// Follow relations, by token and creator.
-    pub following: HashSet<(String, String)>,
-    /// How many of the next follows are acknowledged and forgotten.
-    pub forgotten_followers: usize,
-    /// How many of the next list requests are refused.
-    pub refused_lists: usize,
-    /// Nodes, by index, whose disk is full.
-    pub full_disks: HashSet<usize>,
-    /// The nodes wait for room on their disks before they start.
-    pub waits_for_room: bool,
-    /// The nodes do not reach each other, and respond to clients.
-    pub is_split: bool,
-    /// The addresses that the nodes have according to the cluster, if others than those at which they are served.
-    pub advertised: Vec<String>,
-    /// Nodes, by index, that the others do not hear.
-    pub silent: HashSet<usize>,
-    /// Without the keys themselves.
-    pub api_keys: Vec<ApiKey>,
-    /// Where the creator also sells.
-    pub sites: Vec<String>,
-}
+/// After this long, changes of an account need a new sign-in.
+pub const LONG_AGO_MS: u64 = 3_600_001;
 
-#[derive(Clone)]
-pub struct FakeCluster {
-    pub shop: Arc<Mutex<FakeShop>>,
+/// A shop that is served until the test ends.
+pub struct Cluster {
+    shop: Shop,
     /// `http://127.0.0.1:port`, comma-separated.
     pub endpoints: String,
 }
 
-impl FakeCluster {
-    /// Starts a shop with `stock` units, served at `nodes` addresses until the test ends.
-    pub async fn start(stock: u64, nodes: usize) -> FakeCluster {
-        let shop = Arc::new(Mutex::new(FakeShop { stock, hashes: vec!["aa"; nodes], ..FakeShop::default() }));
-        let mut listeners = Vec::new();
-        for _ in 0..nodes {
-            listeners.push(TcpListener::bind("127.0.0.1:0").await.unwrap());
+impl Deref for Cluster {
+    type Target = Shop;
+
+    fn deref(&self) -> &Shop {
+        &self.shop
+    }
+}
+
+impl Cluster {
+    /// Has the accounts `ada`, a creator, `ben`, a buyer, and `operator`.
+    pub async fn with_options(options: Options) -> Cluster {
+        let shop = Shop::new(options);
+        for (name, role) in [("ada", "creator"), ("ben", "buyer"), ("operator", "operator")] {
+            shop.add_account(name, role).await;
         }
-        let addresses: Vec<String> =
-            listeners.iter().map(|listener| format!("http://{}", listener.local_addr().unwrap())).collect();
-        for (place, listener) in listeners.into_iter().enumerate() {
-            let router = routes::router(shop.clone(), place, addresses.clone());
-            tokio::spawn(async move { axum::serve(listener, router).await });
-        }
-        FakeCluster { shop, endpoints: addresses.join(",") }
+        let endpoints = shop.listen().await.join(",");
+        Cluster { shop, endpoints }
     }
 
-    pub fn shop(&self) -> MutexGuard<'_, FakeShop> {
-        self.shop.lock().unwrap()
+    pub async fn with_nodes(nodes: usize) -> Cluster {
+        Cluster::with_options(Options { nodes, ..Options::default() }).await
     }
 
-    pub fn count(&self, request: &str) -> usize {
-        self.shop().requests.iter().filter(|recorded| *recorded == request).count()
+    /// One node, and Ada's product `prd_1`.
+    pub async fn with_product() -> Cluster {
+        let cluster = Cluster::with_nodes(1).await;
+        cluster.add_poster().await;
+        cluster
     }
+
+    /// One node, and the drop `drp_1` of that product. `terms` are the other fields of the drop.
+    pub async fn with_drop(terms: Value) -> Cluster {
+        let cluster = Cluster::with_product().await;
+        cluster.add_poster_drop(terms).await;
+        cluster
+    }
+
+    /// Sells `stock` units in `drp_1`. With none, Ben holds the only one.
+    pub async fn selling(stock: u64, nodes: usize) -> Cluster {
+        let cluster = Cluster::with_nodes(nodes).await;
+        cluster.add_poster().await;
+        cluster.add_poster_drop(json!({"stock": stock.max(1)})).await;
+        if stock == 0 {
+            cluster.reserve("ben", "ord_ben", "drp_1", 1).await;
+        }
+        cluster
+    }
+
+    async fn add_poster(&self) {
+        self.add_product("ada", "prd_1", json!({"name": "Poster", "price": euros(4_999)})).await;
+    }
+
+    async fn add_poster_drop(&self, mut terms: Value) {
+        terms["product_id"] = json!("prd_1");
+        self.add_drop("ada", "drp_1", terms).await;
+    }
+
+    pub fn shell(&self) -> Shell {
+        Shell::for_shop(&self.shop, &self.endpoints)
+    }
+
+    /// A client that is signed in to an account.
+    pub fn client(&self, name: &str) -> Client {
+        Client::new(self.endpoints.parse().unwrap()).with_token(self.token(name))
+    }
+
+    /// A purchase of one unit of `drp_1`.
+    pub fn order(&self) -> PlaceOrder {
+        PlaceOrder { drop_id: self.with_ids("drp_1"), sku: None, quantity: 1, payment_method: None }
+    }
+
+    /// The items of a list, as an operator sees them.
+    pub async fn list(&self, path: &str) -> Vec<Value> {
+        serde_json::from_value(self.get("operator", path).await["items"].take()).unwrap()
+    }
+
+    /// The units that are held in the only drop.
+    pub async fn held(&self) -> u64 {
+        let drop = self.list("/v1/drops").await.remove(0);
+        drop["items"][0]["held"].as_u64().unwrap()
+    }
+}
+
+/// A listener on a free port, and its URL.
+pub async fn listen() -> (TcpListener, String) {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    (listener, url)
+}
+
+/// Serves the stand-in for an outside service until the test ends, and returns its URL.
+pub async fn serve(router: Router) -> String {
+    let (listener, url) = listen().await;
+    tokio::spawn(axum::serve(listener, router).into_future());
+    url
 }
 
 /// An address without a listener.
 pub async fn closed_endpoint() -> String {
-    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    format!("http://{}", listener.local_addr().unwrap())
+    listen().await.1
 }
