@@ -156,7 +156,7 @@ pub async fn sign_out(
 
 /// Disable an account.
 ///
-/// It can no longer sign in or do anything. Its drops and orders stay as they are.
+/// It can no longer sign in or do anything. Its unpaid orders are cancelled; its drops and paid orders stay.
 #[utoipa::path(post, path = "/v1/admin/accounts/{id}/disable", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
     (status = 200, description = "The changed account.", body = api::AdminAccount),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
