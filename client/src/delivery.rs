@@ -2,25 +2,33 @@
 
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::delivery::{
-    Address, NewShipment, OrderNames, Parcel, ParcelsShipped, ReadOrderNames, Receipt, ShipParcels, Shipment,
+    Address, NewShipment, OrderNames, ParcelsShipped, ReadOrderNames, Receipt, ShipParcels, Shipment,
 };
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::models::{Order, Parcel};
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::Order;
 
 use crate::draws::{FILE_MAX, FILE_TIMEOUT};
 use crate::request::Call;
-use crate::{Client, Error};
+use crate::{Client, Error, Sales};
 
-impl Client {
+impl Sales<'_> {
     /// Sets where the parcel of this account's order goes. The order that is returned includes the postage.
     ///
     /// Refused with `wrong_status` once it was sent, and with `invalid_request` for a country that the drop does not
     /// ship to.
-    pub async fn set_address(&self, order: &str, address: &Address) -> Result<Order, Error> {
-        Ok(self.execute(Call::new(op::SetOrderAddress::new(order, address.clone()))).await?.body)
+    pub async fn set_address(self, order: &str, address: &Address) -> Result<Order, Error> {
+        Ok(self.client.execute(Call::new(op::SetOrderAddress::new(order, address.clone()))).await?.body)
     }
 
+    /// One page of what is to be sent for this account's drop, newest order first. It may have fewer entries than
+    /// requested although there is a next page.
+    pub async fn parcels(self, drop: &str, page: &Page) -> Result<List<Parcel>, Error> {
+        Ok(self.client.execute(Call::new(op::ListParcels::new(drop).with_query(page.clone()))).await?.body)
+    }
+}
+
+impl Client {
     /// Where the parcel of an order goes; `None` before the buyer has said so, and after the address was deleted. For
     /// the buyer, the drop's creator and operators, as shipments and receipts. Refused with `wrong_status` for the
     /// creator before the order is paid.
@@ -58,12 +66,6 @@ impl Client {
         request.accept = Some("text/csv");
         request.answer_max = FILE_MAX;
         Ok(self.with_longer_timeout(FILE_TIMEOUT).send(request).await?.0.body)
-    }
-
-    /// One page of what is to be sent for this account's drop, newest order first. It may have fewer entries than
-    /// requested although there is a next page.
-    pub async fn parcels(&self, drop: &str, page: &Page) -> Result<List<Parcel>, Error> {
-        Ok(self.execute(Call::new(op::ListParcels::new(drop).with_query(page.clone()))).await?.body)
     }
 
     /// As [`Client::ship_order`], for many orders of this account's drop. Each parcel has its own result.

@@ -13,7 +13,7 @@
 //! let session = client.sign_in("ada@example.com", "correct horse battery staple").await?;
 //! let client = client.with_token(session.access_token);
 //! let order = PlaceOrder { drop_id: "drp_01KAS0FJX0D2W8NMC0D3F5H7KA".into(), sku: None, quantity: 1, payment_method: None };
-//! let order = client.place_order(&order, &IdempotencyKey::random()).await?.body;
+//! let order = client.sales().place_order(&order, &IdempotencyKey::random()).await?.body;
 //! # let _ = order; Ok(()) }
 //! ```
 //!
@@ -25,6 +25,7 @@ mod client;
 #[doc(hidden)]
 pub mod ctl;
 mod delivery;
+mod deprecated;
 mod draws;
 mod drops;
 mod endpoints;
@@ -41,6 +42,7 @@ mod products;
 mod request;
 mod response;
 pub mod retry;
+mod sales;
 mod tls_failure;
 
 pub use client::{Answer, Client};
@@ -52,3 +54,4 @@ pub use ids::IdempotencyKey;
 #[doc(hidden)]
 pub use peer_client as operate;
 pub use retry::Policy;
+pub use sales::Sales;

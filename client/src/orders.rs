@@ -3,108 +3,99 @@
 use std::time::Duration;
 
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{
-    FindOrder, HowToPay, Order, PayOrder, PlaceOrder, ReadOrder, RefundOrder, RefundRequest,
-};
+use livedrop_proto::rest::orders::{FindOrder, HowToPay, PayOrder, PlaceOrder, ReadOrder, RefundRequest};
 use livedrop_proto::rest::payments::{GatewayCharge, ListCharges, Movement, PaymentLine};
 use livedrop_proto::rest::{Consistency, List};
 
 use crate::request::Call;
-use crate::{Answer, Client, Error, IdempotencyKey};
+use crate::{Answer, Client, Error, IdempotencyKey, Sales};
 
 /// How long a node may take to answer, beyond the time that it was asked to wait.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long a node may take to respond when it calls the payment gateway first.
 const GATEWAY_TIMEOUT: Duration = Duration::from_secs(25);
 
-impl Client {
+impl Sales<'_> {
     /// Places an order, exactly once for each key.
     ///
     /// Refused with `sold_out`, `limit_reached`, `drop_paused`, `drop_ended`, `drop_not_open`, `not_found`, and with
     /// `address_required` if it has a payment method and needs a parcel. After any other error, repeat the call with
     /// the same key to learn the outcome.
-    pub async fn place_order(&self, order: &PlaceOrder, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
+    pub async fn place_order(self, order: &PlaceOrder, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
         let call = Call::new(op::PlaceOrder::new(order.clone())).with_key(key);
-        self.execute(call).await
+        self.client.execute(call).await
     }
 
     /// An order of this account. `consistency`: linearizable when absent.
-    pub async fn order(&self, id: &str, consistency: Option<Consistency>) -> Result<Answer<Order>, Error> {
+    pub async fn order(self, id: &str, consistency: Option<Consistency>) -> Result<Answer<Order>, Error> {
         let query = ReadOrder { consistency, ..ReadOrder::default() };
-        self.execute(Call::new(op::ReadOrder::new(id).with_query(query))).await
+        self.client.execute(Call::new(op::ReadOrder::new(id).with_query(query))).await
     }
 
     /// The order that was placed with a key; `None` when there is none.
-    pub async fn find_order(&self, key: &IdempotencyKey) -> Result<Option<Answer<Order>>, Error> {
+    pub async fn find_order(self, key: &IdempotencyKey) -> Result<Option<Answer<Order>>, Error> {
         let query = FindOrder { idempotency_key: key.to_string(), consistency: None };
-        self.find(Call::new(op::FindOrder::new(query))).await
+        self.client.find(Call::new(op::FindOrder::new(query))).await
     }
 
     /// One page of this account's orders, newest first.
-    pub async fn my_orders(&self, page: &Page) -> Result<List<Order>, Error> {
-        Ok(self.execute(Call::new(op::ListOwnOrders::new().with_query(page.clone()))).await?.body)
+    pub async fn my_orders(self, page: &Page) -> Result<List<Order>, Error> {
+        Ok(self.client.execute(Call::new(op::ListOwnOrders::new().with_query(page.clone()))).await?.body)
     }
 
     /// Cancels an order and releases its units. Refused with `wrong_status` once the order is confirmed.
-    pub async fn cancel_order(&self, id: &str) -> Result<Order, Error> {
-        Ok(self.execute(Call::new(op::CancelOrder::new(id))).await?.body)
+    pub async fn cancel_order(self, id: &str) -> Result<Order, Error> {
+        Ok(self.client.execute(Call::new(op::CancelOrder::new(id))).await?.body)
     }
 
-    /// Starts the payment of an order, exactly once for each key. [`Client::changed_order`] waits for its result.
+    /// Starts the payment of an order, exactly once for each key. [`Sales::changed_order`] waits for its result.
     ///
     /// Refused with `wrong_status`, `hold_ended`, `not_found`, and with `address_required` before
-    /// [`Client::set_address`] if it needs a parcel.
-    pub async fn pay_order(&self, id: &str, pay: &PayOrder, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
+    /// [`Sales::set_address`] if it needs a parcel.
+    pub async fn pay_order(self, id: &str, pay: &PayOrder, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
         let call = Call::new(op::PayOrder::new(id, pay.clone())).with_key(key);
-        self.execute(call).await
+        self.client.execute(call).await
     }
 
-    /// As [`Client::pay_order`], but the units stay held when the payment is declined: the order is `reserved` again,
+    /// As [`Sales::pay_order`], but the units stay held when the payment is declined: the order is `reserved` again,
     /// and another method may be tried until the hold ends.
     pub async fn try_to_pay_order(
-        &self,
+        self,
         id: &str,
         pay: &PayOrder,
         key: &IdempotencyKey,
     ) -> Result<Answer<Order>, Error> {
         let query = HowToPay { hold_on_decline: Some(true) };
         let call = Call::new(op::PayOrder::new(id, pay.clone()).with_query(query)).with_key(key);
-        self.execute(call).await
-    }
-
-    /// As [`Client::request_refund`], by amount.
-    pub async fn refund_order(
-        &self,
-        id: &str,
-        refund: &RefundOrder,
-        key: &IdempotencyKey,
-    ) -> Result<Answer<Order>, Error> {
-        self.request_refund(id, &RefundRequest::from(refund.clone()), key).await
+        self.client.execute(call).await
     }
 
     /// Refunds a confirmed order in full, some of its units or an amount, exactly once for each key. Only for the
     /// drop's creator and operators.
     ///
     /// Refused with `wrong_status`, `not_found`, `too_many_refunds`.
-    pub async fn request_refund(
-        &self,
+    pub async fn refund_order(
+        self,
         id: &str,
         refund: &RefundRequest,
         key: &IdempotencyKey,
     ) -> Result<Answer<Order>, Error> {
         let call = Call::new(op::RefundOrder::new(id, refund.clone())).with_key(key);
-        self.execute(call).await
+        self.client.execute(call).await
     }
 
     /// Waits until an order changes, or at most for `patience` (whole seconds, up to 30), and returns it.
-    pub async fn changed_order(&self, id: &str, patience: Duration) -> Result<Answer<Order>, Error> {
+    pub async fn changed_order(self, id: &str, patience: Duration) -> Result<Answer<Order>, Error> {
         let seconds = patience.as_secs().clamp(1, 30);
         let query = ReadOrder { wait: Some(format!("{seconds}s")), ..ReadOrder::default() };
         let call = Call::new(op::ReadOrder::new(id).with_query(query));
-        self.with_longer_timeout(Duration::from_secs(seconds) + ANSWER_TIMEOUT).execute(call).await
+        self.client.with_longer_timeout(Duration::from_secs(seconds) + ANSWER_TIMEOUT).execute(call).await
     }
+}
 
+impl Client {
     /// One page of all payments, oldest order first. Operators only, as what follows.
     pub async fn payments(&self, page: &Page) -> Result<List<PaymentLine>, Error> {
         Ok(self.execute(Call::new(op::ListPayments::new().with_query(page.clone()))).await?.body)

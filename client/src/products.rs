@@ -1,49 +1,42 @@
 //! Products and product search.
 
 use livedrop_proto::rest::List;
+use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::products::{ChangeProduct, CreateProduct, EditProduct, ListProducts, NewProduct, Product};
+use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::search::{SearchAlso, SearchPage, SearchProducts, SuggestNames, Suggestions};
 
 use crate::request::Call;
-use crate::{Answer, Client, Error, IdempotencyKey};
+use crate::{Answer, Client, Error, IdempotencyKey, Sales};
 
-impl Client {
-    /// As [`add_product`](Client::add_product), without uploaded pictures.
-    pub async fn create_product(&self, product: &CreateProduct) -> Result<Product, Error> {
-        self.add_product(&NewProduct::from(product.clone())).await
-    }
-
-    pub async fn add_product(&self, product: &NewProduct) -> Result<Product, Error> {
+impl Sales<'_> {
+    pub async fn create_product(self, product: &NewProduct) -> Result<Product, Error> {
         let key = IdempotencyKey::random();
         let call = Call::new(op::CreateProduct::new(product.clone())).with_new_key(&key);
-        Ok(self.execute(call).await?.body)
+        Ok(self.client.execute(call).await?.body)
     }
 
-    /// Its `etag` is what [`Client::change_product`] needs.
-    pub async fn product(&self, id: &str) -> Result<Answer<Product>, Error> {
-        self.execute(Call::new(op::ReadProduct::new(id))).await
-    }
-
-    /// As [`change_product`](Client::change_product), without uploaded pictures.
-    pub async fn edit_product(&self, id: &str, etag: &str, edit: &EditProduct) -> Result<Product, Error> {
-        self.change_product(id, etag, &ChangeProduct::from(edit.clone())).await
+    /// Its `etag` is what [`Sales::edit_product`] needs.
+    pub async fn product(self, id: &str) -> Result<Answer<Product>, Error> {
+        self.client.execute(Call::new(op::ReadProduct::new(id))).await
     }
 
     /// Refused with `changed_since` when `etag` is not that of the current version.
-    pub async fn change_product(&self, id: &str, etag: &str, change: &ChangeProduct) -> Result<Product, Error> {
+    pub async fn edit_product(self, id: &str, etag: &str, change: &ChangeProduct) -> Result<Product, Error> {
         let call = Call::new(op::EditProduct::new(id, change.clone())).if_match(etag);
-        Ok(self.execute(call).await?.body)
-    }
-
-    /// Retires a product; its drops and orders stay as they are.
-    pub async fn retire_product(&self, id: &str) -> Result<(), Error> {
-        self.execute_no_content(Call::new(op::RetireProduct::new(id))).await
+        Ok(self.client.execute(call).await?.body)
     }
 
     /// One page, newest first.
-    pub async fn products(&self, query: &ListProducts) -> Result<List<Product>, Error> {
-        Ok(self.execute(Call::new(op::ListProducts::new().with_query(query.clone()))).await?.body)
+    pub async fn products(self, query: &ListProducts) -> Result<List<Product>, Error> {
+        Ok(self.client.execute(Call::new(op::ListProducts::new().with_query(query.clone()))).await?.body)
+    }
+}
+
+impl Client {
+    /// Retires a product; its drops and orders stay as they are.
+    pub async fn retire_product(&self, id: &str) -> Result<(), Error> {
+        self.execute_no_content(Call::new(op::RetireProduct::new(id))).await
     }
 
     /// One page of matching products.

@@ -84,8 +84,8 @@ impl<'a, R> Call<'a, R> {
 
 #[cfg(test)]
 mod tests {
+    use livedrop_proto::rest::models::ChangeProduct;
     use livedrop_proto::rest::operations as op;
-    use livedrop_proto::rest::products::ChangeProduct;
 
     use super::*;
 

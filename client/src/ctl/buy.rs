@@ -43,16 +43,20 @@ pub async fn run(context: &Context, args: BuyArgs) -> Result<Exit, CommandError>
     let body = PlaceOrder { drop_id: args.drop, sku: args.sku, quantity: args.quantity, payment_method: args.pay };
     let who = args.who.client(context).await?;
     let answer = match &who {
-        Some(client) => client.place_order(&body, &key).await.context(what.as_str())?,
-        None => context.signed_in(&what, async |client| client.place_order(&body, &key).await).await?,
+        Some(client) => client.sales().place_order(&body, &key).await.context(what.as_str())?,
+        None => context.signed_in(&what, async |client| client.sales().place_order(&body, &key).await).await?,
     };
     if answer.replayed {
         print_note("this key was used before: this is its original order");
     }
     let id = answer.body.id.clone();
     let changed = async || match &who {
-        Some(client) => client.changed_order(&id, order::LONG_POLL_WAIT).await.context(what.as_str()),
-        None => context.signed_in(&what, async |client| client.changed_order(&id, order::LONG_POLL_WAIT).await).await,
+        Some(client) => client.sales().changed_order(&id, order::LONG_POLL_WAIT).await.context(what.as_str()),
+        None => {
+            context
+                .signed_in(&what, async |client| client.sales().changed_order(&id, order::LONG_POLL_WAIT).await)
+                .await
+        }
     };
     let order = order::wait_for_payment(answer.body, changed).await?;
     order::show(context, &order)?;

@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use livedrop_proto::input::file::{Entry, ListedProduct, PRODUCT_COLUMNS};
 use livedrop_proto::input::{is_control, single_line};
-use livedrop_proto::rest::products::{CreateProduct, EditProduct, ListProducts, Product};
+use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
+use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::{Consistency, List};
 use serde::Serialize;
 
@@ -101,6 +102,7 @@ impl ExistingProducts {
     }
 
     /// Takes the existing product that an entry of the file matches: by id, else the first with the same name.
+    #[allow(deprecated, reason = "the released `ListedProduct` contains a `CreateProduct`")]
     fn take(&mut self, listed: &ListedProduct) -> Option<Product> {
         let by_id = self.known.iter().position(|product| Some(&product.id) == listed.id.as_ref());
         // An earlier version may have imported the name with its line breaks.
@@ -119,18 +121,19 @@ impl ExistingProducts {
         update: bool,
         sum: &mut ImportSummary,
     ) -> Result<Result<(), String>, CommandError> {
-        let what = format!("the product {} cannot be imported", listed.product.name);
+        let product = NewProduct::from(listed.product.clone());
+        let what = format!("the product {} cannot be imported", product.name);
         let Some(before) = self.take(&listed) else {
             if let Some(id) = &listed.id
                 && is_retired(context, id).await?
             {
                 return Ok(Err(format!("{id} is retired")));
             }
-            let created = context.signed_in(&what, async |client| client.create_product(&listed.product).await).await;
+            let created = context.signed_in(&what, async |client| client.sales().create_product(&product).await).await;
             return field_errors_or(created.map(|_| sum.added += 1));
         };
-        let edit = difference(&before, listed.product);
-        if edit == EditProduct::default() {
+        let edit = difference(&before, product);
+        if edit == ChangeProduct::default() {
             sum.already += 1;
             return Ok(Ok(()));
         }
@@ -139,8 +142,8 @@ impl ExistingProducts {
             return Ok(Ok(()));
         }
         let change = async |client: Client| {
-            let etag = client.product(&before.id).await?.etag.unwrap_or_default();
-            client.edit_product(&before.id, &etag, &edit).await
+            let etag = client.sales().product(&before.id).await?.etag.unwrap_or_default();
+            client.sales().edit_product(&before.id, &etag, &edit).await
         };
         field_errors_or(context.signed_in(&what, change).await.map(|_| sum.changed += 1))
     }
@@ -160,22 +163,20 @@ fn field_errors_or(done: Result<(), CommandError>) -> Result<Result<(), String>,
 }
 
 /// The changes that the file makes to a product. Empty fields change nothing.
-fn difference(
-    before: &Product,
-    CreateProduct { name, description, image_url, price, tags }: CreateProduct,
-) -> EditProduct {
-    EditProduct {
-        description: Some(description).filter(|new| !new.is_empty() && *new != before.description),
-        image_url: image_url.filter(|new| Some(new) != before.image_url.as_ref()),
-        price: Some(price).filter(|new| *new != before.price),
-        // Compared as text, as a table has them.
-        tags: Some(tags).filter(|new| !new.is_empty() && new.join(", ") != before.tags.join(", ")),
-        name: Some(name).filter(|new| *new != before.name),
-    }
+fn difference(before: &Product, listed: NewProduct) -> ChangeProduct {
+    let NewProduct { name, description, image_url, price, tags, .. } = listed;
+    ChangeProduct::builder()
+        .maybe_description(Some(description).filter(|new| !new.is_empty() && *new != before.description))
+        .maybe_image_url(image_url.filter(|new| Some(new) != before.image_url.as_ref()))
+        .maybe_price(Some(price).filter(|new| *new != before.price))
+        // Compared as the text of a table cell.
+        .maybe_tags(Some(tags).filter(|new| !new.is_empty() && new.join(", ") != before.tags.join(", ")))
+        .maybe_name(Some(name).filter(|new| *new != before.name))
+        .build()
 }
 
 async fn is_retired(context: &Context, id: &str) -> Result<bool, CommandError> {
-    let find = async |client: Client| match client.product(id).await {
+    let find = async |client: Client| match client.sales().product(id).await {
         Ok(found) => Ok(found.body.retired),
         Err(Error::Refused(refusal)) if refusal.status == 404 => Ok(false),
         Err(error) => Err(error),
@@ -196,7 +197,7 @@ async fn own_products(context: &Context) -> Result<Vec<Product>, CommandError> {
     };
     loop {
         let List { items, next_cursor, .. } =
-            context.signed_in(what, async |client| client.products(&query).await).await?;
+            context.signed_in(what, async |client| client.sales().products(&query).await).await?;
         all.extend(items);
         match next_cursor {
             Some(_) => query.cursor = next_cursor,
@@ -269,18 +270,16 @@ mod tests {
     use super::*;
 
     fn product(id: &str, name: &str, amount: u64) -> Product {
-        Product {
-            id: id.to_owned(),
-            creator_id: "usr_1".to_owned(),
-            name: name.to_owned(),
-            description: "Two lines,\n\"quoted\"".to_owned(),
-            image_url: None,
-            price: Money { amount, currency: "KWD".to_owned() },
-            tags: vec!["home".to_owned(), "tea".to_owned()],
-            retired: false,
-            created_at: "2026-11-23T13:18:00.000Z".to_owned(),
-            pictures: Vec::new(),
-        }
+        Product::builder()
+            .id(id.to_owned())
+            .creator_id("usr_1")
+            .name(name.to_owned())
+            .description("Two lines,\n\"quoted\"".to_owned())
+            .price(Money { amount, currency: "KWD".to_owned() })
+            .tags(vec!["home".to_owned(), "tea".to_owned()])
+            .retired(false)
+            .created_at("2026-11-23T13:18:00.000Z")
+            .build()
     }
 
     #[test]
@@ -297,17 +296,18 @@ mod tests {
             file.products(None).into_iter().map(|entry| entry.result.unwrap_or_else(|why| panic!("{why} in {text}")));
         for (before, listed) in products.iter().zip(read) {
             assert_eq!(listed.id.as_ref(), Some(&before.id));
-            assert_eq!(difference(before, listed.product), EditProduct::default());
+            assert_eq!(difference(before, listed.product.into()), ChangeProduct::default());
         }
     }
 
     #[test]
+    #[allow(deprecated)]
     fn products_are_matched_by_id_then_once_by_name() {
         let known = vec![product("prd_1", "Mug", 1), product("prd_2", "Mug", 1), product("prd_3", "Map", 1)];
         let mut existing = ExistingProducts { known, named: BTreeSet::from(["prd_1".to_owned()]) };
         let mut take = |id: Option<&str>, name: &str| {
             let Product { name, description, image_url, price, tags, .. } = product("", name, 1);
-            let product = CreateProduct { name, description, image_url, price, tags };
+            let product = livedrop_proto::rest::products::CreateProduct { name, description, image_url, price, tags };
             existing.take(&ListedProduct { id: id.map(str::to_owned), product }).map(|product| product.id)
         };
         assert_eq!(take(None, "Mug").as_deref(), Some("prd_2"));

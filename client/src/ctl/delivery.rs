@@ -5,10 +5,9 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use livedrop_proto::input::file::{Entry, PARCEL_COLUMNS, excel_rows};
 use livedrop_proto::input::{format_timestamp, parse_timestamp};
-use livedrop_proto::rest::delivery::{
-    Address, NewShipment, Parcel, ParcelError, ParcelsShipped, ShipParcels, Shipment,
-};
+use livedrop_proto::rest::delivery::{Address, NewShipment, ParcelError, ParcelsShipped, ShipParcels, Shipment};
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::models::Parcel;
 
 use super::batches::{self, EncodingArgs, place_in_file};
 use super::context::Context;
@@ -87,7 +86,7 @@ pub async fn address(context: &Context, AddressArgs { id, new }: AddressArgs) ->
         let postal_code = postal_code.unwrap_or_default();
         let address = Address { name, line1, line2, postal_code, city, region, country };
         let what = format!("the address of {id} cannot be set");
-        let order = context.signed_in(&what, async |client| client.set_address(&id, &address).await).await?;
+        let order = context.signed_in(&what, async |client| client.sales().set_address(&id, &address).await).await?;
         order::show(context, &order)?;
         return Ok(Exit::Ok);
     }
@@ -165,7 +164,7 @@ pub async fn parcels(context: &Context, args: ParcelsArgs) -> Result<Exit, Comma
 async fn list(context: &Context, drop: &str, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let what = format!("the parcels of {drop} cannot be listed");
-    let list = context.signed_in(&what, async |client| client.parcels(drop, &page).await).await?;
+    let list = context.signed_in(&what, async |client| client.sales().parcels(drop, &page).await).await?;
     let row = |one: &Parcel| {
         let (to, name) = match &one.address {
             Some(address) => (address.country.clone(), address.name.clone()),

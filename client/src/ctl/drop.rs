@@ -10,9 +10,8 @@ use livedrop_proto::input::{
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::delivery::Destination;
 use livedrop_proto::rest::draws::{DropMode, StockLedger};
-use livedrop_proto::rest::drops::{
-    ChangeDrop, DelayDrop, Drop, DropStage, DropStatus, Item, ListDrops, NewDrop, NewItem, Restock, Withdraw,
-};
+use livedrop_proto::rest::drops::{DelayDrop, DropStage, DropStatus, Item, ListDrops, NewItem, Restock, Withdraw};
+use livedrop_proto::rest::models::{ChangeDrop, Drop, NewDrop};
 
 use super::cert::clock;
 use super::context::Context;
@@ -185,64 +184,65 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             if let Some(starts_at) = &request.starts_at {
                 confirm_start(context, starts_at)?;
             }
-            context.signed_in("the drop cannot be created", async |client| client.schedule_drop(&request).await).await?
+            context
+                .signed_in("the drop cannot be created", async |client| client.sales().create_drop(&request).await)
+                .await?
         }
         Command::Show { id } => {
-            context.client.drop(&id, None).await.context(format!("the drop {id} cannot be shown"))?.body
+            context.client.sales().drop(&id, None).await.context(format!("the drop {id} cannot be shown"))?.body
         }
         Command::List(args) => return list(context, args).await,
         Command::Edit(EditDropArgs { id, starts_at, ends_at, per_customer_limit, hold_seconds, offer_hours }) => {
             let what = format!("the drop {id} cannot be changed");
-            let zone = context.client.drop(&id, None).await.context(what.as_str())?.body.time_zone;
+            let zone = context.client.sales().drop(&id, None).await.context(what.as_str())?.body.time_zone;
             let sent =
                 |typed: Option<String>, flag| typed.map(|typed| planned(typed, zone.as_deref(), flag)).transpose();
             let (starts_at, ends_at) = (sent(starts_at, "--starts-at")?, sent(ends_at, "--ends-at")?);
             if let Some(starts_at) = &starts_at {
                 confirm_start(context, starts_at)?;
             }
-            let change = ChangeDrop {
-                starts_at,
-                ends_at,
-                per_customer_limit,
-                hold_seconds,
-                offer_seconds: offer_hours.map(|hours| hours * 3_600),
-                ..ChangeDrop::default()
-            };
-            context.signed_in(&what, async |client| client.change_drop(&id, &change).await).await?
+            let change = ChangeDrop::builder()
+                .maybe_starts_at(starts_at)
+                .maybe_ends_at(ends_at)
+                .maybe_per_customer_limit(per_customer_limit)
+                .maybe_hold_seconds(hold_seconds)
+                .maybe_offer_seconds(offer_hours.map(|hours| hours * 3_600))
+                .build();
+            context.signed_in(&what, async |client| client.sales().edit_drop(&id, &change).await).await?
         }
         Command::Restock(UnitsArgs { id, quantity, sku }) => {
             let more = Restock { sku, quantity };
             let what = format!("units cannot be added to {id}");
-            context.signed_in(&what, async |client| client.restock(&id, &more).await).await?
+            context.signed_in(&what, async |client| client.sales().restock(&id, &more).await).await?
         }
         Command::Withdraw(UnitsArgs { id, quantity, sku }) => {
             let units = Withdraw { sku, quantity };
             let what = format!("units of {id} cannot be taken off sale");
-            context.signed_in(&what, async |client| client.withdraw(&id, &units).await).await?
+            context.signed_in(&what, async |client| client.sales().withdraw(&id, &units).await).await?
         }
         Command::Delay { id, ships_by, reason } => {
             let delay = DelayDrop { ships_by, reason };
             let what = format!("the parcels of {id} cannot be delayed");
-            context.signed_in(&what, async |client| client.delay_drop(&id, &delay).await).await?
+            context.signed_in(&what, async |client| client.sales().delay_drop(&id, &delay).await).await?
         }
         Command::Parcels(args) => return delivery::parcels(context, args).await,
         Command::Pause { id } => {
             let what = format!("the drop {id} cannot be paused");
-            context.signed_in(&what, async |client| client.pause_drop(&id).await).await?
+            context.signed_in(&what, async |client| client.sales().pause_drop(&id).await).await?
         }
         Command::Resume { id } => {
             let what = format!("the drop {id} cannot be resumed");
-            context.signed_in(&what, async |client| client.resume_drop(&id).await).await?
+            context.signed_in(&what, async |client| client.sales().resume_drop(&id).await).await?
         }
         Command::End { id } => {
             prompt::confirm(context, &format!("End the drop {id} for good?"))?;
             let what = format!("the drop {id} cannot be ended");
-            context.signed_in(&what, async |client| client.end_drop(&id).await).await?
+            context.signed_in(&what, async |client| client.sales().end_drop(&id).await).await?
         }
         Command::Cancel { id } => {
             prompt::confirm(context, &format!("Cancel the drop {id} and refund all orders?"))?;
             let what = format!("the drop {id} cannot be cancelled");
-            context.signed_in(&what, async |client| client.cancel_drop(&id).await).await?
+            context.signed_in(&what, async |client| client.sales().cancel_drop(&id).await).await?
         }
         Command::Ledger { id, file } => {
             let what = format!("the ledger of {id} cannot be shown");
@@ -298,7 +298,7 @@ async fn list(context: &Context, args: ListDropsArgs) -> Result<Exit, CommandErr
     });
     let PageFlags { limit, cursor } = args.page;
     let request = ListDrops { status, creator_id: args.creator, limit: Some(limit), cursor, consistency: None };
-    let list = context.client.drops(&request).await.context("the drops cannot be listed")?;
+    let list = context.client.sales().drops(&request).await.context("the drops cannot be listed")?;
     let row = |drop: &Drop| {
         let sum = |count: fn(&Item) -> u64| -> String { drop.items.iter().map(count).sum::<u64>().to_string() };
         vec![
@@ -395,32 +395,32 @@ impl CreateDropArgs {
             Some(typed) => Some(destinations(context, typed, &self.product).await?),
             None => None,
         };
-        Ok(NewDrop {
-            product_id: self.product,
-            starts_at: self.starts_at,
-            ends_at: self.ends_at,
-            items: Some(self.items).filter(|items| !items.is_empty()),
-            stock: self.stock,
-            per_customer_limit: self.per_customer_limit,
-            hold_seconds: self.hold_seconds,
-            low_stock_threshold: self.low_stock_threshold,
-            ships_to,
-            ships_by: self.ships_by,
-            tax_percent: self.tax,
-            seller: self.seller,
-            offer_seconds: self.offer_hours.map(|hours| hours * 3_600),
-            verified_email: self.verified_email.then_some(true),
-            mode: self.draw_at.is_some().then_some(DropMode::Draw),
-            draw_at: self.draw_at,
-            access_code: self.access_code,
-            followers_since: self.followers_since,
-        })
+        Ok(NewDrop::builder()
+            .product_id(self.product)
+            .maybe_starts_at(self.starts_at)
+            .maybe_ends_at(self.ends_at)
+            .maybe_items(Some(self.items).filter(|items| !items.is_empty()))
+            .maybe_stock(self.stock)
+            .per_customer_limit(self.per_customer_limit)
+            .maybe_hold_seconds(self.hold_seconds)
+            .low_stock_threshold(self.low_stock_threshold)
+            .maybe_ships_to(ships_to)
+            .maybe_ships_by(self.ships_by)
+            .maybe_tax_percent(self.tax)
+            .maybe_seller(self.seller)
+            .maybe_offer_seconds(self.offer_hours.map(|hours| hours * 3_600))
+            .maybe_verified_email(self.verified_email.then_some(true))
+            .maybe_mode(self.draw_at.is_some().then_some(DropMode::Draw))
+            .maybe_draw_at(self.draw_at)
+            .maybe_access_code(self.access_code)
+            .maybe_followers_since(self.followers_since)
+            .build())
     }
 }
 
 /// Postage is in the currency of the product.
 async fn destinations(context: &Context, typed: &str, product: &str) -> Result<Vec<Destination>, CommandError> {
-    let product = context.client.product(product).await.context("the drop cannot be created")?.body;
+    let product = context.client.sales().product(product).await.context("the drop cannot be created")?.body;
     parse_ships_to(typed, &product.price.currency).map_err(|why| {
         let advice = "use the format --ships-to \"DE 4.90, EU 14.90, other 24.90\"";
         CommandError::new(Exit::Usage, "--ships-to is invalid", why.to_string(), advice)

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use clap::{ArgGroup, Args, Subcommand};
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::orders::{Dispute, Order, OrderStatus, PayOrder, Payment, PaymentStatus, RefundRequest};
+use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::orders::{Dispute, OrderStatus, PayOrder, Payment, PaymentStatus, RefundRequest};
 use livedrop_proto::rest::problem::code;
 
 use super::context::Context;
@@ -93,12 +94,12 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     let order = match command {
         Command::Show(ShowOrderArgs { id: Some(id), .. }) => {
             let what = format!("the order {id} cannot be shown");
-            context.signed_in(&what, async |client| client.order(&id, None).await).await?.body
+            context.signed_in(&what, async |client| client.sales().order(&id, None).await).await?.body
         }
         Command::Show(ShowOrderArgs { key, .. }) => {
             let key = key.expect("clap requires an id or a key");
             let what = "the order cannot be shown";
-            let found = context.signed_in(what, async |client| client.find_order(&key).await).await?;
+            let found = context.signed_in(what, async |client| client.sales().find_order(&key).await).await?;
             let nothing = || {
                 let why = format!("you have placed no order with the key {key}");
                 CommandError::new(
@@ -114,7 +115,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Cancel { id } => {
             prompt::confirm(context, &format!("Cancel the order {id}?"))?;
             let what = format!("the order {id} cannot be cancelled");
-            context.signed_in(&what, async |client| client.cancel_order(&id).await).await?
+            context.signed_in(&what, async |client| client.sales().cancel_order(&id).await).await?
         }
         Command::Pay(args) => {
             let order = pay(context, args).await?;
@@ -135,12 +136,12 @@ async fn pay(context: &Context, args: PayOrderArgs) -> Result<Order, CommandErro
     let (id, body) = (args.id, PayOrder { payment_method: args.method });
     let what = format!("the order {id} cannot be paid (key {key})");
     let pay = async |client: Client| match args.hold_on_decline {
-        true => client.try_to_pay_order(&id, &body, &key).await,
-        false => client.pay_order(&id, &body, &key).await,
+        true => client.sales().try_to_pay_order(&id, &body, &key).await,
+        false => client.sales().pay_order(&id, &body, &key).await,
     };
     let order = context.signed_in(&what, pay).await?.body;
     wait_for_payment(order, async || {
-        context.signed_in(&what, async |client| client.changed_order(&id, LONG_POLL_WAIT).await).await
+        context.signed_in(&what, async |client| client.sales().changed_order(&id, LONG_POLL_WAIT).await).await
     })
     .await
 }
@@ -208,15 +209,15 @@ async fn refund(context: &Context, args: RefundOrderArgs) -> Result<Order, Comma
     let key = args.key.unwrap_or_else(IdempotencyKey::random);
     let (id, body) = (args.id, RefundRequest { amount: args.amount, restock: args.restock, units: args.units });
     let what = format!("the order {id} cannot be refunded (key {key})");
-    Ok(context.signed_in(&what, async |client| client.request_refund(&id, &body, &key).await).await?.body)
+    Ok(context.signed_in(&what, async |client| client.sales().refund_order(&id, &body, &key).await).await?.body)
 }
 
 async fn list(context: &Context, args: ListOrdersArgs) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(args.page.limit), cursor: args.page.cursor, consistency: None };
     let what = "the orders cannot be listed";
     let list = match args.drop {
-        Some(drop) => context.signed_in(what, async |client| client.drop_orders(&drop, &page).await).await?,
-        None => context.signed_in(what, async |client| client.my_orders(&page).await).await?,
+        Some(drop) => context.signed_in(what, async |client| client.sales().drop_orders(&drop, &page).await).await?,
+        None => context.signed_in(what, async |client| client.sales().my_orders(&page).await).await?,
     };
     let row = |order: &Order| {
         vec![

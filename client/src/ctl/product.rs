@@ -6,8 +6,9 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 use livedrop_proto::rest::api_keys::Sites;
+use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
-use livedrop_proto::rest::products::{ChangeProduct, ListProducts, NewProduct, Product};
+use livedrop_proto::rest::products::ListProducts;
 
 use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
@@ -100,18 +101,22 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let mut product = parse_product(args)?;
             product.pictures = upload(context, &files).await?;
             let what = "the product cannot be created";
-            show(context, &context.signed_in(what, async |client| client.add_product(&product).await).await?)?;
+            show(
+                context,
+                &context.signed_in(what, async |client| client.sales().create_product(&product).await).await?,
+            )?;
         }
         Command::Show { id } => {
-            let answer = context.client.product(&id).await.context(format!("the product {id} cannot be shown"))?;
+            let answer =
+                context.client.sales().product(&id).await.context(format!("the product {id} cannot be shown"))?;
             show(context, &answer.body)?;
         }
         Command::Pictures { id, files } => {
             let pictures = upload(context, &files).await?;
-            let change = ChangeProduct { pictures: Some(pictures), ..ChangeProduct::default() };
+            let change = ChangeProduct::builder().pictures(pictures).build();
             let replace = async |client: Client| {
-                let etag = client.product(&id).await?.etag.unwrap_or_default();
-                client.change_product(&id, &etag, &change).await
+                let etag = client.sales().product(&id).await?.etag.unwrap_or_default();
+                client.sales().edit_product(&id, &etag, &change).await
             };
             show(context, &context.signed_in(&format!("the pictures of {id} cannot be replaced"), replace).await?)?;
         }
@@ -119,7 +124,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let PageFlags { limit, cursor } = page;
             let query =
                 ListProducts { creator_id: creator, tag, limit: Some(limit), cursor, ..ListProducts::default() };
-            let list = context.client.products(&query).await.context("the products cannot be listed")?;
+            let list = context.client.sales().products(&query).await.context("the products cannot be listed")?;
             let row =
                 |one: &Product| vec![one.id.clone(), one.name.clone(), money::show(&one.price), one.tags.join(",")];
             let rows = list.items.iter().map(row).collect();
@@ -181,7 +186,13 @@ fn parse_product(args: CreateProductArgs) -> Result<NewProduct, CommandError> {
     let price = money::read(&price, &currency).map_err(|why| {
         CommandError::new(Exit::Usage, "--price is invalid", why, "use a number, for example --price 49.99")
     })?;
-    Ok(NewProduct { name, description, image_url, price, tags, pictures: Vec::new() })
+    Ok(NewProduct::builder()
+        .name(name)
+        .description(description)
+        .maybe_image_url(image_url)
+        .price(price)
+        .tags(tags)
+        .build())
 }
 
 fn show_sites(context: &Context, sites: &Sites) -> Result<(), CommandError> {

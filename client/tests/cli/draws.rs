@@ -236,7 +236,7 @@ async fn a_ledger_is_saved_and_added_up() {
     cluster.buy("ada", "ord_1", "drp_1", 1).await;
     cluster.reserve("ada", "ord_2", "drp_1", 2).await;
     let (ben, key) = (cluster.client("ben"), IdempotencyKey::random());
-    ben.place_order(&cluster.order(), &key).await.unwrap_err();
+    ben.sales().place_order(&cluster.order(), &key).await.unwrap_err();
     let refused = ben.sold_out_statement(&cluster.order(), &key).await.unwrap();
     cluster.call("ada", "POST /v1/orders/ord_2/cancel", Value::Null).await;
     cluster.call("ada", "POST /v1/drops/drp_1/end", Value::Null).await;
@@ -265,8 +265,8 @@ async fn a_statement_confirms_a_purchase_that_came_too_late() {
     let client = cluster.client("ada");
     let order = cluster.order();
     let [first, late] = ["first", "late"].map(|key| key.parse::<IdempotencyKey>().unwrap());
-    client.place_order(&order, &first).await.unwrap();
-    assert_eq!(client.place_order(&order, &late).await.unwrap_err().code(), Some(code::SOLD_OUT));
+    client.sales().place_order(&order, &first).await.unwrap();
+    assert_eq!(client.sales().place_order(&order, &late).await.unwrap_err().code(), Some(code::SOLD_OUT));
     let signed = client.sold_out_statement(&order, &late).await.unwrap();
     assert_eq!(signed.statement.kind, StatementKind::SoldOut);
     assert_eq!(client.sold_out_statement(&order, &first).await.unwrap_err().code(), Some(code::NOT_FOUND));

@@ -83,7 +83,7 @@ async fn a_request_ends_when_it_is_to_wait_for_ages() {
 async fn an_unreachable_node_is_skipped() {
     let cluster = Cluster::selling(1, 1).await;
     let client = ada(&cluster, &format!("{},{}", closed_endpoint().await, cluster.endpoints));
-    let placed = client.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap();
+    let placed = client.sales().place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap();
     assert_eq!(placed.body.drop_id, cluster.with_ids("drp_1"));
     assert!(!placed.replayed);
 }
@@ -105,7 +105,7 @@ async fn a_node_without_a_quorum_says_why_although_the_others_are_unreachable() 
     cluster.inject(Fault::Refuse(503, code::NO_QUORUM).on("POST /v1/orders"));
     let twice = Policy { attempts: 2, ..Policy::default() };
     let client = ada(&cluster, &format!("{},{}", cluster.endpoints, closed_endpoint().await)).with_policy(twice);
-    let error = client.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap_err();
+    let error = client.sales().place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap_err();
     assert_eq!(error.code(), Some(code::NO_QUORUM), "{error:?}");
     assert_eq!(cluster.count("POST /v1/orders"), 1);
 }
@@ -115,7 +115,7 @@ async fn a_purchase_without_a_response_is_retried_with_the_same_key() {
     let cluster = Cluster::selling(5, 1).await;
     let client = ada(&cluster, &format!("{},{}", hanging_node().await, cluster.endpoints));
     cluster.inject(Fault::ApplyThenRefuse(503, code::OUTCOME_UNKNOWN).on("POST /v1/orders").times(1));
-    let placed = client.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap();
+    let placed = client.sales().place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap();
     assert!(placed.replayed);
     assert_eq!(cluster.held().await, 1, "the order was placed once");
     let ids = cluster.sent_headers("POST /v1/orders", "x-request-id");
@@ -130,7 +130,7 @@ async fn an_unknown_purchase_outcome_is_reported_whatever_later_attempts_say() {
     for next in [closed_endpoint().await, cluster.endpoints.clone(), server_with(NODE_FAULT).await.0] {
         let twice = Policy { attempts: 2, ..Policy::default() };
         let client = ada(&cluster, &format!("{},{next}", hanging_node().await)).with_policy(twice);
-        let error = client.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap_err();
+        let error = client.sales().place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap_err();
         assert!(matches!(error, Error::Unanswered { .. }), "{next}: {error:?}");
     }
     assert_eq!(cluster.count("POST /v1/orders"), 1);
@@ -152,7 +152,8 @@ async fn a_keyed_write_is_retried_when_all_nodes_support_its_key() {
 async fn a_write_stays_unknown_when_its_token_ends_before_the_retry() {
     let cluster = Cluster::selling(5, 1).await;
     let client = client(&format!("{},{}", hanging_node().await, cluster.endpoints)).with_token("stale");
-    let error = client.withdraw(&cluster.with_ids("drp_1"), &Withdraw { sku: None, quantity: 1 }).await.unwrap_err();
+    let error =
+        client.sales().withdraw(&cluster.with_ids("drp_1"), &Withdraw { sku: None, quantity: 1 }).await.unwrap_err();
     assert!(matches!(error, Error::Unanswered { .. }), "who signs in and repeats it could do it twice: {error:?}");
     assert_eq!(cluster.count("POST /v1/drops/drp_1/withdraw"), 1);
 }
@@ -202,7 +203,7 @@ async fn a_request_that_waits_for_a_change_may_take_longer_than_others() {
         let _ = stream.write_all(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\nConnection: close\r\n\r\n{}").await;
     });
     let client = Client::with_timeout(endpoint.parse().unwrap(), Duration::from_millis(500));
-    let error = client.changed_order("ord_1", Duration::from_secs(1)).await.unwrap_err();
+    let error = client.sales().changed_order("ord_1", Duration::from_secs(1)).await.unwrap_err();
     assert!(matches!(error, Error::Unreadable { .. }), "its answer, which is no order, has arrived: {error:?}");
 }
 
@@ -226,12 +227,12 @@ async fn requests_without_a_quorum_are_retried_until_the_policy_ends() {
     let cluster = Cluster::selling(5, 1).await;
     cluster.inject(Fault::Refuse(503, code::NO_QUORUM).on("POST /v1/orders").times(3));
     let client = ada(&cluster, &cluster.endpoints);
-    client.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap();
+    client.sales().place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap();
     assert_eq!(cluster.count("POST /v1/orders"), 4);
 
     cluster.inject(Fault::Refuse(503, code::NO_QUORUM).on("POST /v1/orders"));
     let short = client.with_policy(Policy { attempts: 5, ..Policy::default() });
-    let error = short.place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap_err();
+    let error = short.sales().place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap_err();
     assert_eq!(error.code(), Some(code::NO_QUORUM));
     assert_eq!(cluster.count("POST /v1/orders"), 9);
 }
@@ -239,8 +240,11 @@ async fn requests_without_a_quorum_are_retried_until_the_policy_ends() {
 #[tokio::test]
 async fn a_refusal_is_final() {
     let cluster = Cluster::selling(0, 2).await;
-    let error =
-        ada(&cluster, &cluster.endpoints).place_order(&cluster.order(), &IdempotencyKey::random()).await.unwrap_err();
+    let error = ada(&cluster, &cluster.endpoints)
+        .sales()
+        .place_order(&cluster.order(), &IdempotencyKey::random())
+        .await
+        .unwrap_err();
     assert_eq!((error.status(), error.code()), (Some(409), Some(code::SOLD_OUT)));
     assert_eq!(cluster.sent_headers("POST /v1/orders", "x-request-id"), [error.request_id()]);
     assert_eq!(cluster.count("POST /v1/orders"), 1);

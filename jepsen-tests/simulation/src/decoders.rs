@@ -193,7 +193,7 @@ fn decoders() -> Vec<DecoderCase> {
             valid_inputs: body(
                 r#"{"product_id":"prd_1","starts_at":"2026-12-01T10:00:00Z","items":[{"sku":"s","stock":5}],"per_customer_limit":2,"ships_to":[{"country":"DE","postage":{"amount":490,"currency":"EUR"}}],"ships_by":"2027-03-14","mode":"draw","draw_at":"2026-12-01T18:00:00Z"}"#,
             ),
-            decode: |bytes| drop(serde_json::from_slice::<rest::drops::NewDrop>(bytes)),
+            decode: |bytes| drop(serde_json::from_slice::<rest::models::NewDrop>(bytes)),
         },
         DecoderCase {
             name: "ledgers of drops",

@@ -6,7 +6,8 @@ use askama::Template;
 use jiff::Timestamp;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::draws::{DrawStatus, DropDraw};
-use livedrop_proto::rest::drops::{DEFAULT_SKU, Drop, DropStatus, Item};
+use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus, Item};
+use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::search::{FoundDrop, FoundStatus};
 
 use crate::format;

@@ -4,8 +4,8 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::creators::Creator;
-use livedrop_proto::rest::drops::{Drop, DropStatus};
-use livedrop_proto::rest::products::Product;
+use livedrop_proto::rest::drops::DropStatus;
+use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::search::FoundProduct;
 use serde_json::{Value, json};
 

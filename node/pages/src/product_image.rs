@@ -2,7 +2,7 @@
 
 use askama::Template;
 use livedrop_proto::input::is_displayable;
-use livedrop_proto::rest::products::Product;
+use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::search::FoundProduct;
 
 use crate::drop_view::render;

@@ -4,11 +4,12 @@
 //! when a drop opens or sells out, one small update is enough and no page is reloaded.
 
 use livedrop_proto::rest::draws::DrawEntry;
-use livedrop_proto::rest::drops::{Drop, DropAccess, DropStage, DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::drops::{DropAccess, DropStage, DropStatus, ListDrops, OfProduct};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::messaging::Channels;
+use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{Order, OrderStatus};
+use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::waitlist::WaitlistPlace;
 use livedrop_texts::Value;
 

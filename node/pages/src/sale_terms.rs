@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use livedrop_proto::input::country::{EU, OTHER};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::delivery::Destination;
-use livedrop_proto::rest::drops::Drop;
+use livedrop_proto::rest::models::Drop;
 
 use crate::orders::countries;
 use crate::{format, t, text};

@@ -6,6 +6,7 @@ use livedrop_domain::payments::{Dispute, Payment, Refund, Stage};
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::delivery::Receipt;
+use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use serde_json::value::RawValue;
 
@@ -15,7 +16,7 @@ use crate::text::Text;
 /// Enough for an order with a long SKU.
 const TYPICAL_BYTES: usize = 640;
 
-/// An order as [`api::Order`], in one pass and one allocation: every purchase is answered with it.
+/// An order as [`models::Order`], in one pass and one allocation: every purchase is answered with it.
 pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     let mut json = Text::with_capacity(TYPICAL_BYTES);
     json.raw(r#"{"id":""#).id(OrderId::PREFIX, order.id.bytes());
@@ -196,7 +197,7 @@ mod tests {
             for order in [placed, waiting, addressed, sent] {
                 for payment in [None, Some(payment(&order))] {
                     let json = String::from_utf8(write_order(&order, payment.as_ref()).into()).expect("JSON is text");
-                    let read: api::Order = serde_json::from_str(&json).expect("it has the fields of the shape");
+                    let read: models::Order = serde_json::from_str(&json).expect("it has the fields of the shape");
                     assert_eq!(serde_json::to_string(&read).expect("API types serialize to JSON"), json);
                     assert_eq!((&read.sku, read.status), (&order.sku, format::order_status_shape(status)));
                     let optional = (read.payment.is_some(), read.refunded_units, read.shipping.is_some());

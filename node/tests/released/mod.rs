@@ -16,6 +16,8 @@
 //! program below. The files of a release never change, except to remove a line on purpose, which the changelog must
 //! mention.
 
+#![allow(deprecated)]
+
 #[path = "0.1.0/answers.rs"]
 mod answers;
 #[path = "0.1.0/calls.rs"]

@@ -5,6 +5,8 @@ use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::Money;
+#[allow(deprecated)]
+pub use super::deprecated::Parcel;
 
 /// Where a parcel goes.
 #[skip_serializing_none]
@@ -129,21 +131,6 @@ pub struct ParcelError {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub order_id: Option<String>,
     pub detail: String,
-}
-
-/// `GET /v1/drops/{id}/shipments`: an order that is paid and not sent.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Parcel {
-    /// `ord_…`
-    pub order_id: String,
-    pub sku: String,
-    /// Units, without refunded ones.
-    pub quantity: u32,
-    #[schema(format = DateTime)]
-    pub ordered_at: String,
-    /// Null if it was deleted.
-    #[schema(required)]
-    pub address: Option<Address>,
 }
 
 /// `GET /v1/orders/{id}/receipt`.

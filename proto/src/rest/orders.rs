@@ -4,7 +4,9 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-use super::{Consistency, Money, Wide};
+#[allow(deprecated)]
+pub use super::deprecated::Order;
+use super::{Consistency, Money};
 
 /// `POST /v1/orders`, with an `Idempotency-Key` of 1 to 255 visible ASCII characters.
 #[skip_serializing_none]
@@ -186,43 +188,6 @@ pub struct OrderShipping {
     /// When the first parcel was sent; null before.
     #[schema(format = DateTime, required)]
     pub shipped_at: Option<String>,
-}
-
-/// An order.
-#[skip_serializing_none]
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Order {
-    /// `ord_…`
-    pub id: String,
-    /// `drp_…`
-    pub drop_id: String,
-    /// `prd_…`
-    pub product_id: String,
-    /// `usr_…`
-    pub buyer_id: String,
-    pub sku: String,
-    /// Units.
-    pub quantity: u32,
-    /// Of one unit.
-    pub unit_price: Money,
-    /// Of all units, and the postage.
-    pub amount: Money,
-    pub status: OrderStatus,
-    #[schema(format = DateTime)]
-    pub created_at: String,
-    /// Until when units are, or were, held while the order is `reserved` or `paying`.
-    #[schema(format = DateTime)]
-    pub hold_expires_at: String,
-    /// The log index that placed it. Orders of all nodes are decided in this order.
-    #[schema(value_type = String)]
-    pub log_index: Wide,
-    /// Absent before a payment began, and in lists. Those of a drop's orders have it where a part was refunded or the
-    /// charge is disputed.
-    pub payment: Option<Payment>,
-    /// Units that were refunded while others were kept.
-    pub refunded_units: Option<u32>,
-    /// Absent if the order needs no parcel.
-    pub shipping: Option<OrderShipping>,
 }
 
 /// `GET /v1/orders?idempotency_key=…`: the order that a key of the caller decided.

@@ -6,8 +6,7 @@ use std::time::{Duration, Instant};
 use futures_util::stream::{self, StreamExt, TryStreamExt};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Session};
-use livedrop_proto::rest::drops::CreateDrop;
-use livedrop_proto::rest::products::CreateProduct;
+use livedrop_proto::rest::models::{NewDrop, NewProduct};
 
 use super::progress::Progress;
 use crate::ctl::context::Context;
@@ -109,14 +108,9 @@ pub async fn create_creator(client: &Client) -> Result<(Client, String), Error> 
 }
 
 /// Creates a product and a drop of it, and returns the drop's id.
-pub async fn create_drop(creator: &Client, drop: CreateDrop) -> Result<String, Error> {
-    let product = CreateProduct {
-        name: "Benchmark".to_owned(),
-        description: String::new(),
-        image_url: None,
-        price: Money { amount: 4_999, currency: "EUR".to_owned() },
-        tags: Vec::new(),
-    };
-    let product_id = creator.create_product(&product).await?.id;
-    Ok(creator.create_drop(&CreateDrop { product_id, ..drop }).await?.id)
+pub async fn create_drop(creator: &Client, mut drop: NewDrop) -> Result<String, Error> {
+    let product =
+        NewProduct::builder().name("Benchmark").price(Money { amount: 4_999, currency: "EUR".to_owned() }).build();
+    drop.product_id = creator.sales().create_product(&product).await?.id;
+    Ok(creator.sales().create_drop(&drop).await?.id)
 }

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use futures_util::stream::{self, FuturesUnordered, StreamExt, TryStreamExt};
-use livedrop_proto::rest::drops::CreateDrop;
+use livedrop_proto::rest::models::NewDrop;
 use serde::Serialize;
 
 use super::accounts::{CONCURRENCY, Tokens, create_creator, create_drop, patient_client};
@@ -58,17 +58,17 @@ pub async fn run(context: &Context, args: &BenchEventsArgs) -> Result<Exit, Comm
     raise_open_file_limit(args.streams as usize)?;
     let client = patient_client(context);
     let (creator, id) = create_creator(&client).await.context("the creator cannot be created")?;
-    let one = CreateDrop { stock: Some(1), ..CreateDrop::default() };
+    let one = NewDrop::builder().product_id("").stock(1).build();
     let drop = create_drop(&creator, one).await.context("the drop cannot be created")?;
     let mut streams = open_streams(context, &client, args, &drop, &id).await?;
     print_note(&format!("{} streams are open", streams.len()));
     let (mut asking, mut answer, mut missing) = (Latencies::new(), Latencies::new(), 0);
     for _ in 0..args.times {
-        creator.pause_drop(&drop).await.context("the drop cannot be paused")?;
+        creator.sales().pause_drop(&drop).await.context("the drop cannot be paused")?;
         wait_for_event(&mut streams, "drop.paused").await;
         let requested_at = Instant::now();
         let live = async {
-            let resumed = creator.resume_drop(&drop).await;
+            let resumed = creator.sales().resume_drop(&drop).await;
             resumed.map(|_| Instant::now())
         };
         let (answered, arrived) = tokio::join!(live, wait_for_event(&mut streams, "drop.live"));

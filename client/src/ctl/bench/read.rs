@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use clap::{Args, ValueEnum};
 use livedrop_proto::rest;
-use livedrop_proto::rest::drops::{CreateDrop, DropStage, ListDrops, ReadDrop};
+use livedrop_proto::rest::drops::{DropStage, ListDrops, ReadDrop};
+use livedrop_proto::rest::models::NewDrop;
 use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::products::ListProducts;
 use serde::Serialize;
@@ -66,7 +67,7 @@ pub async fn run(context: &Context, args: &BenchReadArgs) -> Result<Exit, Comman
         None => {
             let (seller, _) =
                 create_creator(&patient_client(context)).await.context("the creator cannot be created")?;
-            let drop = CreateDrop { stock: Some(1_000), ..CreateDrop::default() };
+            let drop = NewDrop::builder().product_id("").stock(1_000).build();
             create_drop(&seller, drop).await.context("the drop to read cannot be created")?
         }
     };
@@ -96,6 +97,7 @@ async fn wait_until_applied(context: &Context, drop_id: &str) -> Result<(), Comm
         context
             .client
             .at(endpoint)
+            .sales()
             .drop(drop_id, newest)
             .await
             .context(format!("{endpoint} does not return the drop"))?;

@@ -158,7 +158,7 @@ fn beacon_words(beacon: BeaconName) -> &'static str {
 }
 
 async fn find(context: &Context, drop: &str, what: &str) -> Result<DropDraw, CommandError> {
-    let drop = context.client.drop(drop, None).await.context(what)?.body;
+    let drop = context.client.sales().drop(drop, None).await.context(what)?.body;
     drop.draw.ok_or_else(|| {
         let why = "it has no draw: those who come first get the units";
         CommandError::new(Exit::NotFound, what, why, "buy with `livedropctl buy`")

@@ -256,13 +256,13 @@ pub fn parse_pairs<T: DeserializeOwned>(pairs: &[&str]) -> Result<T, Problem> {
 #[cfg(test)]
 mod tests {
     use livedrop_proto::input::file::{PARCEL_COLUMNS, PEOPLE_COLUMNS, UPLOAD_ROWS_MAX};
-    use livedrop_proto::rest::drops::CreateDrop;
+    use livedrop_proto::rest::models::NewDrop;
 
     use super::super::problem::InvalidField;
     use super::*;
 
     fn wrong(body: &str) -> (u16, String, String) {
-        let problem = parse::<CreateDrop>(&HeaderMap::new(), body.as_bytes()).expect_err("the body is invalid");
+        let problem = parse::<NewDrop>(&HeaderMap::new(), body.as_bytes()).expect_err("the body is invalid");
         let status = problem.code().status;
         let errors = problem.errors();
         let [InvalidField { pointer, detail }] = errors else { return (status, String::new(), String::new()) };
@@ -292,7 +292,7 @@ mod tests {
         assert!(deep.2.contains("expected an object"), "{}", deep.2);
         let body = br#"{"product_id":"p","items":[{"sku":"[a]","stock":1}],"ends_at":null}"#;
         assert!(
-            parse::<CreateDrop>(&HeaderMap::new(), body).is_ok_and(|drop| drop.items.is_some_and(|all| all.len() == 1))
+            parse::<NewDrop>(&HeaderMap::new(), body).is_ok_and(|drop| drop.items.is_some_and(|all| all.len() == 1))
         );
     }
 
@@ -352,8 +352,8 @@ mod tests {
     #[test]
     fn other_media_types_are_rejected() {
         let body = br#"{"product_id":"p"}"#;
-        assert!(parse::<CreateDrop>(&headers("application/json; charset=utf-8"), body).is_ok());
-        let refused = parse::<CreateDrop>(&headers("text/plain"), body).expect_err("text is not JSON");
+        assert!(parse::<NewDrop>(&headers("application/json; charset=utf-8"), body).is_ok());
+        let refused = parse::<NewDrop>(&headers("text/plain"), body).expect_err("text is not JSON");
         assert_eq!(refused.code().status, 415);
     }
 }

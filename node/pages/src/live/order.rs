@@ -5,8 +5,9 @@ use std::hash::{DefaultHasher, Hasher};
 use askama::Template;
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt};
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{Order, OrderStatus, ReadOrder};
+use livedrop_proto::rest::orders::{OrderStatus, ReadOrder};
 
 use super::drops::sse_message;
 use crate::orders::show::{OrderFragment, was_sent};
@@ -103,18 +104,21 @@ mod tests {
     use crate::orders::testing::order;
 
     fn parcel(status: OrderStatus, shipped_at: Option<&str>) -> Order {
-        let order = order(status);
+        let mut order = order(status);
         let (country, postage) = (Some("DE".to_owned()), order.unit_price.clone());
         let shipping = OrderShipping { country, postage, shipped_at: shipped_at.map(str::to_owned) };
-        Order { shipping: Some(shipping), ..order }
+        order.shipping = Some(shipping);
+        order
     }
 
     #[test]
     fn only_news_is_announced() {
         let (held, paid) = (parcel(OrderStatus::Reserved, None), parcel(OrderStatus::Confirmed, None));
         let sent = parcel(OrderStatus::Confirmed, Some("2026-11-24T13:18:00.000Z"));
-        let refunded_in_part = Order { refunded_units: Some(1), ..sent.clone() };
-        let free = Order { amount: Money { amount: 0, currency: "EUR".into() }, ..paid.clone() };
+        let mut refunded_in_part = sent.clone();
+        refunded_in_part.refunded_units = Some(1);
+        let mut free = paid.clone();
+        free.amount = Money { amount: 0, currency: "EUR".into() };
         for (before, now, text) in [
             (Some(&held), &paid, "Payment received."),
             (Some(&held), &free, "Order confirmed"),

@@ -1,9 +1,9 @@
 //! What the page of an order says about its parcel.
 
 use livedrop_proto::rest::delivery::Shipment;
-use livedrop_proto::rest::drops::Drop;
+use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{Order, OrderShipping, OrderStatus};
+use livedrop_proto::rest::orders::{OrderShipping, OrderStatus};
 
 use super::countries;
 use crate::address::{self, AddressForm};

@@ -2,8 +2,9 @@
 
 use askama::Template;
 use axum::extract::Query;
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{Order, OrderStatus};
+use livedrop_proto::rest::orders::OrderStatus;
 
 use super::names::NameLookup;
 use super::show::was_sent;

@@ -3,8 +3,9 @@
 use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::delivery::Receipt;
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{Order, OrderStatus};
+use livedrop_proto::rest::orders::OrderStatus;
 
 use crate::address;
 use crate::error_page::PageError;

@@ -1,7 +1,8 @@
 //! The timeline of an order: past, current and upcoming steps.
 
 use jiff::Timestamp;
-use livedrop_proto::rest::orders::{Dispute, Order, OrderStatus, PaymentStatus};
+use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::orders::{Dispute, OrderStatus, PaymentStatus};
 
 use crate::{format, t};
 
@@ -141,7 +142,9 @@ mod tests {
             dispute: None,
             client_secret: None,
         };
-        Order { payment: Some(payment), ..order(status) }
+        let mut order = order(status);
+        order.payment = Some(payment);
+        order
     }
 
     fn details(order: &Order) -> Vec<String> {
@@ -152,7 +155,8 @@ mod tests {
     #[test]
     fn a_free_order_has_no_payment() {
         for status in [OrderStatus::Reserved, OrderStatus::Confirmed, OrderStatus::Refunded] {
-            let free = Order { amount: Money { amount: 0, currency: "EUR".into() }, ..order(status) };
+            let mut free = order(status);
+            free.amount.amount = 0;
             assert_eq!(details(&free).len() + 1, details(&order(status)).len(), "{status:?}");
         }
     }

@@ -1,7 +1,8 @@
 //! The home page: a live drop, the next one, and the newest products.
 
 use askama::Template;
-use livedrop_proto::rest::drops::{Drop, DropProduct, DropStage, DropStatus, ListDrops};
+use livedrop_proto::rest::drops::{DropProduct, DropStage, DropStatus, ListDrops};
+use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::search::{FoundStatus, SearchProducts, SearchSort};
 

@@ -4,8 +4,8 @@ use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::drops::{DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::products::Product;
 
 use crate::error_page::PageError;
 use crate::format;

@@ -10,10 +10,11 @@ use futures_util::stream::{self, BoxStream, StreamExt};
 use http::StatusCode;
 use jiff::Timestamp;
 use livedrop_proto::input::moment_to_type;
-use livedrop_proto::rest::drops::{Drop, DropStats, DropStatus, ReadDrop, Restock};
+use livedrop_proto::rest::drops::{DropStats, DropStatus, ReadDrop, Restock};
 use livedrop_proto::rest::messaging::AlertCounts;
+use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{Dispute, Order, OrderStatus, RefundRequest};
+use livedrop_proto::rest::orders::{Dispute, OrderStatus, RefundRequest};
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::{Consistency, Money};
 use livedrop_texts::{t, text};
@@ -480,7 +481,8 @@ mod tests {
             dispute,
             client_secret: None,
         };
-        let order = Order { payment: Some(payment), ..order(OrderStatus::Confirmed) };
+        let mut order = order(OrderStatus::Confirmed);
+        order.payment = Some(payment);
         BuyerRow::new(order, format::parse_time(at).expect("a time"))
     }
 

@@ -3,7 +3,8 @@
 use axum::extract::Path;
 use http::StatusCode;
 use livedrop_proto::input::{self, moment_with_zone};
-use livedrop_proto::rest::drops::{ChangeDrop, DelayDrop, Drop, Withdraw};
+use livedrop_proto::rest::drops::{DelayDrop, Withdraw};
+use livedrop_proto::rest::models::{ChangeDrop, Drop};
 use livedrop_proto::rest::operations as op;
 use livedrop_texts::t;
 use serde::Deserialize;
@@ -123,13 +124,14 @@ impl ChangeForm {
             "" => None,
             typed => Some(parse_offer_hours(typed)?),
         };
-        let change = ChangeDrop {
-            per_customer_limit: number(&self.limit, "schedule-limit")?.map(in_range),
-            hold_seconds: number(&self.hold, "schedule-hold")?.map(|minutes| in_range(minutes.saturating_mul(60))),
-            ends_at: ends.map(|at| moment_with_zone(at, &self.zone)),
-            offer_seconds: offer,
-            ..ChangeDrop::default()
-        };
+        let change = ChangeDrop::builder()
+            .maybe_per_customer_limit(number(&self.limit, "schedule-limit")?.map(in_range))
+            .maybe_hold_seconds(
+                number(&self.hold, "schedule-hold")?.map(|minutes| in_range(minutes.saturating_mul(60))),
+            )
+            .maybe_ends_at(ends.map(|at| moment_with_zone(at, &self.zone)))
+            .maybe_offer_seconds(offer)
+            .build();
         match change == ChangeDrop::default() {
             true => Err(t("studio-drop-nothing-changed").to_owned()),
             false => Ok(change),

@@ -1,6 +1,7 @@
 //! The drops of a product that are planned or sell, for pages that link to them.
 
-use livedrop_proto::rest::drops::{Drop, DropStage, ListDrops, OfProduct};
+use livedrop_proto::rest::drops::{DropStage, ListDrops, OfProduct};
+use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 
 use super::wording::drop_name;

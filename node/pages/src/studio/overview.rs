@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use askama::Template;
 use axum::extract::Query;
 use futures_util::future::join_all;
-use livedrop_proto::rest::drops::{Drop, DropStats, DropStatus, ListDrops};
+use livedrop_proto::rest::drops::{DropStats, DropStatus, ListDrops};
+use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::products::{ListProducts, Product};
+use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::{List, Money, list};
 use livedrop_texts::text;
 

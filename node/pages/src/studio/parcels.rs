@@ -4,8 +4,9 @@ use askama::Template;
 use axum::extract::{Path, Query};
 use axum::response::Response;
 use http::StatusCode;
-use livedrop_proto::rest::delivery::{NewShipment, Parcel, ParcelsShipped};
+use livedrop_proto::rest::delivery::{NewShipment, ParcelsShipped};
 use livedrop_proto::rest::drops::DEFAULT_SKU;
+use livedrop_proto::rest::models::Parcel;
 use livedrop_proto::rest::operations::{self as op, Operation};
 use serde::Deserialize;
 

@@ -5,9 +5,9 @@ use axum::extract::Path;
 use http::StatusCode;
 use livedrop_proto::input;
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_proto::rest::products::{ChangeProduct, NewProduct, Product};
 use livedrop_texts::t;
 use serde::Deserialize;
 
@@ -79,14 +79,14 @@ pub async fn create(context: RequestContext, form: UploadForm) -> Result<Page, P
         Ok(price) => price,
         Err(wrong) => return render_page(&context, None, fields, Some(wrong)).await,
     };
-    let product = NewProduct {
-        name: fields.name.trim().to_owned(),
-        description: fields.description.replace("\r\n", "\n"),
-        image_url: Some(fields.image_url.trim().to_owned()).filter(|url| !url.is_empty()),
-        price,
-        tags: fields.tags(),
-        pictures: fields.pictures.clone(),
-    };
+    let product = NewProduct::builder()
+        .name(fields.name.trim().to_owned())
+        .description(fields.description.replace("\r\n", "\n"))
+        .maybe_image_url(Some(fields.image_url.trim().to_owned()).filter(|url| !url.is_empty()))
+        .price(price)
+        .tags(fields.tags())
+        .pictures(fields.pictures.clone())
+        .build();
     match context.api().request(op::CreateProduct::new(product)).idempotent().send().await {
         Ok(product) => Ok(Page::redirect(&format!("/studio/drops/new?product={}", product.id))),
         Err(error) => render_page(&context, None, fields, Some(form_error(error)?)).await,
@@ -190,14 +190,14 @@ impl ProductForm {
         let description = before.is_none_or(|before| lines(&before.description) != lines(&self.description));
         let pictures = before.is_none_or(|before| before.pictures != self.pictures);
         let price = is_new(|fields| &fields.price) || is_new(|fields| &fields.currency);
-        Ok(ChangeProduct {
-            name: is_new(|fields| &fields.name).then(|| self.name.trim().to_owned()),
-            description: description.then(|| self.description.replace("\r\n", "\n")),
-            image_url: is_new(|fields| &fields.image_url).then(|| self.image_url.trim().to_owned()),
-            price: price.then(|| self.price()).transpose()?,
-            tags: is_new(|fields| &fields.tags).then(|| self.tags()),
-            pictures: pictures.then(|| self.pictures.clone()),
-        })
+        Ok(ChangeProduct::builder()
+            .maybe_name(is_new(|fields| &fields.name).then(|| self.name.trim().to_owned()))
+            .maybe_description(description.then(|| self.description.replace("\r\n", "\n")))
+            .maybe_image_url(is_new(|fields| &fields.image_url).then(|| self.image_url.trim().to_owned()))
+            .maybe_price(price.then(|| self.price()).transpose()?)
+            .maybe_tags(is_new(|fields| &fields.tags).then(|| self.tags()))
+            .maybe_pictures(pictures.then(|| self.pictures.clone()))
+            .build())
     }
 
     /// The currencies to choose from, and which one is selected.

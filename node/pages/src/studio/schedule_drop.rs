@@ -13,10 +13,11 @@ use http::StatusCode;
 use jiff::{SignedDuration, Timestamp};
 use livedrop_proto::input::{self, moment_with_zone};
 use livedrop_proto::rest::draws::{BeaconName, DrawStatus, DropDraw, DropMode};
-use livedrop_proto::rest::drops::{DEFAULT_SKU, Drop, DropStatus, EditDrop, Item, NewDrop, NewItem};
+use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus, Item, NewItem};
+use livedrop_proto::rest::models::{ChangeDrop, Drop, NewDrop, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_proto::rest::products::{ListProducts, Product};
+use livedrop_proto::rest::products::ListProducts;
 use livedrop_texts::{Text, t, text};
 use serde::Deserialize;
 
@@ -220,35 +221,34 @@ pub async fn create(context: RequestContext, Form(mut form): Form<ScheduleForm>)
         }
     };
     let moment = |at: Option<Timestamp>| at.map(|at| moment_with_zone(at, &form.zone));
-    let sell = |items: &[Item]| NewDrop {
-        product_id: form.product.clone(),
-        items: Some(new_items(items)),
-        per_customer_limit: quantities.limit,
-        hold_seconds: Some(quantities.hold_minutes * 60),
-        low_stock_threshold: units(items) / 10,
-        ..promises.clone()
+    let sell = |items: &[Item]| {
+        let mut drop = promises.clone();
+        drop.items = Some(new_items(items));
+        drop.per_customer_limit = quantities.limit;
+        drop.hold_seconds = Some(quantities.hold_minutes * 60);
+        drop.low_stock_threshold = units(items) / 10;
+        drop
     };
-    let early = quantities.early.as_ref().map(|early| NewDrop {
-        starts_at: moment(times.early_starts),
-        ends_at: moment(times.draws.or(times.starts)),
-        access_code: early.code.clone(),
+    let early = quantities.early.as_ref().map(|early| {
+        let mut drop = sell(&early.items);
+        drop.starts_at = moment(times.early_starts);
+        drop.ends_at = moment(times.draws.or(times.starts));
+        drop.access_code = early.code.clone();
         // Today counts from its beginning: else everybody who follows now could buy.
-        followers_since: (early.since)
+        drop.followers_since = (early.since)
             .map(|at| if at > now { at - SignedDuration::from_secs(86_399) } else { at })
-            .map(|at| at.to_string()),
-        ..sell(&early.items)
+            .map(|at| at.to_string());
+        drop
     });
     // A start in the past is one at once. Without it, no time would name the time zone, in which receipts are dated.
     let is_timeless = [times.starts, times.draws, times.ends].iter().all(Option::is_none);
     let names_zone = !matches!(form.zone.as_str(), "" | "UTC");
     let at_once = (is_timeless && names_zone).then_some(Timestamp::UNIX_EPOCH);
-    let drop = NewDrop {
-        starts_at: moment(times.starts.or(at_once)),
-        ends_at: moment(times.ends),
-        mode: times.draws.map(|_| DropMode::Draw),
-        draw_at: moment(times.draws),
-        ..sell(&quantities.items)
-    };
+    let mut drop = sell(&quantities.items);
+    drop.starts_at = moment(times.starts.or(at_once));
+    drop.ends_at = moment(times.ends);
+    drop.mode = times.draws.map(|_| DropMode::Draw);
+    drop.draw_at = moment(times.draws);
     match schedule(&context, early, &drop).await {
         Ok(drop) => Ok(Page::redirect(&format!("/studio/drops/{}", drop.id))),
         Err(PageError::Refused(problem)) if problem.code == code::INVALID_REQUEST => {
@@ -292,12 +292,11 @@ pub async fn change(
     context.require_creator()?;
     let unclear = |(_, why): StepError| PageError::InvalidForm(why.trim_end_matches('.').to_owned());
     let Times { starts, ends, .. } = form.times(context.now()).map_err(unclear)?;
-    let edit = EditDrop {
-        starts_at: starts.map(|at| moment_with_zone(at, &form.zone)),
-        ends_at: ends.map(|at| moment_with_zone(at, &form.zone)),
-        ..EditDrop::default()
-    };
-    match context.api().request(op::EditDrop::new(&id, edit.into())).send().await {
+    let edit = ChangeDrop::builder()
+        .maybe_starts_at(starts.map(|at| moment_with_zone(at, &form.zone)))
+        .maybe_ends_at(ends.map(|at| moment_with_zone(at, &form.zone)))
+        .build();
+    match context.api().request(op::EditDrop::new(&id, edit)).send().await {
         // It has opened in the meantime, and the page shows that.
         Err(error) if error.code() != Some(code::WRONG_STATUS) => Err(error),
         _ => Ok(Page::redirect(&format!("/studio/drops/{id}"))),
@@ -449,15 +448,15 @@ impl ScheduleForm {
                 return Err(refusal_of("schedule-ships-by", is_past(input::format_day(past))));
             }
             let rate = given(&self.tax).map(|typed| input::parse_percent(&typed)).transpose();
-            Ok(NewDrop {
-                ships_to: Some(ships_to).filter(|places| !places.is_empty()),
-                ships_by: day.map(input::format_day),
-                tax_percent: rate.map_err(wrong_input("schedule-name-tax"))?.map(input::format_percent),
-                seller: given(&self.seller),
-                offer_seconds: given(&self.offer).map(|typed| parse_offer_hours(&typed)).transpose()?,
-                verified_email: (!self.verified.is_empty()).then_some(true),
-                ..NewDrop::default()
-            })
+            Ok(NewDrop::builder()
+                .product_id(&self.product)
+                .maybe_ships_to(Some(ships_to).filter(|places| !places.is_empty()))
+                .maybe_ships_by(day.map(input::format_day))
+                .maybe_tax_percent(rate.map_err(wrong_input("schedule-name-tax"))?.map(input::format_percent))
+                .maybe_seller(given(&self.seller))
+                .maybe_offer_seconds(given(&self.offer).map(|typed| parse_offer_hours(&typed)).transpose()?)
+                .maybe_verified_email((!self.verified.is_empty()).then_some(true))
+                .build())
         };
         all().map_err(|why| ("2", why))
     }
@@ -601,37 +600,33 @@ fn preview_drop(product: &Product, numbers: Quantities, times: &Times, promises:
         root: None,
         failed_because: None,
     };
-    Drop {
-        id: "preview".into(),
-        product: livedrop_proto::rest::drops::DropProduct {
+    Drop::builder()
+        .id("preview")
+        .product(livedrop_proto::rest::drops::DropProduct {
             id: product.id.clone(),
             name: product.name.clone(),
             image_url: product.image_url.clone(),
             price: product.price.clone(),
             pictures: product.pictures.clone(),
-        },
-        creator_id: product.creator_id.clone(),
-        status: if times.starts.is_some() { DropStatus::Upcoming } else { DropStatus::Live },
-        starts_at: times.starts.unwrap_or(now).to_string(),
-        ends_at: times.ends.map(|at| at.to_string()),
-        items: numbers.items,
-        per_customer_limit: numbers.limit,
-        hold_seconds: numbers.hold_minutes * 60,
-        low_stock_threshold: 0,
-        time_zone: None,
-        created_at: now.to_string(),
-        ships_to: promises.ships_to.unwrap_or_default(),
-        ships_by: promises.ships_by,
-        delay_reason: None,
-        tax_percent: promises.tax_percent,
-        seller: promises.seller,
-        offer_seconds: promises.offer_seconds,
-        verified_email: promises.verified_email,
-        draw: times.draws.map(draw),
-        set_aside: None,
-        access: None,
-        server_time: now.to_string(),
-    }
+        })
+        .creator_id(product.creator_id.clone())
+        .status(if times.starts.is_some() { DropStatus::Upcoming } else { DropStatus::Live })
+        .starts_at(times.starts.unwrap_or(now).to_string())
+        .maybe_ends_at(times.ends.map(|at| at.to_string()))
+        .items(numbers.items)
+        .per_customer_limit(numbers.limit)
+        .hold_seconds(numbers.hold_minutes * 60)
+        .low_stock_threshold(0)
+        .created_at(now.to_string())
+        .ships_to(promises.ships_to.unwrap_or_default())
+        .maybe_ships_by(promises.ships_by)
+        .maybe_tax_percent(promises.tax_percent)
+        .maybe_seller(promises.seller)
+        .maybe_offer_seconds(promises.offer_seconds)
+        .maybe_verified_email(promises.verified_email)
+        .maybe_draw(times.draws.map(draw))
+        .server_time(now.to_string())
+        .build()
 }
 
 #[cfg(test)]

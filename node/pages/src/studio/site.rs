@@ -6,7 +6,8 @@ use axum::response::{IntoResponse, Response};
 use http::header::CONTENT_DISPOSITION;
 use http::{HeaderValue, StatusCode};
 use livedrop_proto::rest::api_keys::Sites;
-use livedrop_proto::rest::drops::{Drop, DropStage, ListDrops};
+use livedrop_proto::rest::drops::{DropStage, ListDrops};
+use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 
 use crate::error_page::PageError;

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use livedrop_proto::input::{InputError, find_time_zone};
-use livedrop_proto::rest::drops::Drop;
+use livedrop_proto::rest::models::Drop;
 use livedrop_texts::{Text, TimeStyle, t, text, time, weekday};
 
 /// Why the input of a field is refused: `Sizes: M is there twice.` `field` is the id of its name.

@@ -7,13 +7,14 @@ use anyhow::Context;
 use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Role, SignIn};
 use livedrop_proto::rest::admin::AdminCreateAccount;
 use livedrop_proto::rest::api_keys::Sites;
-use livedrop_proto::rest::drops::{CreateDrop, Drop, DropStage, ListDrops, ReadDrop, Restock};
+use livedrop_proto::rest::drops::{DropStage, ListDrops, ReadDrop, Restock};
 use livedrop_proto::rest::list::LIMIT_MAX;
+use livedrop_proto::rest::models::{Drop, NewDrop, NewProduct, Product};
 use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::pictures::Profile;
 use livedrop_proto::rest::problem::{Problem, code};
-use livedrop_proto::rest::products::{CreateProduct, ListProducts, Product};
+use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::{Consistency, IDEMPOTENCY_KEY_HEADER, Money};
 use reqwest::header::CONTENT_TYPE;
 use reqwest::{Client, RequestBuilder, StatusCode};
@@ -146,18 +147,17 @@ impl Api {
     }
 
     pub async fn create_product(&self, creator: &SignedIn, product: &DemoProduct) -> anyhow::Result<Product> {
-        let body = CreateProduct {
-            name: product.name.to_owned(),
-            description: product.description.to_owned(),
-            image_url: None,
-            price: Money { amount: product.price_minor_units, currency: "EUR".to_owned() },
-            tags: product.tags.split(' ').map(str::to_owned).collect(),
-        };
-        self.send("create a product", self.call(op::CreateProduct::new(body.into())).with_token(&creator.token)).await
+        let body = NewProduct::builder()
+            .name(product.name.to_owned())
+            .description(product.description.to_owned())
+            .price(Money { amount: product.price_minor_units, currency: "EUR".to_owned() })
+            .tags(product.tags.split(' ').map(str::to_owned).collect())
+            .build();
+        self.send("create a product", self.call(op::CreateProduct::new(body)).with_token(&creator.token)).await
     }
 
-    pub async fn create_drop(&self, creator: &SignedIn, drop: &CreateDrop) -> anyhow::Result<Drop> {
-        self.send("create a drop", self.call(op::CreateDrop::new(drop.clone().into())).with_token(&creator.token)).await
+    pub async fn create_drop(&self, creator: &SignedIn, drop: &NewDrop) -> anyhow::Result<Drop> {
+        self.send("create a drop", self.call(op::CreateDrop::new(drop.clone())).with_token(&creator.token)).await
     }
 
     pub async fn end_drop(&self, creator: &SignedIn, id: &str) -> anyhow::Result<Drop> {

@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use anyhow::Context;
 use futures_util::future::try_join_all;
-use livedrop_proto::rest::drops::{CreateDrop, Drop, DropStatus, NewItem};
-use livedrop_proto::rest::products::Product;
+use livedrop_proto::rest::drops::{DropStatus, NewItem};
+use livedrop_proto::rest::models::{Drop, NewDrop, Product};
 use tokio::time::{Instant, sleep};
 
 use crate::demo::output::print_line;
@@ -119,20 +119,19 @@ async fn seed_creator(
     Ok(shown)
 }
 
-fn drop_request(planned: &DemoDrop, product: &Product) -> anyhow::Result<CreateDrop> {
+fn drop_request(planned: &DemoDrop, product: &Product) -> anyhow::Result<NewDrop> {
     let starts_at = match planned.opening {
         Opening::InMinutes(minutes) => Some(in_minutes(minutes)?),
         Opening::Now | Opening::Ended => None,
     };
     let items = planned.items.iter().map(|(sku, stock)| NewItem { sku: (*sku).to_owned(), stock: *stock }).collect();
-    Ok(CreateDrop {
-        product_id: product.id.clone(),
-        starts_at,
-        items: Some(items),
-        per_customer_limit: planned.per_customer_limit,
-        low_stock_threshold: planned.low_stock_threshold,
-        ..CreateDrop::default()
-    })
+    Ok(NewDrop::builder()
+        .product_id(product.id.clone())
+        .maybe_starts_at(starts_at)
+        .items(items)
+        .per_customer_limit(planned.per_customer_limit)
+        .low_stock_threshold(planned.low_stock_threshold)
+        .build())
 }
 
 /// Sells units to other accounts and ends the drop if the sample data says so. A drop with sales is left as it is.

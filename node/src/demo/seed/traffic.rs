@@ -3,7 +3,8 @@
 
 use std::time::Duration;
 
-use livedrop_proto::rest::drops::{Drop, DropStatus};
+use livedrop_proto::rest::drops::DropStatus;
+use livedrop_proto::rest::models::Drop;
 use tokio::time::{Instant, sleep};
 
 use super::accounts::{BUYERS, creators};

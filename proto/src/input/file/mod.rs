@@ -26,7 +26,9 @@ use icu_normalizer::ComposingNormalizerBorrowed;
 pub use accounts::{ACCOUNT_COLUMNS, FOLLOWER_COLUMNS};
 pub use doubt::EncodingChoice;
 pub use encoding::EncodingHint;
-pub use parcels::{PARCEL_COLUMNS, excel_rows, parcels_csv, quoted_cell};
+#[allow(deprecated)]
+pub use parcels::parcels_csv;
+pub use parcels::{PARCEL_COLUMNS, excel_rows, quoted_cell, shipments_csv};
 pub use people::PEOPLE_COLUMNS;
 pub use products::{ListedProduct, PRODUCT_COLUMNS};
 

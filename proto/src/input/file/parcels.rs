@@ -5,7 +5,8 @@ use csv::{ReaderBuilder, Terminator, WriterBuilder};
 use super::{Entry, ImportFile, InputError, Record, whole};
 use crate::input::country;
 use crate::input::number::parse_digits;
-use crate::rest::delivery::{Address, NewParcel, Parcel};
+use crate::rest::delivery::{self, Address, NewParcel};
+use crate::rest::models::Parcel;
 
 const ORDER_ID: &[&str] = &["orderid", "order", "id", "bestellung", "bestellnummer"];
 const CARRIER: &[&str] = &["carrier", "shippingcarrier", "courier", "versanddienstleister", "transporteur"];
@@ -78,11 +79,18 @@ fn is_rounded(text: &str) -> bool {
     }
 }
 
+/// See [`shipments_csv`].
+#[deprecated(note = "use `shipments_csv`")]
+#[allow(deprecated)]
+pub fn parcels_csv(product: &str, parcels: &[delivery::Parcel], header: bool) -> String {
+    shipments_csv(product, &parcels.iter().cloned().map(Parcel::from).collect::<Vec<_>>(), header)
+}
+
 /// Formats parcels as CSV for spreadsheets, with columns for carrier, number and link to fill in. `header` adds the
 /// column names, and the byte order mark without which Excel assumes another encoding.
-pub fn parcels_csv(product: &str, parcels: &[Parcel], header: bool) -> String {
+pub fn shipments_csv(product: &str, parcels: &[Parcel], header: bool) -> String {
     let mut lines = if header { ["\u{feff}", HEADER].concat() } else { String::new() };
-    for Parcel { order_id, sku, quantity, ordered_at, address } in parcels {
+    for Parcel { order_id, sku, quantity, ordered_at, address, .. } in parcels {
         let text = |field: fn(&Address) -> &str| address.as_ref().map(field).unwrap_or_default();
         let (postal_code, city, code) = (text(|to| &to.postal_code), text(|to| &to.city), text(|to| &to.country));
         let place = format!("{postal_code} {city}");
@@ -158,26 +166,22 @@ mod tests {
     }
 
     fn to_send() -> Parcel {
-        Parcel {
-            order_id: ORDER.to_owned(),
-            sku: "L \"large\"".to_owned(),
-            quantity: 2,
-            ordered_at: "2027-03-01T18:00:00.000Z".to_owned(),
-            address: Some(Address {
-                name: "=Ada".to_owned(),
-                line1: "Hauptstraße 5".to_owned(),
-                line2: None,
-                postal_code: "01067".to_owned(),
-                city: "Dresden".to_owned(),
-                region: None,
-                country: "DE".to_owned(),
-            }),
-        }
+        let address = Address {
+            name: "=Ada".to_owned(),
+            line1: "Hauptstraße 5".to_owned(),
+            line2: None,
+            postal_code: "01067".to_owned(),
+            city: "Dresden".to_owned(),
+            region: None,
+            country: "DE".to_owned(),
+        };
+        let parcel = Parcel::builder().order_id(ORDER).sku("L \"large\"").quantity(2);
+        parcel.ordered_at("2027-03-01T18:00:00.000Z").address(address).build()
     }
 
     #[test]
     fn the_export_is_quoted_and_guarded() {
-        let rows = parcels_csv("Lantern", &[to_send(), Parcel { address: None, ..to_send() }], true);
+        let rows = shipments_csv("Lantern", &[to_send(), Parcel { address: None, ..to_send() }], true);
         let lines: Vec<&str> = rows.split("\r\n").collect();
         assert!(lines[0].starts_with("\u{feff}order_id,name,") && lines[0].ends_with(",tracking_link"), "{}", lines[0]);
         let expected = format!(
@@ -187,12 +191,12 @@ mod tests {
         assert_eq!(lines[1], expected);
         assert_eq!(lines[0].split(',').count(), 17);
         assert!(lines[2].contains(",\"\",\"\",\"Lantern\","), "the address was deleted: {}", lines[2]);
-        assert_eq!((lines.len(), parcels_csv("Lantern", &[], false).as_str()), (4, ""));
+        assert_eq!((lines.len(), shipments_csv("Lantern", &[], false).as_str()), (4, ""));
     }
 
     #[test]
     fn the_export_is_imported_when_it_was_filled_in() {
-        let export = parcels_csv("Lantern", &[to_send(), to_send()], true);
+        let export = shipments_csv("Lantern", &[to_send(), to_send()], true);
         let filled = export.replacen(",,,\r\n", ",DHL,00340434161094013461,https://dhl.example/1\r\n", 1);
         let parcel = sent("DHL", Some("00340434161094013461"), Some("https://dhl.example/1"));
         assert_eq!(read(&filled), [("line 2".to_owned(), parcel), ("line 3".to_owned(), Ok(None))]);

@@ -1,5 +1,7 @@
 //! Lists of products, exported by this shop or others.
 
+#![allow(deprecated, reason = "the released `ListedProduct` contains a `CreateProduct`")]
+
 use serde::Deserialize;
 
 use super::{Entry, ImportFile, InputError, Record, html, is_no, whole};

@@ -13,7 +13,7 @@ use super::Definition;
 ///     POST "/v1/orders/{id}/pay",
 ///     query: orders::HowToPay,
 ///     body: orders::PayOrder,
-///     response: orders::Order,
+///     response: models::Order,
 /// }
 /// ```
 ///

@@ -2,7 +2,7 @@
 
 use super::Raw;
 use crate::rest::list::Page;
-use crate::rest::{List, delivery, draws, drops, orders, waitlist};
+use crate::rest::{List, delivery, draws, drops, models, waitlist};
 
 operations! {
     /// Enter the draw of a drop.
@@ -41,7 +41,7 @@ operations! {
     ReadDrop(id) {
         GET "/v1/drops/{id}",
         query: drops::ReadDrop,
-        response: drops::Drop,
+        response: models::Drop,
     }
 
     /// List drops, newest first.
@@ -49,7 +49,7 @@ operations! {
         GET "/v1/drops",
         query: drops::ListDrops,
         extra_query: drops::OfProduct,
-        response: List<drops::Drop>,
+        response: List<models::Drop>,
     }
 
     /// Download the start of a drop as a calendar file.
@@ -68,7 +68,7 @@ operations! {
     ListDropOrders(id) {
         GET "/v1/drops/{id}/orders",
         query: Page,
-        response: List<orders::Order>,
+        response: List<models::Order>,
     }
 
     /// Download all orders of a drop as CSV, newest first.
@@ -81,7 +81,7 @@ operations! {
     ListParcels(id) {
         GET "/v1/drops/{id}/shipments",
         query: Page,
-        response: List<delivery::Parcel>,
+        response: List<models::Parcel>,
     }
 
     /// Download all shipments of a drop that are to be sent as CSV.
@@ -100,15 +100,15 @@ operations! {
     /// Schedule a drop of one of the caller's products.
     CreateDrop {
         POST "/v1/drops",
-        body: drops::NewDrop,
-        response: drops::Drop,
+        body: models::NewDrop,
+        response: models::Drop,
     }
 
     /// Edit a drop.
     EditDrop(id) {
         PATCH "/v1/drops/{id}",
-        body: drops::ChangeDrop,
-        response: drops::Drop,
+        body: models::ChangeDrop,
+        response: models::Drop,
     }
 
     /// Read the sales statistics of a drop.
@@ -122,45 +122,45 @@ operations! {
     RestockDrop(id) {
         POST "/v1/drops/{id}/restock",
         body: drops::Restock,
-        response: drops::Drop,
+        response: models::Drop,
     }
 
     /// Take available units of a variant off sale.
     WithdrawUnits(id) {
         POST "/v1/drops/{id}/withdraw",
         body: drops::Withdraw,
-        response: drops::Drop,
+        response: models::Drop,
     }
 
     /// Promise a later day by which everything is sent.
     DelayDrop(id) {
         POST "/v1/drops/{id}/delay",
         body: drops::DelayDrop,
-        response: drops::Drop,
+        response: models::Drop,
     }
 
     /// Pause sales.
     PauseDrop(id) {
         POST "/v1/drops/{id}/pause",
-        response: drops::Drop,
+        response: models::Drop,
     }
 
     /// Resume sales.
     ResumeDrop(id) {
         POST "/v1/drops/{id}/resume",
-        response: drops::Drop,
+        response: models::Drop,
     }
 
     /// End sales permanently.
     EndDrop(id) {
         POST "/v1/drops/{id}/end",
-        response: drops::Drop,
+        response: models::Drop,
     }
 
     /// Cancel a drop.
     CancelDrop(id) {
         POST "/v1/drops/{id}/cancel",
-        response: drops::Drop,
+        response: models::Drop,
     }
 
     /// Open a drop for the caller by its code.

@@ -1,14 +1,14 @@
 //! Orders, with their payments, shipping and statements.
 
 use crate::rest::list::Page;
-use crate::rest::{List, accounts, delivery, draws, orders};
+use crate::rest::{List, accounts, delivery, draws, models, orders};
 
 operations! {
     /// Set the shipping address of an order.
     SetOrderAddress(id) {
         PUT "/v1/orders/{id}/address",
         body: delivery::Address,
-        response: orders::Order,
+        response: models::Order,
     }
 
     /// Read the shipping address of an order.
@@ -46,7 +46,7 @@ operations! {
     PlaceOrder {
         POST "/v1/orders",
         body: orders::PlaceOrder,
-        response: orders::Order,
+        response: models::Order,
     }
 
     /// Read the names that product and seller had when orders were placed.
@@ -61,41 +61,41 @@ operations! {
         POST "/v1/orders/{id}/pay",
         query: orders::HowToPay,
         body: orders::PayOrder,
-        response: orders::Order,
+        response: models::Order,
     }
 
     /// Cancel an order before it is confirmed.
     CancelOrder(id) {
         POST "/v1/orders/{id}/cancel",
-        response: orders::Order,
+        response: models::Order,
     }
 
     /// Refund a confirmed order, in full or in part.
     RefundOrder(id) {
         POST "/v1/orders/{id}/refund",
         body: orders::RefundRequest,
-        response: orders::Order,
+        response: models::Order,
     }
 
     /// Read an order.
     ReadOrder(id) {
         GET "/v1/orders/{id}",
         query: orders::ReadOrder,
-        response: orders::Order,
+        response: models::Order,
     }
 
     /// Find the result of an idempotency key.
     FindOrder {
         GET "/v1/orders",
         required_query: orders::FindOrder,
-        response: orders::Order,
+        response: models::Order,
     }
 
     /// List the caller's orders, newest first.
     ListOwnOrders {
         GET "/v1/me/orders",
         query: Page,
-        response: List<orders::Order>,
+        response: List<models::Order>,
     }
 
     /// Ask for a signed statement that a purchase came too late.

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 
 use super::Raw;
-use crate::rest::{List, pictures, products, search};
+use crate::rest::{List, models, pictures, products, search};
 
 operations! {
     /// Upload a picture.
@@ -35,28 +35,28 @@ operations! {
     /// Create a product.
     CreateProduct {
         POST "/v1/products",
-        body: products::NewProduct,
-        response: products::Product,
+        body: models::NewProduct,
+        response: models::Product,
     }
 
     /// Read a product, retired or not.
     ReadProduct(id) {
         GET "/v1/products/{id}",
-        response: products::Product,
+        response: models::Product,
     }
 
     /// List the products that are for sale, newest first.
     ListProducts {
         GET "/v1/products",
         query: products::ListProducts,
-        response: List<products::Product>,
+        response: List<models::Product>,
     }
 
     /// Edit a product.
     EditProduct(id) {
         PATCH "/v1/products/{id}",
-        body: products::ChangeProduct,
-        response: products::Product,
+        body: models::ChangeProduct,
+        response: models::Product,
     }
 
     /// Retire a product.

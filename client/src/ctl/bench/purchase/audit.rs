@@ -11,8 +11,8 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::drops::{Drop, Item};
-use livedrop_proto::rest::orders::Order;
+use livedrop_proto::rest::drops::Item;
+use livedrop_proto::rest::models::{Drop, Order};
 use serde::Serialize;
 
 use super::super::connection::Connection;
@@ -277,7 +277,7 @@ pub async fn units_taken(context: &Context, setup: &Setup) -> Result<u64, Comman
     if setup.is_own {
         return Ok(0);
     }
-    let answer = context.client.drop(&setup.drop_id, Some(Consistency::Linearizable)).await;
+    let answer = context.client.sales().drop(&setup.drop_id, Some(Consistency::Linearizable)).await;
     let answer = answer.context(format!("the drop {} cannot be read", setup.drop_id))?;
     Ok(StockCounts::new(String::new(), &answer.body).taken())
 }
@@ -287,7 +287,7 @@ async fn read_stock(context: &Context, setup: &Setup) -> Vec<Result<StockCounts,
     // Do not wait long for a node that was killed on purpose.
     let client = context.client.with_policy(Policy { attempts: 4, ..Policy::default() });
     let read = async |endpoint: &Endpoint| {
-        let answer = client.at(endpoint).drop(&setup.drop_id, Some(Consistency::Linearizable)).await;
+        let answer = client.at(endpoint).sales().drop(&setup.drop_id, Some(Consistency::Linearizable)).await;
         answer
             .map(|answer| StockCounts::new(endpoint.to_string(), &answer.body))
             .map_err(|error| format!("{endpoint}: {error}"))

@@ -4,7 +4,7 @@ use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
-use livedrop_proto::rest::drops::CreateDrop;
+use livedrop_proto::rest::models::NewDrop;
 
 use super::super::accounts::{Tokens, create_creator, create_drop, patient_client};
 use super::super::load::Load;
@@ -41,12 +41,12 @@ pub async fn prepare(context: &Context, args: &BenchPurchaseArgs, load: &Load) -
 }
 
 async fn make_drop(client: &Client, args: &BenchPurchaseArgs) -> Result<String, Error> {
-    let drop = CreateDrop {
-        stock: Some(args.units.unwrap_or(DEFAULT_UNITS)),
-        per_customer_limit: args.per_customer_limit,
-        hold_seconds: Some(HOLD_SECONDS),
-        ..CreateDrop::default()
-    };
+    let drop = NewDrop::builder()
+        .product_id("")
+        .stock(args.units.unwrap_or(DEFAULT_UNITS))
+        .per_customer_limit(args.per_customer_limit)
+        .hold_seconds(HOLD_SECONDS)
+        .build();
     create_drop(&create_creator(client).await?.0, drop).await
 }
 

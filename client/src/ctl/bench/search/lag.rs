@@ -40,8 +40,9 @@ pub async fn measure(
         // A unique name, in one word.
         let name =
             format!("{}x", ids::random_id().to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), ""));
-        let product = livedrop_proto::rest::products::CreateProduct { name: name.clone(), ..product(sequence as u64) };
-        seller.create_product(&product).await.context("a product cannot be created")?;
+        let mut product = product(sequence as u64);
+        product.name = name.clone();
+        seller.sales().create_product(&product).await.context("a product cannot be created")?;
         let acknowledged = Instant::now();
         let nodes = nodes.to_vec();
         waiting.push(tokio::spawn(async move {

@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use futures_util::stream::{self, StreamExt, TryStreamExt};
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::products::CreateProduct;
+use livedrop_proto::rest::models::NewProduct;
 
 use super::super::accounts::{CONCURRENCY, create_creator, patient_client};
 use super::super::progress::Progress;
@@ -128,7 +128,7 @@ pub fn pick<'a>(words: &[&'a str], number: u64) -> &'a str {
 }
 
 /// The product with this number.
-pub fn product(number: u64) -> CreateProduct {
+pub fn product(number: u64) -> NewProduct {
     let random = |what: u64| mix(number.wrapping_mul(31).wrapping_add(what));
     let name = match number % 3 {
         0 => format!("{} {}", pick(&ADJECTIVES, random(0)), pick(&NOUNS, random(2))),
@@ -139,7 +139,7 @@ pub fn product(number: u64) -> CreateProduct {
     let mut tags: Vec<String> = (7..9).map(|part| pick(&TAGS, random(part)).to_owned()).collect();
     tags.dedup();
     let price = Money { amount: 300 + random(9) % 40_000, currency: "EUR".to_owned() };
-    CreateProduct { name, description, image_url: None, price, tags }
+    NewProduct::builder().name(name).description(description).price(price).tags(tags).build()
 }
 
 /// Creates products through the API.
@@ -167,8 +167,8 @@ pub async fn create_products(
             }
             let (seller, _) = &creators[number as usize % creators.len()];
             let product = product(u64::from(number));
-            if seller.at(endpoint).create_product(&product).await.is_err() {
-                seller.create_product(&product).await?;
+            if seller.at(endpoint).sales().create_product(&product).await.is_err() {
+                seller.sales().create_product(&product).await?;
             }
             progress.step();
         }

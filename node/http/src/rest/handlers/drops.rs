@@ -20,6 +20,7 @@ use livedrop_proto::input::{format_day, format_percent};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops as api;
+use livedrop_proto::rest::models;
 use livedrop_texts::text;
 
 use super::draws::draw_shape;
@@ -48,7 +49,7 @@ struct DropDetails {
 /// Read a drop with its stock.
 #[utoipa::path(get, path = "/v1/drops/{id}", operation_id = "read_drop", tag = "drops",
     params(("id" = String, Path, description = "`drp_…`"), api::ReadDrop), responses(
-    (status = 200, description = "The drop.", body = api::Drop),
+    (status = 200, description = "The drop.", body = models::Drop),
     (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -93,7 +94,7 @@ pub async fn read_unrouted(state: &AppState, id: &str, uri: &Uri, headers: &Head
 
 /// List drops, newest first.
 #[utoipa::path(get, path = "/v1/drops", operation_id = "list_drops", tag = "drops", params(api::ListDrops, api::OfProduct), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Drop>),
+    (status = 200, description = "A page.", body = rest::List<models::Drop>),
     Problems,
 ))]
 pub async fn list(
@@ -159,44 +160,44 @@ impl DropDetails {
         weak_etag(self.drop.version, &parts)
     }
 
-    fn shape(&self, now: Timestamp) -> api::Drop {
+    fn shape(&self, now: Timestamp) -> models::Drop {
         self.shape_at(format::time(now))
     }
 
-    fn shape_at(&self, server_time: String) -> api::Drop {
+    fn shape_at(&self, server_time: String) -> models::Drop {
         let DropDetails { drop, stock, product, draw } = self;
         let terms = drop.terms.as_deref();
-        api::Drop {
-            id: drop.id.to_string(),
-            product: api::DropProduct {
+        models::Drop::builder()
+            .id(drop.id.to_string())
+            .product(api::DropProduct {
                 id: product.id.to_string(),
                 name: product.name.clone(),
                 image_url: product.image_url.clone(),
                 price: format::money(drop.unit_price),
                 pictures: product.pictures().iter().map(ToString::to_string).collect(),
-            },
-            creator_id: drop.creator_id.to_string(),
-            status: format::drop_status_shape(drop.status()),
-            starts_at: format::time(drop.starts_at),
-            ends_at: Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time),
-            items: stock.0.iter().map(item_shape).collect(),
-            per_customer_limit: drop.per_customer_limit,
-            hold_seconds: u32::try_from(drop.hold_ms / 1_000).unwrap_or(u32::MAX),
-            low_stock_threshold: drop.low_stock_threshold,
-            time_zone: drop.time_zone.clone(),
-            created_at: format::time(drop.created_at),
-            ships_to: terms.map(|terms| terms::destination_shapes(terms, drop.unit_price)).unwrap_or_default(),
-            ships_by: terms.and_then(|terms| terms.ships_by).map(format_day),
-            delay_reason: terms.and_then(|terms| terms.delay_reason.clone()),
-            tax_percent: terms.and_then(|terms| terms.tax_rate).map(format_percent),
-            seller: terms.and_then(|terms| terms.seller.clone()),
-            offer_seconds: drop.offer_ms.map(|ms| u32::try_from(ms / 1_000).unwrap_or(u32::MAX)),
-            verified_email: drop.needs_verified_email().then_some(true),
-            draw: draw_shape(drop, draw.as_ref()),
-            set_aside: drop.set_aside,
-            access: terms.and_then(terms::access_shape),
-            server_time,
-        }
+            })
+            .creator_id(drop.creator_id.to_string())
+            .status(format::drop_status_shape(drop.status()))
+            .starts_at(format::time(drop.starts_at))
+            .maybe_ends_at(Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time))
+            .items(stock.0.iter().map(item_shape).collect())
+            .per_customer_limit(drop.per_customer_limit)
+            .hold_seconds(u32::try_from(drop.hold_ms / 1_000).unwrap_or(u32::MAX))
+            .low_stock_threshold(drop.low_stock_threshold)
+            .maybe_time_zone(drop.time_zone.clone())
+            .created_at(format::time(drop.created_at))
+            .ships_to(terms.map(|terms| terms::destination_shapes(terms, drop.unit_price)).unwrap_or_default())
+            .maybe_ships_by(terms.and_then(|terms| terms.ships_by).map(format_day))
+            .maybe_delay_reason(terms.and_then(|terms| terms.delay_reason.clone()))
+            .maybe_tax_percent(terms.and_then(|terms| terms.tax_rate).map(format_percent))
+            .maybe_seller(terms.and_then(|terms| terms.seller.clone()))
+            .maybe_offer_seconds(drop.offer_ms.map(|ms| u32::try_from(ms / 1_000).unwrap_or(u32::MAX)))
+            .maybe_verified_email(drop.needs_verified_email().then_some(true))
+            .maybe_draw(draw_shape(drop, draw.as_ref()))
+            .maybe_set_aside(drop.set_aside)
+            .maybe_access(terms.and_then(terms::access_shape))
+            .server_time(server_time)
+            .build()
     }
 }
 

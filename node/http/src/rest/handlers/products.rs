@@ -8,6 +8,7 @@ use livedrop_domain::products::{
 };
 use livedrop_domain::{AccountId, PictureId, ProductId, View};
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::models;
 use livedrop_proto::rest::products as api;
 use livedrop_proto::{input, rest};
 use livedrop_texts::text;
@@ -30,8 +31,8 @@ use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 
 /// Create a product.
-#[utoipa::path(post, path = "/v1/products", operation_id = "create_product", tag = "products", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::NewProduct, responses(
-    (status = 201, description = "The product. `Location` has its address.", body = api::Product),
+#[utoipa::path(post, path = "/v1/products", operation_id = "create_product", tag = "products", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = models::NewProduct, responses(
+    (status = 201, description = "The product. `Location` has its address.", body = models::Product),
     Problems,
 ))]
 pub async fn create(
@@ -39,7 +40,7 @@ pub async fn create(
     Seller(creator_id): Seller,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-    Json(body): Json<api::NewProduct>,
+    Json(body): Json<models::NewProduct>,
 ) -> Result<ApiResponse, Problem> {
     let mut validator = Validator::default();
     validator.line(&body.name, 1..=NAME_MAX, "/name");
@@ -67,7 +68,7 @@ pub async fn create(
 
 /// Read a product, retired or not.
 #[utoipa::path(get, path = "/v1/products/{id}", operation_id = "read_product", tag = "products", params(("id" = String, Path, description = "`prd_…`")), responses(
-    (status = 200, description = "The product.", body = api::Product),
+    (status = 200, description = "The product.", body = models::Product),
     (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -92,7 +93,7 @@ pub async fn read(
 
 /// List the products that are for sale, newest first.
 #[utoipa::path(get, path = "/v1/products", operation_id = "list_products", tag = "products", params(api::ListProducts), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Product>),
+    (status = 200, description = "A page.", body = rest::List<models::Product>),
     Problems,
 ))]
 pub async fn list(
@@ -129,8 +130,8 @@ pub async fn list(
 /// `If-Match` must have its current ETag.
 #[utoipa::path(patch, path = "/v1/products/{id}", operation_id = "edit_product", tag = "products", security(("bearer" = [])),
     params(("id" = String, Path, description = "`prd_…`"), ("If-Match" = String, Header, description = "The `ETag` of the version that was read.")),
-    request_body = api::ChangeProduct, responses(
-    (status = 200, description = "The changed product.", body = api::Product),
+    request_body = models::ChangeProduct, responses(
+    (status = 200, description = "The changed product.", body = models::Product),
     (status = 412, description = "`changed_since`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 428, description = "`if_match_required`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -141,7 +142,7 @@ pub async fn edit(
     Path(id): Path<String>,
     context: Context,
     headers: HeaderMap,
-    Json(body): Json<api::ChangeProduct>,
+    Json(body): Json<models::ChangeProduct>,
 ) -> Result<ApiResponse, Problem> {
     let product_id = parse_id(&id)?;
     let expected_version = match if_match(&headers)? {
@@ -296,17 +297,17 @@ fn parse_id(id: &str) -> Result<ProductId, Problem> {
     id.parse().map_err(|_| Problem::not_found("product"))
 }
 
-fn product_shape(product: &Product) -> api::Product {
-    api::Product {
-        id: product.id.to_string(),
-        creator_id: product.creator_id.to_string(),
-        name: product.name.clone(),
-        description: product.description.clone(),
-        image_url: product.image_url.clone(),
-        price: format::money(product.price),
-        tags: product.tags.clone(),
-        retired: product.retired,
-        created_at: format::time(product.created_at),
-        pictures: product.pictures().iter().map(ToString::to_string).collect(),
-    }
+fn product_shape(product: &Product) -> models::Product {
+    models::Product::builder()
+        .id(product.id.to_string())
+        .creator_id(product.creator_id.to_string())
+        .name(product.name.clone())
+        .description(product.description.clone())
+        .maybe_image_url(product.image_url.clone())
+        .price(format::money(product.price))
+        .tags(product.tags.clone())
+        .retired(product.retired)
+        .created_at(format::time(product.created_at))
+        .pictures(product.pictures().iter().map(ToString::to_string).collect())
+        .build()
 }

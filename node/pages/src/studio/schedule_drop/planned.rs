@@ -6,7 +6,8 @@ use http::StatusCode;
 use jiff::Timestamp;
 use livedrop_proto::input::country::{EU, OTHER};
 use livedrop_proto::rest::delivery::Destination;
-use livedrop_proto::rest::drops::{ChangeDrop, DEFAULT_SKU, Drop, Item, NewDrop};
+use livedrop_proto::rest::drops::{DEFAULT_SKU, Item};
+use livedrop_proto::rest::models::{ChangeDrop, Drop, NewDrop};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::t;
@@ -86,22 +87,23 @@ impl ScheduleForm {
             let known = drop.ships_to.iter().find(|known| known.country == to.country);
             Destination { tax_percent: known.and_then(|known| known.tax_percent.clone()), ..to }
         };
-        Ok(ChangeDrop {
-            items: items.as_deref().map(new_items),
+        Ok(ChangeDrop::builder()
+            .maybe_items(items.as_deref().map(new_items))
             // One that was chosen elsewhere stays.
-            low_stock_threshold: (items.as_deref())
-                .filter(|_| drop.low_stock_threshold == drop.items.iter().map(|item| item.stock).sum::<u64>() / 10)
-                .map(|items| units(items) / 10),
-            per_customer_limit: is_new("limit").then_some(limit),
-            hold_seconds: is_new("hold").then_some(hold_seconds),
-            offer_seconds: is_new("offer").then(|| offer_seconds.unwrap_or(usual_offer)),
-            verified_email: is_new("verified").then(|| verified_email.unwrap_or_default()),
-            ships_to: is_new("ships_to").then(|| ships_to.into_iter().flatten().map(with_rate).collect()),
-            ships_by: is_new("ships_by").then(|| ships_by.unwrap_or_default()),
-            tax_percent: is_new("tax").then(|| tax_percent.unwrap_or_else(|| "0".to_owned())),
-            seller: is_new("seller").then(|| seller.unwrap_or_default()),
-            ..ChangeDrop::default()
-        })
+            .maybe_low_stock_threshold(
+                (items.as_deref())
+                    .filter(|_| drop.low_stock_threshold == drop.items.iter().map(|item| item.stock).sum::<u64>() / 10)
+                    .map(|items| units(items) / 10),
+            )
+            .maybe_per_customer_limit(is_new("limit").then_some(limit))
+            .maybe_hold_seconds(is_new("hold").then_some(hold_seconds))
+            .maybe_offer_seconds(is_new("offer").then(|| offer_seconds.unwrap_or(usual_offer)))
+            .maybe_verified_email(is_new("verified").then(|| verified_email.unwrap_or_default()))
+            .maybe_ships_to(is_new("ships_to").then(|| ships_to.into_iter().flatten().map(with_rate).collect()))
+            .maybe_ships_by(is_new("ships_by").then(|| ships_by.unwrap_or_default()))
+            .maybe_tax_percent(is_new("tax").then(|| tax_percent.unwrap_or_else(|| "0".to_owned())))
+            .maybe_seller(is_new("seller").then(|| seller.unwrap_or_default()))
+            .build())
     }
 }
 

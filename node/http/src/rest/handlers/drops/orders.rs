@@ -12,6 +12,7 @@ use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 
 use super::parse_id;
@@ -32,7 +33,7 @@ use livedrop_schema::order_json::embedded_order;
 /// The drop must be the caller's own. With `Accept: text/csv`, the response is that of `GET /v1/drops/{id}/orders.csv`.
 #[utoipa::path(get, path = "/v1/drops/{id}/orders", operation_id = "list_drop_orders", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Order>),
+    (status = 200, description = "A page.", body = rest::List<models::Order>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]

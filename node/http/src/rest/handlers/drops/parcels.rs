@@ -7,11 +7,12 @@ use livedrop_domain::orders::{self, Order, Position, Status};
 use livedrop_domain::shipping::{self, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
 use livedrop_domain::{AccountId, DropId, FatalError, View, drops, names};
 use livedrop_proto::input::InputError;
-use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, parcels_csv};
+use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, shipments_csv};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::models;
 
 use super::orders::{CHUNK_ORDERS, csv_response, wants_csv};
 use super::parse_id;
@@ -41,7 +42,7 @@ const COMMAND_BYTES: usize = 32 << 10;
 /// is `local`. With `Accept: text/csv`, the response is that of `GET /v1/drops/{id}/shipments.csv`.
 #[utoipa::path(get, path = "/v1/drops/{id}/shipments", operation_id = "list_parcels", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Parcel>),
+    (status = 200, description = "A page.", body = rest::List<models::Parcel>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -144,16 +145,18 @@ pub async fn has_parcels_to_send(state: &AppState, drop: &Drop) -> Result<bool, 
 }
 
 /// Decrypts the addresses. Not done while the state is read, because a key may be on other nodes.
-async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec<api::Parcel>, Problem> {
+async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec<models::Parcel>, Problem> {
     let mut parcels = Vec::with_capacity(orders.len());
     for (order, address) in orders {
-        parcels.push(api::Parcel {
-            order_id: order.id.to_string(),
-            quantity: order.units_left(),
-            ordered_at: format::time(order.created_at),
-            address: decrypt(state, order.id, address).await?,
-            sku: order.sku,
-        });
+        parcels.push(
+            models::Parcel::builder()
+                .order_id(order.id.to_string())
+                .quantity(order.units_left())
+                .ordered_at(format::time(order.created_at))
+                .maybe_address(decrypt(state, order.id, address).await?)
+                .sku(order.sku)
+                .build(),
+        );
     }
     Ok(parcels)
 }
@@ -171,9 +174,9 @@ fn csv(state: &AppState, drop: DropId) -> ApiResponse {
             })?;
             let (found, products, next) = read.value;
             // The header, before the first chunk.
-            let mut rows = parcels_csv("", &[], after.is_none());
+            let mut rows = shipments_csv("", &[], after.is_none());
             for (parcel, product) in parcel_shapes(&state, found).await?.into_iter().zip(products) {
-                rows += &parcels_csv(&product, &[parcel], false);
+                rows += &shipments_csv(&product, &[parcel], false);
             }
             Ok::<_, Problem>((rows, next))
         }

@@ -10,6 +10,7 @@ use livedrop_proto::input::zone;
 use livedrop_proto::rest;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops as api;
+use livedrop_proto::rest::models;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 
@@ -40,8 +41,8 @@ const OFFER_MS: u64 = 86_400_000;
 ///
 /// It is live at once unless it has a later start. With `mode` `draw`, people enter until `draw_at`, and a public number
 /// that comes ten minutes later decides in which order they may buy.
-#[utoipa::path(post, path = "/v1/drops", operation_id = "create_drop", tag = "drops", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::NewDrop, responses(
-    (status = 201, description = "The drop. `Location` has its address.", body = api::Drop),
+#[utoipa::path(post, path = "/v1/drops", operation_id = "create_drop", tag = "drops", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = models::NewDrop, responses(
+    (status = 201, description = "The drop. `Location` has its address.", body = models::Drop),
     (status = 404, description = "`not_found`: no such product.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -51,7 +52,7 @@ pub async fn create(
     Seller(creator_id): Seller,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-    Json(body): Json<api::NewDrop>,
+    Json(body): Json<models::NewDrop>,
 ) -> Result<ApiResponse, Problem> {
     let product_id = body.product_id.parse().map_err(|_| Problem::not_found("product"))?;
     let mut validator = Validator::default();
@@ -124,8 +125,8 @@ pub async fn create(
 /// `per_customer_limit` can be raised. Units that are held already stay held as long as before.
 #[utoipa::path(patch, path = "/v1/drops/{id}", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), ("If-Match" = Option<String>, Header, description = "The `ETag` of the version that was read.")),
-    request_body = api::ChangeDrop, responses(
-    (status = 200, description = "The changed drop.", body = api::Drop),
+    request_body = models::ChangeDrop, responses(
+    (status = 200, description = "The changed drop.", body = models::Drop),
     (status = 409, description = "`wrong_status`: the drop is over, or this can only change before it starts.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 412, description = "`changed_since`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
@@ -137,7 +138,7 @@ pub async fn edit(
     Path(id): Path<String>,
     context: Context,
     headers: HeaderMap,
-    Json(body): Json<api::ChangeDrop>,
+    Json(body): Json<models::ChangeDrop>,
 ) -> Result<ApiResponse, Problem> {
     let drop_id = parse_id(&id)?;
     let expected_version = match if_match(&headers)? {

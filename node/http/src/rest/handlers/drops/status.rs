@@ -7,6 +7,7 @@ use livedrop_domain::{AccountId, DropId, TypedCommand, draws};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest;
 use livedrop_proto::rest::drops as api;
+use livedrop_proto::rest::models;
 use livedrop_texts::text;
 
 use super::terms::checked_day;
@@ -25,7 +26,7 @@ use livedrop_consensus::backend::read_state;
 /// Add units of a variant.
 #[utoipa::path(post, path = "/v1/drops/{id}/restock", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::Restock, responses(
-    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 200, description = "The changed drop.", body = models::Drop),
     Problems,
 ))]
 pub async fn restock(
@@ -48,7 +49,7 @@ pub async fn restock(
 /// Take available units of a variant off sale.
 #[utoipa::path(post, path = "/v1/drops/{id}/withdraw", operation_id = "withdraw_units", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::Withdraw, responses(
-    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 200, description = "The changed drop.", body = models::Drop),
     (status = 409, description = "`sold_out`: fewer units are available. `wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -72,7 +73,7 @@ pub async fn withdraw(
 /// All buyers who wait for a parcel are notified, with the reason.
 #[utoipa::path(post, path = "/v1/drops/{id}/delay", operation_id = "delay_drop", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::DelayDrop, responses(
-    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 200, description = "The changed drop.", body = models::Drop),
     (status = 409, description = "`wrong_status`: the drop was cancelled, or needs no parcels.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -100,7 +101,7 @@ pub async fn delay(
 /// Pause sales.
 #[utoipa::path(post, path = "/v1/drops/{id}/pause", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 200, description = "The changed drop.", body = models::Drop),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -117,7 +118,7 @@ pub async fn pause(
 /// Resume sales.
 #[utoipa::path(post, path = "/v1/drops/{id}/resume", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 200, description = "The changed drop.", body = models::Drop),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -134,7 +135,7 @@ pub async fn resume(
 /// End sales for good.
 #[utoipa::path(post, path = "/v1/drops/{id}/end", operation_id = "end_drop", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 200, description = "The changed drop.", body = models::Drop),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -154,7 +155,7 @@ pub async fn end(
 /// Each order shows its progress.
 #[utoipa::path(post, path = "/v1/drops/{id}/cancel", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = api::Drop),
+    (status = 200, description = "The changed drop.", body = models::Drop),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]

@@ -6,6 +6,7 @@ use livedrop_domain::accounts::Role;
 use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
 use livedrop_domain::{AccountId, Money, OrderId, Rejection, drops, orders};
 use livedrop_proto::rest;
+use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_texts::text;
 
@@ -60,7 +61,7 @@ pub fn invalid_method() -> Problem {
 #[utoipa::path(post, path = "/v1/orders/{id}/pay", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255), api::HowToPay),
     request_body = api::PayOrder, responses(
-    (status = 202, description = "The payment was started. The response is the changed order.", body = api::Order),
+    (status = 202, description = "The payment was started. The response is the changed order.", body = models::Order),
     (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`, `hold_ended`, `address_required`", body = rest::Problem, content_type = "application/problem+json"),
@@ -104,7 +105,7 @@ fn how_to_pay(uri: &Uri) -> Result<api::HowToPay, Problem> {
 /// becomes `confirmed` if it was charged already.
 #[utoipa::path(post, path = "/v1/orders/{id}/cancel", operation_id = "cancel_order", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 200, description = "The changed order.", body = api::Order),
+    (status = 200, description = "The changed order.", body = models::Order),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -127,7 +128,7 @@ pub async fn cancel(
 #[utoipa::path(post, path = "/v1/orders/{id}/refund", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255)),
     request_body = api::RefundRequest, responses(
-    (status = 202, description = "The refund was started. The response is the changed order.", body = api::Order),
+    (status = 202, description = "The refund was started. The response is the changed order.", body = models::Order),
     (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 403, description = "`forbidden`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),

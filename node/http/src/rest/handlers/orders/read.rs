@@ -11,6 +11,7 @@ use livedrop_domain::{FatalError, OrderId, Reply, View, drops, idempotency_recor
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_texts::text;
 use tokio::time::{Instant, sleep_until, timeout_at};
@@ -47,7 +48,7 @@ type OrderWithPayment = (Order, Option<Payment>);
 /// in `If-None-Match`, no change between two requests is missed.
 #[utoipa::path(get, path = "/v1/orders/{id}", operation_id = "read_order", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`"), ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the last response."), api::ReadOrder), responses(
-    (status = 200, description = "The order.", body = api::Order),
+    (status = 200, description = "The order.", body = models::Order),
     (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -149,7 +150,7 @@ fn etag((order, payment): &OrderWithPayment) -> HeaderValue {
 ///
 /// Returns the order as it is now, or the problem that the request was rejected with.
 #[utoipa::path(get, path = "/v1/orders", tag = "orders", security(("bearer" = [])), params(api::FindOrder), responses(
-    (status = 200, description = "The order.", body = api::Order),
+    (status = 200, description = "The order.", body = models::Order),
     (status = 404, description = "`not_found`: no request with this key was processed.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "The request with this key was rejected with this problem.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -210,7 +211,7 @@ fn load_with_payment(view: &dyn View, id: OrderId) -> Result<Option<OrderWithPay
 
 /// List the caller's orders, newest first.
 #[utoipa::path(get, path = "/v1/me/orders", tag = "orders", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Order>),
+    (status = 200, description = "A page.", body = rest::List<models::Order>),
     Problems,
 ))]
 pub async fn mine(

@@ -1,0 +1,183 @@
+//! A drop, and the requests that create and edit one.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::ToSchema;
+
+use crate::rest::delivery::Destination;
+use crate::rest::draws::{DropDraw, DropMode};
+use crate::rest::drops::{DropAccess, DropProduct, DropStatus, Item, NewItem};
+
+/// `POST /v1/drops`.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewDrop {
+    /// `prd_…`, one of the creator's own.
+    pub product_id: String,
+    /// In the past or absent: live at once. A time may name a place instead of an offset, as
+    /// `2027-06-15T18:00[Europe/Berlin]`: it is local time there, and the drop keeps the place as its `time_zone`.
+    #[schema(format = DateTime)]
+    pub starts_at: Option<String>,
+    /// After `starts_at`; absent: never.
+    #[schema(format = DateTime)]
+    pub ends_at: Option<String>,
+    /// 1 to 100 variants with different skus. Either this or `stock`.
+    #[schema(min_items = 1, max_items = 100)]
+    pub items: Option<Vec<NewItem>>,
+    /// Units of a single variant, whose sku is `default`; 1 to 1,000,000,000. Either this or `items`.
+    #[schema(minimum = 1, maximum = 1_000_000_000)]
+    pub stock: Option<u64>,
+    /// The most units one customer may hold and buy; 0, the default, is no limit.
+    #[serde(default)]
+    #[builder(default)]
+    #[schema(minimum = 0, maximum = 4_294_967_295_u32, default = 0)]
+    pub per_customer_limit: u32,
+    /// How long units are held for an order, in seconds, 1 to 86,400; 600 when absent.
+    #[schema(minimum = 1, maximum = 86_400, default = 600)]
+    pub hold_seconds: Option<u32>,
+    /// Followers are notified once when this many units or fewer are left; 0, the default, is never.
+    #[serde(default)]
+    #[builder(default)]
+    #[schema(minimum = 0, maximum = 1_000_000_000, default = 0)]
+    pub low_stock_threshold: u64,
+    /// The countries that it is sent to, each once, at most 60. Absent or empty: the drop needs no parcel.
+    #[schema(max_items = 60)]
+    pub ships_to: Option<Vec<Destination>>,
+    /// The day by which everything is sent.
+    #[schema(format = Date, example = "2027-03-14")]
+    pub ships_by: Option<String>,
+    /// The tax that the price includes, in percent, as in `19`.
+    #[schema(example = "19")]
+    pub tax_percent: Option<String>,
+    /// Who sells, for receipts: name, address, tax number. The creator's name when absent.
+    #[schema(max_length = 500)]
+    pub seller: Option<String>,
+    /// How long an offer of the waitlist lasts, in seconds, 600 to 604,800. When absent, a day in a shop that sends
+    /// mail; otherwise `hold_seconds`, at least 600.
+    #[schema(minimum = 600, maximum = 604_800)]
+    pub offer_seconds: Option<u32>,
+    /// Whether only accounts with a confirmed e-mail address may order.
+    pub verified_email: Option<bool>,
+    /// Who gets the units; `first_come` when absent.
+    pub mode: Option<DropMode>,
+    /// With `mode` `draw`: when entries close, after `starts_at`. The draw comes ten minutes later, before `ends_at`.
+    #[schema(format = DateTime)]
+    pub draw_at: Option<String>,
+    /// Only who knows this code may order. Upper and lower case are the same.
+    #[schema(min_length = 6, max_length = 64)]
+    pub access_code: Option<String>,
+    /// Only who has followed the creator since then may order. With a code, too, one of them is enough.
+    #[schema(format = DateTime)]
+    pub followers_since: Option<String>,
+}
+
+/// `PATCH /v1/drops/{id}`: what is given changes, the rest stays. Bounds as in [`NewDrop`].
+///
+/// While the drop sells, `ends_at`, `hold_seconds`, `offer_seconds` and `low_stock_threshold` can change, and
+/// `per_customer_limit` can be raised.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ChangeDrop {
+    /// A place that it names instead of an offset becomes the drop's `time_zone`.
+    #[schema(format = DateTime)]
+    pub starts_at: Option<String>,
+    #[schema(format = DateTime)]
+    pub ends_at: Option<String>,
+    /// Replaces all variants.
+    #[schema(min_items = 1, max_items = 100)]
+    pub items: Option<Vec<NewItem>>,
+    pub per_customer_limit: Option<u32>,
+    #[schema(minimum = 1, maximum = 86_400)]
+    pub hold_seconds: Option<u32>,
+    #[schema(minimum = 0, maximum = 1_000_000_000)]
+    pub low_stock_threshold: Option<u64>,
+    /// The countries that it is sent to. None: the drop needs no parcel.
+    #[schema(max_items = 60)]
+    pub ships_to: Option<Vec<Destination>>,
+    /// An empty text removes it.
+    #[schema(example = "2027-03-14")]
+    pub ships_by: Option<String>,
+    /// `0` removes it.
+    #[schema(example = "19")]
+    pub tax_percent: Option<String>,
+    /// An empty text removes it.
+    #[schema(max_length = 500)]
+    pub seller: Option<String>,
+    /// For later offers.
+    #[schema(minimum = 600, maximum = 604_800)]
+    pub offer_seconds: Option<u32>,
+    pub verified_email: Option<bool>,
+    /// An empty text removes it.
+    #[schema(max_length = 64)]
+    pub access_code: Option<String>,
+    /// An empty text removes it.
+    #[schema(example = "2027-03-01T00:00:00Z")]
+    pub followers_since: Option<String>,
+}
+
+/// A drop and its stock.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Drop {
+    /// `drp_…`
+    pub id: String,
+    pub product: DropProduct,
+    /// `usr_…`
+    pub creator_id: String,
+    pub status: DropStatus,
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Null for a drop without an end.
+    #[schema(format = DateTime, required)]
+    #[serialize_always]
+    pub ends_at: Option<String>,
+    /// In the order in which they were given.
+    pub items: Vec<Item>,
+    /// The most units one customer may hold and buy; 0 is no limit.
+    pub per_customer_limit: u32,
+    /// How long units are held for an order, in seconds.
+    pub hold_seconds: u32,
+    /// Followers are notified once when this many units or fewer are left; 0 is never.
+    pub low_stock_threshold: u64,
+    /// The time zone in which its times were given, as `Europe/Berlin`; that of the shop when they named none, and
+    /// absent if that is UTC. Receipts are dated in it, so it stays once the drop has opened.
+    pub time_zone: Option<String>,
+    #[schema(format = DateTime)]
+    pub created_at: String,
+    /// The countries that it is sent to; absent if it needs no parcel.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub ships_to: Vec<Destination>,
+    /// The day by which everything is sent.
+    #[schema(format = Date)]
+    pub ships_by: Option<String>,
+    /// Why `ships_by` was moved last.
+    pub delay_reason: Option<String>,
+    /// The tax that the price includes, in percent, as in `19`, for countries without a rate of their own.
+    pub tax_percent: Option<String>,
+    /// Who sells, as receipts have it; absent: the creator, by name.
+    pub seller: Option<String>,
+    /// How long an offer of the waitlist lasts, in seconds; absent: `hold_seconds`, at least 600.
+    pub offer_seconds: Option<u32>,
+    /// `true` if only accounts with a confirmed e-mail address may order; absent otherwise.
+    pub verified_email: Option<bool>,
+    /// Absent if those who come first get the units.
+    pub draw: Option<DropDraw>,
+    /// Units that the creator took off sale; absent if there are none.
+    pub set_aside: Option<u64>,
+    /// Who may order, by a code or a date; absent without either.
+    pub access: Option<DropAccess>,
+    // Keep this field last: cached responses replace the end of the JSON.
+    /// The node's time when it responded, to count down against.
+    #[schema(format = DateTime)]
+    pub server_time: String,
+}

@@ -1,0 +1,23 @@
+//! Drops, products and orders, with the requests that create and edit them.
+//!
+//! These types gain optional fields over time, so they are `#[non_exhaustive]` and are made with a builder:
+//!
+//! ```
+//! use livedrop_proto::rest::models::NewDrop;
+//!
+//! let drop = NewDrop::builder().product_id("prd_1").stock(100).per_customer_limit(2).build();
+//! ```
+//!
+//! They replace the deprecated types of the same names in [`drops`](super::drops), [`products`](super::products),
+//! [`orders`](super::orders) and [`delivery`](super::delivery). Old requests convert into the new ones with `From`, and
+//! new responses into the old ones.
+
+mod drop;
+mod order;
+mod parcel;
+mod product;
+
+pub use drop::{ChangeDrop, ChangeDropBuilder, Drop, DropBuilder, NewDrop, NewDropBuilder};
+pub use order::{Order, OrderBuilder};
+pub use parcel::{Parcel, ParcelBuilder};
+pub use product::{ChangeProduct, ChangeProductBuilder, NewProduct, NewProductBuilder, Product, ProductBuilder};

@@ -1,0 +1,48 @@
+//! An order.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::ToSchema;
+
+use crate::rest::orders::{OrderShipping, OrderStatus, Payment};
+use crate::rest::{Money, Wide};
+
+/// An order.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Order {
+    /// `ord_…`
+    pub id: String,
+    /// `drp_…`
+    pub drop_id: String,
+    /// `prd_…`
+    pub product_id: String,
+    /// `usr_…`
+    pub buyer_id: String,
+    pub sku: String,
+    /// Units.
+    pub quantity: u32,
+    /// Of one unit.
+    pub unit_price: Money,
+    /// Of all units, and the postage.
+    pub amount: Money,
+    pub status: OrderStatus,
+    #[schema(format = DateTime)]
+    pub created_at: String,
+    /// Until when units are, or were, held while the order is `reserved` or `paying`.
+    #[schema(format = DateTime)]
+    pub hold_expires_at: String,
+    /// The log index that placed it. Orders of all nodes are decided in this order.
+    #[schema(value_type = String)]
+    pub log_index: Wide,
+    /// Absent before a payment began, and in lists. Those of a drop's orders have it where a part was refunded or the
+    /// charge is disputed.
+    pub payment: Option<Payment>,
+    /// Units that were refunded while others were kept.
+    pub refunded_units: Option<u32>,
+    /// Absent if the order needs no parcel.
+    pub shipping: Option<OrderShipping>,
+}

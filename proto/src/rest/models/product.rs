@@ -1,0 +1,94 @@
+//! A product, and the requests that create and edit one.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::ToSchema;
+
+use crate::rest::Money;
+
+/// `POST /v1/products`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewProduct {
+    /// 1 to 200 characters.
+    #[schema(min_length = 1, max_length = 200, example = "Poster, signed")]
+    pub name: String,
+    /// At most 20,000 characters; empty when absent.
+    #[serde(default)]
+    #[builder(default)]
+    #[schema(max_length = 20_000)]
+    pub description: String,
+    /// An `https` address, at most 2,000 characters: pages show no others.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 2_000, format = "uri")]
+    pub image_url: Option<String>,
+    /// Of one unit.
+    pub price: Money,
+    /// At most 16, each 1 to 64 characters without control characters.
+    #[serde(default)]
+    #[builder(default)]
+    #[schema(max_items = 16)]
+    pub tags: Vec<String>,
+    /// `pic_…`: at most 8, the first one stands for the product.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    #[schema(max_items = 8)]
+    pub pictures: Vec<String>,
+}
+
+/// `PATCH /v1/products/{id}` with `If-Match`: what is given changes, the rest stays.
+/// Drops keep the price that they were scheduled with.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ChangeProduct {
+    /// 1 to 200 characters.
+    #[schema(min_length = 1, max_length = 200)]
+    pub name: Option<String>,
+    /// At most 20,000 characters.
+    #[schema(max_length = 20_000)]
+    pub description: Option<String>,
+    /// An `https` address, at most 2,000 characters; an empty text takes the picture away.
+    #[schema(max_length = 2_000)]
+    pub image_url: Option<String>,
+    /// Of one unit.
+    pub price: Option<Money>,
+    /// At most 16, each 1 to 64 characters without control characters; replaces all tags.
+    #[schema(max_items = 16)]
+    pub tags: Option<Vec<String>>,
+    /// `pic_…`: at most 8, the first one stands for the product. Replaces all.
+    #[schema(max_items = 8)]
+    pub pictures: Option<Vec<String>>,
+}
+
+/// A product. Its `ETag` is the value for `If-Match`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Product {
+    /// `prd_…`
+    pub id: String,
+    /// `usr_…`
+    pub creator_id: String,
+    pub name: String,
+    pub description: String,
+    /// Null without a picture.
+    #[schema(required)]
+    pub image_url: Option<String>,
+    /// Of one unit.
+    pub price: Money,
+    pub tags: Vec<String>,
+    /// Taken out of the shop: it can be read, not sold.
+    pub retired: bool,
+    #[schema(format = DateTime)]
+    pub created_at: String,
+    /// `pic_…`, the first one stands for it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub pictures: Vec<String>,
+}
