@@ -15,7 +15,7 @@ use crate::seed;
 async fn rate_limits_and_login_throttling_are_cluster_wide() {
     let seed = seed("rate_limits_and_login_throttling_are_cluster_wide");
     let run = async |cluster: &mut Cluster| rate_limits::run(cluster, &seed).await;
-    Cluster::with(rate_limits::options(Options::three().allow_parallel()), run).await.unwrap();
+    Cluster::with(rate_limits::options(Options::three()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -23,7 +23,7 @@ async fn who_leaves_is_forgotten_though_the_leader_dies_and_the_books_stay() {
     let mut seed = seed("who_leaves_is_forgotten_though_the_leader_dies_and_the_books_stay");
     let size = closing::Parameters { followers: 5_000, buyers: 12 };
     let run = async |cluster: &mut Cluster| closing::run(cluster, &mut seed, size).await;
-    Cluster::with(Options::three().allow_parallel(), run).await.unwrap();
+    Cluster::with(Options::three(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -31,7 +31,7 @@ async fn passkeys_and_codes_sign_in_while_no_mail_leaves_the_shop() {
     let seed = seed("passkeys_and_codes_sign_in_while_no_mail_leaves_the_shop");
     let relay = Relay::start(Upstream::Store).unwrap();
     relay.plan(|plan| plan.always(Step::Connect, Fault::HangUp));
-    let options = mail::options(Options::three().allow_parallel(), &relay);
+    let options = mail::options(Options::three(), &relay);
     let run = async |cluster: &mut Cluster| sign_in_by_two_steps(cluster, &seed).await;
     Cluster::with(options, run).await.unwrap();
     assert_eq!(relay.message_count(), 0);

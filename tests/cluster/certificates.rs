@@ -32,5 +32,5 @@ async fn a_refused_certificate_is_explained() {
         }
         anyhow::Ok(())
     };
-    Cluster::with(Options::of(1).allow_parallel(), run).await.unwrap();
+    Cluster::with(Options::of(1), run).await.unwrap();
 }

@@ -52,7 +52,7 @@ async fn a_voter_whose_disk_hangs_is_not_healthy_and_is_part_of_no_majority() {
         cluster.kill(other)?;
         wait_status(cluster, "1 of 3 voters healthy; no majority", 1).await.map(drop)
     };
-    Cluster::with(Options::three().allow_parallel().with_slow_disks(), run).await.unwrap();
+    Cluster::with(Options::three().with_slow_disks(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -83,7 +83,7 @@ async fn a_node_with_other_shared_settings_is_named_until_the_others_have_them_t
         }
         Ok(())
     };
-    Cluster::with(Options::three().allow_parallel(), run).await.unwrap();
+    Cluster::with(Options::three(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -97,5 +97,5 @@ async fn status_shows_the_version_that_the_binary_prints_with_its_commit() {
         ensure!(!is_checkout || version.starts_with(concat!(env!("CARGO_PKG_VERSION"), "+")), "{version}");
         Ok(())
     };
-    Cluster::with(Options::of(1).allow_parallel(), run).await.unwrap();
+    Cluster::with(Options::of(1), run).await.unwrap();
 }

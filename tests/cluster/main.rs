@@ -1,8 +1,10 @@
 //! Tests with real processes and small sizes. `make scenarios` runs the same scenarios at full size.
 
+#![allow(clippy::unwrap_used, reason = "a panic fails the test")]
+
 mod accounts;
-mod alone;
 mod certificates;
+mod crowds;
 mod demo;
 mod draws;
 mod health;
@@ -12,7 +14,6 @@ mod messaging;
 mod pictures;
 mod purchases;
 mod recovery;
-mod shutdown;
 mod stripe;
 mod telemetry;
 
@@ -20,5 +21,5 @@ use livedrop_harness::rng::SeededRng;
 
 /// The random numbers of a test; prints the command that repeats it.
 fn seed(test: &str) -> SeededRng {
-    SeededRng::for_run(&format!("make check ONLY=\"cluster {test}\""))
+    SeededRng::for_run(&format!("cargo nextest run {test}"))
 }

@@ -1,7 +1,9 @@
 //! Uploaded pictures: bad files, many at once, and what becomes of those that nothing shows.
 
+use std::time::Duration;
+
 use livedrop_harness::cluster::{Cluster, Options};
-use livedrop_scenarios::picture_uploads;
+use livedrop_scenarios::{picture_uploads, pictures};
 
 use crate::seed;
 
@@ -9,36 +11,20 @@ use crate::seed;
 async fn a_picture_that_is_taken_off_a_product_is_gone_from_all_disks_a_day_later() {
     let seed = seed("a_picture_that_is_taken_off_a_product_is_gone_from_all_disks_a_day_later");
     let run = async |cluster: &mut Cluster| picture_uploads::run_removal(cluster, &seed).await;
-    Cluster::with(Options::three().allow_parallel().with_own_clocks(), run).await.unwrap();
+    Cluster::with(Options::three().with_own_clocks(), run).await.unwrap();
 }
 
-/// Those that measure times and sizes have the machine for themselves, as the tests in `super::alone`.
-mod alone {
-    use std::time::Duration;
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_upload_gets_a_response_in_little_memory_while_purchases_go_on() {
+    let seed = seed("every_upload_gets_a_response_in_little_memory_while_purchases_go_on");
+    let run = async |cluster: &mut Cluster| picture_uploads::run(cluster, &seed).await;
+    Cluster::with(Options::three(), run).await.unwrap();
+}
 
-    use livedrop_scenarios::pictures;
-
-    use super::*;
-
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn every_upload_is_answered_soon_in_little_memory_while_purchases_go_on() {
-        let seed = seed("every_upload_is_answered_soon_in_little_memory_while_purchases_go_on");
-        let run = async |cluster: &mut Cluster| picture_uploads::run(cluster, &seed).await;
-        Cluster::with(Options::three(), run).await.unwrap();
-    }
-
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn purchases_go_on_while_pictures_are_read_and_a_new_node_fetches_them() {
-        let seed = seed("purchases_go_on_while_pictures_are_read_and_a_new_node_fetches_them");
-        // The goal is a third fewer purchases; the limit here allows for a busy machine.
-        let size = pictures::Parameters {
-            pictures: 60,
-            reads: 200,
-            rounds: 2,
-            round: Duration::from_secs(2),
-            slowdown_max: 5.0,
-        };
-        let run = async |cluster: &mut Cluster| pictures::run(cluster, &seed, size).await;
-        Cluster::with(pictures::options(Options::three()), run).await.unwrap();
-    }
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn purchases_go_on_while_pictures_are_read_and_a_new_node_fetches_them() {
+    let seed = seed("purchases_go_on_while_pictures_are_read_and_a_new_node_fetches_them");
+    let size = pictures::Parameters { pictures: 60, reads: 200, rounds: 1, round: Duration::from_secs(2) };
+    let run = async |cluster: &mut Cluster| pictures::run(cluster, &seed, size).await;
+    Cluster::with(pictures::options(Options::three()), run).await.unwrap();
 }

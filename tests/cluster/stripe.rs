@@ -76,7 +76,7 @@ async fn the_gateway_changes_node_by_node_and_a_node_without_the_settings_charge
         restart_with(cluster, 2, "").await?;
         wait_sandbox(&shop, 3, &drop_id, "no node has Stripe", true).await
     };
-    Cluster::with(Options::three().allow_parallel(), run).await.unwrap();
+    Cluster::with(Options::three(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -112,5 +112,5 @@ async fn refunds_in_the_dashboard_are_recorded_by_polling_and_by_webhook() {
         ensure!(gateway.ledger().sums().values().all(|sum| sum.refunded == amount), "{:?}", gateway.ledger());
         Ok(())
     };
-    Cluster::with(options.allow_parallel(), run).await.unwrap();
+    Cluster::with(options, run).await.unwrap();
 }

@@ -147,7 +147,7 @@ impl Shop {
     /// Repeats the script, as a timer does: on a busy machine a node may be slow for one run.
     async fn scale_until(&self, learners: usize, settings: &[(&str, &str)]) -> Result<()> {
         let settings = [settings, &[("LEARNERS_MAX", "1")]].concat();
-        wait::until_every(wait::PROGRAM_INTERVAL, "the script to act", wait::stretched(STATE_TIMEOUT), async || {
+        wait::until_every(wait::PROGRAM_INTERVAL, "the script to act", STATE_TIMEOUT, async || {
             let said = self.scale(&settings)?;
             ensure!(self.nodes()?.len() == 3 + learners, "{said}");
             Ok(())
@@ -163,7 +163,7 @@ impl Shop {
     }
 
     async fn wait_healthy(&self, learners: usize) -> Result<()> {
-        wait::until_every(wait::PROGRAM_INTERVAL, "every node", wait::stretched(STATE_TIMEOUT), async || {
+        wait::until_every(wait::PROGRAM_INTERVAL, "every node", STATE_TIMEOUT, async || {
             let nodes = self.nodes()?;
             let is_healthy = |node: &Value| node["reachable"] == true && node["alarms"] == Value::Array(Vec::new());
             ensure!(nodes.len() == 3 + learners && nodes.iter().all(is_healthy), "{nodes:?}");

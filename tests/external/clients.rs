@@ -32,7 +32,7 @@ fn lacks_generators() -> Option<String> {
 async fn clients_buy() {
     check_documented("ts", TYPESCRIPT);
     check_documented("python", PYTHON);
-    Cluster::with(Options::of(1).allow_parallel(), generate_and_buy).await.unwrap();
+    Cluster::with(Options::of(1), generate_and_buy).await.unwrap();
 }
 
 /// The examples that people copy from the documentation are lines of the programs.

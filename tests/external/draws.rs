@@ -131,7 +131,7 @@ fn documented_program() -> &'static str {
 
 async fn the_documented_program_is_right() {
     let (mut seed, beacon) = (seed(ORDER), Beacon::start().await.unwrap());
-    let options = beacon.options(Options::three().allow_parallel().with_own_clocks());
+    let options = beacon.options(Options::three().with_own_clocks());
     // With the default of two, few sign-ins share a log entry.
     let options = options.set("auth", "password_hash_threads", 64);
     let run = async |cluster: &mut Cluster| compare_orders(cluster, &beacon, &mut seed).await;
@@ -162,7 +162,7 @@ async fn compare_orders(cluster: &mut Cluster, beacon: &Beacon, seed: &mut Seede
 async fn people_are_drawn() {
     let seed = seed(TEST);
     // A demo has a beacon of its own, and an outbox.
-    let options = Options::three().allow_parallel().with_own_clocks().set("http", "demo_sign_ins", true);
+    let options = Options::three().with_own_clocks().set("http", "demo_sign_ins", true);
     Cluster::with(options, async |cluster: &mut Cluster| draw_people(cluster, &seed).await).await.unwrap();
 }
 

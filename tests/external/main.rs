@@ -1,7 +1,9 @@
 //! Tests with external programs: browsers, load balancers, caches, package managers, linters.
 //!
 //! They have their own test runner, because tests whose program is not installed must be reported as ignored at run
-//! time, and because the browser tests depend on each other.
+//! time.
+
+#![allow(clippy::unwrap_used, reason = "a panic fails the test")]
 
 mod autoscale;
 mod browser;
@@ -47,5 +49,5 @@ fn main() -> ExitCode {
 
 /// The random numbers of a test; prints the command that repeats it.
 fn seed(test: &str) -> SeededRng {
-    SeededRng::for_run(&format!("make check ONLY=\"external {test}\""))
+    SeededRng::for_run(&format!("cargo nextest run {test}"))
 }

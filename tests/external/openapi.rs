@@ -26,7 +26,7 @@ async fn recommended_rules() {
         let answer = Api::new()?.get(&format!("{}/openapi.json", cluster.url(1)), None).await?;
         anyhow::Ok(answer.expect_status(200, "reading the document")?.body)
     };
-    let document = Cluster::with(Options::of(1).allow_parallel(), read).await.unwrap();
+    let document = Cluster::with(Options::of(1), read).await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("openapi.json");
     std::fs::write(&file, document.to_string()).unwrap();

@@ -20,7 +20,7 @@ pub fn tests() -> Vec<Trial> {
 async fn another_site_sells() {
     let seed = seed(TEST);
     // Only a demo's pages offer pretend cards.
-    let options = Options::three().allow_parallel().set("http", "demo_sign_ins", true);
+    let options = Options::three().set("http", "demo_sign_ins", true);
     Cluster::with(options, async |cluster: &mut Cluster| sell(cluster, &seed).await).await.unwrap();
 }
 

@@ -129,5 +129,5 @@ async fn a_learner_pod_is_invited_and_joins() {
         }
         Ok(())
     };
-    Cluster::with(Options::three().allow_parallel().with_extra_nodes(1), run).await.unwrap();
+    Cluster::with(Options::three().with_extra_nodes(1), run).await.unwrap();
 }

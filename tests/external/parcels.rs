@@ -33,7 +33,7 @@ pub fn tests() -> Vec<Trial> {
 async fn parcels_pass_through_a_spreadsheet() {
     let seed = seed(TEST);
     let run = async |cluster: &mut Cluster| send_all(cluster, &seed).await;
-    Cluster::with(Options::three().allow_parallel(), run).await.unwrap();
+    Cluster::with(Options::three(), run).await.unwrap();
 }
 
 async fn send_all(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {

@@ -104,7 +104,7 @@ async fn ticket(api: &Api, url: &str, name: &str) -> Result<Value> {
 
 async fn devices_are_judged() {
     let seed = seed(DEVICES);
-    let options = Options::three().allow_parallel().with_own_clocks();
+    let options = Options::three().with_own_clocks();
     Cluster::with(options, async |cluster: &mut Cluster| judge(cluster, &seed).await).await.unwrap();
 }
 
@@ -201,7 +201,7 @@ async fn judge_second_step(api: &Api, urls: &[String], account: &Account, device
 
 async fn people_sign_in() {
     let seed = seed(TEST);
-    let options = Options::three().allow_parallel();
+    let options = Options::three();
     Cluster::with(options, async |cluster: &mut Cluster| sign_in_by_browser(cluster, &seed).await).await.unwrap();
 }
 

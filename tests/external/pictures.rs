@@ -38,7 +38,7 @@ async fn photos_on_nodes() {
 
 async fn photos_in_a_bucket() {
     let (seed, bucket) = (seed(IN_BUCKET), Bucket::start().await.unwrap());
-    let options = bucket.settings(Options::three().allow_parallel()).unwrap();
+    let options = bucket.settings(Options::three()).unwrap();
     let run = async |cluster: &mut Cluster| {
         let shop = open_shop(cluster, &seed).await?;
         let mut pictures = vec![upload_in_two_steps(&shop).await?];

@@ -31,7 +31,7 @@ pub fn tests() -> Vec<Trial> {
 async fn people_are_reached() {
     let seed = seed(TEST);
     // A demo, so that it has an outbox.
-    let options = push::options(Options::three().allow_parallel()).with_own_clocks().set("http", "demo_sign_ins", true);
+    let options = push::options(Options::three()).with_own_clocks().set("http", "demo_sign_ins", true);
     Cluster::with(options, async |cluster: &mut Cluster| reach(cluster, &seed).await).await.unwrap();
 }
 

@@ -30,7 +30,7 @@ async fn a_stranger_gets_a_parcel() {
     let seed = seed(TEST);
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
     // A browser is slower than the clients of other tests.
-    let options = gateway::options(&gateway.url(), folder.path()).unwrap().allow_parallel();
+    let options = gateway::options(&gateway.url(), folder.path()).unwrap();
     let options = options.set("payments", "hold_seconds", 300);
     let run = async |cluster: &mut Cluster| sell(cluster, &gateway, &seed).await;
     Cluster::with(options, run).await.unwrap();

@@ -33,6 +33,8 @@ const OUT_MAX: Duration = Duration::from_secs(20);
 const TOKEN_SECONDS: i64 = 10;
 /// The delay before another try.
 const RETRY_DELAY: Duration = Duration::from_millis(200);
+/// The maximum slowdown of purchases.
+const SLOWDOWN_MAX: f64 = 2.0;
 
 /// The parameters.
 #[derive(Debug, Clone, Copy)]
@@ -43,8 +45,6 @@ pub struct Parameters {
     pub rounds: usize,
     /// The time in which all of them arrive.
     pub within: Duration,
-    /// The maximum slowdown of purchases.
-    pub slowdown_max: f64,
 }
 
 /// Access tokens that run out between two openings.
@@ -61,7 +61,7 @@ enum Ticket {
 
 /// Needs a cluster with these [`options`]; it takes less time with clocks that can be moved.
 pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
-    let Parameters { people, rounds, within, slowdown_max } = size;
+    let Parameters { people, rounds, within } = size;
     let seconds = within.as_secs_f32();
     let mut report =
         Report::new(&format!("{people} come back by passkeys and {people} by sessions, within {seconds:.0} s"));
@@ -113,8 +113,8 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
     report.add_line(format!(
         "purchases per second, median of {rounds}: alone {alone:.0}, meanwhile {beside:.0}: {times:.2}x"
     ));
-    ensure!(last <= OUT_MAX, "the last one was out for {last:?}; the limit is {OUT_MAX:?}");
-    ensure!(times <= slowdown_max, "purchases are {times:.2} times slower while people come back");
+    report.check_target(last <= OUT_MAX, format!("the last one was out for {last:?}; the limit is {OUT_MAX:?}"));
+    report.check_target(times <= SLOWDOWN_MAX, format!("purchases are {times:.2} times slower while people come back"));
     Ok(report)
 }
 
@@ -198,7 +198,7 @@ async fn come_back(
 ) -> Result<Return> {
     let (arrived_at, mut refused) = (Instant::now(), 0);
     while let Err(why) = enter(&shop, &drop_id, number + refused, &mut ticket, &connections).await {
-        ensure!(opened_at.elapsed() < OUT_MAX, "a person is still out {OUT_MAX:?} after the opening: {why:#}");
+        ensure!(opened_at.elapsed() < wait::stretched(OUT_MAX), "a person is still not signed in: {why:#}");
         refused += 1;
         wait::delay(RETRY_DELAY).await;
     }

@@ -34,7 +34,7 @@ pub async fn run(cluster: &mut Cluster, times: usize) -> Result<Report> {
         cluster.kill(1)?;
         let gone = gone.await?.duration_since(killed);
         report.add_line(format!("signed up and in within {signed_in:.0?}; gone {gone:.0?} after it was killed"));
-        ensure!(gone <= EXIT_TIMEOUT, "a killed node took {gone:.0?} to exit");
+        report.check_target(gone <= EXIT_TIMEOUT, format!("a killed node took {gone:.0?} to exit"));
         drop(busy_threads);
         cluster.start(1)?;
         cluster.wait_ready(STATE_TIMEOUT).await?;

@@ -37,6 +37,8 @@ const ENTER_MAX: Duration = Duration::from_secs(600);
 const DRAW_MAX: Duration = Duration::from_secs(300);
 /// For the whole file.
 const READ_TIMEOUT: Duration = Duration::from_secs(120);
+/// The maximum slowdown of purchases.
+const SLOWDOWN_MAX: f64 = 1.5;
 
 /// The parameters.
 #[derive(Debug, Clone, Copy)]
@@ -44,8 +46,6 @@ pub struct Parameters {
     pub entrants: usize,
     /// Rounds of purchases alone, before each of the two steps.
     pub rounds: usize,
-    /// The maximum slowdown of purchases.
-    pub slowdown_max: f64,
 }
 
 /// Nodes whose clocks can be moved to the closing. They check many passwords at a time: with the default of two, few
@@ -56,7 +56,7 @@ pub fn options(options: Options, beacon: &Beacon) -> Options {
 
 /// Needs a cluster with these [`options`].
 pub async fn run(cluster: &mut Cluster, beacon: &Beacon, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
-    let Parameters { entrants, rounds, slowdown_max } = size;
+    let Parameters { entrants, rounds } = size;
     let mut report = Report::new(&format!("a draw among {entrants}"));
     ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
     cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
@@ -109,11 +109,14 @@ pub async fn run(cluster: &mut Cluster, beacon: &Beacon, seed: &mut SeededRng, s
         report.add_line(format!("{what:<34}{figure}"));
     }
     ensure!(log_bytes.max(state_bytes) <= ENTRY_BYTES_MAX, "an entry takes more than {ENTRY_BYTES_MAX} bytes");
-    ensure!(entering <= ENTER_MAX, "the entries took {entering:?}; the limit is {ENTER_MAX:?}");
-    ensure!(sealing + placing <= DRAW_MAX, "the draw took {:?}; the limit is {DRAW_MAX:?}", sealing + placing);
-    ensure!(
-        beside.pairs.under_load.is_empty() || times <= slowdown_max,
-        "purchases are {times:.2} times slower during the draw"
+    report.check_target(entering <= ENTER_MAX, format!("the entries took {entering:?}; the limit is {ENTER_MAX:?}"));
+    report.check_target(
+        sealing + placing <= DRAW_MAX,
+        format!("the draw took {:?}; the limit is {DRAW_MAX:?}", sealing + placing),
+    );
+    report.check_target(
+        beside.pairs.under_load.is_empty() || times <= SLOWDOWN_MAX,
+        format!("purchases are {times:.2} times slower during the draw"),
     );
     Ok(report)
 }

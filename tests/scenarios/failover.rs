@@ -1,7 +1,7 @@
 //! Measures the time without purchases after a leader failure: under constant load the leader is killed, paused or shut
 //! down.
 
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use anyhow::{Result, ensure};
 use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
@@ -25,14 +25,8 @@ pub enum FailureMode {
     Stop,
 }
 
-/// The report and the duration of each outage.
-pub struct FailoverResult {
-    pub report: Report,
-    pub outages: Vec<Duration>,
-}
-
 /// Makes the leader fail `times` times, each time waiting for new purchases and for the node's return.
-pub async fn run(cluster: &mut Cluster, seed: &SeededRng, how: FailureMode, times: usize) -> Result<FailoverResult> {
+pub async fn run(cluster: &mut Cluster, seed: &SeededRng, how: FailureMode, times: usize) -> Result<Report> {
     let every = probe::PURCHASE_INTERVAL.as_millis();
     let mut report = Report::new(&format!("{how:?} of the leader {times} times, a new purchase every {every} ms"));
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
@@ -65,7 +59,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, how: FailureMode, time
     report.add_durations("from the failure to the next acknowledged purchase", &outages);
     report.add_durations("from its return to all ready", &back);
     conclude(cluster, &mut shop, &mut report).await?;
-    Ok(FailoverResult { report, outages })
+    Ok(report)
 }
 
 /// Waits for new acknowledged purchases.

@@ -16,7 +16,9 @@ use super::Report;
 /// The maximum staleness of a sold-out drop: it is cached for a second, and served stale for another one while it is
 /// revalidated. Usually it is purged long before.
 const SOLD_OUT_VISIBLE_WITHIN: Duration = Duration::from_secs(2);
-/// A product is cached for a minute, so a change that is visible earlier was purged.
+/// A product is cached for a minute, so a change that is visible within this time was purged.
+const PURGE_TIMEOUT: Duration = Duration::from_secs(45);
+/// The target for that, also while the leader changes.
 const EDIT_VISIBLE_WITHIN: Duration = Duration::from_secs(10);
 
 /// The parameters.
@@ -50,7 +52,8 @@ pub async fn run(cluster: &mut Cluster, varnish: &mut Varnish, seed: &SeededRng,
     }
     let slowest = seen.iter().max().copied().unwrap_or_default();
     report.add_durations("from an edit until it is visible, one leader killed", &seen);
-    ensure!(slowest < EDIT_VISIBLE_WITHIN, "an edit became visible after {slowest:?}: the cache was not purged");
+    ensure!(slowest < PURGE_TIMEOUT, "an edit became visible after {slowest:?}: the cache was not purged");
+    report.check_target(slowest < EDIT_VISIBLE_WITHIN, format!("an edit became visible after {slowest:?}"));
 
     let mut felt = Vec::new();
     for number in 0..sell_outs {
@@ -58,7 +61,7 @@ pub async fn run(cluster: &mut Cluster, varnish: &mut Varnish, seed: &SeededRng,
     }
     let slowest = felt.iter().max().copied().unwrap_or_default();
     report.add_durations("from the last acknowledged purchase until sold_out is visible", &felt);
-    ensure!(slowest < SOLD_OUT_VISIBLE_WITHIN, "the sell-out became visible after {slowest:?}");
+    report.check_target(slowest < SOLD_OUT_VISIBLE_WITHIN, format!("the sell-out became visible after {slowest:?}"));
     Ok(report)
 }
 

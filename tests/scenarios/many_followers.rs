@@ -80,7 +80,8 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
     check_inboxes(cluster, &shop, &people, &drops, seed, &mut report).await?;
     report.add_line(format!("memory per node {:?} MiB", cluster.resident_mib()?));
     let slowest = waited.iter().max().copied().unwrap_or_default();
-    ensure!(slowest <= within, "the slowest notification took {slowest:?}; the limit is {within:?}");
+    report
+        .check_target(slowest <= within, format!("the slowest notification took {slowest:?}; the limit is {within:?}"));
     Ok(report)
 }
 

@@ -30,6 +30,8 @@ const READ_WIDTHS: [u32; 4] = [480, 160, 480, 960];
 const BURST_INTERVAL: Duration = Duration::from_millis(10);
 /// How long a new node may take. Buyers are signed in for a little longer.
 const JOIN_TIMEOUT: Duration = Duration::from_secs(840);
+/// The maximum slowdown of purchases by the reads.
+const SLOWDOWN_MAX: f64 = 1.5;
 
 /// The parameters.
 #[derive(Debug, Clone, Copy)]
@@ -40,8 +42,6 @@ pub struct Parameters {
     /// Pairs of rounds, at least one.
     pub rounds: usize,
     pub round: Duration,
-    /// The maximum slowdown of purchases by the reads.
-    pub slowdown_max: f64,
 }
 
 /// A cluster that can grow, with room for the pictures of a few creators.
@@ -51,7 +51,7 @@ pub fn options(options: Options) -> Options {
 
 /// Needs a cluster with these [`options`].
 pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> Result<Report> {
-    let Parameters { pictures, reads, rounds, round, slowdown_max } = size;
+    let Parameters { pictures, reads, rounds, round } = size;
     let mut report = Report::new(&format!("purchases in a shop with {pictures} pictures"));
     cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
@@ -105,7 +105,8 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> R
     for (what, figure) in rows {
         report.add_line(format!("{what:<42}{figure}"));
     }
-    ensure!(times <= slowdown_max, "purchases are {times:.2} times slower while pictures are read");
+    report
+        .check_target(times <= SLOWDOWN_MAX, format!("purchases are {times:.2} times slower while pictures are read"));
     Ok(report)
 }
 

@@ -27,6 +27,12 @@ const BUYERS: usize = 16;
 const RATE: u32 = 200;
 /// How long all devices may take, whatever the goal is.
 const NOTIFY_TIMEOUT: Duration = Duration::from_secs(300);
+/// The maximum slowdown of purchases by an opening, when nothing but the nodes limits them.
+const SLOWDOWN_MAX: f64 = 1.2;
+/// The maximum 99th percentile of purchases during an opening, at a constant rate.
+const P99_MAX: Duration = Duration::from_millis(100);
+/// The maximum time from the opening to the last device.
+const DELIVERY_MAX: Duration = Duration::from_secs(10);
 
 /// The parameters.
 #[derive(Debug, Clone, Copy)]
@@ -35,16 +41,10 @@ pub struct Parameters {
     pub devices: usize,
     /// From scheduling a drop to its opening. The nodes prepare for it.
     pub lead: Duration,
-    /// The maximum time from the opening to the last device.
-    pub within: Duration,
     /// Of each measurement, at least one: purchases before an opening, and during it.
     pub rounds: usize,
     /// Less than `lead`.
     pub round: Duration,
-    /// The maximum slowdown of purchases by an opening, when nothing but the nodes limits them.
-    pub slowdown_max: f64,
-    /// The maximum 99th percentile of purchases during an opening, at a constant rate.
-    pub p99_max: Duration,
 }
 
 /// A cluster that calls services on this machine.
@@ -89,7 +89,10 @@ pub async fn run(
     report.add_percentiles("from the opening to the device", &waited);
     check_contents(service, &drop_id, size.devices, &mut report).await?;
     let slowest = waited.iter().max().copied().unwrap_or_default();
-    ensure!(slowest <= size.within, "the last device heard after {slowest:?}; the limit is {:?}", size.within);
+    report.check_target(
+        slowest <= DELIVERY_MAX,
+        format!("the last device heard after {slowest:?}; the limit is {DELIVERY_MAX:?}"),
+    );
 
     service.take_requests();
     service.gone(&devices[0]);
@@ -205,8 +208,11 @@ async fn buy_during_openings(
         "{BUYERS} buyers without a pause, purchases a second: {before:.0}, and {during:.0} meanwhile: {times:.2}x"
     ));
     let slow = p99(waits.1)?;
-    ensure!(slow <= size.p99_max, "purchases took {slow:?} during an opening (p99); the limit is {:?}", size.p99_max);
-    ensure!(times <= size.slowdown_max, "purchases are {times:.2} times slower during an opening");
+    report.check_target(
+        slow <= P99_MAX,
+        format!("purchases took {slow:?} during an opening (p99); the limit is {P99_MAX:?}"),
+    );
+    report.check_target(times <= SLOWDOWN_MAX, format!("purchases are {times:.2} times slower during an opening"));
     Ok(())
 }
 

@@ -77,7 +77,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, case: Case, writes_alo
         }
         Ok(others)
     };
-    let (others, ()) = tokio::try_join!(others, check_without_quorum(&shop, alone, &drop_id))?;
+    let (others, read_took) = tokio::try_join!(others, check_without_quorum(&shop, alone, &drop_id))?;
     answers.extend(others);
     let slowest = answers.iter().map(|(_, took)| *took).max().unwrap_or_default();
     let no_quorum = answers.iter().filter(|(reason, _)| reason.contains("no_quorum")).count();
@@ -87,6 +87,8 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, case: Case, writes_alo
         answers.len() - no_quorum,
         slowest.as_millis()
     ));
+    let slowest = slowest.max(read_took);
+    report.check_target(slowest <= RESPONSE_TIMEOUT + MARGIN, format!("a response without a quorum took {slowest:?}"));
     report.add_line(format!("alone for {} ms", began.elapsed().as_millis()));
 
     for id in [first, second] {
@@ -116,13 +118,12 @@ async fn take_down(cluster: &mut Cluster, shop: &Shop, id: usize, paused: bool) 
     cluster.stop(id).await
 }
 
-/// Tries to buy from the last node, which answers in time that it cannot sell, and then a local read. Returns the reason,
+/// Tries to buy from the last node, which responds that it cannot sell, and then a local read. Returns the reason,
 /// and how long the purchase took.
 async fn write_alone(shop: &Shop, purchase: Purchase, alone: usize) -> Result<(String, Duration)> {
     let requested_at = Instant::now();
     let outcome = shop.attempt(&purchase, alone).await;
     let took = requested_at.elapsed();
-    ensure!(took <= RESPONSE_TIMEOUT + MARGIN, "a write without a quorum took {took:?}: {outcome:?}");
     let reason = match outcome {
         Outcome::Refused { reason } | Outcome::Unknown { reason } if reason.starts_with("503") => reason,
         other => bail!("a write without a quorum was answered {other:?}"),
@@ -132,15 +133,14 @@ async fn write_alone(shop: &Shop, purchase: Purchase, alone: usize) -> Result<(S
     Ok((reason, took))
 }
 
-/// Linearizable reads are refused in time with a `Retry-After`, and the node is not ready.
-async fn check_without_quorum(shop: &Shop, alone: usize, drop_id: &str) -> Result<()> {
+/// Linearizable reads are refused with a `Retry-After`, and the node is not ready. Returns how long the read took.
+async fn check_without_quorum(shop: &Shop, alone: usize, drop_id: &str) -> Result<Duration> {
     let url = &shop.urls[alone - 1];
     let requested_at = Instant::now();
     let read = shop.api.get(&format!("{url}/v1/drops/{drop_id}?consistency=linearizable"), None).await?;
     let took = requested_at.elapsed();
     ensure!(read.status == 503 && read.code() == "no_quorum", "a linearizable read: {} {}", read.status, read.body);
     ensure!(read.retry_after, "503 without Retry-After");
-    ensure!(took <= RESPONSE_TIMEOUT + MARGIN, "a linearizable read without a quorum took {took:?}");
     wait::until("the last node to report that it is not ready", STATE_TIMEOUT, async || {
         let ready = shop.api.get(&format!("{url}/readyz"), None).await?;
         ensure!(ready.status == 503, "it answers {}", ready.status);
@@ -154,5 +154,6 @@ async fn check_without_quorum(shop: &Shop, alone: usize, drop_id: &str) -> Resul
         ensure!(text.contains("\nlivedrop_raft_has_quorum 0\n"), "they do not");
         Ok(())
     })
-    .await
+    .await?;
+    Ok(took)
 }

@@ -10,6 +10,8 @@ pub struct Report {
     /// Recorded requests and reads.
     pub operations: u64,
     pub faults: u64,
+    /// Times and rates that were worse than their targets.
+    pub missed_targets: Vec<String>,
 }
 
 impl Report {
@@ -22,6 +24,15 @@ impl Report {
         let line = line.into();
         println!("   {line}");
         self.lines.push(line);
+    }
+
+    /// Records a time or a rate that misses its target. It fails the `scenarios` binary, but no test: tests run beside
+    /// each other, on unoptimised nodes.
+    pub fn check_target(&mut self, is_met: bool, miss: String) {
+        if !is_met {
+            self.add_line(format!("missed a target: {miss}"));
+            self.missed_targets.push(miss);
+        }
     }
 
     /// Adds the median and the extremes of some durations, in milliseconds.

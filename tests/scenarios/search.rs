@@ -30,6 +30,8 @@ const OPEN_DROPS: usize = 20;
 const CHANGED_PRODUCTS: usize = 50;
 /// The interval at which products are created during the pagination test.
 const CREATE_INTERVAL: Duration = Duration::from_millis(20);
+/// The maximum 99th percentile of the time until a new product is found on every node.
+const LAG_P99_MAX: Duration = Duration::from_secs(2);
 
 /// The parameters.
 #[derive(Debug, Clone, Copy)]
@@ -38,8 +40,6 @@ pub struct Parameters {
     /// Searches per second while the indexing delay is measured, and the duration.
     pub rate: usize,
     pub seconds: u64,
-    /// The maximum 99th percentile of the time until a new product is found on every node.
-    pub lag_p99_max: Duration,
     /// Purchases during searches.
     pub load: search_load::Parameters,
 }
@@ -210,7 +210,7 @@ async fn measure_index_lag(cluster: &Cluster, size: Parameters, report: &mut Rep
     let p99 = measured["lag_ms"]["p99"].as_f64().context("the lag was measured")?;
     ensure!(measured["lost"] == json!(0), "{} new products were never found", measured["lost"]);
     ensure!(p99 > 0.0, "no new product was found: the result is meaningless");
-    ensure!(p99 <= size.lag_p99_max.as_secs_f64() * 1e3, "the index lags {p99:.0} ms behind (p99)");
+    report.check_target(p99 <= LAG_P99_MAX.as_secs_f64() * 1e3, format!("the index lags {p99:.0} ms behind (p99)"));
     Ok(())
 }
 

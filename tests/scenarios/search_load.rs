@@ -13,6 +13,10 @@ use super::Report;
 
 /// The warm-up of `bench search`.
 const WARM_UP: Duration = Duration::from_secs(2);
+/// The maximum slowdown of purchases by the searches.
+const SLOWDOWN_MAX: f64 = 1.5;
+/// The maximum 99th percentile of the search latency during purchases.
+const P99_MAX: Duration = Duration::from_secs(1);
 
 /// The parameters.
 #[derive(Debug, Clone, Copy)]
@@ -22,10 +26,6 @@ pub struct Parameters {
     /// Pairs of rounds.
     pub rounds: usize,
     pub round: Duration,
-    /// The maximum slowdown of purchases by the searches.
-    pub slowdown_max: f64,
-    /// The maximum 99th percentile of the search latency during purchases.
-    pub p99_max: Duration,
     /// The share of searches that may be refused as `overloaded`, as a node does that lacks processor time for a moment.
     pub refused_max: f64,
 }
@@ -43,7 +43,7 @@ pub(super) async fn bench(cluster: &Cluster, arguments: &[String], refused_max: 
 
 /// Needs a cluster with products.
 pub async fn run(cluster: &Cluster, shop: &Shop, size: Parameters, report: &mut Report) -> Result<()> {
-    let Parameters { rate, rounds, round, slowdown_max: times_max, p99_max, refused_max } = size;
+    let Parameters { rate, rounds, round, refused_max } = size;
     let drop_id = shop.open_drop(100_000_000, 0).await?;
     let (at, lasts) = (rate.to_string(), round.as_secs().to_string());
     let search = ["bench", "search", "--rate", &at, "--duration", &lasts].map(str::to_owned);
@@ -70,9 +70,10 @@ pub async fn run(cluster: &Cluster, shop: &Shop, size: Parameters, report: &mut 
     report.add_line(format!(
         "purchases per second, median of {rounds}: alone {alone:.0}, under load {beside:.0}: {times:.2}x"
     ));
-    ensure!(times <= times_max, "purchases are {times:.2} times slower during searches");
+    report.check_target(times <= SLOWDOWN_MAX, format!("purchases are {times:.2} times slower during searches"));
     p99s.sort_unstable_by(f64::total_cmp);
     let p99 = p99s.get(p99s.len() / 2).copied().context("there is a round at least")?;
-    ensure!(p99 <= p99_max.as_secs_f64() * 1e3, "during purchases a search takes {p99:.0} ms (p99)");
+    report
+        .check_target(p99 <= P99_MAX.as_secs_f64() * 1e3, format!("during purchases a search takes {p99:.0} ms (p99)"));
     Ok(())
 }

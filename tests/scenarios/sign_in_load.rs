@@ -62,7 +62,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> R
         "purchases per second, median of {rounds}: alone {alone:.0}, under load {beside:.0}: {times:.2}x"
     ));
     ensure!(signed_in > 0, "there were no sign-ins: the result is meaningless");
-    ensure!(times <= times_max, "purchases are {times:.2} times slower during sign-ins");
+    report.check_target(times <= times_max, format!("purchases are {times:.2} times slower during sign-ins"));
     Ok(report)
 }
 

@@ -74,7 +74,7 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
     report.add_percentiles(&format!("purchases before, {rate} per second"), &before);
     report.add_percentiles("purchases meanwhile", &meanwhile);
     let slow = p99(meanwhile)?;
-    ensure!(slow <= p99_max, "purchases took {slow:?} meanwhile (p99); the limit is {p99_max:?}");
+    report.check_target(slow <= p99_max, format!("purchases took {slow:?} meanwhile (p99); the limit is {p99_max:?}"));
     Ok(report)
 }
 

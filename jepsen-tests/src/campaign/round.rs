@@ -43,7 +43,7 @@ const RECOVERY_TIMEOUT: Duration = Duration::from_secs(30);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 pub async fn run(round: &Round, environment: &Environment, folder: &Path) -> Result<RoundResult> {
-    let options = Options::of(round.nodes).allow_parallel().with_topology(environment.network.topology());
+    let options = Options::of(round.nodes).with_topology(environment.network.topology());
     let mut options = round.nemesis.prepare(options);
     let mut hardware = Hardware { network: Some(environment.network.clone()), disks: None };
     if environment.has_disks {

@@ -42,7 +42,7 @@ mod tests {
 
     #[test]
     fn a_node_that_recovers_late_or_never_is_reported() {
-        assert!(matches!(check(&after(Some(11))), Verdict::Broken { .. }));
+        assert!(matches!(check(&after(Some(wait::stretched(RECOVERY_MAX).as_secs() + 1))), Verdict::Broken { .. }));
         assert!(matches!(check(&after(None)), Verdict::Broken { .. }));
         assert!(matches!(check(&History::default()), Verdict::Unproven { .. }));
     }

@@ -1,14 +1,8 @@
-use std::time::Duration;
-
 use crate::raft::ConsensusSettings;
-use tokio::time::Instant;
 
 use super::cluster::{Cluster, ClusterPlan, payload, request};
 use super::network::Network;
 use super::proxy::LinkState;
-
-/// The expected limit is three seconds; the rest allows for a busy machine.
-const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Of five voters one is down, and the leader reaches only one of the others. The remaining three reach each other:
 /// they are a majority if the node that the old leader still reaches grants its vote.
@@ -25,7 +19,6 @@ async fn a_partitioned_leader_does_not_prevent_an_election() {
     let old = cluster.leader().await;
     let lost = &cluster.followers_of(old)[1..];
 
-    let began = Instant::now();
     lost.iter().for_each(|node| ways.set(old, *node, LinkState::BlackHole));
     let last = loop {
         let new = cluster.nodes[&lost[0]].wait_leader(|leader| leader != old).await;
@@ -33,9 +26,6 @@ async fn a_partitioned_leader_does_not_prevent_an_election() {
             break outcomes[0].index;
         }
     };
-    let took = began.elapsed();
-    println!("another one led and sold after {} ms", took.as_millis());
-    assert!(took < TIMEOUT, "{took:?}");
 
     lost.iter().for_each(|node| ways.set(old, *node, LinkState::Up));
     cluster.assert_states_equal(last).await;

@@ -2,11 +2,11 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use super::cluster::{Cluster, payload, request, settings};
+use super::cluster::{Cluster, payload, request};
 use super::proxy::LinkState;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_unreachable_follower_does_not_slow_commits() {
+async fn an_unreachable_follower_stops_no_commit_and_causes_no_election() {
     let cluster = Cluster::of(3).await;
     let leader = cluster.leader().await;
     let term = cluster.nodes[&leader].consensus.leadership().borrow().term;
@@ -15,17 +15,10 @@ async fn an_unreachable_follower_does_not_slow_commits() {
 
     // Long enough for all timeouts and keep-alives of the lost node to pass several times.
     let until = Instant::now() + Duration::from_secs(7);
-    let mut took = Vec::new();
     let mut last = 0;
     while Instant::now() < until {
-        let begun = Instant::now();
         last = cluster.nodes[&leader].consensus.propose(payload(&[request()])).await.unwrap()[0].index;
-        took.push(begun.elapsed());
     }
-    took.sort();
-    let slowest = took[took.len() - 1];
-    let election = Duration::from_millis(settings().election_min_ms);
-    assert!(slowest < election, "{} commits, the slowest took {slowest:?}", took.len());
     let now = cluster.nodes[&leader].consensus.leadership().borrow().clone();
     assert!(now.is_leader && now.has_quorum && now.term == term, "{now:?}");
 

@@ -5,10 +5,14 @@ use std::future::Future;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
+use std::sync::Mutex;
 
 use anyhow::{Result, ensure};
 use libtest_mimic::Arguments;
 pub use libtest_mimic::Trial;
+
+/// A line for each ignored test, with the reason.
+static SKIPPED: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
 /// A test with its name, and the tool that it lacks, if there is one.
 pub fn external_test<R: Future<Output = ()>>(
@@ -28,8 +32,8 @@ pub fn privileged_test<R: Future<Output = ()>>(
 ) -> Trial {
     let missing_tool = missing_tool.filter(|_| !are_tools_required());
     let skipped = missing_tool.or(missing_capability.filter(|_| !is_all_required()));
-    if let Some(why) = &skipped {
-        eprintln!("==================== SKIPPED: {name}: {why} ====================");
+    if let Some(reason) = &skipped {
+        SKIPPED.lock().expect("no thread panics with it").push(format!("SKIPPED: {name}: {reason}"));
     }
     let run = move || {
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
@@ -61,11 +65,18 @@ pub fn skip_without_tool(what: &str, why: &str) -> Result<()> {
 pub fn skip(what: &str, why: &str) -> Result<()> {
     ensure!(!is_all_required(), "{what}: {why}");
     // Not by `eprintln`, whose output is hidden when a test passes.
-    Ok(writeln!(std::io::stderr(), "==================== SKIPPED: {what}: {why} ====================")?)
+    Ok(writeln!(std::io::stderr(), "SKIPPED: {what}: {why}")?)
 }
 
 /// Runs the tests selected on the command line, one after another, and prints a summary.
-pub fn run(tests: Vec<Trial>) -> ExitCode {
+pub fn run(mut tests: Vec<Trial>) -> ExitCode {
+    // Test runners show no reason for a test that is ignored at run time. nextest is configured to show this output.
+    let skipped = std::mem::take(&mut *SKIPPED.lock().expect("no thread panics with it"));
+    if !skipped.is_empty() {
+        tests.push(Trial::test("list_skipped_tests", move || {
+            Ok(writeln!(std::io::stderr(), "{}", skipped.join("\n"))?)
+        }));
+    }
     let arguments = Arguments { test_threads: Some(1), ..Arguments::from_args() };
     libtest_mimic::run(&arguments, tests).exit_code()
 }

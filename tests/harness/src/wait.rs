@@ -21,8 +21,8 @@ impl std::fmt::Display for GiveUp {
 
 impl std::error::Error for GiveUp {}
 
-/// Polls until there is a result, and returns it. Fails after `deadline` with the last error, or at once when the error
-/// is [`GiveUp`].
+/// Polls until there is a result, and returns it. Fails after the [`stretched`] `deadline` with the last error, or at once
+/// when the error is [`GiveUp`].
 pub async fn until<T>(what: &str, deadline: Duration, poll: impl AsyncFnMut() -> Result<T>) -> Result<T> {
     until_every(POLL_INTERVAL, what, deadline, poll).await
 }
@@ -40,7 +40,7 @@ pub async fn until_every<T>(
             Ok(answer) => return Ok(answer),
             Err(reason) => reason,
         };
-        if began.elapsed() >= deadline || reason.is::<GiveUp>() {
+        if began.elapsed() >= stretched(deadline) || reason.is::<GiveUp>() {
             bail!("waited {:.1} s for {what}: {reason:#}", began.elapsed().as_secs_f32());
         }
         delay(interval).await;
@@ -52,7 +52,7 @@ pub async fn delay(gap: Duration) {
     tokio::time::sleep(gap).await;
 }
 
-/// A time limit, longer where `LIVEDROP_TIME_FACTOR` says so: `scripts/check` sets it for tests that share a machine.
+/// A timeout multiplied by `LIVEDROP_TIME_FACTOR`, which `.cargo/config.toml` sets for tests, since they share a machine.
 pub fn stretched(limit: Duration) -> Duration {
     let factor = std::env::var("LIVEDROP_TIME_FACTOR").ok().and_then(|factor| factor.parse().ok());
     limit * factor.unwrap_or(1)

@@ -279,6 +279,8 @@ enum Scenario {
     },
     /// The leader's disk becomes slow, until the alarm clears.
     SlowDisk,
+    /// A node is killed while all CPUs are busy: how soon its ports are free.
+    CpuStarvation,
     /// Size limits of the log and the event feed.
     RetentionLimits,
     /// A crash during each step of each membership change and leadership transfer, under load: of the leader, the node
@@ -328,7 +330,7 @@ async fn main() -> Result<()> {
     };
     for scenario in scenarios {
         let parameters = json!([format!("{scenario:?}"), arguments.nodes, arguments.set]);
-        let result = run::run(scenario, &options, &mut seed).await;
+        let result = run::run(scenario, &options, &mut seed).await.and_then(require_targets);
         if let Some(ledger) = &arguments.ledger {
             let lines = match &result {
                 Ok(reports) => reports.iter().map(|report| ledger_entry(report, &seed, &parameters)).collect(),
@@ -344,6 +346,12 @@ async fn main() -> Result<()> {
     Ok(())
 }
 
+fn require_targets(reports: Vec<Report>) -> Result<Vec<Report>> {
+    let missed: Vec<&str> = reports.iter().flat_map(|report| &report.missed_targets).map(String::as_str).collect();
+    anyhow::ensure!(missed.is_empty(), "missed targets: {}", missed.join("; "));
+    Ok(reports)
+}
+
 /// The command line without the ledger's path.
 fn command_line(line: &[String]) -> String {
     let words = line.iter().enumerate().filter(|(place, word)| {
@@ -355,7 +363,7 @@ fn command_line(line: &[String]) -> String {
 
 /// The ledger entry of a cluster that passed.
 fn ledger_entry(report: &Report, seed: &SeededRng, parameters: &Value) -> LedgerEntry {
-    let Report { title, lines, operations, faults } = report;
+    let Report { title, lines, operations, faults, .. } = report;
     let details = json!({ "figures": lines, "parameters": parameters });
     let line = LedgerEntry::new(&format!("scenario: {title}"), seed.seed().to_string(), "holds");
     LedgerEntry { details, operations: *operations, faults: *faults, ..line }
@@ -398,6 +406,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::Membership { transfers: 50 },
         Scenario::InterruptedChanges,
         Scenario::SlowDisk,
+        Scenario::CpuStarvation,
         Scenario::DiskCorruption { times: 100 },
         Scenario::RetentionLimits,
         Scenario::RollingRestart { rounds: 10, from: None },

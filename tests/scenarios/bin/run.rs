@@ -14,11 +14,11 @@ use livedrop_harness::rng::SeededRng;
 use livedrop_scenarios::load_balancer::Balancer;
 use livedrop_scenarios::membership_change::Victim;
 use livedrop_scenarios::{
-    Report, addresses, blackout, catch_up, closing, come_back, crash_matrix, disk_corruption, draw, draw_load,
-    failover, http_cache, interrupted_changes, kubernetes, load_balancer, lost_entries, mail, many_followers,
-    membership, memory_plateau, payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds,
-    restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load,
-    sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
+    Report, addresses, blackout, catch_up, closing, come_back, cpu_starvation, crash_matrix, disk_corruption, draw,
+    draw_load, failover, http_cache, interrupted_changes, kubernetes, load_balancer, lost_entries, mail,
+    many_followers, membership, memory_plateau, payments, pictures, push, quorum, race, rate_limits, reach,
+    rejected_refunds, restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load, sell_out,
+    sign_in_load, sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
 };
 
 use super::Scenario;
@@ -45,7 +45,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::Failover { how, times } => {
             let run = async |cluster: &mut Cluster| failover::run(cluster, seed, how, times).await;
-            reports.push(Cluster::with(options, run).await?.report);
+            reports.push(Cluster::with(options, run).await?);
         }
         Scenario::Blackout { units } => {
             reports.push(
@@ -134,16 +134,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::Push { devices, rounds } => {
             let service = PushService::start()?;
-            let size = push::Parameters {
-                devices,
-                lead: PUSH_LEAD,
-                within: Duration::from_secs(10),
-                rounds,
-                round: Duration::from_secs(8),
-                slowdown_max: 1.2,
-                // People take this for immediate.
-                p99_max: Duration::from_millis(100),
-            };
+            let size = push::Parameters { devices, lead: PUSH_LEAD, rounds, round: Duration::from_secs(8) };
             let run = async |cluster: &mut Cluster| push::run(cluster, &service, seed, size).await;
             reports.push(Cluster::with(push::options(options), run).await?);
         }
@@ -214,22 +205,20 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::ComeBack { people, rounds } => {
             let (people, rounds, within) = (people as usize, rounds as usize, Duration::from_secs(10));
-            let size = come_back::Parameters { people, rounds, within, slowdown_max: 2.0 };
+            let size = come_back::Parameters { people, rounds, within };
             let run = async |cluster: &mut Cluster| come_back::run(cluster, seed, size).await;
             reports.push(Cluster::with(come_back::options(options), run).await?);
         }
         Scenario::Search { products, rate, seconds, rounds } => {
-            let (round, p99_max) = (Duration::from_secs(5), Duration::from_secs(1));
-            let beside = search_load::Parameters { rate, rounds, round, slowdown_max: 1.5, p99_max, refused_max: 0.0 };
-            let size =
-                search::Parameters { products, rate, seconds, lag_p99_max: Duration::from_secs(2), load: beside };
+            let round = Duration::from_secs(5);
+            let beside = search_load::Parameters { rate, rounds, round, refused_max: 0.0 };
+            let size = search::Parameters { products, rate, seconds, load: beside };
             reports.push(
                 Cluster::with(options, async |cluster: &mut Cluster| search::run(cluster, seed, size).await).await?,
             );
         }
         Scenario::Pictures { pictures, reads, rounds } => {
-            let size =
-                pictures::Parameters { pictures, reads, rounds, round: Duration::from_secs(5), slowdown_max: 1.5 };
+            let size = pictures::Parameters { pictures, reads, rounds, round: Duration::from_secs(5) };
             let run = async |cluster: &mut Cluster| pictures::run(cluster, seed, size).await;
             reports.push(Cluster::with(pictures::options(options), run).await?);
         }
@@ -238,7 +227,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let run = async |cluster: &mut Cluster| draw::run(cluster, &beacon, seed).await;
             reports.push(Cluster::with(draw::options(options.clone(), &beacon), run).await?);
             let beacon = Beacon::start().await?;
-            let size = draw_load::Parameters { entrants, rounds, slowdown_max: 1.5 };
+            let size = draw_load::Parameters { entrants, rounds };
             let run = async |cluster: &mut Cluster| draw_load::run(cluster, &beacon, seed, size).await;
             reports.push(Cluster::with(draw_load::options(options, &beacon), run).await?);
         }
@@ -267,6 +256,10 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         Scenario::SlowDisk => {
             let run = async |cluster: &mut Cluster| slow_disk::run(cluster, seed, true).await;
             reports.push(Cluster::with(slow_disk::options(options), run).await?);
+        }
+        Scenario::CpuStarvation => {
+            let run = async |cluster: &mut Cluster| cpu_starvation::run(cluster, 3).await;
+            reports.push(Cluster::with(options, run).await?);
         }
         Scenario::RetentionLimits => {
             let run = async |cluster: &mut Cluster| retention_limits::run(cluster, seed).await;

@@ -18,6 +18,6 @@ pub fn find(name: &str) -> Result<PathBuf> {
     let folders = own.ancestors().skip(1).take(2);
     let found = folders.map(|folder: &Path| folder.join(name)).find(|path| path.is_file());
     found.with_context(|| {
-        format!("{name} is not beside {}; build it with `cargo build --release --workspace --bins`", own.display())
+        format!("{name} is not beside {}; Cargo builds it unless `--package` or `--lib` leaves it out", own.display())
     })
 }

@@ -4,7 +4,6 @@ pub mod binary;
 mod certificates;
 mod clock;
 mod demo;
-mod machine_lock;
 mod operator;
 mod options;
 mod placement;
@@ -25,7 +24,6 @@ use anyhow::{Context, Result, bail};
 use crate::api::Api;
 use crate::wait::GiveUp;
 use certificates::Certificates;
-use machine_lock::MachineLock;
 use placement::Placement;
 use process::Process;
 use slow_sync::SlowSync;
@@ -59,7 +57,6 @@ pub struct Cluster {
     /// Nodes that were removed from the cluster.
     removed: BTreeSet<usize>,
     slow_sync: Option<SlowSync>,
-    _machine: MachineLock,
 }
 
 impl Cluster {
@@ -83,7 +80,6 @@ impl Cluster {
     }
 
     fn prepare(options: &Options) -> Result<Self> {
-        let machine = if options.may_run_in_parallel { MachineLock::shared() } else { MachineLock::for_measuring() }?;
         let folder = tempfile::Builder::new().prefix("livedrop-test-").tempdir()?;
         let site = Placement::reserve(options.topology.clone(), options.nodes_max())?;
         let config = folder.path().join("cluster.toml");
@@ -110,7 +106,6 @@ impl Cluster {
             removed: BTreeSet::new(),
             data,
             slow_sync,
-            _machine: machine,
         })
     }
 

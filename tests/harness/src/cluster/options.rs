@@ -28,8 +28,6 @@ pub struct Options {
     pub(super) own_clocks: bool,
     /// Whether disks can be made slow.
     pub(super) slow_disks: bool,
-    /// Whether other clusters may run on this machine at the same time.
-    pub(super) may_run_in_parallel: bool,
     settings: BTreeMap<(String, String), String>,
 }
 
@@ -49,7 +47,6 @@ impl Options {
             program: None,
             topology: Topology::Loopback,
             own_clocks: false,
-            may_run_in_parallel: false,
             settings: BTreeMap::new(),
         }
         .set("auth", "password_memory_kib", 64)
@@ -69,12 +66,6 @@ impl Options {
     /// Sets an option of livedropd to a text.
     pub fn set_text(self, section: &str, key: &str, value: impl Display) -> Self {
         self.set(section, key, format!("\"{value}\""))
-    }
-
-    /// Allows several other clusters at the same time, not only one: for scenarios whose result does not depend on how busy
-    /// the machine is.
-    pub fn allow_parallel(self) -> Self {
-        Self { may_run_in_parallel: true, ..self }
     }
 
     /// Reserves addresses for nodes that join later.

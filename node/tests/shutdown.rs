@@ -4,7 +4,7 @@ use std::net::TcpListener;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use livedrop_harness::cluster::{KilledOnDrop, binary};
+use livedrop_harness::cluster::KilledOnDrop;
 use rustix::process::{Pid, Signal, kill_process};
 
 /// Far above the usual duration, and below a supervisor's timeout for SIGKILL.
@@ -17,7 +17,7 @@ fn a_node_can_be_stopped_while_it_opens_its_data() {
     // Free now, and not used before the data is open.
     let free = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").expect("a port is free"));
     let [peer, http] = free.map(|listener| listener.local_addr().expect("it is bound"));
-    let mut command = Command::new(binary::find("livedropd").unwrap());
+    let mut command = Command::new(env!("CARGO_BIN_EXE_livedropd"));
     command.args(["--set", "cluster.id=stopping", "--set", "storage.ballast_bytes=0", "--data-dir"]).arg(&data);
     let member = format!(r#"cluster.members=[{{ id = 1, peer = "{peer}", http = "http://{http}" }}]"#);
     command.args(["--set", &member]);

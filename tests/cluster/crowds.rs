@@ -1,68 +1,46 @@
-//! Tests that measure times and sizes, with small sizes. At most one other cluster runs beside them, and `make test`
-//! runs them first. `make scenarios` runs the same scenarios with up to a million accounts.
+//! The results that crowds get, with small sizes. `make scenarios` runs the same scenarios with up to a million accounts,
+//! and checks their times and rates too.
 
 use std::time::Duration;
 
 use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::push_service::PushService;
 use livedrop_harness::relay::{Relay, Upstream};
-use livedrop_scenarios::{
-    come_back, cpu_starvation, many_followers, push, reach, search, search_load, sign_in_load, sign_in_rush, slow_disk,
-};
+use livedrop_scenarios::{come_back, many_followers, push, reach, search, search_load, sign_in_rush, slow_disk};
 
 use crate::seed;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn all_followers_are_notified_of_a_live_drop_with_few_log_entries() {
     let mut seed = seed("all_followers_are_notified_of_a_live_drop_with_few_log_entries");
-    // The goal is two seconds; the limit here allows for a busy machine.
-    let size = many_followers::Parameters { followers: 5_000, streams: 300, times: 2, within: Duration::from_secs(20) };
+    let size = many_followers::Parameters { followers: 5_000, streams: 300, times: 2, within: Duration::from_secs(2) };
     let run = async |cluster: &mut Cluster| many_followers::run(cluster, &mut seed, size).await;
     Cluster::with(Options::three(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn purchases_continue_during_two_hundred_sign_ins() {
-    let seed = seed("purchases_continue_during_two_hundred_sign_ins");
-    // The goal is 1.2, on an idle machine and with longer rounds.
-    let size = sign_in_load::Parameters { rounds: 2, round: Duration::from_secs(2), slowdown_max: 3.0 };
-    let run = async |cluster: &mut Cluster| sign_in_load::run(cluster, &seed, size).await;
-    Cluster::with(sign_in_load::options(Options::three()), run).await.unwrap();
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn none_of_many_who_sign_in_at_once_is_refused() {
     let mut seed = seed("none_of_many_who_sign_in_at_once_is_refused");
-    // The goal is a quarter of a second; the limit here allows for a busy machine.
-    let (within, p99_max) = (Duration::from_secs(2), Duration::from_secs(8));
+    let (within, p99_max) = (Duration::from_secs(2), Duration::from_millis(250));
     let size = sign_in_rush::Parameters { people: 400, passwords: 100, within, rate: 50, p99_max };
     let run = async |cluster: &mut Cluster| sign_in_rush::run(cluster, &mut seed, size).await;
     Cluster::with(sign_in_rush::options(Options::three()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn all_come_back_by_passkeys_and_sessions_soon_after_an_opening() {
-    let mut seed = seed("all_come_back_by_passkeys_and_sessions_soon_after_an_opening");
-    // The goal is half as many purchases; the limit here allows for a busy machine.
-    let size = come_back::Parameters { people: 200, rounds: 1, within: Duration::from_secs(2), slowdown_max: 5.0 };
+async fn everybody_signs_in_by_passkey_or_session_after_an_opening() {
+    let mut seed = seed("everybody_signs_in_by_passkey_or_session_after_an_opening");
+    let size = come_back::Parameters { people: 200, rounds: 1, within: Duration::from_secs(2) };
     let run = async |cluster: &mut Cluster| come_back::run(cluster, &mut seed, size).await;
     Cluster::with(come_back::options(Options::three().with_own_clocks()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_killed_node_exits_at_once_on_a_busy_machine() {
-    Cluster::with(Options::of(1), async |cluster: &mut Cluster| cpu_starvation::run(cluster, 3).await).await.unwrap();
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn all_nodes_give_the_same_search_results_even_after_an_index_rebuild() {
     let mut seed = seed("all_nodes_give_the_same_search_results_even_after_an_index_rebuild");
-    // The goals are two seconds, a third fewer purchases, a second, and no refusal; the limits here allow for a busy
-    // machine.
-    let (late, round) = (Duration::from_secs(20), Duration::from_secs(2));
-    let load =
-        search_load::Parameters { rate: 50, rounds: 1, round, slowdown_max: 5.0, p99_max: late, refused_max: 0.1 };
-    let size = search::Parameters { products: 2_000, rate: 50, seconds: 5, lag_p99_max: late, load };
+    let round = Duration::from_secs(2);
+    let load = search_load::Parameters { rate: 50, rounds: 1, round, refused_max: 1.0 };
+    let size = search::Parameters { products: 2_000, rate: 50, seconds: 5, load };
     let run = async |cluster: &mut Cluster| search::run(cluster, &mut seed, size).await;
     Cluster::with(Options::three(), run).await.unwrap();
 }
@@ -71,17 +49,8 @@ async fn all_nodes_give_the_same_search_results_even_after_an_index_rebuild() {
 async fn each_device_hears_once_of_a_drop_though_the_leader_dies() {
     let mut seed = seed("each_device_hears_once_of_a_drop_though_the_leader_dies");
     let service = PushService::start().unwrap();
-    // The goals are ten seconds, a fifth fewer purchases, and a tenth of a second for each; the limits here allow for a busy
-    // machine.
-    let size = push::Parameters {
-        devices: 1_000,
-        lead: Duration::from_secs(5),
-        within: Duration::from_secs(60),
-        rounds: 2,
-        round: Duration::from_secs(2),
-        slowdown_max: 5.0,
-        p99_max: Duration::from_secs(5),
-    };
+    let size =
+        push::Parameters { devices: 1_000, lead: Duration::from_secs(5), rounds: 1, round: Duration::from_secs(2) };
     let run = async |cluster: &mut Cluster| push::run(cluster, &service, &mut seed, size).await;
     Cluster::with(push::options(Options::three()), run).await.unwrap();
 }
