@@ -1,27 +1,21 @@
 # make demo   a three-node shop on this machine
-# make check  formatting, clippy and unit tests of what changed
+# make check  formatting, clippy and the quick tests
 # make test   everything that a change must pass
 # make help   the rest
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package check lint test proto scenarios jepsen simulation simulation-build simulation-test decoders ledger injected-bugs bench bench-peers
+.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package check format clippy lint test proto scenarios jepsen simulation simulation-build simulation-test decoders ledger injected-bugs bench bench-peers
 
-# One feature set and one target folder for everything, so that little is compiled twice. The folder is outside the
-# checkout: a fresh clone finds it again.
-export CARGO_TARGET_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/livedrop/target
+# Absolute, so that the other workspaces (bench, simulation) share what is compiled.
+export CARGO_TARGET_DIR ?= $(CURDIR)/target
 bin := $(CARGO_TARGET_DIR)/release
-quick := $(CARGO_TARGET_DIR)/quick/release
+dev := $(CARGO_TARGET_DIR)/debug
 dist := $(CARGO_TARGET_DIR)/dist
-# What is only tried or tested is compiled quickly.
-with-settings = settings=$$(scripts/env $(config)) && eval "$$settings"
-cargo = $(with-settings) && cargo
-config =
-simulation-build simulation-test: config = scripts/quick.toml scripts/simulation.toml
-demo-build: config = scripts/quick.toml scripts/demo.toml
+binaries := --locked --package livedrop-node --package livedrop-client --bins
 # What `make bin` prints: the folder of the build that was asked for last.
 last := $(CARGO_TARGET_DIR)/last
-remember = mkdir -p $(CARGO_TARGET_DIR) && ln -sfn $(1) $(last)
+remember = ln -sfn $(1) $(last)
 
 help: ## what there is
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
@@ -30,7 +24,7 @@ set-up: ## installs what a build needs and the machine lacks (libclang, by apt)
 	@scripts/set-up build
 
 build: set-up ## livedropd and livedropctl, in the target folder
-	@$(cargo) build --release --locked --package livedrop-node --package livedrop-client --bins
+	@cargo build --release $(binaries)
 	@$(call remember,$(bin))
 	@echo "built $(bin)/livedropd and $(bin)/livedropctl"
 
@@ -43,38 +37,41 @@ measured = $(lastword $(sort $(wildcard $(profiles)/*.profdata)))
 by-profile = $(and $(measured),--config 'target."cfg(all())".rustflags=["-Cprofile-use=$(measured)"]')
 
 dist: set-up ## the same for packages: each program optimised as a whole, which takes some minutes more
-	@$(cargo) $(by-profile) build --profile dist --locked --package livedrop-node --package livedrop-client --bins
+	@cargo $(by-profile) build --profile dist $(binaries)
 	@echo "built $(dist)/livedropd and $(dist)/livedropctl"
 
 dist-test: dist ## the tests that start real nodes, with the binaries for packages
-	@export LIVEDROPD=$(dist)/livedropd LIVEDROPCTL=$(dist)/livedropctl; scripts/check cluster; scripts/check campaign
+	@LIVEDROPD=$(dist)/livedropd LIVEDROPCTL=$(dist)/livedropctl cargo nextest run -E 'binary(cluster) or binary(campaign)'
 
-# With the programs above: alone, cargo would compile half of the dependencies again, with fewer features.
 harness: set-up
-	@$(cargo) build --release --locked --package livedrop-node --package livedrop-client \
-		--package livedrop-jepsen --package livedrop-scenarios --bins
+	@cargo build --release --locked --workspace --bins
 
 bin: ## prints the folder of the binaries, for PATH
 	@readlink $(last) || echo $(bin)
 
 demo-build: set-up
-	@$(with-settings) && CARGO_BUILD_BUILD_DIR=$(CARGO_TARGET_DIR) CARGO_TARGET_DIR=$(CARGO_TARGET_DIR)/quick \
-		cargo $(config:%=--config %) build --release --locked --package livedrop-node --package livedrop-client --bins
-	@$(call remember,$(quick))
+	@cargo build $(binaries)
+	@$(call remember,$(dev))
 
 demo: demo-build ## three nodes with a seeded shop on 8081, 8082, 8083; DEMO="--empty --dir DIR" passes flags on
-	@exec $(quick)/livedropd demo $(DEMO)
+	@exec $(dev)/livedropd demo $(DEMO)
 
 screenshots: demo-build ## retakes the README's screenshots from a new demo; installs Chromium if it is missing
 	@scripts/set-up browser
-	@scripts/screenshots $(quick)/livedropd
+	@scripts/screenshots $(dev)/livedropd
 
 package: dist ## a Debian package of the binaries; TO=DIR says where to
 	@scripts/set-up package
 	@cluster-config/debian/build $(dist) $(or $(TO),$(bin))
 
-check: set-up ## formatting, clippy and unit tests of what changed and what depends on it; ONLY="CRATE TEST" runs one
-	@scripts/check $(ONLY)
+check: format clippy ## formatting, clippy and the tests that start no cluster
+	@cargo nextest run --locked --profile quick
+
+format:
+	@cargo fmt --all --check
+
+clippy: set-up
+	@cargo clippy --workspace --all-targets --locked -- --deny warnings
 
 lint: set-up ## the rules for dependencies, scripts, stylesheets, and files for containers
 	@scripts/lint
@@ -83,7 +80,7 @@ lint: set-up ## the rules for dependencies, scripts, stylesheets, and files for 
 # tests compile. A test whose tool is missing is counted as ignored, with the reason. With CI=true that fails the run if the
 # tool could have been installed; with REQUIRE_ALL=1 every skipped test does.
 test: ## everything that a change must pass
-	@scripts/check --all
+	@scripts/test
 
 proto: ## the Rust code of the peer protocol from proto/proto/*.proto, after a change there
 	@cp Cargo.lock proto/generate/Cargo.lock
@@ -101,10 +98,11 @@ jepsen: harness ## torments clusters in every way there is, and checks every ans
 
 # The simulation has a workspace of its own, with the versions and the profiles of this one: it replaces RocksDB and is
 # never released.
-simulate = cp Cargo.lock jepsen-tests/simulation/Cargo.lock && $(with-settings) && \
-	mkdir -p $(CARGO_TARGET_DIR) && \
+simulate = cp Cargo.lock jepsen-tests/simulation/Cargo.lock && mkdir -p $(CARGO_TARGET_DIR) && \
 	sed -n '/^\[profile/,$$p' Cargo.toml >$(CARGO_TARGET_DIR)/profile.toml && cd jepsen-tests/simulation && \
-	cargo --config $(CARGO_TARGET_DIR)/profile.toml $(config:%=--config ../../%) $(or $(1),run) --release --quiet
+	cargo --config $(CARGO_TARGET_DIR)/profile.toml $(or $(1),run) --profile $(simulation-profile) --quiet
+simulation-profile = release
+simulation-build simulation-test: simulation-profile = dev
 SEEDS ?= 500
 
 simulation: set-up ## whole clusters in one thread, each from one seed; goes on where it stopped, SEEDS=500 further ones
@@ -129,7 +127,7 @@ injected-bugs: set-up ## injects bugs into the simulation, and prints which inva
 	@$(call simulate) --features fault-injection -- injected-bugs
 
 # What measures has a workspace of its own, with the drivers of other stores: nothing of it is released.
-measure = $(with-settings) && cd bench && cargo run --profile $(2) --quiet --locked -- $(1) \
+measure = cd bench && cargo run --profile $(2) --quiet --locked -- $(1) \
 	--bin $(CARGO_TARGET_DIR)/$(2) --to $(CARGO_TARGET_DIR)/bench --commit $$(git describe --always --dirty) --when $$(date -u +%FT%TZ)
 
 bench: build ## every workload on a new cluster, in three rounds: a table, JSON and a plot; BENCH="--help" says how

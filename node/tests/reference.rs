@@ -11,8 +11,6 @@ use serde_json::json;
 
 use super::released::{events, metrics};
 
-const PACKAGE: &str = env!("CARGO_PKG_NAME");
-
 #[test]
 fn page_of_configuration_is_up_to_date() {
     let introduction = "The options of `livedropd`, by section of the configuration file. Environment variables take \
@@ -26,7 +24,7 @@ fn page_of_configuration_is_up_to_date() {
         });
         page.table(["Option", "Default", "Unit and range", "Effect", "Environment variable"], rows);
     }
-    page.check(PACKAGE);
+    page.check();
 }
 
 #[test]
@@ -69,7 +67,7 @@ fn page_of_events_is_up_to_date() {
     let (kind, time) = (event_schema::kind(example), livedrop_schema::format::time(at));
     let body = json!({ "type": kind, "timestamp": time, "data": event_schema::fields(example) });
     page.code("json", &format!("{body:#}"));
-    page.check(PACKAGE);
+    page.check();
 }
 
 #[test]
@@ -91,7 +89,7 @@ fn page_of_metrics_is_up_to_date() {
         rows.push([code(&line), (*kind).to_owned(), String::new(), help.clone()]);
     }
     page.table(["Metric", "Type", "Labels", "Meaning"], rows);
-    page.check(PACKAGE);
+    page.check();
 }
 
 /// The calls that describe a metric, each with the type that it gives it.
@@ -187,7 +185,7 @@ fn page_of_commands_is_up_to_date() {
     for program in [crate::command_line::command(), livedrop_client::ctl::tree()] {
         add_command(&mut page, &program, program.get_name(), 2, &[]);
     }
-    page.check(PACKAGE);
+    page.check();
 }
 
 /// Adds a command and those below it. `inherited` are the arguments of the command above.

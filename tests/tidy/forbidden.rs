@@ -27,24 +27,6 @@ pub fn openraft_elsewhere(file: &Source) -> Vec<String> {
     lines_with(file, words).map(|(number, _)| file.finding(number, "openraft is named here")).collect()
 }
 
-/// The files that may read the wall clock: those of the shop, the mock payment gateway, the certificate tool, the page
-/// preview, and fault injection.
-const MAY_READ_CLOCK: [&str; 5] = [
-    "node/consensus/src/clock.rs",
-    "tests/harness/src/gateway/clock.rs",
-    "client/src/ctl/cert/clock.rs",
-    "node/pages/examples/serve.rs",
-    "raft-store/domain/src/fault_injection.rs",
-];
-
-pub fn clock_elsewhere(file: &Source) -> Vec<String> {
-    if MAY_READ_CLOCK.contains(&file.path.as_str()) {
-        return Vec::new();
-    }
-    let words = ["SystemTime::now", "Timestamp::now", "Zoned::now", "Utc::now"];
-    lines_with(file, &words).map(|(number, _)| file.finding(number, "the wall clock is read here")).collect()
-}
-
 /// The manifests that may mention fault injection: of the crates that implement it, and of the simulation, which is
 /// built separately.
 const MAY_INJECT_FAULTS: [&str; 3] =
@@ -62,28 +44,20 @@ pub fn fault_injection_elsewhere(file: &Source) -> Vec<String> {
     wrong.map(|(number, _)| file.finding(number + 1, "a released program would contain injected bugs")).collect()
 }
 
-pub fn stubs(file: &Source) -> Vec<String> {
-    let words = ["todo!", "unimplemented!", "dbg!("];
-    let in_code = lines_with(file, &words);
-    let marked = file.text.lines().enumerate().map(|(number, line)| (number + 1, line)).filter(|(_, line)| {
-        let marks = ["FIXME", "XXX", "TODO"];
-        marks.iter().any(|mark| line.contains(mark)) && !file.path.starts_with(TIDY_TESTS)
-    });
-    in_code.chain(marked).map(|(number, line)| file.finding(number, line.trim())).collect()
-}
-
-pub fn unwraps(file: &Source) -> Vec<String> {
-    if !file.is_rust() || file.is_test() {
+/// Comments that mark unfinished work. Clippy finds the macros that do.
+pub fn unfinished_work(file: &Source) -> Vec<String> {
+    if file.path.starts_with(TIDY_TESTS) {
         return Vec::new();
     }
-    let hits = lines_with(file, &[".unwrap()", ".unwrap_err()"]);
-    hits.map(|(number, _)| file.finding(number, "say why it cannot happen: expect(\"…\")")).collect()
+    let lines = file.text.lines().enumerate();
+    let marked = lines.filter(|(_, line)| ["FIXME", "XXX", "TODO"].iter().any(|mark| line.contains(mark)));
+    marked.map(|(index, line)| file.finding(index + 1, line.trim())).collect()
 }
 
 /// The maximum length of a polling loop that may contain a delay.
 const LOOP_LINES: usize = 15;
 
-pub fn sleeping_or_ignored_tests(file: &Source) -> Vec<String> {
+pub fn sleeping_tests(file: &Source) -> Vec<String> {
     if !file.is_rust() || file.path.starts_with(TIDY_TESTS) {
         return Vec::new();
     }
@@ -99,9 +73,6 @@ pub fn sleeping_or_ignored_tests(file: &Source) -> Vec<String> {
         if !code.contains(&number) && line.contains("sleep(") && !between_polls {
             findings.push(file.finding(number, "a test waits for a state, not for a time"));
         }
-        if line.contains("#[ignore]") {
-            findings.push(file.finding(number, "say why it is ignored and what runs it: #[ignore = \"…\"]"));
-        }
     }
     findings
 }
@@ -112,7 +83,6 @@ fn each_rule_finds_its_bad_sample() {
     assert_eq!(found(openraft_elsewhere, "client/src/lib.rs", "use openraft::Raft;"), 1);
     assert_eq!(found(openraft_elsewhere, "client/Cargo.toml", "openraft.workspace = true"), 1);
     assert_eq!(found(openraft_elsewhere, "node/consensus/src/raft/network.rs", "use openraft::Raft;"), 0);
-    assert_eq!(found(clock_elsewhere, "node/src/rest/orders.rs", "let now = SystemTime::now();"), 1);
     assert_eq!(
         found(fault_injection_elsewhere, "client/Cargo.toml", "livedrop-node = { features = [\"fault-injection\"] }"),
         1
@@ -120,18 +90,9 @@ fn each_rule_finds_its_bad_sample() {
     assert_eq!(found(fault_injection_elsewhere, "node/Cargo.toml", "default = [\"fault-injection\"]"), 1);
     let feature = "fault-injection = [\"livedrop-domain/fault-injection\"]";
     assert_eq!(found(fault_injection_elsewhere, "raft-store/Cargo.toml", feature), 0);
-    assert_eq!(found(stubs, "node/src/app.rs", "    todo!()"), 1);
-    assert_eq!(found(stubs, "node/src/app.rs", "// TODO: later"), 1);
-    assert_eq!(found(unwraps, "node/src/app.rs", "let a = b.unwrap();"), 1);
-    assert_eq!(found(unwraps, "node/src/app.rs", "#[cfg(test)]\nlet a = b.unwrap();"), 0);
-    assert_eq!(found(unwraps, "node/src/app.rs", "#[cfg(test)]\nmod tests {\n    b.unwrap();\n}"), 0);
-    assert_eq!(found(unwraps, "node/src/app.rs", "#[cfg(test)]\nmod tests;\n\nlet a = b.unwrap();"), 1);
-    assert_eq!(found(unwraps, "node/tests/app.rs", "let a = b.unwrap();"), 0);
-    assert_eq!(found(unwraps, "tests/cluster/load.rs", "let a = b.unwrap();"), 0);
-    assert_eq!(found(unwraps, "tests/harness/src/api.rs", "let a = b.unwrap();"), 1);
-    assert_eq!(found(sleeping_or_ignored_tests, "node/tests/app.rs", "std::thread::sleep(second)"), 1);
-    assert_eq!(found(sleeping_or_ignored_tests, "node/src/app.rs", "#[cfg(test)]\nsleep(second)"), 1);
-    assert_eq!(found(sleeping_or_ignored_tests, "node/tests/app.rs", "while lives(pid) {\n    sleep(moment)"), 0);
-    assert_eq!(found(sleeping_or_ignored_tests, "node/src/app.rs", "sleep(second)"), 0);
-    assert_eq!(found(sleeping_or_ignored_tests, "node/src/app.rs", "#[ignore]"), 1);
+    assert_eq!(found(unfinished_work, "node/src/app.rs", "// TODO: later"), 1);
+    assert_eq!(found(sleeping_tests, "node/tests/app.rs", "std::thread::sleep(second)"), 1);
+    assert_eq!(found(sleeping_tests, "node/src/app.rs", "#[cfg(test)]\nsleep(second)"), 1);
+    assert_eq!(found(sleeping_tests, "node/tests/app.rs", "while lives(pid) {\n    sleep(moment)"), 0);
+    assert_eq!(found(sleeping_tests, "node/src/app.rs", "sleep(second)"), 0);
 }

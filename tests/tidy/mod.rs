@@ -1,4 +1,4 @@
-//! Project rules that the compiler does not check. Each is a function of a file's text, tested with a bad sample.
+//! Project rules that neither the compiler nor clippy checks. Each is a function of a file's text, tested with a bad sample.
 
 mod forbidden;
 mod module_deps;
@@ -41,41 +41,18 @@ fn openraft_is_named_only_in_the_store_and_in_one_module_of_the_node() {
 }
 
 #[test]
-fn only_one_file_reads_the_clock() {
-    check_all_files(forbidden::clock_elsewhere);
-}
-
-#[test]
 fn released_programs_have_no_fault_injection() {
     check_all_files(forbidden::fault_injection_elsewhere);
 }
 
 #[test]
-fn every_crate_has_a_quick_profile_for_its_tests() {
-    let top = source::top();
-    let quick = std::fs::read_to_string(top.join("scripts/quick.toml")).unwrap();
-    let manifest = std::fs::read_to_string(top.join("Cargo.toml")).unwrap();
-    let members = manifest.lines().find_map(|line| line.strip_prefix("members = ")).unwrap();
-    for member in members.split('"').skip(1).step_by(2) {
-        let manifest = std::fs::read_to_string(top.join(member).join("Cargo.toml")).unwrap();
-        let name = manifest.split("name = \"").nth(1).and_then(|rest| rest.split('"').next()).unwrap();
-        assert!(quick.contains(&format!("[profile.release.package.{name}]")), "{name} is not in scripts/quick.toml");
-    }
-}
-
-#[test]
 fn there_are_no_unfinished_stubs() {
-    check_all_files(forbidden::stubs);
+    check_all_files(forbidden::unfinished_work);
 }
 
 #[test]
-fn there_is_no_unwrap_outside_tests() {
-    check_all_files(forbidden::unwraps);
-}
-
-#[test]
-fn tests_do_not_sleep_and_are_not_ignored_without_a_reason() {
-    check_all_files(forbidden::sleeping_or_ignored_tests);
+fn tests_do_not_sleep() {
+    check_all_files(forbidden::sleeping_tests);
 }
 
 #[test]

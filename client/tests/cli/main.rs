@@ -1,5 +1,7 @@
 //! Tests the library and `livedropctl` against the real API on an in-memory backend.
 
+#![allow(clippy::unwrap_used, reason = "a panic fails the test")]
+
 mod bench;
 mod cert;
 mod command_line;

@@ -1,5 +1,7 @@
 //! Test helpers shared by the server's crates.
 
+#![allow(clippy::unwrap_used, reason = "a panic fails the test")]
+
 pub mod authenticators;
 mod backend;
 mod metrics;

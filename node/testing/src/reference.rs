@@ -44,7 +44,7 @@ impl Page {
     /// Fails when the file differs from the page. With `UPDATE_DOCS=1` it writes the file instead. `package` is that of
     /// the test.
     #[track_caller]
-    pub fn check(&self, package: &str) {
+    pub fn check(&self) {
         let path = repository().join("docs/reference").join(self.file);
         if std::env::var_os("UPDATE_DOCS").is_some_and(|value| !value.is_empty()) {
             std::fs::create_dir_all(path.parent().unwrap()).unwrap();
@@ -52,7 +52,7 @@ impl Page {
         }
         assert!(
             std::fs::read_to_string(&path).unwrap_or_default() == self.text,
-            "docs/reference/{} is out of date. To update it: UPDATE_DOCS=1 make check ONLY=\"{package} reference\"",
+            "docs/reference/{} is out of date. To update it: UPDATE_DOCS=1 cargo nextest run reference",
             self.file
         );
     }

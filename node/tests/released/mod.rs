@@ -11,8 +11,8 @@
 //! | `requests.txt` | the requests in `0.1.0/program.rs`, with every field | the client's types |
 //! | `*.rs` | a program that uses the Rust crates, and must still compile | `write-program` |
 //!
-//! Additions pass. Removed items and new required inputs fail the tests. At a release, `make check ONLY="CRATE
-//! released"` with `UPDATE_RELEASED=VERSION` writes its folder, for `livedrop-node` and for `livedrop-http`; add its
+//! Additions pass. Removed items and new required inputs fail the tests. At a release,
+//! `UPDATE_RELEASED=VERSION cargo nextest run released::` writes its folder; add its
 //! program below. The files of a release never change, except to remove a line on purpose, which the changelog must
 //! mention.
 

@@ -29,7 +29,7 @@ use currencies::new_orders_are_paid_beside_refused_refunds_and_its_books_agree_i
 const KEY: &str = "sk_test_of_this_test";
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Each test has its own localstripe. `scripts/check --all` runs them where it is installed.
+/// Each test has its own localstripe. `make test` runs them where it is installed.
 macro_rules! with_localstripe {
     ($($name:ident),+ $(,)?) => {
         mod with_localstripe {

@@ -157,7 +157,7 @@ async fn wrong_passwords_are_counted_once_for_all_nodes() {
     assert_eq!(allowed, 9, "three per node");
 }
 
-/// `make check ONLY="livedrop-http --nocapture check_duration"` prints the duration.
+/// `cargo nextest run --no-capture check_duration` prints the duration.
 #[tokio::test]
 async fn check_duration() {
     let (_wire, nodes) = three_nodes(Rate { per_minute: 6_000_000, burst: 100_000_000 });

@@ -1,5 +1,7 @@
 //! A draw for the tests of this crate.
 
+#![allow(clippy::unwrap_used, reason = "only tests call it")]
+
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::draws::{self, Command, Draw, Enter, Stage};
 use livedrop_domain::drops::DrawTerms;

@@ -1,5 +1,7 @@
 //! A fake gateway that charges immediately, for the tests of this crate and of the API.
 
+#![allow(clippy::unwrap_used, reason = "only tests call it")]
+
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 

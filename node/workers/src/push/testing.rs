@@ -1,5 +1,7 @@
 //! A push service for the tests of this module.
 
+#![allow(clippy::unwrap_used, reason = "only tests call it")]
+
 use std::sync::{Arc, Mutex};
 
 use aws_lc_rs::agreement::{ECDH_P256, PrivateKey};

@@ -96,7 +96,7 @@ pub(super) async fn new_orders_are_paid_beside_refused_refunds_and_its_books_agr
 }
 
 async fn sell(cluster: &mut Cluster, localstripe: &Localstripe, proxy: &Proxy) -> Result<()> {
-    let mut seed = SeededRng::for_run("make check ONLY=\"livedrop-workers --ignored in_every_currency\"");
+    let mut seed = SeededRng::for_run("cargo nextest run --run-ignored only in_every_currency");
     let mut report = Report::new("twenty currencies with localstripe");
     let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let listings = currencies::open(&shop, 10).await?;

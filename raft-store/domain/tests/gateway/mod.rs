@@ -1,7 +1,7 @@
 //! Payments with an unreliable gateway and changing leaders: every order reaches a final status, no order is charged
 //! twice, and every charge is for a confirmed order or was refunded.
 //!
-//! `PROPTEST_CASES=20000 make check ONLY="livedrop-domain gateway"` searches for longer. A failure prints the minimal
+//! `PROPTEST_CASES=20000 cargo nextest run tests::gateway` searches for longer. A failure prints the minimal
 //! failing schedule, and its seed is stored in `tests/gateway/mod.seeds`.
 
 mod fake_gateway;

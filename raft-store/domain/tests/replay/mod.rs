@@ -1,6 +1,6 @@
 //! Replaying the same log gives the same state, however it is batched, and all invariants hold after every entry.
 //!
-//! `PROPTEST_CASES=20000 make check ONLY="livedrop-domain replay"` searches for longer. A failure prints the minimal
+//! `PROPTEST_CASES=20000 cargo nextest run tests::replay` searches for longer. A failure prints the minimal
 //! failing history, and its seed is stored in `tests/replay/mod.seeds`.
 
 mod commands;

@@ -16,8 +16,6 @@ use super::Node;
 use super::roles::table::TABLE;
 use crate::rest::routes::{BodyLimit, ROUTES};
 
-const PACKAGE: &str = env!("CARGO_PKG_NAME");
-
 async fn document() -> Value {
     Node::new().get("/openapi.json").send().await.expect(200).json()
 }
@@ -47,7 +45,7 @@ async fn page_of_the_api_is_up_to_date() {
         });
         page.table(["Route", "What it does", "Who may call it"], rows);
     }
-    page.check(PACKAGE);
+    page.check();
 }
 
 /// The roles that may call a route, derived from the expected statuses of each role.
@@ -83,7 +81,7 @@ fn page_of_problems_is_up_to_date() {
         [problem.status.to_string(), code(problem.name), t(problem.title).to_owned(), problem.description.to_owned()]
     });
     page.table(["Status", "Code", "Title", "Meaning, and what to do"], rows);
-    page.check(PACKAGE);
+    page.check();
 }
 
 /// Limits of the domain, each with its module and its name there, by which its doc comment is found.
@@ -190,7 +188,7 @@ async fn page_of_limits_is_up_to_date() {
         [code(name), limit, routes]
     });
     page.table(["Parameter", "Limit", "Of"], rows);
-    page.check(PACKAGE);
+    page.check();
 }
 
 /// The body limit in bytes that a route such as `POST /v1/products` declares, if any.
