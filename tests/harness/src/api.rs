@@ -196,6 +196,12 @@ impl Api {
         Ok(send(request.header("Idempotency-Key", key).json(&body)).await?)
     }
 
+    /// The same if the resource still has this ETag.
+    pub async fn post_if(&self, url: &str, who: &Account, key: &str, etag: &str, body: Value) -> Result<ApiResponse> {
+        let request = self.request(Method::POST, url, Some(who)).header("If-Match", etag);
+        Ok(send(request.header("Idempotency-Key", key).json(&body)).await?)
+    }
+
     pub async fn get(&self, url: &str, who: Option<&Account>) -> Result<ApiResponse> {
         Ok(send(self.request(Method::GET, url, who)).await?)
     }

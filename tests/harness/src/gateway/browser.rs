@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 
 use super::Inner;
 use super::api::to_response;
+use super::request::{self, text};
 use super::response::GatewayResponse;
 
 const SCRIPT: &str = include_str!("stripe.js");
@@ -22,7 +23,7 @@ const CARD_FIELD: &str = r#"<!doctype html><html lang="en"><title>Card</title>
 <script>onmessage = ({ ports }) => ports[0].postMessage(document.querySelector("input").value);</script>"#;
 /// Pages of the shop have another origin.
 const FOR_ALL_PAGES: [(&str, &str); 2] =
-    [("access-control-allow-origin", "*"), ("access-control-allow-headers", "authorization")];
+    [("access-control-allow-origin", "*"), ("access-control-allow-headers", "authorization, stripe-account")];
 
 pub(super) fn routes() -> Router<Arc<Inner>> {
     Router::new()
@@ -39,7 +40,12 @@ async fn create_token(
 ) -> Response {
     let key = headers.get(header::AUTHORIZATION).and_then(|value| value.to_str().ok());
     let answer = if key.is_some_and(|key| key.starts_with("Bearer pk_")) {
-        inner.state().intents.create_token(&parameters)
+        let (mut state, account) = (inner.state(), request::header(&headers, "stripe-account"));
+        let number = text(&parameters, "card[number]").unwrap_or_default();
+        match state.accounts.check_access(account.as_deref()) {
+            Ok(()) => state.intents.cards.create_token(account.as_deref(), number),
+            Err(response) => response,
+        }
     } else {
         GatewayResponse::invalid(401, "invalid_request_error", "api_key_missing", "This needs a publishable key.")
     };
@@ -69,9 +75,8 @@ async fn ask_buyer(State(inner): State<Arc<Inner>>, Query(Buyer { client_secret,
 
 async fn answer_of_buyer(State(inner): State<Arc<Inner>>, Form(buyer): Form<Buyer>) -> Response {
     let success = buyer.success == Some(true);
-    let answered = inner.state().intents.authenticate_in_browser(&buyer.client_secret, success);
     // It also fails if the payment was cancelled meanwhile.
-    let is_done = answered.map(|events| inner.webhooks.send(events)).is_ok();
+    let is_done = inner.change(|state| state.intents.authenticate_in_browser(&buyer.client_secret, success)).is_ok();
     if success && is_done {
         return script_response(&json!({ "paymentIntent": inner.state().intents.for_browser(&buyer.client_secret) }));
     }

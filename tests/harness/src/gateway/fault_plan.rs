@@ -21,12 +21,43 @@ pub enum Operation {
     ListRefunds,
     ListDisputes,
     ListEvents,
+    RetrieveMethod,
+    RetrieveToken,
+    CreateDomain,
+    CreateAccount,
+    RetrieveAccount,
+    ListAccounts,
+    CreateAccountLink,
 }
 
 impl Operation {
+    pub const ALL: [Operation; 16] = [
+        Self::Create,
+        Self::Confirm,
+        Self::Cancel,
+        Self::Retrieve,
+        Self::Refund,
+        Self::ListIntents,
+        Self::ListRefunds,
+        Self::ListDisputes,
+        Self::ListEvents,
+        Self::RetrieveMethod,
+        Self::RetrieveToken,
+        Self::CreateDomain,
+        Self::CreateAccount,
+        Self::RetrieveAccount,
+        Self::ListAccounts,
+        Self::CreateAccountLink,
+    ];
+
     /// Whether it is read-only.
     pub(super) fn is_read(self) -> bool {
-        matches!(self, Self::Retrieve | Self::ListIntents | Self::ListRefunds | Self::ListDisputes | Self::ListEvents)
+        let is_payment = matches!(self, Self::Create | Self::Confirm | Self::Cancel | Self::Refund);
+        !is_payment && !matches!(self, Self::CreateDomain | Self::CreateAccount | Self::CreateAccountLink)
+    }
+
+    pub(super) fn is_v2(self) -> bool {
+        matches!(self, Self::CreateAccount | Self::RetrieveAccount | Self::ListAccounts | Self::CreateAccountLink)
     }
 }
 

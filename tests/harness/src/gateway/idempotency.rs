@@ -1,21 +1,26 @@
 //! Idempotency keys as in Stripe's API (<https://docs.stripe.com/api/idempotent_requests>): the first response is
 //! stored, including failures, and returned again for the same key; other parameters or another endpoint are an error;
-//! concurrent requests with the same key conflict.
+//! concurrent requests with the same key conflict. Each account has its own keys.
 
 use std::collections::HashMap;
 
+use serde_json::Value;
+
+use super::request::Call;
 use super::response::GatewayResponse;
 
 /// The used keys. They are kept for as long as the gateway runs; Stripe keeps them for a day at least.
 #[derive(Default)]
 pub struct IdempotencyKeys {
-    used: HashMap<String, UsedKey>,
+    /// By account and key.
+    used: HashMap<(Option<String>, String), UsedKey>,
 }
 
 /// The first use of a key.
 struct UsedKey {
     endpoint: String,
     parameters: Vec<(String, String)>,
+    json: Value,
     /// None while the request is in progress.
     answer: Option<GatewayResponse>,
 }
@@ -31,13 +36,14 @@ pub enum Claim {
 }
 
 impl IdempotencyKeys {
-    pub fn claim(&mut self, key: &str, endpoint: &str, parameters: &[(String, String)]) -> Claim {
-        let Some(used) = self.used.get(key) else {
-            let used = UsedKey { endpoint: endpoint.to_owned(), parameters: parameters.to_vec(), answer: None };
-            self.used.insert(key.to_owned(), used);
+    pub fn claim(&mut self, call: &Call) -> Claim {
+        let Some(key) = scoped_key(call) else { return Claim::First };
+        let Some(used) = self.used.get(&key) else {
+            let (endpoint, parameters, json) = (call.endpoint.clone(), call.parameters.clone(), call.json.clone());
+            self.used.insert(key, UsedKey { endpoint, parameters, json, answer: None });
             return Claim::First;
         };
-        if used.endpoint != endpoint || used.parameters != parameters {
+        if used.endpoint != call.endpoint || used.parameters != call.parameters || used.json != call.json {
             let message = "Keys for idempotent requests can only be used with the same endpoint and parameters";
             return Claim::Conflict(GatewayResponse::invalid(
                 400,
@@ -58,11 +64,16 @@ impl IdempotencyKeys {
     }
 
     /// Stores the response, or releases the key if this kind of response is not stored.
-    pub fn complete(&mut self, key: &str, answer: &GatewayResponse) {
+    pub fn complete(&mut self, call: &Call, answer: &GatewayResponse) {
+        let Some(key) = scoped_key(call) else { return };
         if !answer.is_idempotent {
-            self.used.remove(key);
-        } else if let Some(used) = self.used.get_mut(key) {
+            self.used.remove(&key);
+        } else if let Some(used) = self.used.get_mut(&key) {
             used.answer = Some(answer.clone());
         }
     }
+}
+
+fn scoped_key(call: &Call) -> Option<(Option<String>, String)> {
+    call.key.clone().filter(|_| !call.operation.is_read()).map(|key| (call.account.clone(), key))
 }

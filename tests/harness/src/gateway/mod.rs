@@ -3,20 +3,30 @@
 //!
 //! ```text
 //!  request ─► fault plan ─► idempotency keys ─► payment intents ─► ledger
-//!                                                      └─► webhooks, as unreliable as configured
+//!                                                      └─► events ─► webhooks, as unreliable as configured
 //! ```
+//!
+//! With Connect, objects, idempotency keys and events belong to the account in the header `Stripe-Account`.
 //!
 //! Its state survives simulated outages. It also has a part of Stripe's script, with a card field for real browsers.
 
+mod accounts;
 mod api;
 mod browser;
+mod cards;
 mod clock;
+mod connect;
 mod currencies;
+mod domains;
+mod events;
 pub mod fault_plan;
 mod idempotency;
 pub mod ledger;
 mod limit;
+mod onboarding;
 mod payment_intents;
+pub mod recording;
+mod request;
 mod response;
 mod server;
 mod set_up;
@@ -29,15 +39,24 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use anyhow::{Context, Result};
 use tokio::task::JoinHandle;
 
+use accounts::Accounts;
+pub use cards::{CARD_WITHOUT_FINGERPRINT, card_number};
 pub use clock::{now_s, since_epoch};
+use domains::Domains;
+use events::{Event, EventLog};
 use fault_plan::FaultPlan;
 use idempotency::IdempotencyKeys;
 use ledger::PaymentLedger;
 use limit::Limit;
 use payment_intents::PaymentIntents;
+pub use payment_intents::{Balance, Books, Charge};
+use recording::{Recorder, Recording};
 pub use server::Connectivity;
 use server::ListenerControl;
-pub use set_up::{WEBHOOK_SECRET, add_random_faults, options, send_webhooks, with_gateway};
+pub use set_up::{
+    CONNECT_WEBHOOK_SECRET, WEBHOOK_SECRET, add_random_faults, options, send_webhooks, send_webhooks_with,
+    with_connect, with_gateway,
+};
 use webhooks::{Delivery, WebhookSender};
 
 /// The mock gateway. Its connections end with it.
@@ -52,12 +71,18 @@ pub struct Gateway {
 struct Inner {
     state: Mutex<State>,
     webhooks: WebhookSender,
+    /// For the events of connected accounts.
+    connect_webhooks: WebhookSender,
 }
 
 /// The data, behind one lock, so that each request is atomic.
 #[derive(Default)]
 struct State {
     intents: PaymentIntents,
+    accounts: Accounts,
+    domains: Domains,
+    events: EventLog,
+    recording: Recorder,
     keys: IdempotencyKeys,
     plan: FaultPlan,
     limit: Limit,
@@ -75,8 +100,8 @@ impl Gateway {
 
     /// Starts on a free port of a local address.
     pub async fn start_at(host: IpAddr) -> Result<Self> {
-        let webhooks = WebhookSender::new()?;
-        let inner = Arc::new(Inner { state: Mutex::default(), webhooks });
+        let (webhooks, connect_webhooks) = (WebhookSender::new()?, WebhookSender::new()?);
+        let inner = Arc::new(Inner { state: Mutex::default(), webhooks, connect_webhooks });
         let (address, listener_control, server) = server::listen(host, api::router(inner.clone())).await?;
         Ok(Gateway { address, inner, listener: listener_control, server })
     }
@@ -113,50 +138,53 @@ impl Gateway {
 
     /// Completes the buyer's authentication. Fails if none is requested.
     pub fn authenticate(&self, intent_id: &str, success: bool) -> Result<()> {
-        let events = self.inner.state().intents.authenticate(intent_id, success)?;
-        self.inner.webhooks.send(events);
-        Ok(())
+        self.inner.change(|state| state.intents.authenticate(intent_id, success))
     }
 
     /// What Stripe's card field returns for the number of a test card: a token for one payment.
     pub fn confirmation_token(&self, card: &str) -> Result<String> {
-        let answer = self.inner.state().intents.create_token(&[("card[number]".to_owned(), card.to_owned())]);
-        answer.body["id"].as_str().map(str::to_owned).with_context(|| format!("{card}: {}", answer.body))
+        self.confirmation_token_on(None, card)
+    }
+
+    /// The same for a payment on a connected account, if one is given.
+    pub fn confirmation_token_on(&self, account: Option<&str>, card: &str) -> Result<String> {
+        let response = self.inner.state().intents.cards.create_token(account, card);
+        response.body["id"].as_str().map(str::to_owned).with_context(|| format!("{card}: {}", response.body))
+    }
+
+    /// A new payment method for a card number. Methods and tokens with the same number have the same fingerprint.
+    pub fn payment_method(&self, card: &str) -> String {
+        self.payment_method_on(None, card)
+    }
+
+    /// The same for payments on a connected account, if one is given.
+    pub fn payment_method_on(&self, account: Option<&str>, card: &str) -> String {
+        self.inner.state().intents.cards.create_method(account, card)
     }
 
     /// Refunds `amount` of an order, or all that is left, without the shop. Fails if so much is not left.
     pub fn refund_in_dashboard(&self, order_id: &str, amount: Option<u64>) -> Result<()> {
-        let events = self.inner.state().intents.refund_in_dashboard(order_id, amount)?;
-        self.inner.webhooks.send(events);
-        Ok(())
+        self.inner.change(|state| state.intents.refund_in_dashboard(order_id, amount))
     }
 
     /// Resolves a dispute by returning the money, or blocks it. Fails when the order was not charged.
     pub fn prevent_dispute(&self, order_id: &str, is_resolved: bool) -> Result<()> {
-        let events = self.inner.state().intents.prevent_dispute(order_id, is_resolved)?;
-        self.inner.webhooks.send(events);
-        Ok(())
+        self.inner.change(|state| state.intents.prevent_dispute(order_id, is_resolved))
     }
 
     /// Makes the buyer's bank return a completed refund. Fails if there is none.
     pub fn fail_refund(&self, refund_id: &str) -> Result<()> {
-        let events = self.inner.state().intents.fail_refund(refund_id)?;
-        self.inner.webhooks.send(events);
-        Ok(())
+        self.inner.change(|state| state.intents.fail_refund(refund_id))
     }
 
     /// Makes the buyer of an order dispute its charge. Fails when it was not charged, or was refunded in part.
     pub fn open_dispute(&self, order_id: &str) -> Result<()> {
-        let events = self.inner.state().intents.open_dispute(order_id)?;
-        self.inner.webhooks.send(events);
-        Ok(())
+        self.inner.change(|state| state.intents.open_dispute(order_id))
     }
 
     /// Lets the bank decide a dispute in favour of the shop or the buyer. Fails when there is none.
     pub fn close_dispute(&self, order_id: &str, is_won: bool) -> Result<()> {
-        let events = self.inner.state().intents.close_dispute(order_id, is_won)?;
-        self.inner.webhooks.send(events);
-        Ok(())
+        self.inner.change(|state| state.intents.close_dispute(order_id, is_won))
     }
 
     /// The successful refunds of an order, oldest first, without those that failed later.
@@ -179,6 +207,26 @@ impl Gateway {
         self.inner.state().intents.ledger.clone()
     }
 
+    /// All successful payments, with what has become of their money.
+    pub fn charges(&self) -> Vec<Charge> {
+        self.inner.state().intents.charges()
+    }
+
+    /// The sums of [`Gateway::charges`] by account and currency.
+    pub fn books(&self) -> Books {
+        self.inner.state().intents.books()
+    }
+
+    /// Starts to record requests, responses and events, and discards an earlier recording.
+    pub fn record(&self) {
+        self.inner.state().recording.0 = Some(Recording::default());
+    }
+
+    /// What was recorded since [`Gateway::record`].
+    pub fn recording(&self) -> Recording {
+        self.inner.state().recording.0.clone().unwrap_or_default()
+    }
+
     /// The status of each payment of an order, oldest first.
     pub fn statuses(&self, order_id: &str) -> Vec<&'static str> {
         self.inner.state().intents.statuses(order_id)
@@ -191,12 +239,12 @@ impl Gateway {
 
     /// All attempted webhook deliveries with their results.
     pub fn deliveries(&self) -> Vec<Delivery> {
-        self.inner.webhooks.deliveries()
+        [self.inner.webhooks.deliveries(), self.inner.connect_webhooks.deliveries()].concat()
     }
 
     /// Number of webhooks that are not delivered yet.
     pub fn pending_webhooks(&self) -> usize {
-        self.inner.webhooks.pending()
+        self.inner.webhooks.pending() + self.inner.connect_webhooks.pending()
     }
 }
 
@@ -209,5 +257,30 @@ impl Drop for Gateway {
 impl Inner {
     fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().expect("no panic while it is locked")
+    }
+
+    /// Makes a change that no request has caused, and publishes its events.
+    fn change(&self, change: impl FnOnce(&mut State) -> Result<Vec<Event>>) -> Result<()> {
+        let events = change(&mut self.state())?;
+        self.publish(events);
+        Ok(())
+    }
+
+    /// Lists events, and sends their webhooks.
+    fn publish(&self, events: Vec<Event>) {
+        let mut state = self.state();
+        for event in events {
+            let kind = event.kind;
+            let sender = match &event.account {
+                None => Some(&self.webhooks),
+                Some(account) if state.accounts.is_accessible(account) => Some(&self.connect_webhooks),
+                Some(_) => (kind == "account.application.deauthorized").then_some(&self.connect_webhooks),
+            };
+            let event = state.events.add(event);
+            state.recording.add_event(&event);
+            if let Some(sender) = sender {
+                sender.send(kind, &event);
+            }
+        }
     }
 }

@@ -14,6 +14,8 @@ use crate::workload::shop::Shop;
 
 /// Signs the mock gateway's webhooks.
 pub const WEBHOOK_SECRET: &str = "whsec_of_this_run";
+/// Signs the webhooks of connected accounts.
+pub const CONNECT_WEBHOOK_SECRET: &str = "whsec_connect_of_this_run";
 
 /// A cluster that uses the mock gateway at `url`; its secrets are written into `folder`.
 pub fn options(url: &str, folder: &Path) -> Result<Options> {
@@ -38,12 +40,20 @@ pub fn with_gateway(options: Options, url: &str, folder: &Path) -> Result<Option
         .set("payments", "calls_per_second", 10_000))
 }
 
+/// As [`with_gateway`], with direct charges on the accounts of creators in Germany, Japan and the United States.
+pub fn with_connect(options: Options, url: &str, folder: &Path) -> Result<Options> {
+    let secrets = folder.join("stripe-connect.secrets");
+    std::fs::write(&secrets, format!("{CONNECT_WEBHOOK_SECRET}\n"))?;
+    Ok(with_gateway(options, url, folder)?
+        .set_text("payments", "stripe_connect_webhook_secrets_file", secrets.display())
+        .set_text("sellers", "payment", "connect")
+        .set("sellers", "countries", r#"["DE", "JP", "US"]"#))
+}
+
 /// Sends webhooks to all nodes with all delivery problems, or none at all.
 pub fn send_webhooks(gateway: &Gateway, shop: &Shop, seed: &SeededRng, enabled: bool) {
-    let nodes = shop.urls.iter().filter(|_| enabled);
-    let urls = nodes.map(|url| format!("{url}/v1/webhooks/stripe")).collect();
     let late = DeliveryBehavior::Delayed(Duration::from_secs(3));
-    let habits = vec![
+    let behaviors = vec![
         DeliveryBehavior::Normal,
         DeliveryBehavior::Twice,
         DeliveryBehavior::Reordered,
@@ -51,12 +61,19 @@ pub fn send_webhooks(gateway: &Gateway, shop: &Shop, seed: &SeededRng, enabled: 
         DeliveryBehavior::Forged,
         DeliveryBehavior::OldTimestamp,
     ];
-    gateway.send_webhooks_to(WebhookTargets {
-        urls,
-        secret: WEBHOOK_SECRET.to_owned(),
-        behaviors: habits,
+    send_webhooks_with(gateway, if enabled { shop.urls.as_slice() } else { &[] }, &behaviors, seed);
+}
+
+/// Sends the webhooks of the platform's account and of connected accounts to these nodes.
+pub fn send_webhooks_with(gateway: &Gateway, nodes: &[String], behaviors: &[DeliveryBehavior], seed: &SeededRng) {
+    let targets = |path: &str, secret: &str| WebhookTargets {
+        urls: nodes.iter().map(|node| format!("{node}{path}")).collect(),
+        secret: secret.to_owned(),
+        behaviors: behaviors.to_vec(),
         seed: seed.clone(),
-    });
+    };
+    gateway.send_webhooks_to(targets("/v1/webhooks/stripe", WEBHOOK_SECRET));
+    gateway.send_connect_webhooks_to(targets("/v1/webhooks/stripe/connect", CONNECT_WEBHOOK_SECRET));
 }
 
 /// Makes one in ten gateway requests fail, in all possible ways.

@@ -50,15 +50,16 @@
     return own;
   };
 
-  window.Stripe = (key) => {
+  window.Stripe = (key, { stripeAccount } = {}) => {
     if (!key?.startsWith("pk_")) throw misuse("Please call Stripe() with your publishable key.");
+    const headers = { authorization: `Bearer ${key}`, ...(stripeAccount && { "stripe-account": stripeAccount }) };
     return {
       elements,
       async createConfirmationToken({ elements: own, params = {} }) {
         const number = submitted.get(own);
         if (!number) throw misuse("elements.submit() must be called before stripe.createConfirmationToken().");
         const body = new URLSearchParams({ "card[number]": number, return_url: params.return_url ?? "" });
-        const answer = await fetch(`${origin}/v1/confirmation_tokens`, { method: "POST", headers: { authorization: `Bearer ${key}` }, body });
+        const answer = await fetch(`${origin}/v1/confirmation_tokens`, { method: "POST", headers, body });
         const shown = await answer.json();
         return answer.ok ? { confirmationToken: shown } : { error: shown.error };
       },

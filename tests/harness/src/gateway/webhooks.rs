@@ -8,11 +8,10 @@ use anyhow::Result;
 use aws_lc_rs::hmac;
 use data_encoding::HEXLOWER;
 use reqwest::Client;
-use serde_json::json;
+use serde_json::Value;
 use tokio::sync::watch;
 
 use super::clock;
-use super::payment_intents::WebhookEvent;
 use crate::rng::SeededRng;
 use crate::wait;
 
@@ -72,7 +71,6 @@ struct SenderState {
     targets: Option<WebhookTargets>,
     held_back: Option<PendingEvent>,
     deliveries: Vec<Delivery>,
-    count: u64,
 }
 
 /// An event to deliver.
@@ -97,15 +95,13 @@ impl WebhookSender {
         self.state().targets = Some(targets);
     }
 
-    /// Delivers each event in a task of its own, without waiting.
-    pub fn send(&self, events: Vec<WebhookEvent>) {
-        for event in events {
-            let due = self.state().next_events(event);
-            for pending in due {
-                for url in pending.urls.clone() {
-                    self.pending.send_modify(|count| *count += 1);
-                    tokio::spawn(self.clone().deliver(url, pending.clone()));
-                }
+    /// Delivers an event in tasks of its own, without waiting.
+    pub fn send(&self, kind: &'static str, event: &Value) {
+        let due = self.state().next_events(kind, event);
+        for pending in due {
+            for url in pending.urls.clone() {
+                self.pending.send_modify(|count| *count += 1);
+                tokio::spawn(self.clone().deliver(url, pending.clone()));
             }
         }
     }
@@ -162,16 +158,12 @@ impl WebhookSender {
 
 impl SenderState {
     /// The events to send now. One that was held back follows the next.
-    fn next_events(&mut self, (kind, object): WebhookEvent) -> Vec<PendingEvent> {
+    fn next_events(&mut self, kind: &'static str, event: &Value) -> Vec<PendingEvent> {
         let Some(listeners) = &mut self.targets else { return Vec::new() };
         let behavior = listeners.behaviors[listeners.seed.below(listeners.behaviors.len() as u64) as usize];
-        self.count += 1;
-        let event_id = format!("evt_double_{:08}", self.count);
-        let body = json!({
-            "id": event_id, "object": "event", "type": kind, "created": clock::now_s(), "data": { "object": object },
-        });
+        let event_id = event["id"].as_str().unwrap_or_default().to_owned();
         let (urls, secret) = (listeners.urls.clone(), listeners.secret.clone());
-        let pending = PendingEvent { urls, secret, event_id, kind, behavior, body: body.to_string() };
+        let pending = PendingEvent { urls, secret, event_id, kind, behavior, body: event.to_string() };
         match (behavior, self.held_back.take()) {
             (DeliveryBehavior::Reordered, None) => {
                 self.held_back = Some(pending);

@@ -21,6 +21,7 @@ pub mod registers;
 pub mod response_times;
 pub mod sale;
 pub mod search_queries;
+pub mod sellers;
 pub mod shop;
 pub mod slow_readers;
 pub mod small_drops;

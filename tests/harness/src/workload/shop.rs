@@ -46,6 +46,13 @@ impl Shop {
         Ok(Self { api, urls, buyers, recorder: Recorder::default(), creator, product, target_nodes: nodes })
     }
 
+    /// The same shop and buyers, with a new creator and a new product.
+    pub async fn with_new_creator(&self, name: &str) -> Result<Self> {
+        let creator = self.api.open_account(&self.urls[0], name, "creator").await?;
+        let product = self.api.create_product(&self.urls[0], &creator).await?;
+        Ok(Self { creator, product, ..self.clone() })
+    }
+
     /// Sends later requests to these nodes, as a load balancer with health checks would. Initially they are the
     /// cluster's first nodes.
     pub fn set_target_nodes(&self, nodes: Vec<usize>) {

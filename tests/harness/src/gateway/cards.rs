@@ -1,0 +1,189 @@
+//! Cards, as payment methods and as confirmation tokens (<https://docs.stripe.com/api/confirmation_tokens>). Both belong
+//! to the account for which they were made. Only test methods such as `pm_card_visa` exist in every account.
+
+use std::collections::BTreeMap;
+
+use data_encoding::HEXLOWER;
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
+
+use super::clock;
+use super::fault_plan::Fault;
+use super::request::Account;
+use super::response::GatewayResponse;
+
+/// A card that is charged successfully, and whose fingerprint is null.
+pub const CARD_WITHOUT_FINGERPRINT: &str = "4111111111111111";
+/// The beginning of the numbers of [`card_number`].
+const NUMBERED_PREFIX: &str = "49999";
+/// Stripe's test cards, and the test methods that stand for them.
+const TEST_CARDS: [(&str, &str); 4] = [
+    ("4242424242424242", "pm_card_visa"),
+    ("5555555555554444", "pm_card_mastercard"),
+    ("4000000000000002", "pm_card_visa_chargeDeclined"),
+    ("4000002500003155", "pm_card_authenticationRequired"),
+];
+
+/// The number of a card that is charged successfully. Each `n` is another card.
+pub fn card_number(n: u32) -> String {
+    let digits = format!("{NUMBERED_PREFIX}{n:010}");
+    let weighted = digits.bytes().rev().enumerate().map(|(index, digit)| {
+        let value = u32::from(digit - b'0') * if index % 2 == 0 { 2 } else { 1 };
+        value / 10 + value % 10
+    });
+    format!("{digits}{}", (10 - weighted.sum::<u32>() % 10) % 10)
+}
+
+/// The payment methods and tokens of all accounts, by id.
+#[derive(Default)]
+pub struct Cards {
+    methods: BTreeMap<String, Card>,
+    tokens: BTreeMap<String, Token>,
+}
+
+#[derive(Clone)]
+struct Card {
+    account: Option<String>,
+    /// The number, or the name of a test method that has none here.
+    number: String,
+    created: u64,
+}
+
+struct Token {
+    card: Card,
+    /// The payment that it has confirmed.
+    intent_id: Option<String>,
+}
+
+impl Cards {
+    /// Returns the id of a new payment method.
+    pub fn create_method(&mut self, account: Account, number: &str) -> String {
+        let id = format!("pm_double_{:08}", self.methods.len() + 1);
+        self.methods.insert(id.clone(), Card::new(account, number));
+        id
+    }
+
+    pub fn create_token(&mut self, account: Account, typed: &str) -> GatewayResponse {
+        let number: String = typed.split_whitespace().collect();
+        let is_known = TEST_CARDS.iter().any(|(known, _)| *known == number)
+            || number == CARD_WITHOUT_FINGERPRINT
+            || (number.len() == 16 && number.starts_with(NUMBERED_PREFIX));
+        if !is_known {
+            return GatewayResponse::invalid(402, "card_error", "incorrect_number", "Your card number is incorrect.");
+        }
+        let id = format!("ctoken_double_{:08}", self.tokens.len() + 1);
+        self.tokens.insert(id.clone(), Token { card: Card::new(account, &number), intent_id: None });
+        self.retrieve_token(account, &id)
+    }
+
+    pub fn retrieve_method(&self, account: Account, id: &str) -> GatewayResponse {
+        let Some(card) = self.method(account, id) else { return GatewayResponse::not_found("payment_method") };
+        GatewayResponse::ok(json!({
+            "id": id, "object": "payment_method", "type": "card", "card": card.to_json(), "billing_details": {},
+            "created": card.created, "livemode": false,
+        }))
+    }
+
+    pub fn retrieve_token(&self, account: Account, id: &str) -> GatewayResponse {
+        let Some(Token { card, intent_id }) = self.tokens.get(id).filter(|token| token.card.is_of(account)) else {
+            return GatewayResponse::not_found("confirmation_token");
+        };
+        GatewayResponse::ok(json!({
+            "id": id, "object": "confirmation_token", "created": card.created, "livemode": false,
+            "payment_intent": intent_id, "use_stripe_sdk": true,
+            "payment_method_preview": { "type": "card", "card": card.to_json(), "billing_details": {} },
+        }))
+    }
+
+    /// Whether a payment method was made for another account.
+    pub fn is_foreign(&self, account: Account, id: &str) -> bool {
+        self.methods.get(id).is_some_and(|card| !card.is_of(account))
+    }
+
+    /// Turns a token into a payment method for one payment. Fails if it was used before.
+    pub fn redeem(&mut self, account: Account, id: &str, intent_id: &str) -> Result<String, GatewayResponse> {
+        let token = self.tokens.get_mut(id).filter(|token| token.card.is_of(account));
+        let token = token.ok_or_else(|| GatewayResponse::not_found("confirmation_token"))?;
+        if token.intent_id.is_some() {
+            let message = "This ConfirmationToken was used before.";
+            let error = json!({ "type": "invalid_request_error", "code": "token_already_used", "message": message });
+            return Err(GatewayResponse::refused(400, error));
+        }
+        token.intent_id = Some(intent_id.to_owned());
+        let number = token.card.number.clone();
+        Ok(self.create_method(account, &number))
+    }
+
+    /// What happens instead of a charge with this payment method.
+    pub fn fault(&self, method: &str) -> Option<Fault> {
+        let number = self.methods.get(method).map(|card| card.number.as_str());
+        let test_card = TEST_CARDS.iter().find(|(known, _)| Some(*known) == number);
+        match test_card.map_or(method, |(_, name)| name) {
+            "pm_card_chargeCustomerFail" | "pm_card_visa_chargeDeclined" => Some(Fault::Decline("generic_decline")),
+            "pm_card_visa_chargeDeclinedInsufficientFunds" => Some(Fault::Decline("insufficient_funds")),
+            "pm_card_authenticationRequired" | "pm_card_threeDSecure2Required" => Some(Fault::ThreeDSecure),
+            _ => None,
+        }
+    }
+
+    fn method(&self, account: Account, id: &str) -> Option<Card> {
+        if id.starts_with("pm_card_") {
+            let number = TEST_CARDS.iter().find(|(_, name)| *name == id).map_or(id, |(number, _)| number);
+            return Some(Card::new(account, number));
+        }
+        self.methods.get(id).filter(|card| card.is_of(account)).cloned()
+    }
+}
+
+impl Card {
+    fn new(account: Account, number: &str) -> Self {
+        Card { account: account.map(str::to_owned), number: number.to_owned(), created: clock::now_s() }
+    }
+
+    fn is_of(&self, account: Account) -> bool {
+        self.account.as_deref() == account
+    }
+
+    fn to_json(&self) -> Value {
+        let fingerprint = HEXLOWER.encode(&Sha256::digest(self.number.as_bytes())[..8]);
+        let last4 = self.number.get(12..).filter(|digits| digits.parse::<u16>().is_ok()).unwrap_or("0000");
+        json!({
+            "brand": if self.number.starts_with('5') { "mastercard" } else { "visa" }, "funding": "credit",
+            "exp_month": 12, "exp_year": 2099, "last4": last4,
+            "fingerprint": (self.number != CARD_WITHOUT_FINGERPRINT).then_some(fingerprint),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_card_has_one_fingerprint_as_a_method_and_as_a_token() {
+        let mut cards = Cards::default();
+        let mut fingerprints = |number: &str| {
+            let (method, token) = (cards.create_method(None, number), cards.create_token(None, number));
+            let of_method = cards.retrieve_method(None, &method).body["card"]["fingerprint"].clone();
+            assert_eq!(of_method, token.body["payment_method_preview"]["card"]["fingerprint"]);
+            of_method
+        };
+        assert_eq!(fingerprints(&card_number(1)), fingerprints(&card_number(1)));
+        assert_ne!(fingerprints(&card_number(1)), fingerprints(&card_number(2)));
+        assert_eq!(fingerprints(CARD_WITHOUT_FINGERPRINT), Value::Null);
+        let visa = fingerprints("4242424242424242");
+        assert_eq!(cards.retrieve_method(None, "pm_card_visa").body["card"]["fingerprint"], visa);
+    }
+
+    #[test]
+    fn methods_and_tokens_exist_in_one_account_only() {
+        let mut cards = Cards::default();
+        let method = cards.create_method(Some("acct_1"), &card_number(1));
+        let token = cards.create_token(Some("acct_1"), &card_number(1)).body["id"].as_str().unwrap().to_owned();
+        for (account, status) in [(Some("acct_1"), 200), (Some("acct_2"), 404), (None, 404)] {
+            assert_eq!(cards.retrieve_method(account, &method).status, status);
+            assert_eq!(cards.retrieve_token(account, &token).status, status);
+            assert_eq!(cards.redeem(account, &token, "pi_1").is_ok(), status == 200);
+        }
+    }
+}
