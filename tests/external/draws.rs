@@ -1,5 +1,5 @@
 //! Draws and their numbers, judged by other programs than the shop's: those of drand, the one in the documentation, and
-//! a real browser. The tests are in `tests/browser/draws.mjs`.
+//! a real browser. The tests are in `tests/browser/cluster/draws.spec.js`.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -181,10 +181,10 @@ async fn draw_people(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
     };
 
     let first = shop.open_draw(1, since_epoch() + OPEN_FOR).await?;
-    run_in_browser("three_people_enter_a_draw", &first, &people).await?;
+    run_in_browser("three people enter a draw", &first, &people).await?;
     pass_draw(cluster, None, &shop, &first).await?;
     people = in_order(&mut shop, &first, people).await?;
-    run_in_browser("the_winner_pays_and_checks_the_draw", &first, &people).await?;
+    run_in_browser("the winner pays and checks the draw", &first, &people).await?;
 
     // The winner of the second one does not pay.
     let now = since_epoch() + cluster.set_clocks(since_epoch() + 2 * OPEN_FOR)?;
@@ -193,7 +193,7 @@ async fn draw_people(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
     enter(&shop, &second, &shop.buyers).await?;
     pass_draw(cluster, None, &shop, &second).await?;
     people = in_order(&mut shop, &second, people).await?;
-    run_in_browser("another_one_waits_behind_the_winner", &second, &people).await?;
+    run_in_browser("the runner-up waits behind the winner", &second, &people).await?;
     cluster.set_clocks(now + OPEN_FOR + A_DAY_AND_AN_HOUR)?;
     shop.sign_in_again().await?;
     wait::until("the offer to go to the next one", STATE_TIMEOUT, async || {
@@ -202,10 +202,10 @@ async fn draw_people(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
         Ok(())
     })
     .await?;
-    run_in_browser("the_next_one_buys_what_was_not_paid", &second, &people).await?;
+    run_in_browser("the runner-up buys what the winner did not pay for", &second, &people).await?;
 
     let ordinary = shop.open_drop(1, 0).await?;
-    run_in_browser("the_last_one_is_sold_out_and_a_buyer_reads_why", &ordinary, &people).await
+    run_in_browser("a buyer who is too late reads why", &ordinary, &people).await
 }
 
 /// Signs people in, who become the buyers of the shop, in the order in which they were drawn. Returns their names.

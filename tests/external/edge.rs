@@ -8,11 +8,10 @@ use livedrop_scenarios::{http_cache, load_balancer, private_metrics, proxy_retri
 
 use super::seed;
 
-/// Those in `alone` measure times: at most one other cluster runs beside them.
 pub fn tests() -> Vec<Trial> {
     vec![
         external_test(
-            "alone::a_cache_in_front_shows_edits_and_sell_outs_in_time",
+            "a_cache_in_front_shows_edits_and_sell_outs_in_time",
             missing_requirement(Varnish::require()),
             a_cache_shows_edits_and_sell_outs_in_time,
         ),
@@ -22,12 +21,12 @@ pub fn tests() -> Vec<Trial> {
             streams_do_not_exhaust_the_cache,
         ),
         external_test(
-            "alone::no_read_through_haproxy_fails_while_nodes_are_killed_and_one_freezes",
+            "no_read_through_haproxy_fails_while_nodes_are_killed_and_one_freezes",
             missing_requirement(Haproxy::require()),
             no_read_through_haproxy_fails_while_nodes_fail,
         ),
         external_test(
-            "alone::no_read_through_nginx_fails_while_nodes_are_killed_and_one_freezes",
+            "no_read_through_nginx_fails_while_nodes_are_killed_and_one_freezes",
             missing_requirement(Nginx::require()),
             no_read_through_nginx_fails_while_nodes_fail,
         ),

@@ -1,4 +1,4 @@
-//! A drop on a creator's own site, in a real browser. The test is in `tests/browser/own_site.mjs`.
+//! A drop on a creator's own site, in a real browser. The test is in `tests/browser/cluster/own-site.spec.js`.
 
 use anyhow::{Context, Result, ensure};
 use livedrop_harness::api::Api;
@@ -30,7 +30,7 @@ async fn sell(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
     let names = ["creator", "other", "visitor", "next"].map(|name| format!("{name}-{}", seed.seed()));
     let [creator, other, visitor, next] = names;
     let (drop_id, other_drop) = (open_drop(&api, url, &creator).await?, open_drop(&api, url, &other).await?);
-    browser::run("another_site_sells_with_a_key_for_nothing_else", cluster.urls(), |command| {
+    browser::run("another site sells with a key that can do nothing else", cluster.urls(), |command| {
         command.env("DROP", &drop_id).env("OTHER_DROP", &other_drop).env("CREATOR", format!("{creator}@example.com"));
         command.env("VISITOR", format!("{visitor}@example.com")).env("NEXT_VISITOR", format!("{next}@example.com"));
     })

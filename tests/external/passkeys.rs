@@ -1,5 +1,5 @@
 //! Passkeys of devices that know nothing of the shop: one by Yubico's library, and those of a real browser. The tests are
-//! in `tests/browser/passkeys.mjs`.
+//! in `tests/browser/cluster/passkeys.spec.js`.
 
 use std::path::PathBuf;
 use std::process::Stdio;
@@ -218,7 +218,7 @@ async fn sign_in_by_browser(cluster: &mut Cluster, seed: &SeededRng) -> Result<(
         })
         .await
     };
-    let one_press = run_in_browser("a_passkey_brings_people_back_with_one_press");
-    tokio::try_join!(one_press, run_in_browser("a_creator_signs_in_by_two_steps"))?;
+    let one_press = run_in_browser("a passkey signs in with one click");
+    tokio::try_join!(one_press, run_in_browser("a seller signs in with two factors"))?;
     Ok(())
 }

@@ -1,5 +1,5 @@
 //! Messages to people who have left the shop, in a real browser: an alert about a drop after the tab was closed, and a
-//! mail about an offer that came at night. The tests are in `tests/browser/reach.mjs`.
+//! mail about an offer that came at night. The tests are in `tests/browser/cluster/reach.spec.js`.
 
 use std::time::Duration;
 
@@ -62,10 +62,10 @@ async fn reach(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
         let (_, content) = service.open_requests().await?.remove(0);
         anyhow::Ok(std::fs::write(&message, content.to_string())?)
     };
-    tokio::try_join!(run_in_browser("a_stranger_leaves_and_hears_of_the_drop"), pass_message_on)?;
-    run_in_browser("another_joins_the_waitlist_and_the_first_one_cancels").await?;
+    tokio::try_join!(run_in_browser("a buyer who has left is notified of the drop"), pass_message_on)?;
+    run_in_browser("another buyer joins the waitlist and the first one cancels").await?;
     for id in cluster.running() {
         cluster.move_clock(id, NIGHT_SECONDS)?;
     }
-    run_in_browser("the_offer_of_the_night_is_bought_the_next_day").await
+    run_in_browser("an offer made at night is bought the next day").await
 }

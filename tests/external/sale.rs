@@ -1,5 +1,5 @@
 //! A whole sale in a real browser: three real nodes, and the double of Stripe with its script. The tests are in
-//! `tests/browser/sale.mjs`.
+//! `tests/browser/cluster/sale.spec.js`.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -71,8 +71,8 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
         cluster.start(leader)?;
         cluster.wait_ready(STATE_TIMEOUT).await
     };
-    tokio::try_join!(run_in_browser("a_stranger_buys_by_card_and_follows_the_parcel", &strangers[0]), crash)?;
-    run_in_browser("without_scripts_a_stranger_reads_how_to_pay", &strangers[1]).await?;
+    tokio::try_join!(run_in_browser("a new buyer pays by card and tracks the shipment", &strangers[0]), crash)?;
+    run_in_browser("without JavaScript a buyer reads how to pay", &strangers[1]).await?;
 
     // What the gateway took is what the orders show, and the stock.
     let mut buyers = Vec::new();

@@ -1,0 +1,96 @@
+// Every page in light and dark, on phones and desktops: accessibility, size, and no requests to other servers.
+import { createDropWithLongWords, LONG_NAME, LONG_SKU, placeOrder } from "../support/api.js";
+import { accessibilityViolations, horizontalScroll, overflow, withFontSizes } from "../support/audits.js";
+import { nodes } from "../support/environment.js";
+import { expect, test } from "../support/fixtures.js";
+import { pagesByRole } from "../support/pages.js";
+import { signInAs, waitForHtmx } from "../support/steps.js";
+
+const KIB = 1024;
+const BYTE_BUDGETS = { document: 30 * KIB, stylesheet: 15 * KIB, script: 60 * KIB };
+/** The dark styles differ only by `light-dark()`, which sets colors. */
+const RULES = { light: undefined, dark: ["color-contrast", "link-in-text-block"] };
+
+/** Opens a page and compares what it loads with the budgets. */
+async function loadWithinBudgets(page, path) {
+  const responses = [];
+  const record = (response) => responses.push(response);
+  page.on("response", record);
+  await page.goto(path);
+  await waitForHtmx(page);
+  page.off("response", record);
+  for (const [type, budget] of Object.entries(BYTE_BUDGETS)) {
+    const ofType = responses.filter(
+      (response) => response.request().resourceType() === type && response.status() !== 303,
+    );
+    const bodies = await Promise.all(ofType.map((response) => response.body()));
+    expect.soft(Buffer.concat(bodies).length, `${path}: bytes of type ${type}`).toBeLessThanOrEqual(budget);
+  }
+}
+
+test("every page is accessible, small and self-contained", async ({ newVisitor, nora, ada }) => {
+  await createDropWithLongWords(nora);
+  const foreignRequests = [];
+  for (const [role, paths] of Object.entries(await pagesByRole({ nora, ada }))) {
+    const page = await newVisitor();
+    page.on("request", (request) => {
+      const { origin, protocol } = new URL(request.url());
+      if (protocol !== "data:" && !nodes.includes(origin)) foreignRequests.push(`${page.url()}: ${request.url()}`);
+    });
+    if (role !== "guest") {
+      await signInAs(page, role);
+      // Otherwise this page's script could count towards the next page.
+      await waitForHtmx(page);
+    }
+    for (const path of paths) {
+      await loadWithinBudgets(page, path);
+      for (const [colorScheme, rules] of Object.entries(RULES)) {
+        await page.emulateMedia({ colorScheme });
+        for (const width of [360, 1280]) {
+          await page.setViewportSize({ width, height: 900 });
+          const findings = [...(await accessibilityViolations(page, rules)), ...(await horizontalScroll(page))];
+          expect.soft(findings, `${path} (${role}, ${colorScheme}, ${width} px)`).toEqual([]);
+        }
+      }
+    }
+    await page.context().close();
+  }
+  expect(foreignRequests, "requests to other servers").toEqual([]);
+});
+
+test("nothing is wider than the screen", async ({ newVisitor, nora, ada }) => {
+  const drop = await createDropWithLongWords(nora);
+  const order = await placeOrder(ada, drop.id, { sku: LONG_SKU });
+  const shop = ["/", `/search?q=${LONG_NAME.slice(0, 20)}`, `/drops/${drop.id}`];
+  const pathsByRole = {
+    guest: [...shop, "/sign-in", "/pages/terms"],
+    buyer: [...shop, "/orders", `/orders/${order.id}`, "/following", "/inbox", "/settings"],
+    seller: [
+      "/studio",
+      `/studio/products/${drop.product.id}`,
+      `/studio/drops/${drop.id}`,
+      `/studio/drops/new?product=${drop.product.id}&step=3&stock=9`,
+      "/studio/webhooks",
+      "/studio/followers",
+      "/studio/profile",
+    ],
+    operator: ["/ops", "/ops/requests?id=req_unknown"],
+  };
+  const visit = async ([role, paths]) => {
+    const page = await newVisitor();
+    if (role !== "guest") await signInAs(page, role);
+    for (const path of paths) {
+      await page.goto(path);
+      const menu = page.locator("details.me summary");
+      if (await menu.count()) await menu.click();
+      await withFontSizes(page, [16, 24, 32], async (size) => {
+        for (const width of [320, 360, 1280]) {
+          await page.setViewportSize({ width, height: 900 });
+          expect.soft(await overflow(page), `${path} (${role}, ${width} px, font size ${size})`).toEqual([]);
+        }
+      });
+    }
+    await page.context().close();
+  };
+  await Promise.all(Object.entries(pathsByRole).map(visit));
+});

@@ -1,0 +1,16 @@
+// What operators do.
+import { clusterStatus, healthyCluster } from "../support/cluster.js";
+import { nodes } from "../support/environment.js";
+import { expect, test } from "../support/fixtures.js";
+import { signInAs } from "../support/steps.js";
+
+test("an operator transfers leadership", async ({ page }) => {
+  await signInAs(page, "operator");
+  await expect(page.getByRole("heading", { name: "3 of 3 voters healthy; survives 1 failure" })).toBeVisible();
+  const { follower } = await healthyCluster();
+  const card = page.locator(`#node-${follower.id}`);
+  await card.getByRole("button", { name: "Make leader" }).click();
+  await expect(card.getByText("Leader", { exact: true })).toBeVisible();
+  await expect(page.getByText(`Node ${follower.id} leads, term`).first()).toBeVisible();
+  await expect.poll(() => clusterStatus(nodes[1])).toMatchObject({ leader: follower.id });
+});

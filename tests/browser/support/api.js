@@ -1,0 +1,74 @@
+// The REST API, for preparing and checking what a test does in the browser.
+import { expect } from "@playwright/test";
+
+import { nodes } from "./environment.js";
+
+/** Sends a request to one node after another, with one idempotency key, until there is a result. */
+async function send(method, path, body, token) {
+  const isFile = body instanceof Uint8Array;
+  const headers = {
+    "content-type": isFile ? "application/octet-stream" : "application/json",
+    "idempotency-key": crypto.randomUUID(),
+    ...(token && { authorization: `Bearer ${token}` }),
+  };
+  const request = { method, headers, body: isFile ? body : JSON.stringify(body) };
+  let attempt = 0;
+  let response;
+  let text;
+  await expect(async () => {
+    response = await fetch(nodes[attempt++ % nodes.length] + path, request);
+    text = await response.text();
+    expect(response.status, `${method} ${path}: ${text}`).toBeLessThan(500);
+  }).toPass();
+  expect(response.ok, `${method} ${path}: ${response.status} ${text}`).toBe(true);
+  return text ? JSON.parse(text) : undefined;
+}
+
+/** Signs in and returns `(method, path, body) => JSON`. A body is an object, or the bytes of a file. */
+export async function apiClient(email, password) {
+  const session = await send("POST", "/v1/sessions", { email, password });
+  return (method, path, body) => send(method, path, body, session.access_token);
+}
+
+/** The time that many milliseconds from now, as the API takes it. */
+export const fromNow = (ms) => new Date(Date.now() + ms).toISOString();
+
+/** Creates a product and a drop of it. `fields` are those of the drop. */
+export async function createDrop(seller, fields) {
+  const name = `Lantern ${crypto.randomUUID().slice(0, 8)}`;
+  const price = { amount: 2_400, currency: "EUR" };
+  const product = await seller("POST", "/v1/products", { name, price, tags: ["home"] });
+  return seller("POST", "/v1/drops", { product_id: product.id, per_customer_limit: 5, ...fields });
+}
+
+export const LONG_NAME = "Donaudampfschifffahrtselektrizitätenhauptbetriebswerkbauunterbeamtengesellschaft";
+export const LONG_SKU = "s".repeat(60);
+
+/** Creates a drop with very long words in its name, SKU, tag and description. */
+export async function createDropWithLongWords(seller, fields = {}) {
+  const product = await seller("POST", "/v1/products", {
+    name: LONG_NAME,
+    price: { amount: 123_456_789, currency: "CHF" },
+    description: `https://example.com/${"a".repeat(150)}`,
+    tags: ["t".repeat(60)],
+  });
+  const items = [LONG_SKU, "L"].map((sku) => ({ sku, stock: 5 }));
+  return seller("POST", "/v1/drops", { product_id: product.id, items, ...fields });
+}
+
+/** Buys one unit with a test card, unless `fields` say otherwise. */
+export function placeOrder(buyer, dropId, fields = {}) {
+  return buyer("POST", "/v1/orders", { drop_id: dropId, quantity: 1, payment_method: "pm_card_ok", ...fields });
+}
+
+export async function expectDropStatus(client, dropId, status) {
+  await expect.poll(() => client("GET", `/v1/drops/${dropId}`)).toMatchObject({ status });
+}
+
+/** The live drop that every demo starts with. */
+export async function harborLantern(client) {
+  const { items } = await client("GET", "/v1/drops?status=live&limit=100&consistency=linearizable");
+  const drop = items.find((item) => item.product.name === "Harbor Lantern");
+  expect(drop, "the demo's live drop of the Harbor Lantern").toBeDefined();
+  return drop;
+}

@@ -1,0 +1,126 @@
+// Steps on the pages that several tests share.
+import { expect } from "@playwright/test";
+
+const DEMO_SIGN_INS = {
+  buyer: { button: "Ada buys", path: "/" },
+  seller: { button: "Nora sells", path: "/studio" },
+  operator: { button: "Run it", path: "/ops" },
+};
+
+/** Signs in to a demo as its "buyer", "seller" or "operator". */
+export async function signInAs(page, role) {
+  const { button, path } = DEMO_SIGN_INS[role];
+  await page.goto("/sign-in");
+  await page.getByRole("button", { name: button }).click();
+  await page.waitForURL(`**${path}`);
+}
+
+export const signInButton = (page) => page.locator("main").getByRole("button", { name: "Sign in", exact: true });
+
+/** Submits the sign-in form that the page shows. */
+export async function submitSignIn(page, email, password) {
+  await page.getByLabel("E-mail").fill(email);
+  await page.getByLabel("Password").fill(password);
+  await signInButton(page).click();
+}
+
+/** Signs in with a password and goes on to `path`. */
+export async function signIn(page, email, password, path) {
+  await page.goto(`/sign-in?next=${path}`);
+  await submitSignIn(page, email, password);
+  await page.waitForURL((url) => url.pathname === path);
+}
+
+export const expectSignedIn = (page) => expect(page.locator("details.me")).toBeVisible();
+
+export const signInLink = (page) => page.getByRole("link", { name: "Sign in", exact: true });
+
+export async function signOut(page) {
+  await page.locator("details.me summary").click();
+  await page.getByRole("button", { name: "Sign out" }).click();
+  await expect(signInLink(page)).toBeVisible();
+}
+
+/** Submits the sign-up form that the page shows. */
+export async function submitSignUp(page, email, password) {
+  await page.getByLabel("Name").fill("Mara");
+  await page.getByLabel("E-mail").fill(email);
+  await page.getByLabel("Password").fill(password);
+  await page.getByRole("button", { name: "Create account" }).click();
+}
+
+/** Follows a link on the page of a drop, creates an account, and returns to the drop. */
+export async function signUpFromDrop(page, email, password, linkName = /^Buy for/) {
+  const { pathname } = new URL(page.url());
+  await page.getByRole("link", { name: linkName }).click();
+  await page.getByRole("link", { name: "Create an account" }).click();
+  await submitSignUp(page, email, password);
+  await page.waitForURL((url) => url.pathname === pathname);
+}
+
+/** What a drop offers to visitors who are signed out. */
+export const buyLink = (page) => page.getByRole("link", { name: /^Buy for/ });
+
+export const payButton = (page) => page.getByRole("button", { name: /^Pay / });
+
+/** Goes from the page of a drop to an unpaid order. */
+export async function reserve(page) {
+  await page.locator("form.buy button").click();
+  await page.waitForURL("**/orders/*");
+}
+
+export const paidOrder = (page) => page.locator("#order.good");
+
+/** Pays the order on the page with the preselected test card, and waits for its confirmation. */
+export async function pay(page) {
+  await payButton(page).click();
+  await expect(paidOrder(page)).toBeVisible();
+}
+
+/** Pages load htmx after their first paint, which can be later than the load event. */
+export const waitForHtmx = (page) => page.waitForFunction(() => window.htmx);
+
+export const isLiveStreamOf = (dropId) => (request) => request.url().includes(`/live?drops=${dropId}`);
+
+/** Opens the page of a drop and waits until it receives live updates. */
+export async function watchDrop(page, dropId) {
+  await Promise.all([page.waitForResponse(isLiveStreamOf(dropId)), page.goto(`/drops/${dropId}`)]);
+}
+
+/** The id at the end of the page's URL. */
+export const idInUrl = (page) => new URL(page.url()).pathname.split("/").pop();
+
+/** Opens the outbox of a demo once it has an email to `recipient` with a link to `path`, and returns the newest one. */
+export async function openEmail(page, recipient, path) {
+  // The outbox reloads itself every few seconds, which would interrupt the test.
+  await page.route("**/outbox", async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, body: (await response.text()).replace(/<meta http-equiv="refresh"[^>]*>/, "") });
+  });
+  const emails = page.locator("section.box", { hasText: recipient, has: page.locator(`a[href^="${path}"]`) });
+  const countEmails = async () => {
+    await page.goto("/outbox");
+    return emails.count();
+  };
+  await expect.poll(countEmails, `an email to ${recipient} with a link to ${path}`).toBeGreaterThan(0);
+  await page.unroute("**/outbox");
+  return emails.first();
+}
+
+/** Has the page record when an element first becomes visible. Returns a function that waits for that time. */
+export async function recordAppearance(page, selector) {
+  await page.evaluate((selector) => {
+    const check = () => {
+      if (document.querySelector(selector)?.checkVisibility()) window.appearedAt = Date.now();
+      else requestAnimationFrame(check);
+    };
+    window.appearedAt = 0;
+    check();
+  }, selector);
+  return async () => {
+    await page.waitForFunction(() => window.appearedAt !== 0);
+    const time = await page.evaluate(() => window.appearedAt);
+    expect(time, "the page must update without a reload").toBeDefined();
+    return time;
+  };
+}
