@@ -5,7 +5,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package check format clippy lint test proto scenarios jepsen simulation simulation-build simulation-test decoders ledger injected-bugs bench bench-peers
+.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package check format clippy lint test countries proto scenarios jepsen simulation simulation-build simulation-test decoders ledger injected-bugs bench bench-peers
 
 # Absolute, so that the other workspaces (bench, simulation) share what is compiled.
 export CARGO_TARGET_DIR ?= $(CURDIR)/target
@@ -81,6 +81,10 @@ lint: set-up ## the rules for dependencies, scripts, stylesheets, and files for 
 # tool could have been installed; with REQUIRE_ALL=1 every skipped test does.
 test: ## everything that a change must pass
 	@scripts/test
+
+countries: ## the tables of countries from CLDR, after an update of scripts/countries/package.json
+	@scripts/set-up countries
+	@node scripts/countries/generate.mjs
 
 proto: ## the Rust code of the peer protocol from proto/proto/*.proto, after a change there
 	@cp Cargo.lock proto/generate/Cargo.lock
