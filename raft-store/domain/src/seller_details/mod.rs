@@ -1,0 +1,50 @@
+//! Who a creator is as a seller: legal name, address and contact. Since state version 4.
+//!
+//! A drop copies the details when it is scheduled, like its price, so that later changes do not alter who sold an order.
+
+mod messages;
+#[cfg(test)]
+mod tests;
+mod types;
+
+pub use messages::{Command, Rejection, Reply, Set};
+pub use types::{ADDRESS_MAX, NAME_MAX, PHONE_MAX, REGISTRATION_MAX, SellerDetails};
+
+use crate::error::ensure;
+use crate::transaction::{self, Tx};
+use crate::{AccountId, ApplyError, Entry, FatalError, View, keys, state_version};
+
+fn key(creator: AccountId) -> [u8; 17] {
+    keys::of_id(keys::SELLER_DETAILS, creator.bytes())
+}
+
+/// The current details of a creator.
+pub fn get(view: &dyn View, creator: AccountId) -> Result<Option<SellerDetails>, FatalError> {
+    transaction::read_row(view, &key(creator), "seller details")
+}
+
+/// The details to store with a drop of this creator: `None` before state version 4.
+pub(crate) fn for_drop(view: &dyn View, creator: AccountId) -> Result<Option<Box<SellerDetails>>, FatalError> {
+    if state_version::current(view)? < 4 {
+        return Ok(None);
+    }
+    Ok(get(view, creator)?.map(Box::new))
+}
+
+/// Rejects: `BadField`.
+pub(crate) fn apply(tx: &mut Tx, command: Command) -> Result<Reply, ApplyError> {
+    let Command::Set(Set { creator_id, details }) = command;
+    ensure(details.is_well_formed(), Rejection::BadField)?;
+    tx.put(key(creator_id), &details);
+    Ok(Reply::Set(details))
+}
+
+/// Deletes the details of a closed account, and returns how many rows that were. Drops keep their copy for receipts.
+pub(crate) fn forget(tx: &mut Tx, _entry: &Entry, account: AccountId, limit: usize) -> Result<usize, FatalError> {
+    if limit == 0 || get(tx, account)?.is_none() {
+        return Ok(0);
+    }
+    tx.delete(key(account));
+    tx.flush();
+    Ok(1)
+}

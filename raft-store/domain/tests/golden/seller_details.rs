@@ -1,0 +1,66 @@
+//! One value of each type of the `seller_details` module, and the rows that contain seller details or safety information.
+
+use livedrop_domain::batch::BatchBuilder;
+use livedrop_domain::drops::Drop;
+use livedrop_domain::products::{Create, Edit, Product};
+use livedrop_domain::seller_details::{self, SellerDetails, Set};
+use livedrop_domain::{Command, MemView, Rejection, Reply, WriteBuffer, apply, keys, members};
+
+use super::file::{check, check_bytes, hex};
+use super::state::request;
+use super::values::{self, CREATOR};
+
+pub fn commands() -> Vec<Command> {
+    vec![seller_details::Command::Set(Set { creator_id: CREATOR, details: details() }).into()]
+}
+
+pub fn replies() -> Vec<Reply> {
+    vec![seller_details::Reply::Set(details()).into()]
+}
+
+pub fn rejections() -> Vec<Rejection> {
+    vec![seller_details::Rejection::BadField.into()]
+}
+
+pub fn details() -> SellerDetails {
+    SellerDetails {
+        is_trader: true,
+        legal_name: "Ada Lamps Ltd".into(),
+        address: Some("Hauptstraße 5\n01067 Dresden".into()),
+        email: "shop@ada.example".into(),
+        phone: Some("+49 351 555 0100".into()),
+        registration: Some("DE123456789".into()),
+    }
+}
+
+/// A state with the details of one creator.
+pub fn shop() -> MemView {
+    let mut entry = BatchBuilder::new();
+    entry.push(&request(members::Command::ActivateVersion(members::ActivateVersion { version: 4 }).into(), None));
+    for command in commands() {
+        entry.push(&request(command, None));
+    }
+    let (mut view, mut writes) = (MemView::default(), WriteBuffer::default());
+    apply(&view, &mut writes, 1, &entry.finish(values::NOW)).expect("no fault");
+    view.apply_writes(&mut writes);
+    view
+}
+
+#[test]
+fn seller_details_keep_their_bytes() {
+    let rows = shop().0.into_iter().filter(|(key, _)| key[0] == keys::SELLER_DETAILS);
+    check_bytes("rows-of-seller-details.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
+    let drop = Drop { seller_details: Some(Box::new(details())), ..values::drop() };
+    check("drops-with-seller-details.txt", vec![("drop", drop)]);
+}
+
+#[test]
+fn safety_information_keeps_its_bytes() {
+    let text = || Some("Keep away from water.".to_owned());
+    let product = Product { safety_information: text(), ..values::product() };
+    check("products-with-safety-information.txt", vec![("product", product)]);
+    let create = Create { safety_information: text(), ..values::create() };
+    check("new-products-with-safety-information.txt", vec![("new product", create)]);
+    let edit = Edit { safety_information: text(), ..values::edit_with_pictures() };
+    check("edits-of-safety-information.txt", vec![("edit", edit)]);
+}
