@@ -1,0 +1,180 @@
+//! How a creator is paid: onboarding at Stripe, the status of the account, and the shop's fee.
+
+use askama::Template;
+use http::StatusCode;
+use livedrop_proto::input::format_percent;
+use livedrop_proto::rest::connect::{
+    ConnectedAccount, ConnectedStatus, PaymentRoute, SandboxReview, SellerPayments, StartOnboarding,
+};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::problem::code;
+use serde::Deserialize;
+
+use crate::error_page::PageError;
+use crate::form::{EmptyForm, Form, refusal};
+use crate::format;
+use crate::layout::{Frame, Page};
+use crate::orders::countries;
+use crate::request_context::RequestContext;
+
+const PAGE: &str = "/studio/payments";
+const SANDBOX_PAGE: &str = "/studio/payments/sandbox";
+
+#[derive(Deserialize)]
+pub struct OnboardingForm {
+    #[serde(default)]
+    country: String,
+}
+
+#[derive(Deserialize)]
+pub struct SandboxForm {
+    status: ConnectedStatus,
+}
+
+#[derive(Template)]
+#[template(path = "studio/payments.html")]
+struct PaymentsPage {
+    frame: Frame,
+    payments: SellerPayments,
+    error: Option<String>,
+}
+
+/// The content security policy lets forms redirect only within the shop, so a page leads on to Stripe.
+#[derive(Template)]
+#[template(path = "studio/payments_leave.html")]
+struct LeavePage {
+    frame: Frame,
+    url: String,
+}
+
+#[derive(Template)]
+#[template(path = "studio/payments_sandbox.html")]
+struct SandboxPage {
+    frame: Frame,
+}
+
+pub async fn show(context: RequestContext) -> Result<Page, PageError> {
+    render(&context, StatusCode::OK, None).await
+}
+
+pub async fn onboard(context: RequestContext, Form(form): Form<OnboardingForm>) -> Result<Page, PageError> {
+    context.require_creator()?;
+    match context.api().request(op::StartOnboarding::new(StartOnboarding::new(form.country))).send().await {
+        Ok(link) if link.url.ends_with(SANDBOX_PAGE) => Ok(Page::redirect(SANDBOX_PAGE)),
+        Ok(link) => Page::render(&LeavePage { frame: context.frame(), url: link.url }),
+        Err(error) => render_error(&context, error).await,
+    }
+}
+
+/// Stripe sends the creator here whether or not onboarding was finished.
+pub async fn returned(context: RequestContext) -> Result<Page, PageError> {
+    context.require_creator()?;
+    match context.api().request(op::RefreshSellerPayments::new()).send().await {
+        Ok(_) => Ok(Page::redirect(PAGE)),
+        Err(error) => render_error(&context, error).await,
+    }
+}
+
+pub async fn check(context: RequestContext, _: Form<EmptyForm>) -> Result<Page, PageError> {
+    returned(context).await
+}
+
+/// Stripe sends the creator here when a link has expired or was used.
+pub async fn link_expired(context: RequestContext) -> Result<Page, PageError> {
+    render(&context, StatusCode::OK, Some(livedrop_texts::t("connect-link-expired").to_owned())).await
+}
+
+pub async fn show_sandbox(context: RequestContext) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let payments = context.api().get(op::ReadSellerPayments::new()).await?;
+    match payments.account.is_some_and(|account| account.sandbox_books.is_some()) {
+        true => Page::render(&SandboxPage { frame: context.frame() }),
+        false => Ok(Page::redirect(PAGE)),
+    }
+}
+
+pub async fn review_sandbox(context: RequestContext, Form(form): Form<SandboxForm>) -> Result<Page, PageError> {
+    context.require_creator()?;
+    context.api().request(op::ReviewSandboxAccount::new(SandboxReview::new(form.status))).send().await?;
+    Ok(Page::redirect(PAGE))
+}
+
+/// The id of the text that says why the creator cannot sell, if that is so.
+pub fn obstacle(payments: &SellerPayments) -> Option<&'static str> {
+    let status = payments.account.as_ref().map(|account| account.status);
+    (payments.payment == PaymentRoute::Connect && status != Some(ConnectedStatus::Active)).then(|| texts(status).1)
+}
+
+/// The ids of a status's heading and explanation.
+fn texts(status: Option<ConnectedStatus>) -> (&'static str, &'static str) {
+    match status {
+        None => ("connect-status-none", "connect-about-none"),
+        Some(ConnectedStatus::Incomplete) => ("connect-status-incomplete", "connect-about-incomplete"),
+        Some(ConnectedStatus::Pending) => ("connect-status-pending", "connect-about-pending"),
+        Some(ConnectedStatus::Active) => ("connect-status-active", "connect-about-active"),
+        Some(ConnectedStatus::Rejected) => ("connect-status-rejected", "connect-about-rejected"),
+        Some(ConnectedStatus::Disconnected) => ("connect-status-disconnected", "connect-about-disconnected"),
+        Some(_) => ("connect-status-restricted", "connect-about-restricted"),
+    }
+}
+
+async fn render_error(context: &RequestContext, error: PageError) -> Result<Page, PageError> {
+    let (status, message) = match error {
+        PageError::Refused(problem) if problem.code == code::GATEWAY_UNAVAILABLE => {
+            (StatusCode::SERVICE_UNAVAILABLE, problem.detail)
+        }
+        error => (StatusCode::UNPROCESSABLE_ENTITY, refusal(error, &[("country", "connect-the-country")])?),
+    };
+    render(context, status, Some(message)).await
+}
+
+async fn render(context: &RequestContext, status: StatusCode, error: Option<String>) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let payments = context.api().get(op::ReadSellerPayments::new()).await?;
+    Page::render_with_status(status, &PaymentsPage { frame: context.frame(), payments, error })
+}
+
+impl PaymentsPage {
+    fn is_direct(&self) -> bool {
+        self.payments.payment == PaymentRoute::Connect
+    }
+
+    fn status(&self) -> Option<ConnectedStatus> {
+        self.payments.account.as_ref().map(|account| account.status)
+    }
+
+    fn heading(&self) -> &'static str {
+        texts(self.status()).0
+    }
+
+    fn explanation(&self) -> &'static str {
+        texts(self.status()).1
+    }
+
+    /// Whether onboarding may create an account, whose country is still open.
+    fn asks_country(&self) -> bool {
+        matches!(self.status(), None | Some(ConnectedStatus::Incomplete | ConnectedStatus::Disconnected))
+    }
+
+    fn needs_information(&self) -> bool {
+        self.status() == Some(ConnectedStatus::Restricted)
+    }
+
+    /// Code, name and whether it is selected, ordered by name.
+    fn countries(&self) -> Vec<(&'static str, &'static str, bool)> {
+        let own = self.payments.account.as_ref().map(|account| account.country.as_str());
+        let offered = &self.payments.countries;
+        let all = countries::all().into_iter();
+        all.filter(|(code, _)| own == Some(*code) || offered.iter().any(|offered| offered == code))
+            .map(|(code, name)| (code, name, own == Some(code) || own.is_none() && offered.len() == 1))
+            .collect()
+    }
+
+    fn country_of<'a>(&self, account: &'a ConnectedAccount) -> &'a str {
+        countries::name(&account.country).unwrap_or(&account.country)
+    }
+
+    fn fee_percent(&self) -> String {
+        format::decimal(&format_percent(self.payments.fee_basis_points * 10))
+    }
+}

@@ -1,0 +1,29 @@
+//! The mail to a creator whose account at the gateway needs attention.
+
+use livedrop_domain::connect::{self, Status};
+use livedrop_domain::{AccountId, FatalError, View, payments};
+use livedrop_texts::t;
+
+use super::content::MailContent;
+
+/// Describes the problem that the account has now; `None` if it was solved before the mail is sent.
+pub(super) fn content(view: &dyn View, creator: AccountId) -> Result<Option<MailContent>, FatalError> {
+    let Some(account) = connect::account_of(view, &connect::seller(view, creator)?)? else { return Ok(None) };
+    let stopped = |reason| ("connect-mail-stopped-subject", [reason, "connect-mail-stopped-text"]);
+    let (subject, paragraphs) = match account.status {
+        Status::Active if payments::refunding_on_account(view, &account.id, 1)?.is_empty() => return Ok(None),
+        Status::Active => ("connect-mail-refunds-subject", ["connect-mail-refunds-text", "connect-refunds-help"]),
+        Status::Incomplete => stopped("connect-about-incomplete"),
+        Status::Pending => stopped("connect-about-pending"),
+        Status::Restricted => stopped("connect-about-restricted"),
+        Status::Rejected => stopped("connect-about-rejected"),
+        Status::Disconnected => stopped("connect-about-disconnected"),
+    };
+    Ok(Some(MailContent {
+        subject: t(subject).to_owned(),
+        paragraphs: paragraphs.map(|id| t(id).to_owned()).into(),
+        button: Some((t("connect-open"), "/studio/payments".to_owned())),
+        reason: t("connect-mail-reason").to_owned(),
+        ..MailContent::default()
+    }))
+}
