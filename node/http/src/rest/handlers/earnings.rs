@@ -1,0 +1,253 @@
+//! Earnings, for their creator and for operators. They are summed from the orders on each request.
+
+mod csv;
+pub mod payouts;
+mod period;
+
+use axum::extract::{OriginalUri, Path, State};
+use http::HeaderMap;
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::accounts::{self, Role};
+use livedrop_domain::earnings::{self, Balance, Books, Funds, OrderScan, Totals};
+use livedrop_domain::{AccountId, FatalError, View};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::earnings as api;
+use livedrop_proto::rest::list::Page;
+use livedrop_texts::text;
+
+use super::drops::orders::wants_csv;
+use crate::rest::body::{Params, split_params};
+use crate::rest::long_reads::STEP_ORDERS;
+use crate::rest::middleware::identity::{Operator, Seller};
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::PageRequest;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, consistency, error_codes};
+use period::Period;
+
+/// Read the caller's earnings of a month, and what the operator owes.
+///
+/// With `Accept: text/csv`, the response is that of `GET /v1/me/earnings.csv`.
+#[utoipa::path(get, path = "/v1/me/earnings", operation_id = "read_own_earnings", tag = "earnings", security(("bearer" = [])), params(api::OfMonth), responses(
+    (status = 200, description = "The earnings.", body = api::Earnings),
+    Problems,
+))]
+pub async fn read_own(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Params(query): Params<api::OfMonth>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    respond_with_month(&state, &headers, creator_id, query, wants_csv(&headers)).await
+}
+
+/// Download the caller's earnings of a month as CSV.
+#[utoipa::path(get, path = "/v1/me/earnings.csv", operation_id = "export_own_earnings", tag = "earnings", security(("bearer" = [])), params(api::OfMonth), responses(
+    (status = 200, description = "A header row, and a row for each entry of `totals`, with decimal amounts.", body = String, content_type = "text/csv"),
+    Problems,
+))]
+pub async fn export_own(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Params(query): Params<api::OfMonth>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    respond_with_month(&state, &headers, creator_id, query, true).await
+}
+
+/// Read a creator's earnings of a month, and what the operator owes.
+///
+/// Also for closed accounts and former creators. With `Accept: text/csv`, the response is CSV.
+#[utoipa::path(get, path = "/v1/admin/creators/{id}/earnings", operation_id = "read_creator_earnings", tag = "earnings", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`usr_…`"), api::OfMonth), responses(
+    (status = 200, description = "The earnings.", body = api::Earnings),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    _: Operator,
+    Path(id): Path<String>,
+    Params(query): Params<api::OfMonth>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    respond_with_month(&state, &headers, find_creator(&state, &id).await?, query, wants_csv(&headers)).await
+}
+
+/// Download a creator's earnings of a month as CSV.
+#[utoipa::path(get, path = "/v1/admin/creators/{id}/earnings.csv", operation_id = "export_creator_earnings", tag = "earnings", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`usr_…`"), api::OfMonth), responses(
+    (status = 200, description = "A header row, and a row for each entry of `totals`, with decimal amounts.", body = String, content_type = "text/csv"),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn export(
+    State(state): State<AppState>,
+    _: Operator,
+    Path(id): Path<String>,
+    Params(query): Params<api::OfMonth>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    respond_with_month(&state, &headers, find_creator(&state, &id).await?, query, true).await
+}
+
+/// List the earnings of all creators in a quarter.
+///
+/// One entry for each account that has ever had a drop, oldest account first. Linearizable, unless `consistency` is
+/// `local`. With `Accept: text/csv`, the response is that of `GET /v1/admin/earnings.csv`.
+#[utoipa::path(get, path = "/v1/admin/earnings", operation_id = "list_earnings", tag = "earnings", security(("bearer" = [])), params(Page, api::OfQuarter), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Earnings>),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    _: Operator,
+    OriginalUri(uri): OriginalUri,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let (page, query): (Page, api::OfQuarter) = split_params(&uri, "quarter")?;
+    let request = PageRequest::<AccountId>::new(page.limit, page.cursor.as_deref())?;
+    let quarter = Period::quarter(query.quarter.as_deref(), state.now())?;
+    let index = catch_up(&state, &headers, page.consistency).await?;
+    if wants_csv(&headers) {
+        return Ok(csv::of_all_creators(&state, quarter).at(index));
+    }
+    let find = |view: &dyn View| earnings::creators_with_drops(view, request.after, request.fetch_limit());
+    let creators = read_state(&*state.backend, find)?.value;
+    let next = (creators.len() > request.limit).then(|| creators[request.limit - 1]);
+    let mut items = Vec::new();
+    for creator_id in creators.into_iter().take(request.limit) {
+        items.push(earnings_of(&state, creator_id, quarter).await?);
+    }
+    Ok(request.respond_until(&uri, items, next).at(index))
+}
+
+/// Download the earnings of all creators in a quarter as CSV.
+#[utoipa::path(get, path = "/v1/admin/earnings.csv", operation_id = "export_earnings", tag = "earnings", security(("bearer" = [])), params(api::OfQuarter), responses(
+    (status = 200, description = "A header row, and a row for each entry of each creator's `totals`, with decimal amounts.", body = String, content_type = "text/csv"),
+    Problems,
+))]
+pub async fn export_all(
+    State(state): State<AppState>,
+    _: Operator,
+    Params(query): Params<api::OfQuarter>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let quarter = Period::quarter(query.quarter.as_deref(), state.now())?;
+    let index = catch_up(&state, &headers, None).await?;
+    Ok(csv::of_all_creators(&state, quarter).at(index))
+}
+
+/// Rejects with `wrong_status` while the operator and a creator owe each other real money. Closing the account deletes
+/// the email address by which the operator could settle that.
+pub async fn ensure_settled(state: &AppState, account_id: AccountId) -> Result<(), Problem> {
+    if !read_state(&*state.backend, |view| earnings::has_drops(view, account_id))?.value {
+        return Ok(());
+    }
+    let books = read_books(state, account_id).await?;
+    let payouts = read_state(&*state.backend, |view| earnings::summary(view, account_id))?.value;
+    let is_open =
+        |(funds, balance): &(Funds, Balance)| funds.livemode && (balance.owed(), balance.available()) != (0, 0);
+    let Some((funds, balance)) = books.balances(&payouts).into_iter().find(is_open) else { return Ok(()) };
+    let detail = match balance.owed() {
+        0 => text("detail-close-pending"),
+        1.. => text("detail-close-owed").with("amount", amount_text(balance.owed(), funds)),
+        _ => text("detail-close-owing").with("amount", amount_text(balance.owed().saturating_neg(), funds)),
+    };
+    Err(Problem::new(&error_codes::WRONG_STATUS, detail))
+}
+
+/// `-49.50 EUR`
+fn amount_text(amount: i64, Funds { currency, .. }: Funds) -> String {
+    format!("{} {currency}", api::signed_decimal(amount, currency.as_str()))
+}
+
+/// The id of a creator, or of an account that has had drops.
+async fn find_creator(state: &AppState, id: &str) -> Result<AccountId, Problem> {
+    let id: AccountId = id.parse().map_err(|_| Problem::not_found("creator"))?;
+    let find = |view: &dyn View| {
+        let is_creator = accounts::get(view, id)?.is_some_and(|account| account.role == Role::Creator);
+        Ok((is_creator || earnings::has_drops(view, id)?).then_some(id))
+    };
+    consistency::read_existing(state, find).await?.ok_or_else(|| Problem::not_found("creator"))
+}
+
+/// Operators pay by these figures, so a lagging node must not leave out a payout. Returns the applied log index.
+async fn catch_up(state: &AppState, headers: &HeaderMap, requested: Option<Consistency>) -> Result<u64, Problem> {
+    consistency::wait_until_fresh(state, headers, requested, Consistency::Linearizable).await?;
+    state.require_version(4)?;
+    Ok(state.backend.applied())
+}
+
+async fn respond_with_month(
+    state: &AppState,
+    headers: &HeaderMap,
+    creator_id: AccountId,
+    query: api::OfMonth,
+    as_csv: bool,
+) -> Result<ApiResponse, Problem> {
+    let month = Period::month(query.month.as_deref(), state.now())?;
+    let index = catch_up(state, headers, None).await?;
+    let earnings = earnings_of(state, creator_id, month).await?;
+    Ok(if as_csv { csv::of_creator(&earnings) } else { ApiResponse::ok(&earnings) }.at(index))
+}
+
+async fn read_books(state: &AppState, creator_id: AccountId) -> Result<Books, Problem> {
+    let read = state.begin_long_read().await?;
+    let (mut has_more, mut scan) = (true, OrderScan::new(creator_id));
+    while has_more {
+        (has_more, scan) = read.step(move |view| Ok((scan.read_more(view, STEP_ORDERS)?, scan))).await?;
+    }
+    Ok(scan.books)
+}
+
+async fn earnings_of(state: &AppState, creator_id: AccountId, period: Period) -> Result<api::Earnings, Problem> {
+    let books = read_books(state, creator_id).await?;
+    let read = |view: &dyn View| Ok((accounts::get(view, creator_id)?, earnings::summary(view, creator_id)?));
+    let (account, payouts) = read_state(&*state.backend, read)?.value;
+    let account = account.ok_or_else(|| FatalError::new("reading earnings", format!("{creator_id} does not exist")))?;
+    let mut months: Vec<Period> = books.days().rev().map(Period::month_of).collect();
+    months.dedup();
+    Ok(api::Earnings::builder()
+        .creator_id(creator_id.to_string())
+        .creator_name(account.display_name)
+        .account_closed(account.closed_at.is_some())
+        .period(period.to_string())
+        .months(months.iter().map(Period::to_string).collect())
+        .totals(books.totals(period.days()).into_iter().map(totals_shape).collect())
+        .balances(books.balances(&payouts).into_iter().map(balance_shape).collect())
+        .payouts_version(payouts.version.into())
+        .orders_of_assumed_mode(books.orders_of_assumed_mode)
+        .build())
+}
+
+fn totals_shape((funds, totals): (Funds, Totals)) -> api::EarningsTotals {
+    api::EarningsTotals::builder()
+        .currency(funds.currency.to_string())
+        .livemode(funds.livemode)
+        .orders(totals.orders)
+        .sales(totals.sales)
+        .shipping(totals.shipping)
+        .refunds(totals.refunds)
+        .disputes(totals.disputes)
+        .fee(totals.fee)
+        .net(totals.net())
+        .tax(totals.tax)
+        .paid_directly(totals.paid_directly)
+        .build()
+}
+
+fn balance_shape((funds, balance): (Funds, Balance)) -> api::Balance {
+    api::Balance::builder()
+        .currency(funds.currency.to_string())
+        .livemode(funds.livemode)
+        .earned(balance.earned)
+        .paid_out(balance.paid_out)
+        .owed(balance.owed())
+        .pending_refunds(balance.pending_refunds)
+        .open_disputes(balance.open_disputes)
+        .available(balance.available())
+        .build()
+}

@@ -1,0 +1,196 @@
+//! Transfers to creators that operators have made outside the shop, and record here.
+
+use axum::extract::{Path, State};
+use http::{HeaderMap, StatusCode};
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::earnings::{self, PAYOUT_MAX, Payout, REFERENCE_MAX, RecordPayout, Rejection, VoidPayout};
+use livedrop_domain::payments::{self, GatewayMode};
+use livedrop_domain::{AccountId, Money, View};
+use livedrop_proto::rest::earnings as api;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::{input, rest};
+use livedrop_schema::format;
+use livedrop_texts::text;
+
+use super::{amount_text, find_creator, read_books};
+use crate::rest::body::Json;
+use crate::rest::caching::if_match;
+use crate::rest::context::Context;
+use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
+use crate::rest::middleware::identity::{Operator, Seller};
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::{Cursor, Paged};
+use crate::rest::problem::{Problem, from_to};
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use crate::rest::{AppState, error_codes};
+
+/// The number of a payout.
+pub struct PayoutCursor(u64);
+
+impl Cursor for PayoutCursor {
+    const KIND: u8 = b'P';
+
+    fn to_bytes(&self) -> Vec<u8> {
+        self.0.to_be_bytes().to_vec()
+    }
+
+    fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        bytes.try_into().ok().map(|bytes| PayoutCursor(u64::from_be_bytes(bytes)))
+    }
+}
+
+/// List the payouts to the caller, newest first.
+///
+/// Linearizable, unless `consistency` is `local`.
+#[utoipa::path(get, path = "/v1/me/payouts", operation_id = "list_own_payouts", tag = "earnings", security(("bearer" = [])), params(Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Payout>),
+    Problems,
+))]
+pub async fn list_own(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    paged: Paged<PayoutCursor>,
+) -> Result<ApiResponse, Problem> {
+    respond_with_page(&state, creator_id, paged).await
+}
+
+/// List the payouts to a creator, newest first.
+///
+/// Linearizable, unless `consistency` is `local`.
+#[utoipa::path(get, path = "/v1/admin/creators/{id}/payouts", operation_id = "list_creator_payouts", tag = "earnings", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`usr_…`"), Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Payout>),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    _: Operator,
+    Path(id): Path<String>,
+    paged: Paged<PayoutCursor>,
+) -> Result<ApiResponse, Problem> {
+    respond_with_page(&state, find_creator(&state, &id).await?, paged).await
+}
+
+async fn respond_with_page(
+    state: &AppState,
+    creator_id: AccountId,
+    paged: Paged<PayoutCursor>,
+) -> Result<ApiResponse, Problem> {
+    let before = paged.request.after.as_ref().map(|PayoutCursor(number)| *number);
+    let get = |view: &dyn View| earnings::payouts(view, creator_id, before, paged.request.fetch_limit());
+    let read = paged.read_latest(state, get).await?;
+    let found = read.value.into_iter().map(|payout| (PayoutCursor(payout.number), payout_shape(payout))).collect();
+    Ok(paged.respond(found).at(read.index))
+}
+
+/// Record a payout to a creator.
+///
+/// This moves no money: it records a transfer that the operator has made, and reduces what is owed. Of two operators who
+/// record a payout for the same balance, only the first succeeds.
+#[utoipa::path(post, path = "/v1/admin/creators/{id}/payouts", operation_id = "record_payout", tag = "earnings", security(("bearer" = [])),
+    params(
+        ("id" = String, Path, description = "`usr_…`"),
+        ("If-Match" = String, Header, description = "The `payouts_version` of the creator's earnings, in double quotes."),
+        OptionalIdempotencyKey,
+    ),
+    request_body = api::NewPayout, responses(
+    (status = 201, description = "The payout.", body = api::Payout),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the creator has never had a drop.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 412, description = "`changed_since`: a payout was recorded or voided meanwhile.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`, also if the amount is more than is owed, or if one of the last 100 payouts has the same amount and reference.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 428, description = "`if_match_required`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn record(
+    State(state): State<AppState>,
+    Operator(operator): Operator,
+    Path(id): Path<String>,
+    key: OptionalIdempotencyKey,
+    headers: HeaderMap,
+    context: Context,
+    Json(body): Json<api::NewPayout>,
+) -> Result<ApiResponse, Problem> {
+    let creator_id = find_creator(&state, &id).await?;
+    state.require_version(4)?;
+    let missing = || Problem::new(&error_codes::IF_MATCH_REQUIRED, text("detail-payout-version"));
+    let precondition = if_match(&headers)?.ok_or_else(missing)?;
+    let (amount, reference) = validated(&body)?;
+    state.backend.linearizable().await?;
+    let read = |view: &dyn View| Ok((earnings::summary(view, creator_id)?, payments::shop_gateway(view)?));
+    let (payouts, gateway) = read_state(&*state.backend, read)?.value;
+    let livemode = body.livemode.unwrap_or(gateway.is_some_and(|gateway| gateway.mode == GatewayMode::StripeLive));
+    let expected_version = precondition.version(async { Ok(payouts.version) }).await?;
+    // With another version it is a retry, which gets its first response, or the state machine rejects it.
+    if expected_version == payouts.version && !body.allow_overpayment {
+        let funds = earnings::Funds { currency: amount.currency, livemode };
+        let balances = read_books(&state, creator_id).await?.balances(&payouts);
+        let owed = balances.get(&funds).map_or(0, earnings::Balance::owed);
+        if i128::from(amount.amount) > i128::from(owed) {
+            let detail = text(if livemode { "field-payout-owed" } else { "field-payout-owed-test" });
+            return Err(Problem::field("/amount", detail.with("owed", amount_text(owed, funds))));
+        }
+    }
+    let command = RecordPayout { creator_id, amount, livemode, reference, expected_version };
+    let (payout, commit) = key.propose_as(&state, &context, operator, command).await?;
+    Ok(ApiResponse::json(StatusCode::CREATED, &payout_shape(payout)).at(commit))
+}
+
+fn validated(body: &api::NewPayout) -> Result<(Money, String), Problem> {
+    let mut validator = Validator::default();
+    let (amount, reference) = (body.amount.amount, input::trim_invisible(&body.reference));
+    validator.ensure((1..=PAYOUT_MAX).contains(&amount), "/amount/amount", from_to(1, PAYOUT_MAX));
+    let currency = validator.require(body.amount.currency.parse().ok(), "/amount/currency", text("field-currency"));
+    validator.line(reference, 1..=REFERENCE_MAX, "/reference");
+    validator.finish()?;
+    Ok((Money { amount, currency: currency.expect("it was validated") }, reference.to_owned()))
+}
+
+/// Void a payout that was recorded by mistake.
+///
+/// It stays listed, and its amount is owed again. Voiding it again changes nothing.
+#[utoipa::path(post, path = "/v1/admin/creators/{id}/payouts/{number}/void", operation_id = "void_payout", tag = "earnings", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`usr_…`"), ("number" = String, Path, description = "The `number` of the payout.")), responses(
+    (status = 200, description = "The payout.", body = api::Payout),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn void(
+    State(state): State<AppState>,
+    Operator(operator): Operator,
+    Path((id, number)): Path<(String, String)>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    let creator_id = id.parse().map_err(|_| problem(Rejection::PayoutNotFound))?;
+    state.require_version(4)?;
+    let number = number.parse().map_err(|_| problem(Rejection::PayoutNotFound))?;
+    let (payout, index) =
+        state.propose_as(&context.request_id, Some(operator), VoidPayout { creator_id, number }).await?;
+    Ok(ApiResponse::ok(&payout_shape(payout)).at(index))
+}
+
+/// The response to a rejected command.
+pub fn problem(rejection: Rejection) -> Problem {
+    match rejection {
+        Rejection::BadField => Problem::field("/amount", text("field-is-out-of-range")),
+        Rejection::NoDrops => Problem::new(&error_codes::WRONG_STATUS, text("detail-payout-no-drops")),
+        Rejection::PayoutNotFound => Problem::missing("detail-no-payout"),
+        Rejection::ChangedSince { .. } => Problem::new(&error_codes::CHANGED_SINCE, text("detail-payouts-changed")),
+        Rejection::Duplicate { number } => {
+            Problem::field("/reference", text("field-payout-duplicate").with("number", number.to_string()))
+        }
+    }
+}
+
+fn payout_shape(payout: Payout) -> api::Payout {
+    api::Payout::builder()
+        .number(payout.number)
+        .amount(format::money(payout.amount))
+        .livemode(payout.livemode)
+        .reference(payout.reference)
+        .recorded_at(format::time(payout.recorded_at))
+        .maybe_voided_at(payout.voided_at.map(format::time))
+        .build()
+}

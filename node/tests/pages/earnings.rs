@@ -1,0 +1,63 @@
+//! Earnings in the studio, and payouts on the operator's pages.
+
+use http::StatusCode;
+use serde_json::Value;
+
+use super::browser::Browser;
+use super::sample_shop::sample_shop;
+
+const MIRA: &str = "/ops/earnings/usr_mira";
+
+#[tokio::test]
+async fn a_creator_sees_the_month_and_the_balance_marked_as_test_money() {
+    let shop = sample_shop().await;
+    let earnings = shop.get("mira", "/v1/me/earnings").await;
+    let net = earnings["totals"][0]["net"].as_u64().expect("the sample shop has sales");
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert!(mira.get("/studio").await.text.contains("href=\"/studio/earnings\""));
+    let page = mira.get("/studio/earnings").await.text;
+    let shown = format!("€{},{:03}.{:02}", net / 100_000, net / 100 % 1_000, net % 100);
+    assert!(page.contains("November 2026") && page.contains("EUR (test money)") && page.contains(&shown), "{page}");
+    assert!(mira.get("/studio/earnings?month=2026-10").await.text.contains("No sales or refunds in this month."));
+    assert_eq!(mira.get("/studio/earnings/export?month=2026-11").await.status, StatusCode::OK);
+    assert_eq!(mira.get(MIRA).await.status, StatusCode::FORBIDDEN);
+}
+
+#[tokio::test]
+async fn a_double_submit_and_a_second_operator_record_one_payout() {
+    let shop = sample_shop().await;
+    shop.add_account("olga", "operator").await;
+    let (mut ops, mut olga) = (Browser::signed_in(&shop, "ops").await, Browser::signed_in(&shop, "olga").await);
+    assert!(ops.get("/ops/earnings").await.text.contains(&format!("href=\"{MIRA}\"")));
+    let typed = [("amount", "100,50"), ("balance", "EUR-test"), ("reference", "<TX 1>")];
+    let (first, second) = (ops.get(MIRA).await.form(MIRA), olga.get(MIRA).await.form(MIRA));
+    let submit = async |browser: &mut Browser, form: &[(String, String)]| {
+        let hidden = form.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+        let hidden = hidden.filter(|(name, _)| ["form_token", "press", "version"].contains(name));
+        browser.post(MIRA, &hidden.chain(typed).collect::<Vec<_>>()).await
+    };
+    for _ in 0..2 {
+        assert_eq!(submit(&mut ops, &first).await.status, StatusCode::SEE_OTHER);
+    }
+    let token = olga.get(MIRA).await.hidden(MIRA, "form_token");
+    let mistyped = [("form_token", token.as_str()), ("version", "0"), ("amount", "x")];
+    assert_eq!(
+        olga.post(MIRA, &mistyped).await.hidden(MIRA, "version"),
+        "0",
+        "correcting a typo does not hide a payout"
+    );
+    let late = submit(&mut olga, &second).await;
+    assert!(late.status == StatusCode::CONFLICT && late.text.contains("Check the list of payouts"), "{}", late.text);
+    let again = olga.submit_form(MIRA, MIRA, &typed).await;
+    assert!(again.text.contains("The reference was already recorded with this amount"), "{}", again.text);
+    let typo = olga.submit_form(MIRA, MIRA, &[("amount", "lots"), typed[1], typed[2]]).await;
+    assert!(typo.text.contains("is not an amount") && typo.text.contains("value=\"lots\""), "{}", typo.text);
+    let paid_out = async || -> Value { shop.get("mira", "/v1/me/earnings").await["balances"][0]["paid_out"].clone() };
+    assert_eq!(paid_out().await, 10_050);
+
+    let page = Browser::signed_in(&shop, "mira").await.get("/studio/earnings").await.text;
+    assert!(page.contains("€100.50") && !page.contains("<TX 1>") && !page.contains("/void"), "{page}");
+    ops.submit_form(MIRA, &format!("{MIRA}/payouts/1/void"), &[]).await;
+    assert_eq!(paid_out().await, 0);
+    assert!(ops.get(MIRA).await.text.contains("voided on 23 November 2026"));
+}

@@ -1,0 +1,77 @@
+## Earnings of a month, and the balance
+
+earnings-title = Earnings
+earnings-owed-to-you = The shop collects your buyers’ payments and pays you by bank transfer. Your balance is what it owes you now.
+earnings-balance-in = Balance in { $currency }
+earnings-earned = Earned in total
+earnings-paid-out = Paid out
+earnings-pending-refunds = Refunds in progress
+earnings-open-disputes = Open disputes, at most
+earnings-available = Available for payout
+earnings-negative = A negative balance is deducted from future earnings.
+earnings-test-currency = { $currency } (test money)
+earnings-test-money = Test money
+earnings-assumed-mode = Orders from before the shop recorded whether payments are real or tests: { $count }. Their amounts may include both.
+earnings-month = Month
+earnings-show = Show
+earnings-none = No sales or refunds in this month.
+earnings-orders = Paid orders
+earnings-sales = Sales
+earnings-shipping = Shipping
+earnings-refunds = Refunds
+earnings-disputes = Lost disputes
+earnings-fee = Shop’s fee
+earnings-net = Net earnings
+earnings-tax = Included tax
+earnings-paid-directly = Paid directly through Stripe
+earnings-rules = Months are in UTC. A refund counts in the month in which it is completed, and a dispute in the month in which it is lost.
+earnings-stripe-fees = Stripe’s own fees and payouts are in the Stripe Dashboard.
+earnings-download = Download CSV
+time-month = { $month } { $year }
+
+## All creators, for operators
+
+earnings-quarter = Quarter
+earnings-quarter-note = The quarter’s totals, and what you owe each creator today. Open a creator to record a payout.
+earnings-creator = Creator
+earnings-owed-now = Owed today
+earnings-closed = Account closed
+earnings-closed-note = This account is closed. Its balance remains, and payouts can still be recorded.
+earnings-no-creators = No earnings yet
+earnings-no-creators-note = Creators appear here once they have scheduled a drop.
+earnings-more = Next page
+
+## Payouts
+
+payouts-title = Payouts
+payouts-none = No payout has been recorded yet.
+payout-recorded = No. { $number } · recorded on { $date }
+payout-voided = voided on { $date }
+payout-void = Void
+payout-void-title = Void this payout?
+payout-void-note = { $amount } will be added back to the balance. The entry stays in the list, and no money is moved.
+payout-record-title = Record a payout
+payout-record-note = Make the transfer at your bank, then record it here. Recording it moves no money.
+payout-amount = Amount
+payout-currency = Currency
+payout-reference = Reference
+payout-reference-hint = For example the bank’s transaction ID. The creator sees it. Do not enter bank details.
+payout-allow-overpayment = Record it even if it is more than the balance
+payout-record = Record payout
+payout-the-amount = The amount
+payout-the-reference = The reference
+
+## Errors of the API
+
+field-month = must be a month such as 2026-11
+field-quarter = must be a quarter such as 2026-Q4
+field-payout-owed = is more than the balance of { $owed }; allow an overpayment if it is correct
+field-payout-owed-test = is more than the balance of { $owed } in test money; allow an overpayment if it is correct
+field-payout-duplicate = was already recorded with this amount, as payout { $number }
+detail-payout-version = Read the creator’s earnings first, and send their payouts_version in If-Match, in double quotes.
+detail-payouts-changed = This payout was not recorded, because another one was recorded or voided in the meantime. Check the list of payouts first.
+detail-payout-no-drops = This creator has never had a drop, so there is nothing to pay out.
+detail-no-payout = There is no such payout.
+detail-close-owed = The shop still owes you { $amount }. Ask it for a payout before you close your account, or ask it to close the account for you.
+detail-close-owing = Your balance is negative: you owe the shop { $amount }. Contact the shop to settle it and close your account.
+detail-close-pending = A refund or a dispute of one of your sales is still open and may change your balance. Wait until it is settled, or ask the shop to close your account.

@@ -1,0 +1,77 @@
+## Earnings of a month, and the balance
+
+earnings-title = Ganancias
+earnings-owed-to-you = La tienda cobra los pagos de tus compradores y te paga por transferencia. Tu saldo es lo que te debe ahora.
+earnings-balance-in = Saldo en { $currency }
+earnings-earned = Total ganado
+earnings-paid-out = Transferido
+earnings-pending-refunds = Reembolsos en curso
+earnings-open-disputes = Disputas abiertas, como máximo
+earnings-available = Disponible para transferir
+earnings-negative = Un saldo negativo se descuenta de las próximas ganancias.
+earnings-test-currency = { $currency } (dinero de prueba)
+earnings-test-money = Dinero de prueba
+earnings-assumed-mode = Pedidos de antes de que la tienda distinguiera entre pagos reales y de prueba: { $count }. Sus importes pueden incluir ambos.
+earnings-month = Mes
+earnings-show = Mostrar
+earnings-none = No hay ventas ni reembolsos en este mes.
+earnings-orders = Pedidos pagados
+earnings-sales = Ventas
+earnings-shipping = Envío
+earnings-refunds = Reembolsos
+earnings-disputes = Disputas perdidas
+earnings-fee = Comisión de la tienda
+earnings-net = Ganancias netas
+earnings-tax = Impuestos incluidos
+earnings-paid-directly = Pagado directamente por Stripe
+earnings-rules = Los meses se calculan en UTC. Un reembolso cuenta en el mes en que se completa, y una disputa en el mes en que se pierde.
+earnings-stripe-fees = Las comisiones y transferencias de Stripe están en su Dashboard.
+earnings-download = Descargar CSV
+time-month = { $month } de { $year }
+
+## All creators, for operators
+
+earnings-quarter = Trimestre
+earnings-quarter-note = Los totales del trimestre y lo que debes hoy a cada creador. Abre un creador para registrar una transferencia.
+earnings-creator = Creador
+earnings-owed-now = Pendiente hoy
+earnings-closed = Cuenta cerrada
+earnings-closed-note = Esta cuenta está cerrada. Su saldo se conserva y todavía se pueden registrar transferencias.
+earnings-no-creators = Todavía no hay ganancias
+earnings-no-creators-note = Los creadores aparecen aquí cuando programan un drop.
+earnings-more = Página siguiente
+
+## Payouts
+
+payouts-title = Transferencias
+payouts-none = Todavía no se ha registrado ninguna transferencia.
+payout-recorded = N.º { $number } · registrada el { $date }
+payout-voided = anulada el { $date }
+payout-void = Anular
+payout-void-title = ¿Anular esta transferencia?
+payout-void-note = Se volverá a sumar { $amount } al saldo. El registro sigue en la lista y no se mueve dinero.
+payout-record-title = Registrar una transferencia
+payout-record-note = Haz la transferencia en tu banco y regístrala aquí. Registrarla no mueve dinero.
+payout-amount = Importe
+payout-currency = Moneda
+payout-reference = Referencia
+payout-reference-hint = Por ejemplo, el número de operación del banco. El creador la ve. No escribas datos bancarios.
+payout-allow-overpayment = Registrarla aunque supere el saldo
+payout-record = Registrar transferencia
+payout-the-amount = El importe
+payout-the-reference = La referencia
+
+## Errors of the API
+
+field-month = debe ser un mes como 2026-11
+field-quarter = debe ser un trimestre como 2026-Q4
+field-payout-owed = supera el saldo de { $owed }; permite un pago en exceso si es correcto
+field-payout-owed-test = supera el saldo de { $owed } en dinero de prueba; permite un pago en exceso si es correcto
+field-payout-duplicate = ya se registró con este importe, como transferencia { $number }
+detail-payout-version = Lee primero las ganancias del creador y envía su payouts_version en If-Match, entre comillas dobles.
+detail-payouts-changed = Esta transferencia no se ha registrado porque entretanto se ha registrado o anulado otra. Revisa primero la lista de transferencias.
+detail-payout-no-drops = Este creador nunca ha tenido un drop, así que no hay nada que transferir.
+detail-no-payout = Esa transferencia no existe.
+detail-close-owed = La tienda aún te debe { $amount }. Pídele una transferencia antes de cerrar tu cuenta, o pídele que la cierre por ti.
+detail-close-owing = Tu saldo es negativo: debes { $amount } a la tienda. Contacta con ella para saldarlo y cerrar tu cuenta.
+detail-close-pending = Un reembolso o una disputa de una de tus ventas sigue abierto y puede cambiar tu saldo. Espera a que se resuelva o pide a la tienda que cierre tu cuenta.

@@ -1,0 +1,182 @@
+//! What creators have earned, what the operator owes them, and recorded payouts.
+//!
+//! Amounts are in minor units, and can be negative. Months and quarters are in UTC.
+
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::{IntoParams, ToSchema};
+
+use super::{Money, Wide};
+
+/// The earnings of a creator in a month or a quarter, and the current balances.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct Earnings {
+    pub creator_id: String,
+    pub creator_name: String,
+    /// Balances and payouts remain when an account is closed.
+    pub account_closed: bool,
+    /// The month or the quarter of `totals`.
+    #[schema(example = "2026-11")]
+    pub period: String,
+    /// All months that have totals, newest first.
+    pub months: Vec<String>,
+    /// One for each currency in which money has moved in the period. Test money has its own.
+    pub totals: Vec<EarningsTotals>,
+    /// One for each currency in which the operator has collected or paid out money. Test money has its own.
+    pub balances: Vec<Balance>,
+    /// Changes when a payout is recorded or voided. To record one, send it in `If-Match`, in double quotes.
+    pub payouts_version: Wide,
+    /// The number of orders, of all time, that were paid at Stripe before the shop began to record whether it uses live
+    /// or test mode. They count under the first recorded mode.
+    pub orders_of_assumed_mode: u64,
+}
+
+impl Earnings {
+    /// Pairs the totals of each currency with its balance. Balances without totals follow, unless they are settled.
+    pub fn by_currency(&self) -> Vec<(Option<&EarningsTotals>, Option<&Balance>)> {
+        let is_pair = |totals: &EarningsTotals, balance: &Balance| {
+            (&totals.currency, totals.livemode) == (&balance.currency, balance.livemode)
+        };
+        let paired = self
+            .totals
+            .iter()
+            .map(|totals| (Some(totals), self.balances.iter().find(|balance| is_pair(totals, balance))));
+        let open = self.balances.iter().filter(|balance| balance.owed != 0);
+        let alone = open.filter(|balance| !self.totals.iter().any(|totals| is_pair(totals, balance)));
+        paired.chain(alone.map(|balance| (None, Some(balance)))).collect()
+    }
+}
+
+/// The sums of a period in one currency. Each movement of money counts on the day on which it happened, so a past period
+/// does not change.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct EarningsTotals {
+    #[schema(example = "EUR")]
+    pub currency: String,
+    /// `false` for the sandbox and for Stripe's test mode.
+    pub livemode: bool,
+    /// The number of orders that were paid. Free orders are not counted.
+    pub orders: u64,
+    /// Without shipping.
+    pub sales: i64,
+    pub shipping: i64,
+    /// Completed refunds. One that fails later is subtracted in the period of the failure.
+    pub refunds: i64,
+    /// What banks have returned to buyers after lost disputes.
+    pub disputes: i64,
+    /// The platform's fee, less what refunds have returned of it. Stripe's own fees are not included.
+    pub fee: i64,
+    /// `sales + shipping - refunds - disputes - fee`.
+    pub net: i64,
+    /// The tax that is included in sales and shipping, less the tax in refunds and disputes.
+    pub tax: i64,
+    /// The part of `net` that went to the creator's own Stripe account.
+    pub paid_directly: i64,
+}
+
+/// What the operator owes a creator in one currency, over all time. Sales that went to the creator's own Stripe account
+/// are not part of it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct Balance {
+    #[schema(example = "EUR")]
+    pub currency: String,
+    /// `false` for the sandbox and for Stripe's test mode.
+    pub livemode: bool,
+    /// The sum of `net - paid_directly` of all months.
+    pub earned: i64,
+    /// The sum of all payouts that are not voided.
+    pub paid_out: i64,
+    /// `earned - paid_out`. Negative if refunds or disputes came after a payout.
+    pub owed: i64,
+    /// Refunds that were requested and are not completed.
+    pub pending_refunds: i64,
+    /// The part of disputed charges for which no refund was requested. A dispute may be about less.
+    pub open_disputes: i64,
+    /// What is still owed if all pending refunds complete and all open disputes are lost.
+    pub available: i64,
+}
+
+/// Which month is wanted.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct OfMonth {
+    /// In UTC; the current one when absent.
+    #[param(example = "2026-11")]
+    pub month: Option<String>,
+}
+
+impl OfMonth {
+    pub fn new(month: Option<&str>) -> Self {
+        OfMonth { month: month.map(str::to_owned) }
+    }
+}
+
+/// Which quarter is wanted.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct OfQuarter {
+    /// In UTC; the current one when absent.
+    #[param(example = "2026-Q4")]
+    pub quarter: Option<String>,
+}
+
+impl OfQuarter {
+    pub fn new(quarter: Option<&str>) -> Self {
+        OfQuarter { quarter: quarter.map(str::to_owned) }
+    }
+}
+
+/// A transfer that the operator has made to a creator. Recording it moves no money.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewPayout {
+    pub amount: Money,
+    /// Identifies the transfer, for example by the bank's transaction id. The creator sees it. Do not put bank details
+    /// here.
+    #[schema(min_length = 1, max_length = 140, example = "TX-2026-11-0042")]
+    pub reference: String,
+    /// Whether it settles the balance of real money. When absent, whether the shop takes real money now.
+    pub livemode: Option<bool>,
+    /// Records it even if it is more than is owed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub allow_overpayment: bool,
+}
+
+impl NewPayout {
+    pub fn new(amount: Money, reference: impl Into<String>) -> Self {
+        NewPayout { amount, reference: reference.into(), livemode: None, allow_overpayment: false }
+    }
+}
+
+/// A recorded transfer to a creator.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct Payout {
+    /// From 1, for each creator.
+    pub number: u64,
+    pub amount: Money,
+    /// `false` if it settles a balance of test money.
+    pub livemode: bool,
+    pub reference: String,
+    pub recorded_at: String,
+    /// When it was marked as a mistake; null while it counts.
+    #[schema(required)]
+    pub voided_at: Option<String>,
+}
+
+/// As [`Money::decimal`], for an amount that can be negative: `-49.50`.
+pub fn signed_decimal(amount: i64, currency: &str) -> String {
+    let sign = if amount < 0 { "-" } else { "" };
+    format!("{sign}{}", Money { amount: amount.unsigned_abs(), currency: currency.to_owned() }.decimal())
+}

@@ -1,0 +1,127 @@
+//! What one paid order adds to its creator's earnings, and on which days.
+
+use std::ops::AddAssign;
+
+use crate::orders::Order;
+use crate::payments::{Payment, PaymentHistory, Refund};
+use crate::{Money, Timestamp};
+
+/// Sums of a period, in minor units. Those that a failed refund or a returned fee reduces can be negative.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Totals {
+    /// The number of orders that were paid.
+    pub orders: u64,
+    /// Without shipping.
+    pub sales: i64,
+    pub shipping: i64,
+    /// Completed refunds, less those that have failed since.
+    pub refunds: i64,
+    /// What banks have returned to buyers after lost disputes.
+    pub disputes: i64,
+    /// The platform's fee, less what refunds have returned of it.
+    pub fee: i64,
+    /// The tax that is included in sales and shipping, less the tax in refunds and disputes.
+    pub tax: i64,
+    /// The part of the net amount that went to the creator's own Stripe account.
+    pub paid_directly: i64,
+}
+
+impl Totals {
+    /// What remains for the creator, including tax.
+    pub fn net(&self) -> i64 {
+        let costs = self.refunds.saturating_add(self.disputes).saturating_add(self.fee);
+        self.sales.saturating_add(self.shipping).saturating_sub(costs)
+    }
+}
+
+/// Saturating, since anybody can make up huge sales with test money.
+impl AddAssign for Totals {
+    fn add_assign(&mut self, more: Totals) {
+        self.orders += more.orders;
+        self.sales = self.sales.saturating_add(more.sales);
+        self.shipping = self.shipping.saturating_add(more.shipping);
+        self.refunds = self.refunds.saturating_add(more.refunds);
+        self.disputes = self.disputes.saturating_add(more.disputes);
+        self.fee = self.fee.saturating_add(more.fee);
+        self.tax = self.tax.saturating_add(more.tax);
+        self.paid_directly = self.paid_directly.saturating_add(more.paid_directly);
+    }
+}
+
+pub(super) fn signed(amount: u64) -> i64 {
+    i64::try_from(amount).unwrap_or(i64::MAX)
+}
+
+/// An order that was charged in time.
+pub(super) struct Sale<'a> {
+    pub order: &'a Order,
+    pub payment: &'a Payment,
+    pub history: &'a PaymentHistory,
+    /// In thousandths of a percent.
+    pub tax_rate: u32,
+}
+
+impl Sale<'_> {
+    /// The charge, and each refund that was completed or has failed since, with their days.
+    ///
+    /// Fee and tax are rounded once, of all that was refunded up to a day. So the days add up to what the receipt and the
+    /// gateway have, and a later refund changes no earlier day.
+    pub fn totals_by_day(&self) -> Vec<(u32, Totals)> {
+        let charged_on = self.history.charged_at.unwrap_or(self.payment.started_at).day();
+        let mut days: Vec<u32> = self.refund_periods().flat_map(|(_, from, to)| [from, to]).collect();
+        days.push(charged_on);
+        days.retain(|day| *day != u32::MAX);
+        days.sort_unstable();
+        days.dedup();
+        let mut before = Totals::default();
+        let change_on = |day| {
+            let is_completed = |(_, from, to): &(&Refund, u32, u32)| (*from..*to).contains(&day);
+            let after = self.totals_with(self.refund_periods().filter(is_completed).map(|(refund, ..)| refund));
+            (day, difference(after, std::mem::replace(&mut before, after)))
+        };
+        days.into_iter().map(change_on).collect()
+    }
+
+    /// Each refund with the day on which it was completed, and the day on which it failed or `u32::MAX`.
+    fn refund_periods(&self) -> impl Iterator<Item = (&Refund, u32, u32)> {
+        let failed = self.history.failed_refunds.iter().map(|failed| (&failed.refund, failed.failed_at.day()));
+        let current = self.payment.refunds.iter().map(|refund| (refund, u32::MAX));
+        failed.chain(current).filter_map(|(refund, to)| Some((refund, refund.done_at.map(Timestamp::day)?, to)))
+    }
+
+    /// The totals of the order if exactly these refunds are completed.
+    pub fn totals_with<'r>(&self, refunds: impl Iterator<Item = &'r Refund>) -> Totals {
+        let (mut refunded, mut disputed, mut returning_fee) = (0, 0, 0);
+        for refund in refunds {
+            *(if refund.is_by_bank() { &mut disputed } else { &mut refunded }) += refund.amount;
+            returning_fee += refund.amount_with_fee();
+        }
+        let charged = self.payment.amount;
+        let shipping = self.order.shipping.as_ref().map_or(0, |shipping| shipping.postage);
+        let kept = Money { amount: charged.amount.saturating_sub(refunded + disputed), ..charged };
+        let totals = Totals {
+            orders: 1,
+            sales: signed(charged.amount) - signed(shipping),
+            shipping: signed(shipping),
+            refunds: signed(refunded),
+            disputes: signed(disputed),
+            fee: signed(self.payment.fee()) - signed(self.payment.fee_for(returning_fee)),
+            tax: signed(kept.included_tax(self.tax_rate).amount),
+            paid_directly: 0,
+        };
+        Totals { paid_directly: if self.payment.account().is_some() { totals.net() } else { 0 }, ..totals }
+    }
+}
+
+fn difference(after: Totals, before: Totals) -> Totals {
+    Totals {
+        orders: after.orders - before.orders,
+        sales: after.sales - before.sales,
+        shipping: after.shipping - before.shipping,
+        refunds: after.refunds - before.refunds,
+        disputes: after.disputes - before.disputes,
+        fee: after.fee - before.fee,
+        tax: after.tax - before.tax,
+        paid_directly: after.paid_directly - before.paid_directly,
+    }
+}
