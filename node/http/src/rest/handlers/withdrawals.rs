@@ -1,0 +1,159 @@
+//! Withdrawal notices.
+//!
+//! No response reveals whether an order exists: the same command is proposed either way, and has the same reply.
+
+use axum::extract::{Path, State};
+use http::{HeaderMap, StatusCode};
+use livedrop_domain::orders::Order;
+use livedrop_domain::withdrawals::{self, Notice, RETENTION_DAYS, Revoke, Submit};
+use livedrop_domain::{OrderId, Timestamp, View};
+use livedrop_proto::input::trim_invisible;
+use livedrop_proto::rest;
+use livedrop_proto::rest::withdrawals::{self as api, NAME_MAX};
+use livedrop_schema::format;
+use livedrop_texts::text;
+
+use super::abuse_reports::checked_email;
+use super::delivery::read_order;
+use crate::rest::body::Json;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::Caller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use crate::rest::{AppState, error_codes};
+
+/// Withdraw from the contract of an order.
+///
+/// No account is needed, and the response is the same whether or not the order exists. If it was bought, it gets a
+/// `withdrawn_at`, the buyer's account gets an acknowledgement by mail, and the creator is notified and refunds. No
+/// notice is refused as late. While an order has a notice, further ones change nothing.
+#[utoipa::path(post, path = "/v1/withdrawal_notices", operation_id = "create_withdrawal_notice", tag = "orders",
+    request_body = api::NewWithdrawalNotice, responses(
+    (status = 202, description = "What was received, and when.", body = api::WithdrawalNotice),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 429, description = "`too_many_requests`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn create(
+    State(state): State<AppState>,
+    context: Context,
+    Json(body): Json<api::NewWithdrawalNotice>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(4)?;
+    let mut validator = Validator::default();
+    let name = trim_invisible(&body.name);
+    validator.line(name, 1..=NAME_MAX, "/name");
+    let order_id = validator.require(parse_order_number(&body.order_id), "/order_id", text("field-order-number"));
+    let email = checked_email(&mut validator, trim_invisible(&body.email));
+    validator.finish()?;
+    let (order_id, email) = order_id.zip(email).expect("invalid fields were rejected");
+    state.count_mail_request(context.client).await?;
+    let sender = api::NewWithdrawalNotice::builder().name(name).order_id(order_id.to_string()).email(email).build();
+    let plain = serde_json::to_vec(&sender).expect("API types serialize to JSON");
+    let content = state.address_keys.seal(order_id.bytes(), state.now().day() + RETENTION_DAYS, &plain).await?;
+    let command =
+        Submit { order_id, content, buyer_mail_id: state.new_mail_id(), creator_mail_id: state.new_mail_id() };
+    let (at, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::json(StatusCode::ACCEPTED, &notice_shape(order_id, at, Some(sender))).at(index))
+}
+
+/// Read the withdrawal notice of an order.
+///
+/// Only for the buyer, the creator of the drop and operators.
+#[utoipa::path(get, path = "/v1/orders/{id}/withdrawal_notice", operation_id = "read_withdrawal_notice", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`")), responses(
+    (status = 200, description = "The notice.", body = api::WithdrawalNotice),
+    (status = 404, description = "`not_found`: there is no such order, or it has no notice.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View, order: &Order| withdrawals::get(view, order.id);
+    let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
+    let notice = decrypt(&state, &order, stored).await?;
+    Ok(ApiResponse::ok(&notice.ok_or_else(|| Problem::missing("detail-no-withdrawal").at(index))?).at(index))
+}
+
+/// Revoke the withdrawal notice of an order.
+///
+/// Only for the buyer, who may not have sent it. The creator is notified.
+#[utoipa::path(delete, path = "/v1/orders/{id}/withdrawal_notice", operation_id = "revoke_withdrawal_notice", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`")), responses(
+    (status = 204, description = "The order has no notice."),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the order is being refunded, was refunded, or its payment failed.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 429, description = "`too_many_requests`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn revoke(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(4)?;
+    let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
+    state.count_mail_request(context.client).await?;
+    let command = Revoke { order_id, buyer_id: caller.account_id(), creator_mail_id: state.new_mail_id() };
+    let ((), index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::no_content().at(index))
+}
+
+/// The notice of an order, if it has one. `stored` is its row, unless that has expired.
+pub async fn decrypt(
+    state: &AppState,
+    order: &Order,
+    stored: Option<Notice>,
+) -> Result<Option<api::WithdrawalNotice>, Problem> {
+    let Some(at) = order.withdrawn_at else { return Ok(None) };
+    let plain = match stored {
+        Some(stored) => state.address_keys.unseal(order.id.bytes(), &stored.content).await?,
+        None => None,
+    };
+    Ok(Some(notice_shape(order.id, at, plain.and_then(|plain| serde_json::from_slice(&plain).ok()))))
+}
+
+fn notice_shape(order: OrderId, at: Timestamp, sender: Option<api::NewWithdrawalNotice>) -> api::WithdrawalNotice {
+    let (name, email) = sender.map(|sender| (sender.name, sender.email)).unzip();
+    let notice = api::WithdrawalNotice::builder().order_id(order.to_string()).received_at(format::time(at));
+    notice.maybe_name(name).maybe_email(email).build()
+}
+
+/// Reads an order id as people copy it from a receipt or a packing slip. Ids have no I, L or O, which are misread digits.
+fn parse_order_number(typed: &str) -> Option<OrderId> {
+    let letters: String = typed.chars().filter(char::is_ascii_alphanumeric).collect::<String>().to_ascii_uppercase();
+    let ulid = letters.strip_prefix("ORD").unwrap_or(&letters).replace(['I', 'L'], "1").replace('O', "0");
+    format!("{}{ulid}", OrderId::PREFIX).parse().ok()
+}
+
+pub fn problem(rejection: withdrawals::Rejection) -> Problem {
+    use withdrawals::Rejection::*;
+    match rejection {
+        Unsupported => Problem::new(&error_codes::WRONG_STATUS, text("detail-upgrade-first")),
+        BadField => Problem::field("/name", text("field-is-out-of-range")),
+        NotFound => Problem::not_found("order"),
+        TooLate => Problem::new(&error_codes::WRONG_STATUS, text("detail-withdrawal-too-late")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn order_numbers_are_read_as_people_copy_them() {
+        let id = "ord_01MAQZ4BTTJJ4QKPS7M5GA84QW";
+        for typed in [id, " #ORD_01maqz4bttjj4qkps7m5ga84qw.", "OlMA QZ4B TTJJ 4QKP S7M5 GA84 QW"] {
+            assert_eq!(parse_order_number(typed).map(|id| id.to_string()).as_deref(), Some(id), "{typed}");
+        }
+        for typed in ["", "1042", &id[..29], "drp_01MAQZ4BTTJJ4QKPS7M5GA84QW"] {
+            assert_eq!(parse_order_number(typed), None, "{typed}");
+        }
+    }
+}

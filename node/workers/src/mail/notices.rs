@@ -1,0 +1,164 @@
+//! What mails about abuse reports and withdrawal notices say. Part of their content is encrypted, and its key may be on
+//! other nodes, so it is decrypted after the state was read.
+
+use jiff::tz::TimeZone;
+use livedrop_consensus::backend::{Backend, read_state};
+use livedrop_domain::accounts::{self, Account};
+use livedrop_domain::drops::{self, Drop};
+use livedrop_domain::messaging::{Kind, Mail};
+use livedrop_domain::orders::{self, Order};
+use livedrop_domain::reports::{self, Report, Verdict};
+use livedrop_domain::withdrawals::{self, Notice};
+use livedrop_domain::{FatalError, Timestamp, View, names, seller_details};
+use livedrop_files::address_keys::AddressKeys;
+use livedrop_proto::input::{display_email, single_line};
+use livedrop_proto::rest::abuse_reports::ReportDetails;
+use livedrop_proto::rest::withdrawals::NewWithdrawalNotice;
+use livedrop_schema::format::time_zone;
+use livedrop_texts::{Language, TimeStyle, t, text};
+
+use super::content::{MailContent, name};
+use crate::wording::{instant, language_of};
+
+/// The recipient's email address, and the mail. `None` if there is nothing to say any more.
+type Written = Option<(String, MailContent)>;
+
+/// Whether [`write`] writes mails of this kind.
+pub fn is_notice(kind: Kind) -> bool {
+    use Kind::*;
+    matches!(kind, ReportReceived | ReportDecided | WithdrawalReceived | OrderWithdrawn | WithdrawalRevoked)
+}
+
+/// The law requires these mails, so neither an account's preferences nor its being disabled stop them.
+pub async fn write(backend: &dyn Backend, keys: &AddressKeys, mail: &Mail) -> anyhow::Result<Written> {
+    if let Some(id) = mail.report_id {
+        let Some(report) = read_state(backend, |view| reports::get(view, id))?.value else { return Ok(None) };
+        let Some(plain) = keys.unseal(id.bytes(), &report.content).await? else { return Ok(None) };
+        let details: Option<ReportDetails> = serde_json::from_slice(&plain)?;
+        return Ok(details.and_then(|details| to_reporter(mail.kind, &report, &details)));
+    }
+    let Some(withdrawal) = read_state(backend, |view| Withdrawal::read(view, mail))?.value else { return Ok(None) };
+    let plain = match &withdrawal.notice {
+        Some(notice) => keys.unseal(notice.order_id.bytes(), &notice.content).await?,
+        None => None,
+    };
+    let sender = plain.map(|plain| serde_json::from_slice(&plain)).transpose()?;
+    let language = language_of(&withdrawal.recipient);
+    let content = language.within(|| withdrawal.content(mail.kind, sender));
+    Ok(content.map(|content| (withdrawal.recipient.email, MailContent { language, ..content })))
+}
+
+/// Anybody can enter a stranger's address, so this has no text that the reporter wrote.
+fn to_reporter(kind: Kind, report: &Report, details: &ReportDetails) -> Written {
+    let to = details.email.clone()?;
+    let language = Language::from_code(&details.language).unwrap_or_default();
+    let content = language.within(|| {
+        let (subject, paragraphs) = match report.decision.filter(|_| kind == Kind::ReportDecided) {
+            Some(decision) => ("mail-report-decided-subject", decision_paragraphs(decision.verdict, details)),
+            None => ("mail-report-received-subject", vec![t("mail-report-received-text").to_owned()]),
+        };
+        let mut rows = vec![
+            row("report-number", report.id.to_string()),
+            row("notice-received", date_and_time(report.received_at, TimeZone::UTC, "UTC")),
+        ];
+        rows.extend(details.subject_id.clone().map(|id| row("mail-report-subject-id", id)));
+        MailContent {
+            language,
+            subject: t(subject).to_owned(),
+            greeting: t("mail-greeting-unknown").to_owned(),
+            paragraphs,
+            rows,
+            reason: t("mail-report-reason").to_owned(),
+            ..MailContent::default()
+        }
+    });
+    Some((to, content))
+}
+
+fn decision_paragraphs(verdict: Verdict, details: &ReportDetails) -> Vec<String> {
+    let outcome = match verdict {
+        Verdict::Dismissed => "mail-report-dismissed",
+        Verdict::TakenDown => "mail-report-taken-down",
+    };
+    let reason = details.reason.iter().flat_map(|reason| reason.lines()).filter(|line| !line.trim().is_empty());
+    let mut paragraphs = vec![t(outcome).to_owned()];
+    paragraphs.extend(reason.map(single_line));
+    paragraphs.extend(["mail-report-by-operator", "mail-report-redress"].map(|id| t(id).to_owned()));
+    paragraphs
+}
+
+/// What a mail about a withdrawal needs from the state.
+struct Withdrawal {
+    recipient: Account,
+    order: Order,
+    drop: Drop,
+    product: String,
+    notice: Option<Notice>,
+    seller_email: Option<String>,
+}
+
+impl Withdrawal {
+    fn read(view: &dyn View, mail: &Mail) -> Result<Option<Self>, FatalError> {
+        let recipient = accounts::get(view, mail.account_id)?.filter(|account| account.closed_at.is_none());
+        let Some((recipient, order_id)) = recipient.zip(mail.order_id) else { return Ok(None) };
+        let Some(order) = orders::get(view, order_id)? else { return Ok(None) };
+        let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
+        let (product, notice) = (name(&names::product(view, &order)?), withdrawals::get(view, order_id)?);
+        let seller_email = seller_details::get(view, drop.creator_id)?.map(|details| details.email);
+        Ok(Some(Withdrawal { recipient, order, drop, product, notice, seller_email }))
+    }
+
+    fn content(&self, kind: Kind, sender: Option<NewWithdrawalNotice>) -> Option<MailContent> {
+        let Withdrawal { order, drop, product, .. } = self;
+        let in_studio = ("mail-withdrawal-studio", format!("/studio/drops/{}?order={}", drop.id, order.id));
+        let (subject, paragraphs, (button, path), reason): (_, &[&'static str], _, _) = match (kind, order.withdrawn_at)
+        {
+            (Kind::WithdrawalReceived, Some(_)) => (
+                "mail-withdrawal-subject",
+                &["mail-withdrawal-text", "mail-withdrawal-not-you"],
+                ("withdrawal-view", format!("/orders/{}/withdrawal", order.id)),
+                "mail-withdrawal-reason",
+            ),
+            (Kind::OrderWithdrawn, Some(_)) => (
+                "mail-withdrawn-subject",
+                &["mail-withdrawn-text", "mail-withdrawn-next"],
+                in_studio,
+                "mail-withdrawn-reason",
+            ),
+            (Kind::WithdrawalRevoked, None) => {
+                ("mail-revoked-subject", &["mail-revoked-text"], in_studio, "mail-withdrawn-reason")
+            }
+            _ => return None,
+        };
+        let mut rows = vec![row("withdrawal-order", order.id.to_string()), row("withdrawal-item", product.clone())];
+        if let Some(at) = order.withdrawn_at {
+            let (zone, place) = time_zone(drop);
+            rows.push(row("withdrawal-statement-label", t("withdrawal-statement").to_owned()));
+            if let Some(sender) = sender {
+                rows.push(row("notice-name", single_line(&sender.name)));
+                rows.push(row("notice-email", display_email(&sender.email)));
+            }
+            rows.push(row("notice-received", date_and_time(at, zone, &place)));
+        }
+        Some(MailContent {
+            subject: text(subject).with("product", product).to_string(),
+            greeting: t("mail-greeting-unknown").to_owned(),
+            paragraphs: paragraphs.iter().map(|id| t(id).to_owned()).collect(),
+            rows,
+            button: Some((t(button), path)),
+            reason: t(reason).to_owned(),
+            reply_to: self.seller_email.clone().filter(|_| kind == Kind::WithdrawalReceived),
+            ..MailContent::default()
+        })
+    }
+}
+
+fn row(label: &'static str, value: String) -> (String, String) {
+    (t(label).to_owned(), value)
+}
+
+/// `5 March 2027, 18:00:12 (Europe/Berlin)`
+fn date_and_time(at: Timestamp, zone: TimeZone, place: &str) -> String {
+    let at = instant(at).to_zoned(zone);
+    format!("{}, {} ({place})", livedrop_texts::time(&at, TimeStyle::Date), at.strftime("%H:%M:%S"))
+}

@@ -1,0 +1,41 @@
+//! Withdrawal notices: a buyer withdraws from the contract of an order.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::ToSchema;
+
+/// The longest name in a notice, in characters.
+pub const NAME_MAX: usize = 100;
+
+/// `POST /v1/withdrawal_notices`
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewWithdrawalNotice {
+    /// The name of the person who withdraws.
+    #[schema(min_length = 1, max_length = 100)]
+    pub name: String,
+    /// The order number, as on the receipt. Its case, spaces and the prefix do not matter.
+    pub order_id: String,
+    /// Where the sender can be reached. The acknowledgement always goes to the address of the buyer's account.
+    #[schema(format = Email, max_length = 254)]
+    pub email: String,
+}
+
+/// A withdrawal notice.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct WithdrawalNotice {
+    /// `ord_…`
+    pub order_id: String,
+    #[schema(format = DateTime)]
+    pub received_at: String,
+    /// As the sender entered it. Absent once it was deleted.
+    pub name: Option<String>,
+    /// As the sender entered it, not verified. Absent once it was deleted.
+    pub email: Option<String>,
+}

@@ -1,0 +1,82 @@
+//! Withdrawal notices: a buyer withdraws from the contract of an order. Since state version 4.
+//!
+//! A notice flags the order and notifies buyer and creator. It moves no money: the creator refunds. Anybody who knows
+//! the order id can send one, so the buyer can revoke it.
+//!
+//! The name and the email address in a notice are encrypted with the keys of shipping addresses, and a tick deletes
+//! them when their key expires. The flag stays with the order.
+
+mod messages;
+mod table;
+#[cfg(test)]
+mod tests;
+
+pub use messages::{Command, Rejection, Reply, Revoke, Submit};
+pub use table::{Notice, get};
+pub(crate) use table::{all, all_expiries, expire, first_expired};
+
+use crate::error::ensure;
+use crate::messaging::{self, Kind};
+use crate::orders::{self, Order, Status};
+use crate::shipping::SEALED_MAX;
+use crate::transaction::Tx;
+use crate::{ApplyError, Entry, FatalError, MailId, drops, state_version};
+
+/// How many days the name and the email address in a notice are kept.
+pub const RETENTION_DAYS: u32 = 185;
+
+pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
+    ensure(state_version::current(tx)? >= 4, Rejection::Unsupported)?;
+    match command {
+        Command::Submit(command) => submit(tx, entry, command),
+        Command::Revoke(command) => revoke(tx, entry, command),
+    }
+}
+
+/// Records a notice, however late it is. The reply is the same if nothing is recorded: for an order that does not
+/// exist, was not bought, or has a notice already.
+///
+/// Rejects: `BadField`. Emits `Withdrawn`.
+fn submit(tx: &mut Tx, entry: &Entry, command: Submit) -> Result<Reply, ApplyError> {
+    let Submit { order_id, content, buyer_mail_id, creator_mail_id } = command;
+    ensure((1..=SEALED_MAX).contains(&content.sealed.len()), Rejection::BadField)?;
+    let was_bought = |order: &Order| is_in_force(order) || matches!(order.status, Status::Refunding | Status::Refunded);
+    if let Some(order) = orders::get(tx, order_id)?.filter(|order| was_bought(order) && order.withdrawn_at.is_none()) {
+        table::insert(tx, &Notice { order_id, content });
+        if let Some(id) = buyer_mail_id {
+            messaging::mail_about_order(tx, entry, id, Kind::WithdrawalReceived, order.buyer_id, order_id)?;
+        }
+        mail_creator(tx, entry, creator_mail_id.filter(|_| is_in_force(&order)), Kind::OrderWithdrawn, &order)?;
+        orders::set_withdrawn(tx, entry, order, true);
+    }
+    Ok(Reply::Received { at: entry.now })
+}
+
+/// Removes the notice of an order, if it has one.
+///
+/// Rejects, in this order: `NotFound`, `TooLate`. Emits `WithdrawalRevoked`.
+fn revoke(tx: &mut Tx, entry: &Entry, command: Revoke) -> Result<Reply, ApplyError> {
+    let Revoke { order_id, buyer_id, creator_mail_id } = command;
+    let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
+    if order.withdrawn_at.is_some() {
+        ensure(is_in_force(&order), Rejection::TooLate)?;
+        if let Some(notice) = table::get(tx, order_id)? {
+            table::delete(tx, &notice);
+        }
+        mail_creator(tx, entry, creator_mail_id, Kind::WithdrawalRevoked, &order)?;
+        orders::set_withdrawn(tx, entry, order, false);
+    }
+    Ok(Reply::Revoked)
+}
+
+/// Whether the buyer has pressed the pay button, and the order has neither failed nor been refunded in full.
+fn is_in_force(order: &Order) -> bool {
+    matches!(order.status, Status::Paying | Status::Confirmed)
+}
+
+fn mail_creator(tx: &mut Tx, entry: &Entry, id: Option<MailId>, kind: Kind, order: &Order) -> Result<(), FatalError> {
+    match id.zip(drops::get(tx, order.drop_id)?) {
+        Some((id, drop)) => messaging::mail_about_order(tx, entry, id, kind, drop.creator_id, order.id),
+        None => Ok(()),
+    }
+}
