@@ -1,0 +1,63 @@
+//! An account with its orders.
+
+use askama::Template;
+use axum::extract::{Path, Query};
+use livedrop_proto::rest::accounts::Role;
+use livedrop_proto::rest::admin::AdminAccount;
+use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::sellers::{Application, ApplicationStatus};
+
+use super::navigation::require_operator;
+use crate::error_page::PageError;
+use crate::form::{EmptyForm, Form};
+use crate::layout::{Frame, Page};
+use crate::pagination::{ListPage, PageParams};
+use crate::request_context::RequestContext;
+
+#[derive(Template)]
+#[template(path = "ops/account.html")]
+struct AccountPage {
+    frame: Frame,
+    section: &'static str,
+    account: AdminAccount,
+    application: Application,
+    orders: Vec<Order>,
+    more: Option<String>,
+}
+
+impl AccountPage {
+    /// Operators are not offered to lock themselves out.
+    fn is_own(&self) -> bool {
+        self.account.id == self.frame.account_id()
+    }
+}
+
+pub async fn show(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(from): Query<PageParams>,
+) -> Result<Page, PageError> {
+    require_operator(&context)?;
+    let account = context.api().get(op::ReadAnyAccount::new(&id)).await?;
+    let application = context.api().get(op::ReadApplication::new(&id)).await?;
+    let list = |page| op::ListAccountOrders::new(&id).with_query(page);
+    let ListPage { items: orders, more } = from.fetch(&context, list, 50, &format!("/ops/accounts/{id}")).await?;
+    Page::render(&AccountPage { frame: context.frame(), section: "/ops/find", account, application, orders, more })
+}
+
+/// `disable` or `enable`.
+pub async fn change(
+    context: RequestContext,
+    Path((id, what)): Path<(String, String)>,
+    Form(EmptyForm {}): Form<EmptyForm>,
+) -> Result<Page, PageError> {
+    require_operator(&context)?;
+    let call = match what.as_str() {
+        "disable" => context.api().request(op::DisableAccount::new(&id)),
+        "enable" => context.api().request(op::EnableAccount::new(&id)),
+        _ => return Err(PageError::not_found()),
+    };
+    call.execute().await?;
+    Ok(Page::redirect(&format!("/ops/accounts/{id}")))
+}

@@ -1,0 +1,72 @@
+//! Any order, and its refund.
+
+use askama::Template;
+use axum::extract::Path;
+use http::StatusCode;
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::admin::AdminAccount;
+use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::{OrderStatus, RefundRequest};
+
+use super::navigation::require_operator;
+use crate::error_page::PageError;
+use crate::form::{self, EmptyForm, Form};
+use crate::layout::{Frame, Page};
+use crate::orders::names::NameLookup;
+use crate::request_context::RequestContext;
+
+#[derive(Template)]
+#[template(path = "ops/order.html")]
+struct OrderPage {
+    frame: Frame,
+    section: &'static str,
+    order: Order,
+    product: String,
+    seller: String,
+    buyer: AdminAccount,
+    /// What has been refunded, or is being refunded.
+    refunded: Money,
+    /// What a refund would return, if the order can be refunded.
+    refundable: Option<String>,
+    refusal: Option<String>,
+}
+
+async fn load(context: &RequestContext, id: &str) -> Result<OrderPage, PageError> {
+    require_operator(context)?;
+    let order = context.api().get(op::ReadOrder::new(id)).await?;
+    let names = NameLookup::load(context, &[order.id.as_str()]).await?;
+    let refunds = order.payment.iter().flat_map(|payment| &payment.refunds);
+    let refunded = Money { amount: refunds.map(|refund| refund.amount.amount).sum(), ..order.amount.clone() };
+    let rest = Money { amount: order.amount.amount.saturating_sub(refunded.amount), ..order.amount.clone() };
+    Ok(OrderPage {
+        frame: context.frame(),
+        section: "/ops/find",
+        product: names.product(&order.id, &order.product_id),
+        seller: names.seller(&order.id, ""),
+        buyer: context.api().get(op::ReadAnyAccount::new(&order.buyer_id)).await?,
+        refunded,
+        refundable: (order.status == OrderStatus::Confirmed).then(|| crate::format::money(&rest)),
+        refusal: None,
+        order,
+    })
+}
+
+pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
+    Page::render(&load(&context, &id).await?)
+}
+
+/// Refunds all that is left.
+pub async fn refund(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Form(EmptyForm {}): Form<EmptyForm>,
+) -> Result<Page, PageError> {
+    require_operator(&context)?;
+    let refund = op::RefundOrder::new(&id, RefundRequest::default());
+    let Err(error) = context.api().request(refund).idempotent().execute().await else {
+        return Ok(Page::redirect(&format!("/ops/orders/{id}")));
+    };
+    let refusal = Some(form::refusal(error, &[])?);
+    Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &OrderPage { refusal, ..load(&context, &id).await? })
+}

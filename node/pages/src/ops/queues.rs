@@ -1,0 +1,92 @@
+//! What needs attention: payments that wait for the gateway, and mail that was not delivered.
+
+use askama::Template;
+use axum::extract::{Path, Query};
+use livedrop_proto::rest::list::Page as ApiPage;
+use livedrop_proto::rest::messaging::{AdminMail, ListMail, MailState};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::payments::{PaymentLine, PaymentStage};
+use serde::Deserialize;
+
+use super::navigation::require_operator;
+use crate::error_page::PageError;
+use crate::form::{EmptyForm, Form};
+use crate::format;
+use crate::layout::{Frame, Page};
+use crate::pagination::{ListPage, PageParams};
+use crate::request_context::RequestContext;
+
+/// A payment that has waited this long is marked as stuck, in seconds.
+const STUCK_S: i64 = 600;
+
+#[derive(Template)]
+#[template(path = "ops/payments.html")]
+struct PaymentsPage {
+    frame: Frame,
+    section: &'static str,
+    payments: Vec<PaymentLine>,
+    more: Option<String>,
+}
+
+impl PaymentsPage {
+    fn is_stuck(&self, payment: &PaymentLine) -> bool {
+        let since = payment.waits_since.as_deref().and_then(format::parse_time);
+        since.is_some_and(|since| self.frame.now().as_second() - since.as_second() >= STUCK_S)
+    }
+
+    fn waits_for(payment: &PaymentLine) -> &'static str {
+        match payment.stage {
+            PaymentStage::Creating | PaymentStage::Confirming => "the charge",
+            PaymentStage::Acting => "the buyer's bank",
+            PaymentStage::Unknown => "the result of the charge",
+            PaymentStage::Cancelling | PaymentStage::Abandoned | PaymentStage::Closed => "the cancellation",
+            PaymentStage::Charged if payment.waits_since.is_some() => "a refund",
+            PaymentStage::Charged => "the end of a dispute",
+        }
+    }
+}
+
+pub async fn payments(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
+    require_operator(&context)?;
+    let (section, list) = ("/ops/payments", |page| op::ListOpenPayments::new().with_query(page));
+    let ListPage { items: payments, more } = from.fetch(&context, list, 50, section).await?;
+    Page::render(&PaymentsPage { frame: context.frame(), section, payments, more })
+}
+
+#[derive(Template)]
+#[template(path = "ops/mail.html")]
+struct MailPage {
+    frame: Frame,
+    section: &'static str,
+    state: MailState,
+    mails: Vec<AdminMail>,
+    more: Option<String>,
+}
+
+#[derive(Deserialize)]
+pub struct MailParams {
+    state: Option<MailState>,
+    #[serde(default)]
+    cursor: String,
+}
+
+pub async fn mail(context: RequestContext, Query(params): Query<MailParams>) -> Result<Page, PageError> {
+    require_operator(&context)?;
+    let state = params.state.unwrap_or(MailState::Failed);
+    let list =
+        |ApiPage { limit, cursor, .. }| op::ListMail::new().with_query(ListMail { state: Some(state), limit, cursor });
+    let (from, address) =
+        (PageParams { cursor: params.cursor }, format!("/ops/mail?state={}", super::navigation::word(state)));
+    let ListPage { items: mails, more } = from.fetch_filtered(&context, list, 50, &address).await?;
+    Page::render(&MailPage { frame: context.frame(), section: "/ops/mail", state, mails, more })
+}
+
+pub async fn resend(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Form(EmptyForm {}): Form<EmptyForm>,
+) -> Result<Page, PageError> {
+    require_operator(&context)?;
+    context.api().request(op::ResendMail::new(&id)).execute().await?;
+    Ok(Page::redirect("/ops/mail"))
+}

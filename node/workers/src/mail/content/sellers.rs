@@ -1,0 +1,104 @@
+//! Mails to creators about takedowns, and about their application to sell.
+
+use livedrop_domain::accounts::{self, Account};
+use livedrop_domain::messaging::{Kind, Mail};
+use livedrop_domain::sellers::{self, ApplicationState, Ground, Subject};
+use livedrop_domain::{FatalError, View, drops, products};
+use livedrop_texts::{t, text};
+
+use super::{MailContent, Recipient, greeting, in_language_of, name};
+
+/// Writes such a mail. Unlike others, it also goes to a disabled account, whose owner must be told why.
+pub(super) fn content(view: &dyn View, mail: &Mail) -> Result<Option<(Recipient, MailContent)>, FatalError> {
+    let is_reachable = |account: &Account| account.closed_at.is_none() && account.email_refused_at.is_none();
+    let Some(account) = accounts::get(view, mail.account_id)?.filter(is_reachable) else { return Ok(None) };
+    in_language_of(&account, || {
+        let content = match (mail.kind, mail.subject) {
+            (Kind::Takedown, Some(subject)) => takedown(view, &account, subject)?,
+            (Kind::Restored, Some(subject)) => restored(view, &account, subject)?,
+            _ => decision(view, &account)?,
+        };
+        let can_open_studio = account.disabled_at.is_none() && account.role == accounts::Role::Creator;
+        // A stranger may have typed both the name and the address.
+        let is_known = account.email_verified_at.is_some();
+        Ok(content.map(|content| {
+            let content = MailContent {
+                greeting: if is_known { greeting(&account) } else { t("mail-greeting-unknown").to_owned() },
+                button: can_open_studio.then(|| (t("mail-seller-button"), "/studio".to_owned())),
+                reason: t("mail-seller-reason").to_owned(),
+                ..content
+            };
+            (Recipient::Known(account.email.clone()), content)
+        }))
+    })
+}
+
+/// The kind of the subject as texts select it, and its name.
+fn describe(view: &dyn View, account: &Account, subject: Subject) -> Result<(&'static str, String), FatalError> {
+    let (kind, product) = match subject {
+        Subject::Creator(_) => return Ok(("creator", name(&account.display_name))),
+        Subject::Product(id) => ("product", Some(id)),
+        Subject::Drop(id) => ("drop", drops::get(view, id)?.map(|drop| drop.product_id)),
+    };
+    let product = product.map(|id| products::get(view, id)).transpose()?.flatten();
+    Ok((kind, product.map(|product| name(&product.name)).unwrap_or_default()))
+}
+
+/// The statement of reasons. `None` if the takedown has ended meanwhile.
+fn takedown(view: &dyn View, account: &Account, subject: Subject) -> Result<Option<MailContent>, FatalError> {
+    let (kind, name) = describe(view, account, subject)?;
+    let say = |id: &'static str| text(id).with("kind", kind).with("name", &name).to_string();
+    let mut paragraphs = match sellers::takedown(view, subject)? {
+        Some(takedown) => {
+            let ground = match takedown.ground {
+                Ground::Illegal => t("takedown-ground-illegal"),
+                Ground::Terms => t("takedown-ground-terms"),
+            };
+            let mut paragraphs = vec![say("takedown-what"), ground.to_owned(), t("takedown-facts").to_owned()];
+            paragraphs.extend(lines(&takedown.reason));
+            paragraphs
+        }
+        None if matches!(subject, Subject::Creator(_)) && sellers::seller(view, account.id)?.is_suspended => {
+            vec![t("mail-suspended-text").to_owned()]
+        }
+        None => return Ok(None),
+    };
+    paragraphs.extend([t("takedown-effect").to_owned(), t("takedown-object").to_owned()]);
+    let rows = vec![(t("takedown-reference").to_owned(), subject.to_string())];
+    Ok(Some(MailContent { subject: say("takedown-title"), paragraphs, rows, ..MailContent::default() }))
+}
+
+/// `None` if it was taken down again meanwhile.
+fn restored(view: &dyn View, account: &Account, subject: Subject) -> Result<Option<MailContent>, FatalError> {
+    let is_suspended = matches!(subject, Subject::Creator(_)) && sellers::seller(view, account.id)?.is_suspended;
+    if is_suspended || sellers::takedown(view, subject)?.is_some() {
+        return Ok(None);
+    }
+    let (kind, name) = describe(view, account, subject)?;
+    Ok(Some(MailContent {
+        subject: text("mail-restored-subject").with("kind", kind).with("name", name).to_string(),
+        paragraphs: vec![t("mail-restored-text").to_owned()],
+        ..MailContent::default()
+    }))
+}
+
+/// `None` if the account has applied again meanwhile.
+fn decision(view: &dyn View, account: &Account) -> Result<Option<MailContent>, FatalError> {
+    let Some(application) = sellers::seller(view, account.id)?.application else { return Ok(None) };
+    let (subject, first) = match application.state {
+        ApplicationState::Pending => return Ok(None),
+        ApplicationState::Approved => (t("application-approved"), t("application-approved-text")),
+        ApplicationState::Declined => (t("application-declined"), t("application-declined-text")),
+    };
+    let mut paragraphs = vec![first.to_owned()];
+    if let Some(reason) = &application.reason {
+        paragraphs.push(t("application-reason").to_owned());
+        paragraphs.extend(lines(reason));
+    }
+    Ok(Some(MailContent { subject: subject.to_owned(), paragraphs, ..MailContent::default() }))
+}
+
+/// What an operator wrote, a paragraph for each line.
+fn lines(reason: &str) -> impl Iterator<Item = String> {
+    reason.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned)
+}

@@ -1,0 +1,160 @@
+//! Applications to sell, and takedowns.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::{IntoParams, ToSchema};
+
+/// Where an account stands in the approval of sellers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ApplicationStatus {
+    /// The account is no creator.
+    NotApplied,
+    Pending,
+    /// Also for creators who needed no approval.
+    Approved,
+    Declined,
+}
+
+/// `PUT /v1/me/seller_application`
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewApplication {
+    /// The name to sell under, which becomes the name of the account; its current name when absent.
+    #[schema(min_length = 1, max_length = 200)]
+    pub display_name: Option<String>,
+    /// What the applicant wants to sell, for the operator.
+    #[schema(max_length = 2000)]
+    pub message: Option<String>,
+}
+
+/// An account's application to sell.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Application {
+    pub account_id: String,
+    pub display_name: String,
+    pub email: String,
+    /// Whether the applicant has confirmed the email address.
+    pub email_verified: bool,
+    pub status: ApplicationStatus,
+    /// Whether new creators of this shop need approval.
+    pub approval_required: bool,
+    pub message: Option<String>,
+    /// Absent for accounts that needed no approval.
+    #[schema(format = DateTime)]
+    pub applied_at: Option<String>,
+    #[schema(format = DateTime)]
+    pub decided_at: Option<String>,
+    /// What the operator wrote with the last decision. A pending application has one if it was declined before.
+    pub reason: Option<String>,
+}
+
+/// An operator's decision about an application.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ApplicationDecision {
+    /// `false` declines the application.
+    pub approved: bool,
+    /// The applicant reads it. Required to decline.
+    #[schema(max_length = 2000)]
+    pub reason: Option<String>,
+}
+
+impl ApplicationDecision {
+    pub fn new(approved: bool, reason: Option<String>) -> Self {
+        ApplicationDecision { approved, reason }
+    }
+}
+
+/// The ground of a takedown.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Ground {
+    /// The operator considers it illegal.
+    Illegal,
+    /// It violates the terms of the shop.
+    Terms,
+}
+
+/// What is taken down.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum SubjectKind {
+    Drop,
+    Product,
+    Creator,
+}
+
+impl SubjectKind {
+    /// The name in JSON.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            SubjectKind::Drop => "drop",
+            SubjectKind::Product => "product",
+            SubjectKind::Creator => "creator",
+        }
+    }
+}
+
+/// `PUT /v1/admin/takedowns/{id}`
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewTakedown {
+    pub ground: Ground,
+    /// The facts, and the law or the term that they violate. The creator reads it.
+    #[schema(min_length = 1, max_length = 2000)]
+    pub reason: String,
+}
+
+impl NewTakedown {
+    pub fn new(ground: Ground, reason: impl Into<String>) -> Self {
+        NewTakedown { ground, reason: reason.into() }
+    }
+}
+
+/// A drop, a product or a creator that an operator has taken down.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Takedown {
+    /// The id of the drop, the product or the creator.
+    pub subject_id: String,
+    pub kind: SubjectKind,
+    /// The current name of the product or the creator.
+    pub name: String,
+    pub creator_id: String,
+    pub ground: Ground,
+    pub reason: String,
+    #[schema(format = DateTime)]
+    pub created_at: String,
+}
+
+/// `GET /v1/admin/accounts`: a filter.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct WithEmail {
+    /// Only the account with this email address, in any case.
+    pub email: Option<String>,
+}
+
+impl WithEmail {
+    pub fn new(email: impl Into<String>) -> Self {
+        WithEmail { email: Some(email.into()) }
+    }
+}

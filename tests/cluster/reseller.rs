@@ -1,0 +1,37 @@
+//! One share per mailbox and card, on three nodes with the leader killed.
+
+use livedrop_harness::beacon::Beacon;
+use livedrop_harness::cluster::{Cluster, Options};
+use livedrop_harness::gateway::{self, Gateway};
+use livedrop_scenarios::reseller::{self, Parameters};
+
+use crate::seed;
+
+async fn run_small(test: &str, is_draw: bool) {
+    let mut seed = seed(test);
+    let (gateway, beacon) = (Gateway::start().await.unwrap(), Beacon::start().await.unwrap());
+    let folder = tempfile::tempdir().unwrap();
+    let options = reseller::options(Options::three(), &gateway, &beacon, folder.path()).unwrap();
+    let size = Parameters { units: 16, ordinary_buyers: 24, reseller_accounts: 40, is_draw, is_protected: true };
+    let run = async |cluster: &mut Cluster| reseller::run(cluster, (&gateway, &beacon), &mut seed, size).await;
+    Cluster::with(options, run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_reseller_gets_one_unit_per_card_in_a_sale() {
+    run_small("a_reseller_gets_one_unit_per_card_in_a_sale", false).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_reseller_gets_one_unit_per_card_in_a_draw() {
+    run_small("a_reseller_gets_one_unit_per_card_in_a_draw", true).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn fifty_accounts_with_one_card_are_charged_once() {
+    let mut seed = seed("fifty_accounts_with_one_card_are_charged_once");
+    let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
+    let options = gateway::options(&gateway.url(), folder.path()).unwrap();
+    let run = async |cluster: &mut Cluster| reseller::one_card(cluster, &gateway, &mut seed, 50).await;
+    Cluster::with(options, run).await.unwrap();
+}
