@@ -1,0 +1,88 @@
+//! `drop shared-addresses` and `drop refund`.
+
+use clap::Args;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::shared_addresses::{BulkRefund, BulkRefundRequest};
+
+use super::context::Context;
+use super::error::{CommandError, Exit};
+use super::output::print_note;
+use super::product::{PageFlags, print_next_cursor};
+use super::{money, prompt};
+
+#[derive(Debug, Args)]
+pub struct SharedAddressesArgs {
+    /// The drop
+    id: String,
+    #[command(flatten)]
+    page: PageFlags,
+}
+
+#[derive(Debug, Args)]
+pub struct RefundOrdersArgs {
+    /// The drop
+    id: String,
+    /// At most 200 orders of this drop
+    #[arg(required = true, value_name = "ORDER")]
+    orders: Vec<String>,
+    /// Only show what would be refunded
+    #[arg(long)]
+    dry_run: bool,
+}
+
+pub async fn list(
+    context: &Context,
+    SharedAddressesArgs { id, page }: SharedAddressesArgs,
+) -> Result<Exit, CommandError> {
+    let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
+    let what = format!("the shared addresses of {id} cannot be listed");
+    let list = context.signed_in(&what, async |client| client.shared_addresses(&id, &page).await).await?;
+    let mut rows = Vec::new();
+    for (number, group) in (1..).zip(&list.items) {
+        for order in &group.orders {
+            let address = &order.address;
+            let line2 = address.line2.as_ref().map(|line| format!(", {line}")).unwrap_or_default();
+            rows.push(vec![
+                format!("{number}"),
+                order.order_id.clone(),
+                order.buyer_id.clone(),
+                order.quantity.to_string(),
+                if order.shipped_at.is_some() { "yes" } else { "no" }.to_owned(),
+                address.name.clone(),
+                format!("{}{line2}, {} {}, {}", address.line1, address.postal_code, address.city, address.country),
+            ]);
+        }
+        if group.order_count > group.orders.len() as u64 {
+            print_note(&format!("Group {number} has {} orders; {} are listed.", group.order_count, group.orders.len()));
+        }
+    }
+    context.output.list(&list, &["GROUP", "ORDER", "BUYER", "UNITS", "SHIPPED", "NAME", "ADDRESS"], rows)?;
+    print_next_cursor(list.next_cursor.as_deref());
+    Ok(Exit::Ok)
+}
+
+pub async fn refund(context: &Context, args: RefundOrdersArgs) -> Result<Exit, CommandError> {
+    let what = format!("the orders of {} cannot be refunded", args.id);
+    let send = async |request: BulkRefundRequest| {
+        let refund = context.signed_in(&what, async |client| client.refund_orders(&args.id, &request).await).await?;
+        for order in &refund.skipped {
+            print_note(&format!("{} is skipped: {}", order.order_id, order.detail));
+        }
+        Ok::<BulkRefund, CommandError>(refund)
+    };
+    let mut refund = send(BulkRefundRequest::dry_run(args.orders.clone())).await?;
+    let mut is_complete = refund.skipped.is_empty();
+    if !args.dry_run && !refund.order_ids.is_empty() {
+        let (amount, orders, units) = (money::show(&refund.amount), refund.order_ids.len(), refund.units);
+        prompt::confirm(context, &format!("Refund {amount} and restock (orders: {orders}, units: {units})?"))?;
+        refund = send(BulkRefundRequest::new(refund.order_ids, refund.amount)).await?;
+        is_complete &= refund.skipped.is_empty();
+    }
+    let fields = vec![
+        ("orders", refund.order_ids.len().to_string()),
+        ("units", refund.units.to_string()),
+        (if args.dry_run { "would refund" } else { "refunding" }, money::show(&refund.amount)),
+    ];
+    context.output.record(&refund, fields)?;
+    Ok(if is_complete { Exit::Ok } else { Exit::Failed })
+}

@@ -1,0 +1,167 @@
+//! The orders of a drop that go to the same address, for its creator. They are grouped on each request: nothing about
+//! it is stored, and no order is refused for it.
+
+mod building;
+
+use std::cmp::Reverse;
+use std::collections::{HashMap, HashSet};
+
+use axum::extract::{Path, State};
+use livedrop_domain::orders::{self, Order, Position, Status};
+use livedrop_domain::{AccountId, DropId, FatalError, OrderId, View, drops, shipping};
+use livedrop_proto::rest;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
+use livedrop_schema::format;
+
+use super::early::all_orders;
+use super::parse_id;
+use super::status::ensure_owner;
+use crate::rest::AppState;
+use crate::rest::handlers::delivery::decrypt;
+use crate::rest::long_reads::{LongRead, STEP_ORDERS};
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::{Cursor, Paged};
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use building::Building;
+
+/// The position of a group in the list: by its number of orders, then by its oldest order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Rank(Reverse<u64>, OrderId);
+
+impl Cursor for Rank {
+    const KIND: u8 = b'G';
+
+    fn to_bytes(&self) -> Vec<u8> {
+        let Rank(Reverse(count), oldest) = self;
+        [&count.to_be_bytes()[..], &oldest.bytes()].concat()
+    }
+
+    fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        let (count, oldest) = bytes.split_first_chunk()?;
+        Some(Rank(Reverse(u64::from_be_bytes(*count)), OrderId::from_bytes(oldest.try_into().ok()?)))
+    }
+}
+
+/// What is kept of each order while all are read.
+struct Member {
+    order_id: OrderId,
+    buyer_id: AccountId,
+    is_shipped: bool,
+}
+
+/// List the addresses to which several orders of a drop go.
+///
+/// Paid orders are grouped by country, postal code, street and house number, however these are spelled. Names and
+/// apartments are ignored, so families and neighbours are grouped too. The largest group comes first; groups whose orders
+/// were all shipped are left out. The drop must be the caller's own. Linearizable, unless `consistency` is `local`.
+#[utoipa::path(get, path = "/v1/drops/{id}/shared_addresses", operation_id = "list_shared_addresses", tag = "drops", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`drp_…`"), Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::SharedAddress>),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    paged: Paged<Rank>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let id = parse_id(&id)?;
+    let found = paged.read_latest(&state, |view| drops::get(view, id)).await?;
+    let drop = ensure_owner(found.value, creator_id)?;
+    let read = state.begin_long_read().await?;
+    let mut buildings = HashMap::new();
+    if drop.ships() {
+        add_orders(&state, &read, id, &mut buildings).await?;
+    }
+    let rank = |members: &[Member]| Rank(Reverse(members.len() as u64), members[members.len() - 1].order_id);
+    let mut groups: Vec<(Rank, Vec<Member>)> = buildings
+        .into_values()
+        .filter(|members| members.len() > 1 && members.iter().any(|member| !member.is_shipped))
+        .map(|members| (rank(&members), members))
+        .filter(|(rank, _)| paged.request.after.is_none_or(|after| *rank > after))
+        .collect();
+    let limit = paged.request.limit;
+    // Only this page is sorted.
+    let next = (groups.len() > limit).then(|| groups.select_nth_unstable_by_key(limit - 1, |(rank, _)| *rank).1.0);
+    groups.truncate(limit);
+    groups.sort_unstable_by_key(|(rank, _)| *rank);
+    let mut items = Vec::with_capacity(groups.len());
+    for (_, members) in groups {
+        items.push(group_shape(&state, &read, members).await?);
+    }
+    Ok(paged.respond_until(items, next).at(found.index))
+}
+
+/// Adds the paid orders of a drop to their buildings, newest first.
+async fn add_orders(
+    state: &AppState,
+    read: &LongRead<'_>,
+    drop: DropId,
+    buildings: &mut HashMap<Building, Vec<Member>>,
+) -> Result<(), Problem> {
+    let mut before: Option<Position> = None;
+    loop {
+        let step = move |view: &dyn View| {
+            let found = all_orders(view, drop, before, STEP_ORDERS)?;
+            let last = found.last().filter(|_| found.len() == STEP_ORDERS).map(|(position, _)| *position);
+            Ok((with_addresses(view, found.into_iter().map(|(_, order)| order))?, last))
+        };
+        let (paid, last) = read.step(step).await?;
+        for (order, stored) in paid {
+            if let Some(address) = decrypt(state, order.id, stored).await? {
+                let member =
+                    Member { order_id: order.id, buyer_id: order.buyer_id, is_shipped: !order.awaits_parcel() };
+                buildings.entry(Building::of(&address)).or_default().push(member);
+            }
+        }
+        before = last;
+        if before.is_none() {
+            return Ok(());
+        }
+    }
+}
+
+/// The orders that are paid and not refunded, each with its encrypted address.
+fn with_addresses(
+    view: &dyn View,
+    orders: impl Iterator<Item = Order>,
+) -> Result<Vec<(Order, Option<shipping::StoredAddress>)>, FatalError> {
+    let paid = orders.filter(|order| order.status == Status::Confirmed);
+    paid.map(|order| shipping::address(view, &order).map(|address| (order, address))).collect()
+}
+
+/// Reads the listed orders again, so that the addresses of a whole drop are never in memory at once.
+async fn group_shape(
+    state: &AppState,
+    read: &LongRead<'_>,
+    members: Vec<Member>,
+) -> Result<api::SharedAddress, Problem> {
+    let oldest_first = |is_shipped| members.iter().rev().filter(move |member| member.is_shipped == is_shipped);
+    let listed: Vec<OrderId> =
+        oldest_first(false).chain(oldest_first(true)).take(ORDERS_MAX).map(|member| member.order_id).collect();
+    let step = move |view: &dyn View| {
+        let found = listed.iter().map(|id| orders::get(view, *id)).collect::<Result<Vec<_>, _>>()?;
+        with_addresses(view, found.into_iter().flatten())
+    };
+    let mut orders = Vec::new();
+    for (order, stored) in read.step(step).await? {
+        let Some(address) = decrypt(state, order.id, stored).await? else { continue };
+        let shape = api::SharedAddressOrder::builder()
+            .order_id(order.id.to_string())
+            .buyer_id(order.buyer_id.to_string())
+            .quantity(order.units_left())
+            .sku(order.sku)
+            .ordered_at(format::time(order.created_at))
+            .maybe_shipped_at(order.shipping.and_then(|shipping| shipping.shipped_at).map(format::time))
+            .address(address);
+        orders.push(shape.build());
+    }
+    let accounts: HashSet<AccountId> = members.iter().map(|member| member.buyer_id).collect();
+    let group = api::SharedAddress::builder().order_count(members.len() as u64).account_count(accounts.len() as u64);
+    Ok(group.orders(orders).build())
+}

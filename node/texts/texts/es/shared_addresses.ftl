@@ -1,0 +1,37 @@
+## Orders to the same address
+
+shared-title = Pedidos a la misma dirección
+shared-note = Estos pedidos pagados tienen el mismo código postal, calle y número. Puede ser una persona con varias cuentas, pero también una familia, vecinos o un punto de recogida. Compruébalo antes de reembolsar.
+shared-group =
+    { $accounts ->
+        [one] { $orders } pedidos de una cuenta
+       *[other] { $orders } pedidos de { $accounts } cuentas
+    }
+shared-units =
+    { $count ->
+        [one] { $count } unidad
+       *[other] { $count } unidades
+    }
+shared-shipped = Enviado
+shared-partial-list = Solo se muestran { $count } de estos pedidos. Aparecerán más a medida que los reembolses o envíes.
+shared-review = Reembolsar los seleccionados…
+shared-the-selection = La selección
+shared-none = No se han encontrado direcciones compartidas
+shared-none-note = Ningún pedido pendiente de envío coincide con la dirección de otro.
+shared-confirm-title = Reembolsar y reponer
+shared-confirm-units = Unidades repuestas
+shared-confirm-amount = Reembolso, envío incluido
+shared-confirm-note = Estos pedidos se reembolsan por completo. No se puede deshacer.
+shared-confirm = Reembolsar { $amount }
+shared-back = Volver
+shared-refunding = Se han iniciado reembolsos por { $amount }. Las unidades se reponen al completarse cada reembolso.
+shared-skipped = Pedidos omitidos
+
+## Errors of the API
+
+field-no-orders = debe incluir al menos un pedido
+field-max-amount = es obligatorio salvo que dry_run sea true
+field-order-of-drop = debe indicar un pedido de este drop
+detail-refunds-more = Los reembolsos sumarían { $amount }, más de lo confirmado. No se ha reembolsado nada.
+detail-refunds-shipped = El pedido ya se ha enviado, así que sus unidades no se pueden reponer aquí.
+detail-refunds-changed = El pedido acaba de recibir otro reembolso. Inténtalo de nuevo.

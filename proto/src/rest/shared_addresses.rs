@@ -1,0 +1,89 @@
+//! Orders of a drop that go to the same address, and refunding several orders at once.
+
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::ToSchema;
+
+use super::Money;
+use super::delivery::Address;
+
+/// The most orders that a group lists, and that are refunded at once.
+pub const ORDERS_MAX: usize = 200;
+
+/// Paid orders with the same country, postal code, street and house number, however these are spelled. Their buyers may
+/// well be different people.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct SharedAddress {
+    /// At least 2.
+    pub order_count: u64,
+    /// The number of accounts that have placed them.
+    pub account_count: u64,
+    /// At most 200: first those that were not shipped, each kind oldest first.
+    pub orders: Vec<SharedAddressOrder>,
+}
+
+/// One of several orders to an address.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct SharedAddressOrder {
+    pub order_id: String,
+    pub buyer_id: String,
+    pub sku: String,
+    /// The units that were not refunded.
+    pub quantity: u32,
+    pub ordered_at: String,
+    /// Null until it is shipped.
+    #[schema(required)]
+    pub shipped_at: Option<String>,
+    /// As the buyer wrote it.
+    pub address: Address,
+}
+
+/// Orders of one drop that are to be refunded in full, with their units going back into stock.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct BulkRefundRequest {
+    #[schema(min_items = 1, max_items = 200)]
+    pub order_ids: Vec<String>,
+    /// Only says what would be refunded.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub dry_run: bool,
+    /// The `amount` of the dry run. Nothing is refunded if the sum would be more. Required unless `dry_run` is true.
+    pub max_amount: Option<Money>,
+}
+
+impl BulkRefundRequest {
+    /// Asks what refunding these orders would cost.
+    pub fn dry_run(order_ids: Vec<String>) -> Self {
+        BulkRefundRequest { order_ids, dry_run: true, max_amount: None }
+    }
+
+    /// Refunds these orders, for at most this sum.
+    pub fn new(order_ids: Vec<String>, max_amount: Money) -> Self {
+        BulkRefundRequest { order_ids, dry_run: false, max_amount: Some(max_amount) }
+    }
+}
+
+/// The refunds that were requested, or in a dry run would be.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct BulkRefund {
+    pub order_ids: Vec<String>,
+    /// Their sum, including shipping.
+    pub amount: Money,
+    /// The units that go back into stock, each when its refund is completed.
+    pub units: u64,
+    pub skipped: Vec<SkippedOrder>,
+}
+
+/// An order that is not refunded.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct SkippedOrder {
+    pub order_id: String,
+    /// Why, for people.
+    pub detail: String,
+}
