@@ -1,0 +1,145 @@
+//! What is remembered about an account against unpaid holds and card testing. Since state version 4.
+//!
+//! Only lapses and declines write the row. A purchase reads it only while its drop says that somebody has to wait.
+
+use minicbor::{Decode, Encode};
+
+use super::{Order, Rejection};
+use crate::drops::{self, Drop};
+use crate::transaction::{self, Tx};
+use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Timestamp, View, accounts, keys, state_version};
+
+/// The number of declined payments within an hour after which an account has to wait.
+pub const DECLINES_PER_HOUR: usize = 10;
+const HOUR_MS: u64 = 3_600_000;
+/// People cancel once to change a size.
+const FREE_LAPSES: u32 = 1;
+const WAIT_MAX_MS: u64 = 7 * 24 * HOUR_MS;
+/// The number of drops whose lapses are remembered.
+const DROPS_MAX: usize = 16;
+
+#[derive(Debug, Default, Encode, Decode)]
+struct Conduct {
+    /// The drop with the latest lapse is last.
+    #[n(0)]
+    lapses: Vec<Lapses>,
+    /// The times of the latest declines, oldest first.
+    #[n(1)]
+    declines: Vec<Timestamp>,
+}
+
+/// Holds that ended unpaid while their variant was sold out.
+#[derive(Debug, Encode, Decode)]
+struct Lapses {
+    #[n(0)]
+    drop_id: DropId,
+    #[n(1)]
+    count: u32,
+    /// The variant and the time of the latest one.
+    #[n(2)]
+    item: u16,
+    #[n(3)]
+    at: Timestamp,
+    #[n(4)]
+    waits_until: Timestamp,
+}
+
+fn key(account: AccountId) -> [u8; 17] {
+    keys::of_id(keys::CONDUCT, account.bytes())
+}
+
+fn get(view: &dyn View, account: AccountId) -> Result<Conduct, FatalError> {
+    Ok(transaction::read_row(view, &key(account), "the conduct of an account")?.unwrap_or_default())
+}
+
+fn lapses(view: &dyn View, account: AccountId, drop_id: DropId) -> Result<Option<Lapses>, FatalError> {
+    Ok(get(view, account)?.lapses.into_iter().find(|lapses| lapses.drop_id == drop_id))
+}
+
+/// A closed account is disabled, and its row must stay deleted.
+fn is_recorded(tx: &Tx, account: AccountId) -> Result<bool, FatalError> {
+    Ok(state_version::current(tx)? >= 4 && !accounts::is_disabled(tx, account)?)
+}
+
+/// Counts an order that is about to end unpaid, if it kept others from buying. From the second one on, the account waits
+/// as long as a hold lasts, and twice as long each further time.
+pub(super) fn record_lapse(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<(), FatalError> {
+    let Some((drop, item)) = drops::sold_out_variant(tx, order.drop_id, &order.sku)? else { return Ok(()) };
+    if !is_recorded(tx, order.buyer_id)? {
+        return Ok(());
+    }
+    let mut conduct = get(tx, order.buyer_id)?;
+    let earlier = conduct.lapses.iter().position(|lapses| lapses.drop_id == drop.id);
+    let count = earlier.map_or(0, |index| conduct.lapses.remove(index).count).saturating_add(1);
+    let wait_ms = match count.checked_sub(FREE_LAPSES + 1) {
+        Some(doublings) => drop.hold_ms.saturating_mul(2_u64.saturating_pow(doublings)).min(WAIT_MAX_MS),
+        None => 0,
+    };
+    let waits_until = entry.now.after_ms(wait_ms);
+    if conduct.lapses.len() == DROPS_MAX {
+        conduct.lapses.remove(0);
+    }
+    conduct.lapses.push(Lapses { drop_id: drop.id, count, item, at: entry.now, waits_until });
+    tx.put(key(order.buyer_id), &conduct);
+    if wait_ms > 0 {
+        drops::note_wait(tx, &drop, waits_until);
+    }
+    Ok(())
+}
+
+/// Rejects with `MustWait` while the account may not hold units of the drop.
+pub(crate) fn ensure_no_wait(
+    view: &dyn View,
+    entry: &Entry,
+    drop: &Drop,
+    account: AccountId,
+) -> Result<(), ApplyError> {
+    if drop.waits_end_at.is_none_or(|end| end <= entry.now) {
+        return Ok(());
+    }
+    match lapses(view, account, drop.id)?.filter(|lapses| lapses.waits_until > entry.now) {
+        Some(lapses) => Err(Rejection::MustWait { wait_ms: lapses.waits_until.since_ms(entry.now) }.into()),
+        None => Ok(()),
+    }
+}
+
+/// Whether a waiter gets no offer: it has to wait, or it has let go of units of this variant since it joined. Otherwise
+/// an account could prolong its hold by queueing for its own units.
+pub(crate) fn is_passed_over(
+    view: &dyn View,
+    entry: &Entry,
+    (drop_id, item): (DropId, u16),
+    account: AccountId,
+    joined_at: Timestamp,
+) -> Result<bool, FatalError> {
+    let lapses = lapses(view, account, drop_id)?;
+    Ok(lapses.is_some_and(|last| last.waits_until > entry.now || (last.item == item && last.at >= joined_at)))
+}
+
+/// Counts a declined payment for [`DECLINES_PER_HOUR`].
+pub(crate) fn record_decline(tx: &mut Tx, entry: &Entry, account: AccountId) -> Result<(), FatalError> {
+    if is_recorded(tx, account)? {
+        let mut conduct = get(tx, account)?;
+        if conduct.declines.len() == DECLINES_PER_HOUR {
+            conduct.declines.remove(0);
+        }
+        conduct.declines.push(entry.now);
+        tx.put(key(account), &conduct);
+    }
+    Ok(())
+}
+
+/// How long the account has to wait for its next payment, in milliseconds, if it has had too many declines.
+pub fn wait_after_declines(view: &dyn View, account: AccountId, now: Timestamp) -> Result<Option<u64>, FatalError> {
+    let declines = get(view, account)?.declines;
+    let end = declines.first().filter(|_| declines.len() == DECLINES_PER_HOUR).map(|first| first.after_ms(HOUR_MS));
+    Ok(end.filter(|end| *end > now).map(|end| end.since_ms(now)))
+}
+
+/// Deletes the row of a closed account, if `limit` allows it, and returns the number of deleted rows.
+pub(crate) fn forget(tx: &mut Tx, _: &Entry, account: AccountId, limit: usize) -> Result<usize, FatalError> {
+    tx.delete_rows(&key(account), limit)
+}
+
+#[cfg(test)]
+mod tests;
