@@ -1,0 +1,101 @@
+//! Early access and its main drop are one drop for the creator and for buyers.
+
+use livedrop_proto::proof;
+use livedrop_proto::rest::draws::StockLedger;
+use livedrop_test_shop::{Shop, euros};
+use serde_json::{Value, json};
+
+use super::browser::Browser;
+use super::sample_shop::{add_drop, add_drop_of, change_status, sample_shop};
+
+const OPENS_AT: &str = "2026-11-23T13:20:00Z";
+
+/// `drp_main` with 7 caps, and `drp_early` with 3, of which Ada has bought one.
+async fn shop_with_early_sale() -> Shop {
+    let shop = sample_shop().await;
+    let ships_to = json!([{"country": "US", "postage": euros(490)}]);
+    add_drop(&shop, "main", "Cap", json!({"stock": 7, "starts_at": OPENS_AT, "ships_to": ships_to})).await;
+    let early =
+        json!({"stock": 3, "ends_at": null, "access_code": "FIRSTS", "main_drop_id": "drp_main", "ships_to": ships_to});
+    add_drop_of(&shop, "early", "prd_main", early).await;
+    shop.call("ada", "PUT /v1/drops/drp_early/access", json!({"code": "FIRSTS"})).await;
+    buy(&shop, "ada", "drp_early").await;
+    shop
+}
+
+async fn buy(shop: &Shop, buyer: &str, drop: &str) {
+    let order = format!("ord_{buyer}");
+    shop.reserve(buyer, &order, drop, 1).await;
+    let name = format!("Buyer {buyer}");
+    let address =
+        json!({"name": name, "line1": "5 Main St.", "postal_code": "10001", "city": "New York", "country": "US"});
+    shop.call(buyer, &format!("PUT /v1/orders/{order}/address"), address).await;
+    shop.pay(buyer, &order).await;
+}
+
+#[tokio::test]
+async fn the_studio_shows_both_parts_as_one_drop() {
+    let shop = shop_with_early_sale().await;
+    shop.advance_to(OPENS_AT);
+    buy(&shop, "ben", "drp_main").await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    for list in ["/studio", "/studio/drops"] {
+        let page = mira.get(list).await.text;
+        assert!(page.contains("2 of 10") && !page.contains("/studio/drops/drp_early"), "{page}");
+    }
+    let page = mira.get("/studio/drops/drp_main").await.text;
+    for part in ["ord_ada", "ord_ben", "<b>2</b>", "also cancels early access"] {
+        assert!(page.contains(part), "{part} in {page}");
+    }
+    assert!(mira.get("/studio/drops/drp_main?order=ord_ada").await.text.contains("/studio/orders/ord_ada/refund"));
+    assert!(mira.get("/studio/drops/drp_early").await.text.contains("href=\"/studio/drops/drp_main\""));
+    for list in ["parcels", "slips", "shared-addresses"] {
+        let page = mira.get(&format!("/studio/drops/drp_main/{list}")).await.text;
+        assert!(page.contains("Buyer ada") && page.contains("Buyer ben"), "{list}: {page}");
+    }
+    for file in ["buyers.csv", "parcels.csv"] {
+        let table = mira.get(&format!("/studio/drops/drp_main/{file}")).await.text;
+        assert!(table.contains("ord_ada") && table.contains("ord_ben"), "{file}: {table}");
+    }
+    let first = shop.get("mira", "/v1/drops/drp_main/orders?limit=1").await;
+    let cursor = first["next_cursor"].as_str().expect("there is a second page");
+    let second = shop.get("mira", &format!("/v1/drops/drp_main/orders?limit=1&cursor={cursor}")).await;
+    let seen = json!([first["items"][0]["id"], second["items"][0]["id"], second["has_more"]]);
+    assert_eq!(shop.with_names(&seen.to_string()), r#"["ord_ben","ord_ada",false]"#);
+}
+
+#[tokio::test]
+async fn the_early_link_leads_on_once_the_main_drop_is_open() {
+    let shop = shop_with_early_sale().await;
+    let mut ben = Browser::signed_in(&shop, "ben").await;
+    assert!(ben.get("/drops/drp_early").await.text.contains("for people with a code"));
+    shop.advance_to(OPENS_AT);
+    assert_eq!(ben.get("/drops/drp_early").await.location(), "/drops/drp_main");
+    assert!(ben.get("/drops/drp_early/ledger").await.text.contains("the main drop</a>: 2."));
+}
+
+#[tokio::test]
+async fn a_restocked_early_unit_moves_and_both_ledgers_add_up() {
+    let shop = shop_with_early_sale().await;
+    shop.advance_to(OPENS_AT);
+    let refund = json!({"order_ids": ["ord_ada"], "max_amount": euros(1_000_000)});
+    shop.call("mira", "POST /v1/drops/drp_main/refunds", refund).await;
+    shop.finish_payments().await;
+    assert_eq!(shop.get("", "/v1/drops/drp_main").await["items"][0]["available"], 10);
+    assert_eq!(shop.get("", "/v1/drops/drp_early").await["moved_units"], 3);
+    change_status(&shop, "drp_main", "end").await;
+    for drop in ["drp_early", "drp_main"] {
+        let file: Value = shop.get("", &format!("/v1/drops/{drop}/ledger")).await;
+        let ledger: StockLedger = serde_json::from_value(file).expect("it is a ledger");
+        assert_eq!(proof::check_ledger(&ledger), Ok(()), "{drop}");
+    }
+}
+
+#[tokio::test]
+async fn early_access_cannot_get_a_limit_of_its_own() {
+    let shop = shop_with_early_sale().await;
+    let (status, problem) = shop.try_call("mira", "PATCH /v1/drops/drp_early", json!({"per_customer_limit": 2})).await;
+    assert_eq!((status, &problem["errors"][0]["pointer"]), (422, &json!("/main_drop_id")));
+    shop.call("mira", "PATCH /v1/drops/drp_main", json!({"per_customer_limit": 2})).await;
+    assert_eq!(shop.get("", "/v1/drops/drp_early").await["per_customer_limit"], 2);
+}

@@ -1,0 +1,219 @@
+//! Early access that is linked to its main drop. Since state version 4.
+//!
+//! Both are drops with their own stock, orders and waitlists. They share one limit, and early access ends when the main
+//! sale starts. From then on its available units move to the main drop, also those that come back later. The ledgers
+//! show a move as `SetAside` in one drop and `Restocked` in the other, which released verifiers can check.
+
+use super::hold::reset_stock_alerts;
+use super::{
+    ChangeKind, Drop, Event, ITEMS_MAX, Item, Phase, Rejection, STOCK_MAX, Stage, Stock, ledger, table, transitions,
+    waitlist_link,
+};
+use crate::error::ensure;
+use crate::transaction::Tx;
+use crate::{ApplyError, DropId, Entry, FatalError, Timestamp, View};
+
+impl Drop {
+    /// Its main drop, or its early access.
+    pub fn linked_drop_id(&self) -> Option<DropId> {
+        self.main_drop_id.or(self.early_drop_id)
+    }
+
+    /// When its early access ends: at its start, or when its draw closes.
+    fn early_access_ends_at(&self) -> Timestamp {
+        self.draw.as_ref().map_or(self.starts_at, |draw| draw.closes_at)
+    }
+
+    fn protection(&self) -> (Option<bool>, Option<bool>) {
+        self.terms.as_ref().map_or((None, None), |terms| (terms.verified_email, terms.per_card))
+    }
+
+    /// Whether both drops count orders against the limit in the same way.
+    pub(crate) fn has_limit_of(&self, other: &Drop) -> bool {
+        self.per_customer_limit == other.per_customer_limit && self.protection() == other.protection()
+    }
+}
+
+pub(super) fn get_linked(view: &dyn View, id: DropId) -> Result<Drop, FatalError> {
+    table::get(view, id)?.ok_or_else(|| FatalError::new("reading a linked drop", format!("{id} does not exist")))
+}
+
+/// Links a new drop, which is not stored yet, to its main drop, and sets its end.
+///
+/// Rejects: `BadEarlyAccess`, `TakenDown`. Emits `Edited` for the main drop.
+pub(super) fn link(tx: &mut Tx, entry: &Entry, early: &mut Drop, stock: &Stock) -> Result<(), ApplyError> {
+    let Some(main_id) = early.main_drop_id else { return Ok(()) };
+    let before = table::get(tx, main_id)?.ok_or(Rejection::BadEarlyAccess)?;
+    if early.ends_at == Timestamp::NEVER {
+        early.ends_at = before.early_access_ends_at();
+    }
+    let is_free = before.linked_drop_id().is_none() && before.stage() != Stage::Ended;
+    ensure(is_free && fits(early, &before), Rejection::BadEarlyAccess)?;
+    ensure(!super::is_stopped(tx, &before)?, Rejection::TakenDown)?;
+    extend_main_stock(tx, entry, &before, stock)?;
+    let main = Drop { early_drop_id: Some(early.id), version: entry.index, ..before.clone() };
+    table::put(tx, &main, Some(&before));
+    emit_edited(tx, &main, None);
+    Ok(())
+}
+
+fn fits(early: &Drop, main: &Drop) -> bool {
+    (early.creator_id, early.product_id) == (main.creator_id, main.product_id)
+        && early.unit_price.currency == main.unit_price.currency
+        && early.is_early_access()
+        && early.draw.is_none()
+        && early.has_limit_of(main)
+        && early.starts_at < early.ends_at
+        && early.ends_at == main.early_access_ends_at()
+}
+
+/// Keeps the linked drop in step with an edited one, which is not stored yet. The limit, the protection and the end of
+/// early access follow the main drop, and cannot be changed on their own.
+///
+/// Rejects: `BadEarlyAccess`, `LimitNotRaised`. Emits `Edited` for the linked drop if it changes.
+pub(super) fn follow_edit(tx: &mut Tx, entry: &Entry, edited: &Drop, stock: &mut Stock) -> Result<(), ApplyError> {
+    let Some(linked_id) = edited.linked_drop_id() else { return Ok(()) };
+    let before = get_linked(tx, linked_id)?;
+    if edited.main_drop_id.is_some() {
+        ensure(fits(edited, &before), Rejection::BadEarlyAccess)?;
+        if extend_main_stock(tx, entry, &before, stock)? {
+            table::put(tx, &Drop { version: entry.index, ..before.clone() }, Some(&before));
+            emit_edited(tx, &before, None);
+        }
+        return Ok(());
+    }
+    add_missing_variants(stock, &table::stock(tx, linked_id)?)?;
+    let mut early = Drop { per_customer_limit: edited.per_customer_limit, ..before.clone() };
+    if let Some(terms) = &mut early.terms {
+        (terms.verified_email, terms.per_card) = edited.protection();
+    }
+    if early.stage() != Stage::Ended {
+        early.ends_at = edited.early_access_ends_at();
+    }
+    let (limit, new_limit) = (before.per_customer_limit, early.per_customer_limit);
+    if early.phase == Phase::Scheduled {
+        ensure(early.starts_at < early.ends_at, Rejection::BadEarlyAccess)?;
+    } else {
+        ensure(new_limit == limit || limit != 0 && new_limit > limit, Rejection::LimitNotRaised { limit })?;
+        ensure(early.protection() == before.protection(), Rejection::BadEarlyAccess)?;
+    }
+    if early != before {
+        early.version = entry.index;
+        table::put(tx, &early, Some(&before));
+        tx.emit(Event::Edited {
+            drop_id: early.id,
+            creator_id: early.creator_id,
+            starts_at: None,
+            ends_at: (early.ends_at != before.ends_at).then_some(early.ends_at),
+            per_customer_limit: (new_limit != limit).then_some(new_limit),
+            hold_ms: None,
+            items: None,
+        });
+    }
+    Ok(())
+}
+
+/// Gives the main stock every variant of early access, so that all units can move. Rejects: `BadEarlyAccess`.
+fn add_missing_variants(main: &mut Stock, early: &Stock) -> Result<(), ApplyError> {
+    for item in &early.0 {
+        if main.item(&item.sku).is_none() {
+            main.0.push(Item::new(item.sku.clone(), 0));
+        }
+    }
+    ensure(main.0.len() <= ITEMS_MAX, Rejection::BadEarlyAccess)
+}
+
+/// [`add_missing_variants`] for the stored stock. Returns whether any was missing.
+fn extend_main_stock(tx: &mut Tx, entry: &Entry, main: &Drop, early: &Stock) -> Result<bool, ApplyError> {
+    let mut stock = table::stock(tx, main.id)?;
+    let known = stock.0.len();
+    add_missing_variants(&mut stock, early)?;
+    if stock.0.len() == known {
+        return Ok(false);
+    }
+    table::put_stock(tx, main.id, &stock);
+    for index in known..stock.0.len() {
+        ledger::record(tx, entry, main, ChangeKind::Stocked, index as u16, 0, None);
+    }
+    Ok(true)
+}
+
+/// The units that a variant of a scheduled drop gets from early access when the drop opens.
+pub(crate) fn incoming_units(view: &dyn View, main: &Drop, item: &Item) -> Result<u64, FatalError> {
+    let Some(early_id) = main.early_drop_id.filter(|_| main.phase == Phase::Scheduled) else { return Ok(0) };
+    Ok(table::stock(view, early_id)?.item(&item.sku).map_or(0, |from| movable(from, item)))
+}
+
+fn movable(from: &Item, to: &Item) -> u64 {
+    from.available.min(STOCK_MAX - to.stock)
+}
+
+/// Once the main sale has started, ends early access and moves its available units. `drop` is either of the two; both
+/// are read again. Repeating it changes nothing.
+///
+/// Emits `Ended`, `Edited` for both drops, and `Restocked` if the main drop was sold out.
+pub(super) fn hand_over(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), FatalError> {
+    let (main_id, early_id) = match (drop.main_drop_id, drop.early_drop_id) {
+        (Some(main_id), _) => (main_id, drop.id),
+        (None, Some(early_id)) => (drop.id, early_id),
+        (None, None) => return Ok(()),
+    };
+    let main = get_linked(tx, main_id)?;
+    let is_selling = main.stage() == Stage::Live && main.early_access_ends_at() <= entry.now;
+    if !is_selling && main.stage() != Stage::Ended {
+        return Ok(());
+    }
+    let before = get_linked(tx, early_id)?;
+    let mut early = before.clone();
+    if early.stage() != Stage::Ended {
+        transitions::end(tx, entry, &mut early);
+    }
+    if is_selling {
+        move_units(tx, entry, &mut early, &main)?;
+    }
+    if early != before {
+        table::put(tx, &early, Some(&before));
+    }
+    Ok(())
+}
+
+fn move_units(tx: &mut Tx, entry: &Entry, early: &mut Drop, main: &Drop) -> Result<(), FatalError> {
+    let (mut source, mut target) = (table::stock(tx, early.id)?, table::stock(tx, main.id)?);
+    let (mut emptied, mut filled) = (Vec::new(), Vec::new());
+    for (from_index, from) in source.0.iter_mut().enumerate() {
+        let to_index = target.index_of(Some(&from.sku));
+        let to_index = to_index
+            .ok_or_else(|| FatalError::new("moving units", format!("{} has no variant {}", main.id, from.sku)))?;
+        let to = &mut target.0[to_index];
+        let units = movable(from, to);
+        if units == 0 {
+            continue;
+        }
+        (from.stock, from.available) = (from.stock - units, from.available - units);
+        (to.stock, to.available) = (to.stock + units, to.available + units);
+        *early.moved_units.get_or_insert_default() += units;
+        ledger::record(tx, entry, early, ChangeKind::SetAside, from_index as u16, units, None);
+        ledger::record(tx, entry, main, ChangeKind::Restocked, to_index as u16, units, None);
+        emptied.push(from.clone());
+        filled.push(to.clone());
+    }
+    if filled.is_empty() {
+        return Ok(());
+    }
+    early.sold_out = early.for_sale(&source) == 0;
+    table::put_stock(tx, early.id, &source);
+    table::put_stock(tx, main.id, &target);
+    emit_edited(tx, early, Some(emptied));
+    emit_edited(tx, main, Some(filled));
+    waitlist_link::notify_units_freed(tx, main);
+    reset_stock_alerts(tx, entry, main, main.for_sale(&target))
+}
+
+fn emit_edited(tx: &mut Tx, drop: &Drop, items: Option<Vec<Item>>) {
+    let (drop_id, creator_id) = (drop.id, drop.creator_id);
+    let (starts_at, ends_at, per_customer_limit, hold_ms) = (None, None, None, None);
+    tx.emit(Event::Edited { drop_id, creator_id, starts_at, ends_at, per_customer_limit, hold_ms, items });
+}
+
+#[cfg(test)]
+mod tests;
