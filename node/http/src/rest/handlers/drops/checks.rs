@@ -1,0 +1,22 @@
+//! Protected drops, and the checks that a drop runs.
+
+use livedrop_domain::drops::Drop;
+use livedrop_domain::{FatalError, View, claims};
+use livedrop_proto::rest::checks::DropChecks;
+use livedrop_texts::text;
+
+use crate::rest::problem::Problem;
+
+/// The checks of a drop. Reads nothing unless it has a limit and needs a confirmed email address.
+pub fn load(view: &dyn View, drop: &Drop) -> Result<Option<DropChecks>, FatalError> {
+    let checks = claims::checks(view, drop)?;
+    Ok(checks.map(|checks| DropChecks::builder().mailbox(true).card(checks.card).partial(checks.is_partial).build()))
+}
+
+/// Rejects a request to protect a drop that will have no limit.
+pub fn ensure_limit(protected: Option<bool>, limit: u32) -> Result<(), Problem> {
+    match protected == Some(true) && limit == 0 {
+        true => Err(Problem::field("/per_customer_limit", text("field-protected-needs-limit"))),
+        false => Ok(()),
+    }
+}

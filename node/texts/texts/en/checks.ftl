@@ -1,0 +1,40 @@
+### Limits per mailbox and per card.
+
+protection-title = Protection against resellers
+protection-protected = Protected
+protection-protected-note = If you set a limit, buyers confirm their email address, and the limit also applies per mailbox and per card.
+protection-open = Open
+protection-open-note = The fastest checkout, but anyone with several accounts can buy more than the limit.
+protection-email = Confirmed email address only
+protection-email-note = A limit also applies per mailbox, but not per card.
+protection-needs-mail = Protection against resellers needs confirmed email addresses, and this shop sends no email.
+checks-title = Checks
+checks-account = The limit applies per account.
+checks-mailbox = Buyers need a confirmed email address. The limit applies per account and per mailbox.
+checks-card = Buyers need a confirmed email address. The limit applies per account, per mailbox and per payment card.
+checks-partial = These checks began during the sale. Earlier orders and entries were counted per account only.
+checks-unverifiable = Outsiders cannot verify these checks, because the data that they use is private.
+checks-draw-account = Each account can enter once. Mailboxes and cards are not compared.
+checks-draw-mailbox = Each mailbox can enter once, with a confirmed email address. Nobody is removed from the list once it is fixed.
+checks-draw-card = A winner whose card has reached the limit can pay with another card; otherwise the item goes to the next in line.
+card-is-shared = Succeeds; the same card for all accounts
+order-card-limit = This card has reached the limit for this drop. You were not charged. Please use another card
+order-card-required = This drop can only be paid by card. You were not charged
+problem-mailbox_limit_reached = Limit per mailbox reached
+detail-mailbox-limit = The limit is { $limit } per mailbox, and variants of an email address, such as name+tag@, count as one. If you have an unpaid order in another account, pay or cancel it there.
+detail-mailbox-waiting = Your mailbox is already on the waitlist: variants of an email address, such as name+tag@, count as one. Use the account that joined, or leave the waitlist there first.
+detail-mailbox-entered = Your mailbox has already entered this draw: variants of an email address, such as name+tag@, count as one. Use the account that entered, or leave the draw there first.
+field-protected-needs-limit = must be at least 1 for a protected drop
+field-protected-needs-email = cannot be false for a protected drop
+
+problem-too_many_unpaid_holds = Too many unpaid orders
+problem-too_many_declines = Too many declined payments
+detail-unpaid-holds = Two or more of your orders for this drop ended unpaid while it was sold out. You can order again in { $minutes ->
+        [one] one minute
+       *[other] { $minutes } minutes
+    }.
+detail-declines = Several of your payments were declined. Check your card with your bank. You can pay again in { $minutes ->
+        [one] one minute
+       *[other] { $minutes } minutes
+    }.
+studio-cancel-hold = Cancel order

@@ -1,0 +1,43 @@
+//! Which checks a drop runs, for its page and its public files.
+
+use super::{is_active, table};
+use crate::drops::{Drop, Stage};
+use crate::view::ScanOrder;
+use crate::{DropId, FatalError, View, keys};
+
+/// The checks of a drop that counts its limit per mailbox.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Checks {
+    /// Whether the limit also applies per card.
+    pub card: bool,
+    /// Whether the drop has orders or entrants from before the checks began.
+    pub is_partial: bool,
+}
+
+/// The checks that a drop runs or ran. `None` if its limit applies per account only.
+pub fn checks(view: &dyn View, drop: &Drop) -> Result<Option<Checks>, FatalError> {
+    if !is_active(view, drop)? {
+        return Ok(None);
+    }
+    let is_partial = match table::of_drop(view, drop.id)? {
+        Some(row) => row.is_partial,
+        None => match has_orders_or_entrants(view, drop.id)? {
+            // All of its sale was before state version 4.
+            true if drop.stage() == Stage::Ended => return Ok(None),
+            is_partial => is_partial,
+        },
+    };
+    let has_shipping_fee = || drop.terms.iter().flat_map(|terms| &terms.ships_to).any(|to| to.postage > 0);
+    let card = drop.limits_cards() && (drop.unit_price.amount > 0 || has_shipping_fee());
+    Ok(Some(Checks { card, is_partial }))
+}
+
+pub(super) fn has_orders_or_entrants(view: &dyn View, drop: DropId) -> Result<bool, FatalError> {
+    for prefix in [keys::ORDER_BY_DROP, keys::DRAW_ENTRANT] {
+        let from = keys::of_id(prefix, drop.bytes());
+        if !view.scan(&from, &keys::prefix_end(&from), ScanOrder::Forward, 1)?.is_empty() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}

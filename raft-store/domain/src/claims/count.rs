@@ -1,0 +1,150 @@
+//! Taking and releasing claims.
+
+use super::checks::has_orders_or_entrants;
+use super::table::{self, ClaimId};
+use super::{Claims, Digest, DropClaims, Key, Kind, Place, mailbox, retention};
+use crate::drops::{self, Drop};
+use crate::fault_injection::{self, Bug};
+use crate::transaction::Tx;
+use crate::view::ScanOrder;
+use crate::{DropId, Entry, FatalError, View, keys, state_version};
+
+/// Separates the keys of drops from everything else that is derived from the cluster's secret.
+const KEY_CONTEXT: &str = "livedrop 2026-12-26 claims";
+
+/// Whether the drop counts units per mailbox in the active state version.
+pub(crate) fn is_active(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
+    Ok(drop.limits_mailboxes() && state_version::current(view)? >= 4)
+}
+
+/// A buyer's mailbox in one drop. Reading it changes nothing.
+pub(crate) struct Mailbox {
+    drop: DropId,
+    limit_drop: DropId,
+    digest: Digest,
+    /// The units that its accounts hold or have bought.
+    units: u32,
+    limit: u32,
+    /// The row of the drop, if it is not stored yet.
+    new_row: Option<DropClaims>,
+}
+
+impl Mailbox {
+    /// The mailbox of a confirmed email address. `None` if the drop does not count mailboxes.
+    pub(crate) fn read(view: &dyn View, drop: &Drop, email: Option<&str>) -> Result<Option<Self>, FatalError> {
+        let Some(email) = email.filter(|_| drop.limits_mailboxes()) else { return Ok(None) };
+        let limit_drop = drop.limit_drop_id();
+        let (key, new_row) = match table::of_drop(view, drop.id)? {
+            Some(row) => (row.key, None),
+            None if is_active(view, drop)? => {
+                let key = Some(new_key(view, limit_drop)?);
+                (key, Some(DropClaims { key, is_partial: has_orders_or_entrants(view, drop.id)?, over_at: None }))
+            }
+            None => return Ok(None),
+        };
+        let Some(key) = key else { return Ok(None) };
+        let digest = key.digest(Kind::Mailbox, &mailbox::canonical(email));
+        let units = table::units(view, (limit_drop, Kind::Mailbox, digest))?;
+        Ok(Some(Mailbox { drop: drop.id, limit_drop, digest, units, limit: drop.per_customer_limit, new_row }))
+    }
+
+    /// How many more units it may have.
+    pub(crate) fn remaining(&self) -> u32 {
+        self.limit.saturating_sub(self.units)
+    }
+
+    /// Counts the units of a new order, and returns what the order keeps.
+    pub(crate) fn claim(self, tx: &mut Tx, entry: &Entry, units: u32) -> Box<Claims> {
+        self.store_new_row(tx, entry);
+        table::put_units(tx, (self.limit_drop, Kind::Mailbox, self.digest), self.units + units);
+        Box::new(Claims { units, mailbox: self.digest, card: None })
+    }
+
+    /// The account that last took its place in the draw or the waitlists.
+    pub(crate) fn place(&self, view: &dyn View) -> Result<Option<Place>, FatalError> {
+        table::place(view, self.drop, self.digest)
+    }
+
+    /// Gives its place to an account.
+    pub(crate) fn take_place(self, tx: &mut Tx, entry: &Entry, place: Place) {
+        self.store_new_row(tx, entry);
+        table::put_place(tx, self.drop, self.digest, &place);
+    }
+
+    fn store_new_row(&self, tx: &mut Tx, entry: &Entry) {
+        if let Some(row) = &self.new_row {
+            table::put_drop(tx, self.drop, row);
+            retention::schedule_check(tx, entry, self.drop);
+        }
+    }
+}
+
+/// Derives a drop's key from the secret keys that the first leader of a cluster stores. Drops that were scheduled
+/// before state version 4 need a key too, so it cannot come with the command.
+fn new_key(view: &dyn View, limit_drop: DropId) -> Result<Key, FatalError> {
+    let secret = view.scan(&[keys::MESSAGING_KEYS], &[keys::MESSAGING_KEYS + 1], ScanOrder::Forward, 1)?.pop();
+    let secret = secret.map(|(_, bytes)| bytes).unwrap_or_default();
+    Ok(Key(blake3::Hasher::new_derive_key(KEY_CONTEXT).update(&limit_drop.bytes()).update(&secret).finalize().into()))
+}
+
+/// The digest of a card's fingerprint in a drop. `None` if the drop has no key.
+pub fn card_digest(view: &dyn View, drop: DropId, fingerprint: &str) -> Result<Option<Digest>, FatalError> {
+    let key = table::of_drop(view, drop)?.and_then(|row| row.key);
+    Ok(key.map(|key| key.digest(Kind::Card, fingerprint.as_bytes())))
+}
+
+/// Counts the units of an order against a card. Returns `false`, and changes nothing, if that would exceed the limit.
+pub(crate) fn claim_card(tx: &mut Tx, drop: DropId, claims: &mut Claims, card: Digest) -> Result<bool, FatalError> {
+    debug_assert!(claims.card.is_none(), "the card of a declined payment was released");
+    let (limit_drop, limit) = limit_of(tx, drop)?;
+    let units = table::units(tx, (limit_drop, Kind::Card, card))?.saturating_add(claims.units);
+    if units > limit {
+        return Ok(false);
+    }
+    table::put_units(tx, (limit_drop, Kind::Card, card), units);
+    claims.card = Some(card);
+    Ok(true)
+}
+
+/// Releases the card of an order whose payment was declined.
+pub(crate) fn release_card(tx: &mut Tx, drop: DropId, claims: &mut Option<Box<Claims>>) -> Result<(), FatalError> {
+    let Some(claims) = claims else { return Ok(()) };
+    let Some(card) = claims.card.take() else { return Ok(()) };
+    let (limit_drop, _) = limit_of(tx, drop)?;
+    subtract(tx, (limit_drop, Kind::Card, card), claims.units)
+}
+
+/// Releases `units` of an order from its mailbox and its card, and removes the digests with the last unit.
+pub(crate) fn release(
+    tx: &mut Tx,
+    drop: DropId,
+    order_claims: &mut Option<Box<Claims>>,
+    units: u32,
+) -> Result<(), FatalError> {
+    let Some(claims) = order_claims else { return Ok(()) };
+    let (limit_drop, _) = limit_of(tx, drop)?;
+    if !fault_injection::is_active(Bug::ClaimKept) {
+        subtract(tx, (limit_drop, Kind::Mailbox, claims.mailbox), units)?;
+    }
+    if let Some(card) = claims.card {
+        subtract(tx, (limit_drop, Kind::Card, card), units)?;
+    }
+    claims.units = claims.units.checked_sub(units).expect("no count is ever negative");
+    if claims.units == 0 {
+        *order_claims = None;
+    }
+    Ok(())
+}
+
+fn subtract(tx: &mut Tx, claim: ClaimId, units: u32) -> Result<(), FatalError> {
+    let left = table::units(tx, claim)?.checked_sub(units).expect("no count is ever negative");
+    table::put_units(tx, claim, left);
+    Ok(())
+}
+
+/// The drop whose limit applies, and the limit.
+fn limit_of(tx: &mut Tx, id: DropId) -> Result<(DropId, u32), FatalError> {
+    let drop = drops::get_cached(tx, id)?;
+    let drop = drop.ok_or_else(|| FatalError::new("counting claims", format!("{id} does not exist")))?;
+    Ok((drop.limit_drop_id(), drop.per_customer_limit))
+}

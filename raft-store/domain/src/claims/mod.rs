@@ -1,0 +1,34 @@
+//! Limits per mailbox and per card.
+//!
+//! A claim is a row `(drop, kind, digest) → units`. The entry that changes an order also changes its claims, so the
+//! limits are as strict as the stock. The order keeps its digests, so that it releases the claims that it took even if
+//! the account has changed its email address since.
+//!
+//! | Claim | Taken | Released |
+//! |---|---|---|
+//! | mailbox | when units are held, by a purchase or an offer | whenever the account's own count falls |
+//! | card | when the payment is created, before it can be charged | likewise, and when the payment is declined |
+//!
+//! A mailbox also has one [`Place`] in the draw or the waitlists of a drop. Otherwise its accounts could fill them, and
+//! pass unpaid offers from one to the next.
+//!
+//! Digests are keyed per drop, so they cannot be compared between drops. Ticks delete them [`RETENTION_MS`] after the
+//! drop is over. In a drop that was open when state version 4 was activated, earlier orders and entries have no claims.
+
+mod checks;
+mod count;
+mod mailbox;
+mod retention;
+mod table;
+mod types;
+
+pub use checks::{Checks, checks};
+pub use count::card_digest;
+pub(crate) use count::{Mailbox, claim_card, is_active, release, release_card};
+pub use mailbox::canonical as canonical_mailbox;
+pub(crate) use retention::{advance, begin_step, delete_places};
+pub(crate) use table::{all_claims, all_drops, all_due, all_places, first_due};
+pub use types::{Claims, Digest, DropClaims, Key, Kind, Place, RETENTION_MS};
+
+#[cfg(test)]
+mod tests;

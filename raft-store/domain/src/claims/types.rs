@@ -1,0 +1,85 @@
+//! Stored rows.
+
+use std::fmt;
+
+use minicbor::{Decode, Encode};
+
+use crate::{AccountId, AliasId, Timestamp};
+
+/// How long digests are kept after a drop is over: 14 days. An offer can be paid for a week after the end.
+pub const RETENTION_MS: u64 = 14 * 86_400_000;
+
+/// What a claim counts. The numbers are part of row keys.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kind {
+    Mailbox = 0,
+    Card = 1,
+}
+
+/// A keyed hash of a mailbox or of a card's fingerprint.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Encode, Decode)]
+#[cbor(transparent)]
+pub struct Digest(#[cbor(n(0), with = "minicbor::bytes")] pub [u8; 16]);
+
+/// Digests must not be logged.
+impl fmt::Debug for Digest {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Digest(..)")
+    }
+}
+
+/// The key of a drop's digests.
+#[derive(Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[cbor(transparent)]
+pub struct Key(#[cbor(n(0), with = "minicbor::bytes")] pub [u8; 32]);
+
+impl Key {
+    pub(super) fn digest(&self, kind: Kind, bytes: &[u8]) -> Digest {
+        let hash = blake3::Hasher::new_keyed(&self.0).update(&[kind as u8]).update(bytes).finalize();
+        Digest(*hash.as_bytes().first_chunk().expect("a hash has 32 bytes"))
+    }
+}
+
+/// Keys must not be logged.
+impl fmt::Debug for Key {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Key(..)")
+    }
+}
+
+/// What an order counts against. Removed from the order when no units are left.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Claims {
+    #[n(0)]
+    pub units: u32,
+    #[n(1)]
+    pub mailbox: Digest,
+    /// Absent until a payment is created, and after it was declined.
+    #[n(2)]
+    pub card: Option<Digest>,
+}
+
+/// The row of a drop, from its first claim or place on.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct DropClaims {
+    /// Absent once its digests are being deleted.
+    #[n(0)]
+    pub key: Option<Key>,
+    /// Whether the drop has orders or entrants from before state version 4, which were not checked.
+    #[n(1)]
+    pub is_partial: bool,
+    /// When a tick found that the drop is over.
+    #[n(2)]
+    pub over_at: Option<Timestamp>,
+}
+
+/// The account that last entered the draw or joined a waitlist with a mailbox. The row is not changed when the account
+/// leaves, so readers check whether it is still there.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct Place {
+    #[n(0)]
+    pub account_id: AccountId,
+    /// Present if it entered the draw.
+    #[n(1)]
+    pub alias: Option<AliasId>,
+}

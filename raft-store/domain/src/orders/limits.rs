@@ -1,0 +1,44 @@
+//! The mailbox and the card of an order: see the `claims` module.
+
+use super::{Order, table};
+use crate::claims::{self, Digest, Mailbox};
+use crate::transaction::Tx;
+use crate::{AccountId, DropId, FatalError, accounts, drops};
+
+/// What the limit per mailbox means for an offer.
+pub(super) enum OfferLimit {
+    /// The drop does not count mailboxes.
+    None,
+    Mailbox(Mailbox),
+    /// The waiter has changed to an email address that is not confirmed, so the mailbox is unknown.
+    Unconfirmed,
+}
+
+pub(super) fn offer_limit(tx: &mut Tx, drop: DropId, buyer: AccountId) -> Result<OfferLimit, FatalError> {
+    let Some(drop) = drops::get_cached(tx, drop)? else { return Ok(OfferLimit::None) };
+    if !claims::is_active(tx, &drop)? {
+        return Ok(OfferLimit::None);
+    }
+    let Some(email) = accounts::confirmed_email(tx, buyer)? else { return Ok(OfferLimit::Unconfirmed) };
+    Ok(Mailbox::read(tx, &drop, Some(&email))?.map_or(OfferLimit::None, OfferLimit::Mailbox))
+}
+
+/// Counts the units of an order against the card that it is being paid with. Returns `false`, and changes nothing, if
+/// that would exceed the limit.
+pub(crate) fn claim_card(tx: &mut Tx, order: &mut Order, card: Digest) -> Result<bool, FatalError> {
+    let Some(order_claims) = &mut order.claims else { return Ok(true) };
+    let is_allowed = claims::claim_card(tx, order.drop_id, order_claims, card)?;
+    if is_allowed {
+        table::put(tx, order);
+    }
+    Ok(is_allowed)
+}
+
+/// Removes the digests of an order, and its claims. The order keeps its version, since nothing visible changes.
+pub(crate) fn forget_claims(tx: &mut Tx, mut order: Order) -> Result<(), FatalError> {
+    if let Some(units) = order.claims.as_ref().map(|claims| claims.units) {
+        claims::release(tx, order.drop_id, &mut order.claims, units)?;
+        table::put(tx, &order);
+    }
+    Ok(())
+}
