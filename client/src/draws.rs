@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use livedrop_proto::rest::checks::{DrawFile, LedgerFile};
 use livedrop_proto::rest::draws::{DrawEntry, DrawProof, EnterDraw, HandIn, Signed, StockLedger, Unlock};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::PlaceOrder;
@@ -36,6 +37,11 @@ impl Client {
     /// All entries and the beacon: [`livedrop_proto::proof::check_draw`] repeats the draw. Refused with `wrong_status`
     /// until the list is fixed.
     pub async fn draw_proof(&self, drop: &str) -> Result<DrawProof, Error> {
+        Ok(self.draw_file(drop).await?.proof)
+    }
+
+    /// As [`draw_proof`](Client::draw_proof), with the checks that the drop ran.
+    pub async fn draw_file(&self, drop: &str) -> Result<DrawFile, Error> {
         self.file(Call::new(op::ReadDraw::new(drop))).await
     }
 
@@ -55,6 +61,11 @@ impl Client {
     /// Where each unit of a drop went: [`livedrop_proto::proof::check_ledger`] adds it up. Refused with `wrong_status`
     /// until the drop is over.
     pub async fn stock_ledger(&self, drop: &str) -> Result<StockLedger, Error> {
+        Ok(self.ledger_file(drop).await?.ledger)
+    }
+
+    /// As [`stock_ledger`](Client::stock_ledger), with the checks that the drop ran.
+    pub async fn ledger_file(&self, drop: &str) -> Result<LedgerFile, Error> {
         self.file(Call::new(op::ReadLedger::new(drop))).await
     }
 

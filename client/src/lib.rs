@@ -22,17 +22,20 @@
 mod accounts;
 mod administration;
 mod client;
+mod connect;
 #[doc(hidden)]
 pub mod ctl;
 mod delivery;
 mod deprecated;
 mod draws;
 mod drops;
+mod earnings;
 mod endpoints;
 mod error;
 mod events;
 mod ids;
 mod messaging;
+mod notices;
 mod orders;
 mod own_account;
 mod passkeys;
@@ -43,6 +46,9 @@ mod request;
 mod response;
 pub mod retry;
 mod sales;
+mod seller_details;
+mod sellers;
+mod shared_addresses;
 mod tls_failure;
 
 pub use client::{Answer, Client};

@@ -168,6 +168,24 @@ fn payments(config: &NodeConfig) -> Vec<Finding> {
             &[],
         ));
     }
+    if config.sellers.payment == crate::SellerPayment::Connect {
+        if config.sellers.countries.is_empty() {
+            mistakes.push(option_error(
+                "sellers.countries",
+                "sellers.payment is \"connect\" but no country is listed".to_owned(),
+                "List the countries of your creators, for example [\"DE\", \"US\"].",
+                &[],
+            ));
+        }
+        if config.http.public_url.is_empty() && !config.http.listen.ip().is_loopback() {
+            mistakes.push(option_error(
+                "http.public_url",
+                "sellers.payment is \"connect\", but this is not set".to_owned(),
+                "Write the URL of the shop, to which creators return from Stripe.",
+                &["http.listen"],
+            ));
+        }
+    }
     mistakes
 }
 

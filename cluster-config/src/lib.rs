@@ -14,6 +14,7 @@ mod layers;
 mod parser;
 mod reference;
 mod sections;
+mod seller_values;
 mod value;
 mod warnings;
 
@@ -27,11 +28,13 @@ pub use ip_network::IpNetwork;
 pub use layers::Flags;
 pub use sections::cluster::{Cluster, Member};
 pub use sections::node::Node;
+pub use sections::sellers::{SellerApproval, SellerPayment, Sellers};
 pub use sections::tls::{HttpTls, PeerTls};
 pub use sections::{
     Audit, Auth, Batch, Cdn, CdnProvider, ClientAddress, Delivery, Draws, Events, Http, Limits, Log, LogFormat, Mail,
     PaymentGateway, Payments, Peer, PictureStore, Pictures, Raft, Search, Shop, Storage, Telemetry, Webhooks,
 };
+pub use seller_values::Percent;
 
 use layers::Layers;
 use parser::Parser;
@@ -54,6 +57,7 @@ pub struct NodeConfig {
     pub mail: Mail,
     pub draws: Draws,
     pub shop: Shop,
+    pub sellers: Sellers,
     pub pictures: Pictures,
     pub webhooks: Webhooks,
     pub events: Events,
@@ -210,6 +214,7 @@ impl NodeConfig {
             mail: Mail::read(reader, &own),
             draws: Draws::read(reader, &own),
             shop: Shop::read(reader, &own),
+            sellers: Sellers::read(reader, &own),
             pictures: Pictures::read(reader, &own),
             webhooks: Webhooks::read(reader, &own),
             events: Events::read(reader, &own),

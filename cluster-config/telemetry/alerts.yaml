@@ -113,6 +113,13 @@ groups:
         annotations:
           summary: "Mails wait on {{ $labels.instance }}: receipts, codes and offers are late"
           action: "the node's log has the relay's answer; `livedropctl mail test ADDRESS` asks it again"
+      - alert: LivedropReportsOpen
+        expr: max(livedrop_abuse_reports_open) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} abuse reports wait for a decision"
+          action: "decide them on /ops/reports, or with `livedropctl report`"
       - alert: LivedropBeaconOverdue
         expr: max(livedrop_draw_beacon_overdue_seconds) > 300
         for: 1m

@@ -210,7 +210,8 @@ async fn serve(
         backend.set_rate_limiter(limits.clone());
         limits
     });
-    let gateways = Gateways::open(&config.payments, backend.clone())?;
+    let gateways = Gateways::open(&config.payments, backend.clone())?.with_public_url(&public_url);
+    let connect = payments::connect::Connect::open(config, gateways.clone(), backend.clone())?;
     let stripe = StripeWebhooks::open(&config.payments, &gateways)?;
     tokio::spawn(GatewaySetting::new(config, &gateways, backend.clone()).run(consensus.clone(), stop.clone()));
     let stripe_gateway = gateways.stripe();
@@ -269,11 +270,13 @@ async fn serve(
         pictures,
         branding,
         time_zone: settings::time_zone(config),
+        sellers: rest::SellerPolicy::from(&config.sellers),
         relying_party: RelyingParty::new(&public_url),
         public_url,
         card_payments: settings::card_payments(config),
         stripe,
         stripe_gateway,
+        connect,
         search,
         draining: AtomicBool::new(false),
     });

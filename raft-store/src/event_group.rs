@@ -40,7 +40,9 @@ impl EventGroup {
                 | accounts::Event::SigningKeyRevoked { .. } => Some(EventGroup::Sessions),
             },
             Event::Products(_) | Event::Drops(_) | Event::Draws(_) => Some(EventGroup::Catalog),
+            Event::Sellers(_) => Some(EventGroup::Catalog),
             Event::Payments(payments::Event::Due { .. }) => Some(EventGroup::Payments),
+            Event::Payments(payments::Event::AccountProblem { .. }) => None,
             Event::Orders(_) | Event::Webhooks(_) | Event::Follows(_) | Event::Waitlist(_) => None,
         }
     }

@@ -4,6 +4,7 @@
 
 mod accounts;
 mod certificates;
+mod connect;
 mod crowds;
 mod demo;
 mod draws;
@@ -14,7 +15,9 @@ mod messaging;
 mod pictures;
 mod purchases;
 mod recovery;
+mod reseller;
 mod stripe;
+mod takedown;
 mod telemetry;
 
 use livedrop_harness::rng::SeededRng;

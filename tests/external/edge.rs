@@ -4,7 +4,7 @@ use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::edge::{Haproxy, Nginx, NotInstalled, StubBackends, StubResponse, Varnish};
 use livedrop_harness::external::{Trial, external_test};
 use livedrop_scenarios::load_balancer::Balancer;
-use livedrop_scenarios::{http_cache, load_balancer, private_metrics, proxy_retries, streams_through_cache};
+use livedrop_scenarios::{http_cache, load_balancer, private_metrics, proxy_retries, streams_through_cache, takedown};
 
 use super::seed;
 
@@ -14,6 +14,11 @@ pub fn tests() -> Vec<Trial> {
             "a_cache_in_front_shows_edits_and_sell_outs_in_time",
             missing_requirement(Varnish::require()),
             a_cache_shows_edits_and_sell_outs_in_time,
+        ),
+        external_test(
+            "a_takedown_reaches_varnish",
+            missing_requirement(Varnish::require()),
+            a_takedown_reaches_varnish,
         ),
         external_test(
             "streams_leave_a_cache_room_for_purchases_and_purges",
@@ -54,6 +59,17 @@ async fn a_cache_shows_edits_and_sell_outs_in_time() {
     let options = varnish.with_purges(Options::three());
     let size = http_cache::Parameters { edits: 6, sell_outs: 5 };
     let run = async |cluster: &mut Cluster| http_cache::run(cluster, &mut varnish, &seed, size).await;
+    Cluster::with(options, run).await.unwrap();
+}
+
+async fn a_takedown_reaches_varnish() {
+    let seed = seed("a_takedown_reaches_varnish");
+    let mut varnish = Varnish::prepare().unwrap();
+    let options = varnish.with_purges(Options::three());
+    let run = async |cluster: &mut Cluster| {
+        varnish.start(cluster.urls()).await?;
+        takedown::run(cluster, &seed, &[varnish.url()], 3).await
+    };
     Cluster::with(options, run).await.unwrap();
 }
 

@@ -19,6 +19,8 @@ mod passkeys;
 mod pictures;
 mod reach;
 mod sale;
+mod sellers;
+mod stripe_shapes;
 mod voters;
 
 use std::process::ExitCode;
@@ -42,6 +44,8 @@ fn main() -> ExitCode {
         pictures::tests(),
         reach::tests(),
         sale::tests(),
+        sellers::tests(),
+        stripe_shapes::tests(),
         voters::tests(),
     ];
     external::run(tests.into_iter().flatten().collect())

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::available_parallelism;
 use std::time::{Duration, Instant};
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use livedrop_harness::api::Api;
 use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
 use livedrop_harness::wait;

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 use livedrop_harness::cluster::Cluster;
 use livedrop_harness::workload::shop::Shop;
 use livedrop_harness::workload::throughput::{PairedRounds, buy};

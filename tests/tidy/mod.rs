@@ -21,7 +21,7 @@ fn domain_modules_use_only_allowed_public_apis() {
 
 #[test]
 fn allowed_module_dependencies_have_no_cycle() {
-    assert_eq!(module_deps::cycle(&module_deps::ALLOWED_DEPENDENCIES), None);
+    assert_eq!(module_deps::cycle(module_deps::ALLOWED_DEPENDENCIES), None);
 }
 
 #[test]

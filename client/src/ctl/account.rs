@@ -29,7 +29,7 @@ pub enum Command {
     Create(CreateAccountArgs),
     /// Show your account, or any other (operators)
     Show {
-        /// The account [default: your own]
+        /// The account, or its email address [default: your own]
         id: Option<String>,
     },
     /// List all accounts, oldest first (operators)
@@ -132,6 +132,12 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Show { id: None } => {
             let what = "the account cannot be read";
             show(context, &context.signed_in(what, async |client| client.me().await).await?)?;
+        }
+        Command::Show { id: Some(email) } if email.contains('@') => {
+            let what = format!("the account {email} cannot be read");
+            let found = context.signed_in(&what, async |client| client.account_by_email(&email).await).await?;
+            let missing = || CommandError::new(Exit::NotFound, what.as_str(), "no account has this email address", "");
+            show_admin_account(context, &found.ok_or_else(missing)?)?;
         }
         Command::Show { id: Some(id) } => {
             let what = format!("the account {id} cannot be read");

@@ -71,6 +71,32 @@ impl Context {
         self.signed_in_at(None, what, act).await
     }
 
+    /// Runs a public read with the user's token, if there is one: creators and operators also get what is taken down or
+    /// not approved. Public routes ignore a token that has expired.
+    pub async fn as_user<T>(
+        &self,
+        what: &str,
+        act: impl AsyncFn(Client) -> Result<T, Error>,
+    ) -> Result<T, CommandError> {
+        let token = self.tokens(what).ok().and_then(|tokens| tokens.into_iter().next());
+        act(token.map_or_else(|| self.client.clone(), |token| self.client.with_token(token))).await.context(what)
+    }
+
+    /// Like [`as_user`](Self::as_user). If the read is refused, an expired session is refreshed and it is repeated.
+    pub async fn public<T>(
+        &self,
+        what: &str,
+        act: impl AsyncFn(Client) -> Result<T, Error>,
+    ) -> Result<T, CommandError> {
+        let first = self.as_user(what, &act).await;
+        let has_session = self.tokens.is_empty() && self.stored_session().is_ok_and(|session| session.is_some());
+        let is_refused = matches!(&first, Err(CommandError::Report(report)) if matches!(report.exit, Exit::NotFound | Exit::Refused));
+        if is_refused && has_session && self.signed_in(what, async |client| client.me().await).await.is_ok() {
+            return self.as_user(what, &act).await;
+        }
+        first
+    }
+
     /// As `signed_in`, at one node.
     pub async fn signed_in_at<T>(
         &self,

@@ -170,10 +170,19 @@ async fn list(context: &Context, drop: &str, page: PageFlags) -> Result<Exit, Co
             Some(address) => (address.country.clone(), address.name.clone()),
             None => ("-".to_owned(), "the address was deleted".to_owned()),
         };
-        vec![one.order_id.clone(), one.sku.clone(), one.quantity.to_string(), one.ordered_at.clone(), to, name]
+        let withdrawn_at = one.withdrawn_at.clone().unwrap_or_else(|| "-".to_owned());
+        vec![
+            one.order_id.clone(),
+            one.sku.clone(),
+            one.quantity.to_string(),
+            one.ordered_at.clone(),
+            to,
+            name,
+            withdrawn_at,
+        ]
     };
     let rows = list.items.iter().map(row).collect();
-    context.output.list(&list, &["ORDER", "SKU", "UNITS", "ORDERED AT", "TO", "NAME"], rows)?;
+    context.output.list(&list, &["ORDER", "SKU", "UNITS", "ORDERED AT", "TO", "NAME", "WITHDRAWN AT"], rows)?;
     print_next_cursor(list.next_cursor.as_deref());
     Ok(Exit::Ok)
 }

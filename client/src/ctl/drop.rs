@@ -8,8 +8,9 @@ use livedrop_proto::input::{
     InputError, country, format_timestamp, moment_with_zone, parse_count, parse_ships_to, parse_timestamp,
 };
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::checks::LedgerFile;
 use livedrop_proto::rest::delivery::Destination;
-use livedrop_proto::rest::draws::{DropMode, StockLedger};
+use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::{DelayDrop, DropStage, DropStatus, Item, ListDrops, NewItem, Restock, Withdraw};
 use livedrop_proto::rest::models::{ChangeDrop, Drop, NewDrop};
 
@@ -18,13 +19,14 @@ use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
-use super::{delivery, draw, money, prompt};
+use super::{checks, delivery, draw, money, prompt, shared_addresses};
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
     /// Schedule a drop of a product (its creator)
-    Create(CreateDropArgs),
+    Create(Box<CreateDropArgs>),
     /// Show a drop and its stock
+    #[command(aliases = ["s", "sh"])]
     Show { id: String },
     /// List drops
     // The aliases in this list are abbreviations that were unique in the release.
@@ -48,6 +50,10 @@ pub enum Command {
     },
     /// List the orders that are to be sent, write them to a table, or record parcels that were sent (its creator)
     Parcels(delivery::ParcelsArgs),
+    /// List paid orders that go to the same address, largest group first (its creator)
+    SharedAddresses(shared_addresses::SharedAddressesArgs),
+    /// Refund orders in full and restock their units, after showing the amount; exit code 1 if one is skipped (its creator)
+    Refund(shared_addresses::RefundOrdersArgs),
     /// Pause sales (its creator)
     #[command(aliases = ["p", "pa"])]
     Pause { id: String },
@@ -111,9 +117,12 @@ pub struct CreateDropArgs {
     /// How long an offer of the waiting list lasts, up to a week [default: a day, if the shop sends mail]
     #[arg(long, value_name = "HOURS", value_parser = clap::value_parser!(u32).range(1..=168))]
     offer_hours: Option<u32>,
-    /// Sell only to accounts with a confirmed e-mail address
+    /// Sell only to accounts with a confirmed email address; a limit then also applies per mailbox
     #[arg(long)]
     verified_email: bool,
+    /// Require a confirmed email address, and apply the limit per mailbox and per card
+    #[arg(long, requires = "per_customer_limit")]
+    protected: bool,
     /// Draw the buyers among all who enter before this time; without it, the first to come buy
     #[arg(long, value_name = "TIME")]
     draw_at: Option<String>,
@@ -123,6 +132,9 @@ pub struct CreateDropArgs {
     /// Sell only to those who have followed you since this time
     #[arg(long, value_name = "TIME")]
     followers_since: Option<String>,
+    /// Make it the early access of this drop: one limit for both, and unsold units move there when its sale starts
+    #[arg(long, value_name = "DROP")]
+    main_drop: Option<String>,
 }
 
 #[derive(Debug, Args)]
@@ -144,6 +156,12 @@ pub struct EditDropArgs {
     /// How long later offers of the waiting list last, up to a week
     #[arg(long, value_name = "HOURS", group = "change", value_parser = clap::value_parser!(u32).range(1..=168))]
     offer_hours: Option<u32>,
+    /// Require a confirmed email address, and apply the limit per mailbox and per card; only before the start
+    #[arg(long, group = "change")]
+    protected: bool,
+    /// Apply the limit per account only, and require no confirmed email address; only before the start
+    #[arg(long, group = "change", conflicts_with = "protected")]
+    open: bool,
 }
 
 #[derive(Debug, Args)]
@@ -189,12 +207,24 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .await?
         }
         Command::Show { id } => {
-            context.client.sales().drop(&id, None).await.context(format!("the drop {id} cannot be shown"))?.body
+            context
+                .public(&format!("the drop {id} cannot be shown"), async |client| client.sales().drop(&id, None).await)
+                .await?
+                .body
         }
         Command::List(args) => return list(context, args).await,
-        Command::Edit(EditDropArgs { id, starts_at, ends_at, per_customer_limit, hold_seconds, offer_hours }) => {
+        Command::Edit(EditDropArgs {
+            id,
+            starts_at,
+            ends_at,
+            per_customer_limit,
+            hold_seconds,
+            offer_hours,
+            protected,
+            open,
+        }) => {
             let what = format!("the drop {id} cannot be changed");
-            let zone = context.client.sales().drop(&id, None).await.context(what.as_str())?.body.time_zone;
+            let zone = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body.time_zone;
             let sent =
                 |typed: Option<String>, flag| typed.map(|typed| planned(typed, zone.as_deref(), flag)).transpose();
             let (starts_at, ends_at) = (sent(starts_at, "--starts-at")?, sent(ends_at, "--ends-at")?);
@@ -207,6 +237,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .maybe_per_customer_limit(per_customer_limit)
                 .maybe_hold_seconds(hold_seconds)
                 .maybe_offer_seconds(offer_hours.map(|hours| hours * 3_600))
+                .maybe_protected((protected || open).then_some(protected))
                 .build();
             context.signed_in(&what, async |client| client.sales().edit_drop(&id, &change).await).await?
         }
@@ -225,6 +256,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let what = format!("the parcels of {id} cannot be delayed");
             context.signed_in(&what, async |client| client.sales().delay_drop(&id, &delay).await).await?
         }
+        Command::SharedAddresses(args) => return shared_addresses::list(context, args).await,
+        Command::Refund(args) => return shared_addresses::refund(context, args).await,
         Command::Parcels(args) => return delivery::parcels(context, args).await,
         Command::Pause { id } => {
             let what = format!("the drop {id} cannot be paused");
@@ -246,7 +279,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
         Command::Ledger { id, file } => {
             let what = format!("the ledger of {id} cannot be shown");
-            let ledger = context.client.stock_ledger(&id).await.context(what)?;
+            let ledger = context.client.ledger_file(&id).await.context(what)?;
             if let Some(file) = file {
                 draw::save(context, &file, &ledger)?;
             }
@@ -298,7 +331,8 @@ async fn list(context: &Context, args: ListDropsArgs) -> Result<Exit, CommandErr
     });
     let PageFlags { limit, cursor } = args.page;
     let request = ListDrops { status, creator_id: args.creator, limit: Some(limit), cursor, consistency: None };
-    let list = context.client.sales().drops(&request).await.context("the drops cannot be listed")?;
+    let list =
+        context.as_user("the drops cannot be listed", async |client| client.sales().drops(&request).await).await?;
     let row = |drop: &Drop| {
         let sum = |count: fn(&Item) -> u64| -> String { drop.items.iter().map(count).sum::<u64>().to_string() };
         vec![
@@ -333,6 +367,7 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     ];
     fields.extend(drop.offer_seconds.map(|seconds| ("offer", format!("{seconds} s"))));
     fields.extend(drop.verified_email.map(|_| ("buyers", "with a confirmed address".to_owned())));
+    fields.extend(drop.checks.map(|stated| ("checks", checks::describe(stated))));
     if let Some(access) = &drop.access {
         fields.extend(access.code.then(|| ("buyers", "with the code".to_owned())));
         fields.extend(access.followers_since.iter().map(|at| ("buyers", format!("followers since {at}"))));
@@ -342,6 +377,9 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(drop.time_zone.iter().map(|zone| ("time zone", zone.clone())));
     fields.extend(drop.items.iter().map(stock_field));
     fields.extend(drop.set_aside.map(|units| ("set aside", units.to_string())));
+    fields.extend(drop.early_drop_id.iter().map(|id| ("early access", id.clone())));
+    fields.extend(drop.main_drop_id.iter().map(|id| ("main drop", id.clone())));
+    fields.extend(drop.moved_units.map(|units| ("moved to main drop", units.to_string())));
     let mut countries: BTreeMap<u64, Vec<&str>> = BTreeMap::new();
     for Destination { country: code, postage, .. } in &drop.ships_to {
         let name = if code == country::OTHER { "other" } else { code.as_str() };
@@ -354,17 +392,20 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(drop.ships_by.iter().map(|day| ("ships by", day.clone())));
     fields.extend(drop.delay_reason.iter().map(|reason| ("delayed", reason.clone())));
     fields.extend(drop.tax_percent.iter().map(|percent| ("tax", format!("{percent} % included"))));
+    fields.extend(drop.seller_details.iter().flat_map(super::seller_details::fields));
     fields.extend(drop.seller.iter().map(|seller| ("seller", seller.clone())));
     Ok(context.output.record(drop, fields)?)
 }
 
 /// The sums of a ledger; all of it in JSON.
-pub fn show_ledger(context: &Context, ledger: &StockLedger) -> Result<(), CommandError> {
+pub fn show_ledger(context: &Context, file: &LedgerFile) -> Result<(), CommandError> {
+    let ledger = &file.ledger;
     let mut fields = vec![("drop", ledger.drop_id.clone()), ("up to log entry", ledger.through.to_string())];
     fields.extend(ledger.items.iter().map(stock_field));
     fields.push(("set aside", ledger.set_aside.to_string()));
     fields.push(("changes", ledger.lines.len().to_string()));
-    Ok(context.output.record(ledger, fields)?)
+    fields.extend(file.checks.map(|stated| ("checks", checks::describe(stated))));
+    Ok(context.output.record(file, fields)?)
 }
 
 fn stock_field(item: &Item) -> (&'static str, String) {
@@ -410,17 +451,20 @@ impl CreateDropArgs {
             .maybe_seller(self.seller)
             .maybe_offer_seconds(self.offer_hours.map(|hours| hours * 3_600))
             .maybe_verified_email(self.verified_email.then_some(true))
+            .maybe_protected(self.protected.then_some(true))
             .maybe_mode(self.draw_at.is_some().then_some(DropMode::Draw))
             .maybe_draw_at(self.draw_at)
             .maybe_access_code(self.access_code)
             .maybe_followers_since(self.followers_since)
+            .maybe_main_drop_id(self.main_drop)
             .build())
     }
 }
 
 /// Postage is in the currency of the product.
 async fn destinations(context: &Context, typed: &str, product: &str) -> Result<Vec<Destination>, CommandError> {
-    let product = context.client.sales().product(product).await.context("the drop cannot be created")?.body;
+    let product =
+        context.public("the drop cannot be created", async |client| client.sales().product(product).await).await?.body;
     parse_ships_to(typed, &product.price.currency).map_err(|why| {
         let advice = "use the format --ships-to \"DE 4.90, EU 14.90, other 24.90\"";
         CommandError::new(Exit::Usage, "--ships-to is invalid", why.to_string(), advice)

@@ -10,7 +10,7 @@ use livedrop_proto::rest::messaging::{InvitationError, InvitePeople, PeopleInvit
 
 use super::batches::{self, EncodingArgs, Progress, place_in_file};
 use super::context::Context;
-use super::error::{CommandError, ErrorContext, Exit};
+use super::error::{CommandError, Exit};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
 
@@ -103,7 +103,7 @@ async fn list(context: &Context, ListFollowsArgs { of, page }: ListFollowsArgs) 
     let (list, header) = match of {
         Some(creator) => {
             let what = format!("those who follow {creator} cannot be listed");
-            (context.client.followers(&creator, &page).await.context(what)?, "FOLLOWER")
+            (context.public(&what, async |client| client.followers(&creator, &page).await).await?, "FOLLOWER")
         }
         None => {
             let what = "those whom you follow cannot be listed";

@@ -12,11 +12,14 @@ mod bench;
 mod buy;
 mod catalog;
 mod cert;
+mod checks;
+mod connect;
 mod context;
 mod delivery;
 mod drain;
 mod draw;
 mod drop;
+mod earnings;
 mod error;
 mod events;
 mod follow;
@@ -35,11 +38,16 @@ mod peers;
 mod product;
 mod prompt;
 mod push;
+mod report;
 mod search;
+mod seller;
+mod seller_details;
 mod session;
+mod shared_addresses;
 mod shell;
 mod snapshot;
 mod status;
+mod takedown;
 mod text_file;
 mod trace;
 mod waitlist;
@@ -103,6 +111,7 @@ async fn run(cli: Cli) -> Result<Exit, CommandError> {
         Command::Account(command) => account::run(&context, command).await,
         Command::ApiKey(command) => api_key::run(&context, command).await,
         Command::Product(command) => product::run(&context, command).await,
+        Command::SellerDetails(command) => seller_details::run(&context, command).await,
         Command::Search(args) => search::run(&context, *args).await,
         Command::Drop(command) => drop::run(&context, command).await,
         Command::Draw(command) => draw::run(&context, command).await,
@@ -112,9 +121,14 @@ async fn run(cli: Cli) -> Result<Exit, CommandError> {
         Command::Waitlist(command) => waitlist::run(&context, command).await,
         Command::Follow(command) => follow::run(&context, command).await,
         Command::Inbox(args) => inbox::run(&context, args).await,
+        Command::Report(command) => report::run(&context, command).await,
+        Command::Seller(command) => seller::run(&context, command).await,
+        Command::Takedown(command) => takedown::run(&context, command).await,
         Command::Mail(command) => mail::run(&context, command).await,
         Command::Push(command) => push::run(&context, command).await,
         Command::Payments(command) => payments::run(&context, command).await,
+        Command::Connect(command) => connect::run(&context, command).await,
+        Command::Earnings(command) => earnings::run(&context, command).await,
         Command::Key(command) => key::run(&context, command).await,
         Command::Cert(command) => cert::run(&context, command),
         Command::Member(args) => member::run(&context, args).await,

@@ -6,8 +6,9 @@ use std::time::Duration;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 
 use super::{
-    account, api_key, audit, backup, bench, buy, cert, drain, draw, drop, events, follow, hash, inbox, key, login,
-    mail, member, order, payments, product, push, search, snapshot, trace, waitlist,
+    account, api_key, audit, backup, bench, buy, cert, connect, drain, draw, drop, earnings, events, follow, hash,
+    inbox, key, login, mail, member, order, payments, product, push, report, search, seller, seller_details, snapshot,
+    takedown, trace, waitlist,
 };
 use crate::Endpoints;
 
@@ -105,6 +106,7 @@ pub enum Command {
     #[command(alias = "dra")]
     Drain(drain::DrainArgs),
     /// Show how one request was processed, on every node involved (operators)
+    #[command(alias = "t")]
     Trace(trace::TraceArgs),
     /// Sign in and store the session for later commands
     Login(login::LoginArgs),
@@ -119,7 +121,11 @@ pub enum Command {
     /// Manage products
     #[command(subcommand)]
     Product(product::Command),
+    /// Show or set the legal name, address and contact that your buyers see (creators)
+    #[command(subcommand)]
+    SellerDetails(seller_details::Command),
     /// Search products
+    #[command(alias = "se")]
     Search(Box<search::SearchArgs>),
     /// Manage drops: timed sales with limited stock
     #[command(subcommand)]
@@ -133,6 +139,8 @@ pub enum Command {
     /// Buy units of a drop
     Buy(buy::BuyArgs),
     /// Print events as they happen, one per line, with failover between the nodes
+    // The alias is an abbreviation that was unique in the release.
+    #[command(alias = "e")]
     Events(events::EventsArgs),
     /// Join or leave the waiting list of a sold-out drop
     #[command(subcommand)]
@@ -142,6 +150,15 @@ pub enum Command {
     Follow(follow::Command),
     /// List your notifications, newest first
     Inbox(inbox::InboxArgs),
+    /// Read and decide abuse reports (operators)
+    #[command(subcommand)]
+    Report(report::Command),
+    /// Apply to sell, and approve or decline applications
+    #[command(subcommand)]
+    Seller(seller::Command),
+    /// Take down drops, products and creators, and restore them
+    #[command(subcommand)]
+    Takedown(takedown::Command),
     /// List mails, send them again, and test the relay (operators)
     #[command(subcommand)]
     Mail(mail::Command),
@@ -151,6 +168,12 @@ pub enum Command {
     /// List payments, and reconcile them with orders and the payment gateway
     #[command(subcommand)]
     Payments(payments::Command),
+    /// Set up creators' own Stripe accounts, and set their fees
+    #[command(subcommand)]
+    Connect(connect::Command),
+    /// Show what creators have earned and are owed, and record payouts
+    #[command(subcommand)]
+    Earnings(earnings::Command),
     /// Manage the keys that sign access tokens (operators)
     #[command(subcommand)]
     Key(key::Command),
@@ -172,6 +195,7 @@ pub enum Command {
     #[command(subcommand)]
     Bench(bench::Command),
     /// Print shell completions
+    #[command(alias = "co")]
     Completions { shell: clap_complete::Shell },
     /// Print the manual page, or write one page per command to a folder
     // The alias is an abbreviation that was unique in the release.

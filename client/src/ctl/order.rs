@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use clap::{ArgGroup, Args, Subcommand};
+use livedrop_proto::rest::checks::CARD_LIMIT_REACHED;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus, PayOrder, Payment, PaymentStatus, RefundRequest};
@@ -83,6 +84,9 @@ pub struct RefundOrderArgs {
 
 #[derive(Debug, Args)]
 pub struct ListOrdersArgs {
+    /// The orders of this account (operators)
+    #[arg(long, conflicts_with = "drop")]
+    account: Option<String>,
     /// List the orders of this drop (its creator)
     #[arg(long, value_name = "ID")]
     drop: Option<String>,
@@ -190,6 +194,7 @@ pub fn payment_result(order: &Order) -> Result<Exit, CommandError> {
         return Err(CommandError::new(Exit::Failed, what, "the buyer has to confirm the payment at the bank", advice));
     }
     let why = match payment.and_then(|payment| payment.declined.as_ref()) {
+        Some(code) if code == CARD_LIMIT_REACHED => format!("the card has reached the limit of this drop: {code}"),
         Some(code) => format!("the payment was declined: {code}"),
         None => format!("it is {}", status_word(order.status)),
     };
@@ -217,7 +222,10 @@ async fn list(context: &Context, args: ListOrdersArgs) -> Result<Exit, CommandEr
     let what = "the orders cannot be listed";
     let list = match args.drop {
         Some(drop) => context.signed_in(what, async |client| client.sales().drop_orders(&drop, &page).await).await?,
-        None => context.signed_in(what, async |client| client.sales().my_orders(&page).await).await?,
+        None => match args.account {
+            Some(id) => context.signed_in(what, async |client| client.account_orders(&id, &page).await).await?,
+            None => context.signed_in(what, async |client| client.sales().my_orders(&page).await).await?,
+        },
     };
     let row = |order: &Order| {
         vec![
@@ -255,6 +263,8 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
         fields.push(("ships to", country.unwrap_or_else(|| "no address yet".to_owned())));
         fields.extend(shipping.shipped_at.iter().map(|at| ("sent at", at.clone())));
     }
+    fields.extend(order.buyer_email.clone().map(|email| ("buyer email", email)));
+    fields.extend(order.withdrawn_at.clone().map(|at| ("withdrawn at", at)));
     fields.extend(order.refunded_units.iter().map(|units| ("refunded units", units.to_string())));
     if let Some(payment) = &order.payment {
         fields.push(("payment", payment_words(payment)));

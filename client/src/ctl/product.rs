@@ -11,7 +11,7 @@ use livedrop_proto::rest::pictures::UPLOAD_MAX;
 use livedrop_proto::rest::products::ListProducts;
 
 use super::context::Context;
-use super::error::{CommandError, ErrorContext, Exit};
+use super::error::{CommandError, Exit};
 use super::output::print_note;
 use super::{catalog, money};
 use crate::Client;
@@ -33,6 +33,12 @@ pub enum Command {
         /// JPEG, PNG or WebP files, at most 8; the first one stands for the product
         #[arg(value_name = "FILE")]
         files: Vec<PathBuf>,
+    },
+    /// Replace the manufacturer and safety information of a product (creators)
+    Safety {
+        id: String,
+        /// The manufacturer's name and contact, and any warnings; "" removes the text
+        text: String,
     },
     /// List products, newest first
     List(ListProductsArgs),
@@ -69,6 +75,9 @@ pub struct CreateProductArgs {
     /// A tag; can be repeated
     #[arg(long = "tag", value_name = "TAG")]
     tags: Vec<String>,
+    /// The manufacturer's name and contact, and any warnings
+    #[arg(long, value_name = "TEXT")]
+    safety_information: Option<String>,
 }
 
 #[derive(Debug, Args)]
@@ -107,24 +116,27 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             )?;
         }
         Command::Show { id } => {
-            let answer =
-                context.client.sales().product(&id).await.context(format!("the product {id} cannot be shown"))?;
+            let answer = context
+                .public(&format!("the product {id} cannot be shown"), async |client| client.sales().product(&id).await)
+                .await?;
             show(context, &answer.body)?;
         }
         Command::Pictures { id, files } => {
             let pictures = upload(context, &files).await?;
             let change = ChangeProduct::builder().pictures(pictures).build();
-            let replace = async |client: Client| {
-                let etag = client.sales().product(&id).await?.etag.unwrap_or_default();
-                client.sales().edit_product(&id, &etag, &change).await
-            };
-            show(context, &context.signed_in(&format!("the pictures of {id} cannot be replaced"), replace).await?)?;
+            edit(context, &id, &change, &format!("the pictures of {id} cannot be replaced")).await?;
+        }
+        Command::Safety { id, text } => {
+            let change = ChangeProduct::builder().safety_information(text).build();
+            edit(context, &id, &change, &format!("the safety information of {id} cannot be replaced")).await?;
         }
         Command::List(ListProductsArgs { creator, tag, page }) => {
             let PageFlags { limit, cursor } = page;
             let query =
                 ListProducts { creator_id: creator, tag, limit: Some(limit), cursor, ..ListProducts::default() };
-            let list = context.client.sales().products(&query).await.context("the products cannot be listed")?;
+            let list = context
+                .as_user("the products cannot be listed", async |client| client.sales().products(&query).await)
+                .await?;
             let row =
                 |one: &Product| vec![one.id.clone(), one.name.clone(), money::show(&one.price), one.tags.join(",")];
             let rows = list.items.iter().map(row).collect();
@@ -144,6 +156,15 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
     }
     Ok(Exit::Ok)
+}
+
+/// Changes the current version of a product, and shows the result.
+async fn edit(context: &Context, id: &str, change: &ChangeProduct, what: &str) -> Result<(), CommandError> {
+    let replace = async |client: Client| {
+        let etag = client.sales().product(id).await?.etag.unwrap_or_default();
+        client.sales().edit_product(id, &etag, change).await
+    };
+    show(context, &context.signed_in(what, replace).await?)
 }
 
 /// Prints the flag that shows the next page.
@@ -182,7 +203,7 @@ fn read_picture(file: &Path) -> Result<Vec<u8>, CommandError> {
 }
 
 fn parse_product(args: CreateProductArgs) -> Result<NewProduct, CommandError> {
-    let CreateProductArgs { name, price, currency, description, image_url, tags, .. } = args;
+    let CreateProductArgs { name, price, currency, description, image_url, tags, safety_information, .. } = args;
     let price = money::read(&price, &currency).map_err(|why| {
         CommandError::new(Exit::Usage, "--price is invalid", why, "use a number, for example --price 49.99")
     })?;
@@ -192,6 +213,7 @@ fn parse_product(args: CreateProductArgs) -> Result<NewProduct, CommandError> {
         .maybe_image_url(image_url)
         .price(price)
         .tags(tags)
+        .maybe_safety_information(safety_information)
         .build())
 }
 
@@ -201,7 +223,7 @@ fn show_sites(context: &Context, sites: &Sites) -> Result<(), CommandError> {
 }
 
 fn show(context: &Context, product: &Product) -> Result<(), CommandError> {
-    let fields = vec![
+    let mut fields = vec![
         ("id", product.id.clone()),
         ("name", product.name.clone()),
         ("price", money::show(&product.price)),
@@ -213,5 +235,6 @@ fn show(context: &Context, product: &Product) -> Result<(), CommandError> {
         ("created at", product.created_at.clone()),
         ("description", product.description.clone()),
     ];
+    fields.extend(product.safety_information.clone().map(|text| ("safety information", text)));
     Ok(context.output.record(product, fields)?)
 }

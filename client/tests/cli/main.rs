@@ -5,11 +5,17 @@
 mod bench;
 mod cert;
 mod command_line;
+mod connect;
 mod delivery;
 mod draws;
+mod earnings;
 mod help;
 mod messaging;
 mod own_account;
 mod passkeys;
+mod protected;
+mod reports;
 mod retry;
+mod seller_details;
+mod sellers;
 mod support;

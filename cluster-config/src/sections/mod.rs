@@ -2,6 +2,7 @@
 
 pub mod cluster;
 pub mod node;
+pub mod sellers;
 pub mod tls;
 
 use std::net::SocketAddr;
@@ -271,6 +272,9 @@ section! {
         /// The file with the signing secrets of Stripe's webhooks, one per line: the current one and, during a
         /// rotation, the previous one. Without it webhooks are rejected and payments are polled, which is sufficient.
         stripe_webhook_secrets_file: String = String::new(), FILE;
+        /// The same for the webhook endpoint that receives the events of creators' Stripe accounts, with
+        /// sellers.payment = "connect".
+        stripe_connect_webhook_secrets_file: String = String::new(), FILE;
         /// The minimum time that units stay reserved after the start of a payment, so that the buyer can complete 3-D
         /// Secure.
         hold_seconds: u64 = 300, seconds(5..=86_400);

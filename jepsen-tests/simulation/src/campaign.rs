@@ -1,7 +1,7 @@
 //! Runs one seed in this process, or many in a process each, so that runs cannot influence each other.
 
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
@@ -30,6 +30,7 @@ pub fn run_here(seed: u64, verbose: bool) -> anyhow::Result<()> {
         let filter = tracing_subscriber::EnvFilter::from_default_env();
         tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).init();
     }
+    exit_on_panic(root.clone());
     libc_overrides::enable(seed);
     // A new thread has no random state yet.
     let run = std::thread::spawn({
@@ -53,6 +54,17 @@ pub fn run_here(seed: u64, verbose: bool) -> anyhow::Result<()> {
     writeln!(std::io::stdout(), "{line}")?;
     anyhow::ensure!(report.broken.is_none(), "seed {seed} violated an invariant");
     Ok(())
+}
+
+/// Ends the process at the first panic, as the server does. Otherwise Tokio would catch a panic in a node's task, and the
+/// run would continue in a state that no real node can reach.
+fn exit_on_panic(root: PathBuf) {
+    let print = std::panic::take_hook();
+    std::panic::set_hook(Box::new(move |panic| {
+        print(panic);
+        std::fs::remove_dir_all(&root).ok();
+        std::process::exit(101);
+    }));
 }
 
 /// The result of a seed's process.

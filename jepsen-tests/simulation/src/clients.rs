@@ -1,5 +1,5 @@
 //! Simulated clients: a creator with a few drops, of which one is a [draw], and buyers who order, pay, cancel or abandon
-//! their orders. Some of them open accounts and close them again.
+//! their orders. Some of them open accounts and close them again. Some runs are a [marketplace] of several creators.
 
 use livedrop_domain::accounts::{self, AddApiKey, AddPasskey, ChangeEmail, Close, Register, Right, Role, SignIn};
 use livedrop_domain::audit::{self, Action};
@@ -12,13 +12,14 @@ use livedrop_domain::{
 };
 
 use crate::draw;
+use crate::marketplace;
 use crate::node::Node;
 use crate::request::{DecidedRequest, PendingRead, PendingRequest, RequestResult};
 use crate::rng::SeededRng;
 
 const MS: u64 = 1_000_000;
-const CREATOR: AccountId = AccountId::from_u128(1);
-const PRODUCT: ProductId = ProductId::from_u128(2);
+pub const CREATOR: AccountId = AccountId::from_u128(1);
+pub const PRODUCT: ProductId = ProductId::from_u128(2);
 /// The drop that is a draw.
 pub const DRAW: DropId = drop_id(0);
 
@@ -38,6 +39,7 @@ pub struct Clients {
     drop_count: u64,
     /// Number of buyers' ids in use. A buyer who closes an account goes on with the next one.
     buyer_ids: u64,
+    pub is_marketplace: bool,
     shop_is_open: bool,
     /// What was announced of the draw, once it is scheduled.
     draw: Option<Box<DrawTerms>>,
@@ -58,11 +60,15 @@ struct Client {
 }
 
 impl Clients {
-    pub fn new(buyers: u64, mut random: SeededRng) -> Self {
-        let drops = random.in_range(2..5);
+    pub fn new(buyers: u64, is_marketplace: bool, mut random: SeededRng) -> Self {
+        let drops = if is_marketplace { marketplace::DROPS } else { random.in_range(2..5) };
         let person = |id| Client { id, has_account: false, pending: None, planned: Vec::new(), idle_until: 0 };
         let mut people = vec![person(CREATOR)];
-        people[0].planned = setup_commands(drops, &mut random);
+        people[0].planned = setup_commands(if is_marketplace { 0 } else { drops }, &mut random);
+        if is_marketplace {
+            let staying = (0..buyers).filter(|number| !comes_and_goes(*number as usize + 1)).map(buyer_id);
+            people[0].planned.extend(marketplace::setup_commands(staying, &mut random));
+        }
         people.extend((0..buyers).map(|number| person(buyer_id(number))));
         Clients {
             people,
@@ -75,6 +81,7 @@ impl Clients {
             request_count: 0,
             drop_count: drops,
             buyer_ids: buyers,
+            is_marketplace,
             shop_is_open: false,
             draw: None,
             has_beacon: false,
@@ -107,7 +114,9 @@ impl Clients {
             };
             let Some(end) = request.poll(now, nodes, &mut self.random) else { continue };
             self.people[at].pending = None;
-            self.people[at].idle_until = now + self.random.in_range(MS..400 * MS);
+            // The long setup of a marketplace must leave time to sell during the faults.
+            let pause_max = if self.is_marketplace && !self.shop_is_open { 2 * MS } else { 400 * MS };
+            self.people[at].idle_until = now + self.random.in_range(MS..pause_max);
             match end {
                 RequestResult::Decided(decided) => {
                     self.max_index = self.max_index.max(decided.outcome.index);
@@ -175,7 +184,7 @@ impl Clients {
         let drop_id = drop_id(self.random.in_range(0..self.drop_count));
         if at == 0 {
             let quantity = self.random.in_range(1..4);
-            let restock = drops::Restock { drop_id, creator_id: CREATOR, sku: "one".into(), quantity };
+            let restock = drops::Restock { drop_id, creator_id: self.creator_of(drop_id), sku: "one".into(), quantity };
             return drops::Command::Restock(restock).into();
         }
         if comes_and_goes(at) && self.random.chance(200) {
@@ -196,10 +205,7 @@ impl Clients {
         let quantity = self.random.in_range(1..3) as u32;
         let place = PlaceOrder { order_id, buyer_id: self.people[at].id, drop_id, sku: None, quantity };
         match self.random.in_range(0..4) {
-            0 => {
-                payments::Command::PlaceAndPay(payments::PlaceAndPay { place, terms: payment_terms(&mut self.random) })
-                    .into()
-            }
+            0 => payments::Command::PlaceAndPay(payments::PlaceAndPay { place, terms: self.payment_terms() }).into(),
             _ => orders::Command::Place(place).into(),
         }
     }
@@ -226,25 +232,41 @@ impl Clients {
         let (order_id, buyer_id) = (order.id, order.buyer_id);
         let Some(next) = self.pay_or_cancel(order_id, buyer_id) else { return };
         self.people[at].planned.push(next);
-        if self.random.chance(100) {
-            let by = CREATOR;
+        if self.random.chance(if self.is_marketplace { 400 } else { 100 }) {
+            let amount = (self.is_marketplace && self.random.chance(500)).then(|| self.random.in_range(1..4_999));
             let refund = RequestRefund {
                 order_id,
-                requested_by: by,
+                requested_by: self.creator_of(order.drop_id),
                 is_operator: false,
-                amount: None,
-                restock: self.random.chance(500),
+                amount,
+                restock: self.random.chance(500) && amount.is_none(),
                 units: None,
             };
             self.people[0].planned.push(payments::Command::Refund(refund).into());
         }
     }
 
+    fn creator_of(&self, drop_id: DropId) -> AccountId {
+        if self.is_marketplace { marketplace::seller_of(drop_id).id } else { CREATOR }
+    }
+
+    /// A marketplace does not use the sandbox, so that all of its money is in the gateway's ledger.
+    fn payment_terms(&mut self) -> PaymentTerms {
+        let mut terms = payment_terms(&mut self.random);
+        if self.is_marketplace {
+            terms.gateway = Gateway::Stripe;
+            if self.random.chance(700) {
+                terms.method = marketplace::SHARED_CARD.into();
+            }
+        }
+        terms
+    }
+
     /// None if the buyer does neither yet.
     fn pay_or_cancel(&mut self, order_id: OrderId, buyer_id: AccountId) -> Option<Command> {
         match self.random.in_range(0..10) {
             0..7 => {
-                let terms = payment_terms(&mut self.random);
+                let terms = self.payment_terms();
                 Some(payments::Command::Pay(Pay { order_id, buyer_id, terms }).into())
             }
             7..9 => Some(payments::Command::Cancel(Cancel { order_id, buyer_id }).into()),
@@ -259,7 +281,7 @@ fn payment_terms(random: &mut SeededRng) -> PaymentTerms {
     PaymentTerms { gateway, method: "pm_card_ok".into(), hold_ms: 3_000, give_up_ms: 5_000, hold_on_decline }
 }
 
-const fn drop_id(number: u64) -> DropId {
+pub const fn drop_id(number: u64) -> DropId {
     DropId::from_u128(10 + number as u128)
 }
 
@@ -339,41 +361,49 @@ fn setup_commands(drops: u64, random: &mut SeededRng) -> Vec<Command> {
         password_hash: "$argon2id$".into(),
         language: None,
     };
+    let newest = members::ActivateVersion { version: state_version::LATEST };
+    let mut plans = vec![
+        members::Command::ActivateVersion(newest).into(),
+        accounts::Command::Register(ada).into(),
+        product(PRODUCT, CREATOR),
+    ];
+    plans.extend((1..drops).map(|number| drops::Command::Schedule(sale(number, random)).into()));
+    plans
+}
+
+pub fn product(product_id: ProductId, creator_id: AccountId) -> Command {
     let lamp = products::Create {
-        product_id: PRODUCT,
-        creator_id: CREATOR,
+        product_id,
+        creator_id,
         name: "Lamp".into(),
         description: String::new(),
         image_url: None,
         price: Money { amount: 4_999, currency: Currency::EUR },
         tags: vec![],
         pictures: None,
+        safety_information: None,
     };
-    let newest = members::ActivateVersion { version: state_version::LATEST };
-    let mut plans = vec![
-        members::Command::ActivateVersion(newest).into(),
-        accounts::Command::Register(ada).into(),
-        products::Command::Create(lamp).into(),
-    ];
-    plans.extend((1..drops).map(|number| {
-        let sale = Schedule {
-            drop_id: drop_id(number),
-            creator_id: CREATOR,
-            product_id: PRODUCT,
-            starts_at: None,
-            ends_at: None,
-            items: vec![NewItem { sku: "one".into(), stock: random.in_range(5..40) }],
-            per_customer_limit: random.in_range(0..6) as u32,
-            hold_ms: random.in_range(1_000..5_000),
-            low_stock_threshold: 2,
-            time_zone: None,
-            terms: None,
-            offer_ms: None,
-            draw: None,
-        };
-        drops::Command::Schedule(sale).into()
-    }));
-    plans
+    products::Command::Create(lamp).into()
+}
+
+pub fn sale(number: u64, random: &mut SeededRng) -> Schedule {
+    Schedule {
+        drop_id: drop_id(number),
+        creator_id: CREATOR,
+        product_id: PRODUCT,
+        starts_at: None,
+        ends_at: None,
+        items: vec![NewItem { sku: "one".into(), stock: random.in_range(5..40) }],
+        per_customer_limit: random.in_range(0..6) as u32,
+        hold_ms: random.in_range(1_000..5_000),
+        low_stock_threshold: 2,
+        time_zone: None,
+        terms: None,
+        offer_ms: None,
+        draw: None,
+        seller_terms: None,
+        main_drop_id: None,
+    }
 }
 
 /// An example of each kind of request.
@@ -385,6 +415,7 @@ pub fn sample_requests() -> Vec<Request> {
     let scheduled = draw::schedule(0, CREATOR, PRODUCT, &mut random);
     commands.extend([scheduled.into(), draw::enter(CREATOR, place.order_id, 1).into(), draw::hand_in(1).into()]);
     commands.extend(belongings(CREATOR));
+    commands.extend(marketplace::setup_commands(std::iter::empty(), &mut random));
     commands.push(orders::Command::Place(place.clone()).into());
     commands.push(
         payments::Command::PlaceAndPay(payments::PlaceAndPay { place, terms: payment_terms(&mut random) }).into(),

@@ -48,6 +48,8 @@ pub fn schedule(now: u64, creator_id: AccountId, product_id: ProductId, random: 
         terms: None,
         offer_ms: None,
         draw: Some(Box::new(draw)),
+        seller_terms: None,
+        main_drop_id: None,
     })
 }
 

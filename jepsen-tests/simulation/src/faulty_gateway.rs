@@ -1,5 +1,5 @@
 //! A faulty payment gateway: it is slow, fails before or after the operation, and has a ledger for checking the shop's
-//! payments.
+//! payments. Payments and idempotency keys belong to one account.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -11,13 +11,19 @@ use livedrop_workers::payments::gateway::{
     Charge, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest, RefundState,
 };
 
+use crate::marketplace::SHARED_CARD;
 use crate::rng::SeededRng;
 
 /// The state of one payment.
 #[derive(Debug, Clone)]
 pub struct Payment {
     pub order_id: OrderId,
+    /// The shop's own account if absent.
+    pub account: Option<String>,
     pub amount: Money,
+    pub fee: u64,
+    /// The sum of the refunds that return their share of the fee.
+    pub refunded_with_fee: u64,
     pub state: IntentState,
     pub refunds: Vec<Refund>,
 }
@@ -27,7 +33,7 @@ pub struct Payment {
 pub struct GatewayLedger {
     entries: BTreeMap<String, Payment>,
     /// The first use of each idempotency key.
-    keys: BTreeMap<String, String>,
+    keys: BTreeMap<(Option<String>, String), String>,
     /// Calls per thousand that fail, for each kind of failure.
     pub faults_per_mille: u64,
 }
@@ -36,6 +42,8 @@ pub struct GatewayLedger {
 pub struct FaultyGateway {
     ledger: Arc<Mutex<GatewayLedger>>,
     random: Arc<Mutex<SeededRng>>,
+    /// The account that it acts on.
+    account: Option<String>,
 }
 
 /// A fault of one call.
@@ -47,7 +55,7 @@ enum CallFault {
 
 impl FaultyGateway {
     pub fn new(random: SeededRng) -> Self {
-        FaultyGateway { ledger: Arc::default(), random: Arc::new(Mutex::new(random)) }
+        FaultyGateway { ledger: Arc::default(), random: Arc::new(Mutex::new(random)), account: None }
     }
 
     pub fn ledger(&self) -> MutexGuard<'_, GatewayLedger> {
@@ -102,35 +110,50 @@ impl GatewayLedger {
         self.entries.values()
     }
 
-    fn find(&mut self, id: &str) -> Result<&mut Payment, GatewayError> {
-        self.entries.get_mut(id).ok_or_else(|| refused("not_found"))
+    fn find(&mut self, account: Option<&str>, id: &str) -> Result<&mut Payment, GatewayError> {
+        self.entries.get_mut(id).filter(|entry| entry.account.as_deref() == account).ok_or_else(|| refused("not_found"))
     }
 
-    fn intent(&mut self, id: &str) -> Result<Intent, GatewayError> {
-        let entry = self.find(id)?;
+    fn intent(&mut self, account: Option<&str>, id: &str) -> Result<Intent, GatewayError> {
+        let entry = self.find(account, id)?;
         Ok(Intent { id: id.to_owned(), order_id: Some(entry.order_id), state: entry.state.clone() })
     }
 }
 
 impl Gateway for FaultyGateway {
+    fn for_account(&self, account_id: &str) -> Option<Arc<dyn Gateway>> {
+        Some(Arc::new(FaultyGateway { account: Some(account_id.to_owned()), ..self.clone() }))
+    }
+
+    fn card_fingerprint<'a>(&'a self, charge: &'a Charge) -> BoxFuture<'a, Result<Option<String>, GatewayError>> {
+        Box::pin(self.call(move |_| Ok((charge.method == SHARED_CARD).then(|| "shared".to_owned()))))
+    }
+
     fn create<'a>(&'a self, key: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
         Box::pin(self.call(move |ledger| {
+            let fee = charge.application_fee.unwrap_or(0);
+            if fee > 0 && self.account.is_none() {
+                return Err(refused("fee_without_connected_account"));
+            }
             let next = format!("pi_{}", ledger.entries.len());
-            let id = ledger.keys.entry(key.to_owned()).or_insert(next).clone();
+            let id = ledger.keys.entry((self.account.clone(), key.to_owned())).or_insert(next).clone();
             ledger.entries.entry(id.clone()).or_insert_with(|| Payment {
                 order_id: charge.order_id,
+                account: self.account.clone(),
                 amount: charge.amount,
+                fee,
+                refunded_with_fee: 0,
                 state: IntentState::NotConfirmed,
                 refunds: Vec::new(),
             });
-            ledger.intent(&id)
+            ledger.intent(self.account.as_deref(), &id)
         }))
     }
 
     fn confirm<'a>(&'a self, _: &'a str, id: &'a str, _: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
         let fate = self.random_part();
         Box::pin(self.call(move |ledger| {
-            let entry = ledger.find(id)?;
+            let entry = ledger.find(self.account.as_deref(), id)?;
             if entry.state == IntentState::Canceled {
                 return Err(refused("canceled"));
             }
@@ -140,22 +163,22 @@ impl Gateway for FaultyGateway {
                     _ => IntentState::Succeeded,
                 };
             }
-            ledger.intent(id)
+            ledger.intent(self.account.as_deref(), id)
         }))
     }
 
     fn cancel<'a>(&'a self, _: &'a str, id: &'a str, _: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
         Box::pin(self.call(move |ledger| {
-            let entry = ledger.find(id)?;
+            let entry = ledger.find(self.account.as_deref(), id)?;
             if entry.state != IntentState::Succeeded {
                 entry.state = IntentState::Canceled;
             }
-            ledger.intent(id)
+            ledger.intent(self.account.as_deref(), id)
         }))
     }
 
     fn retrieve<'a>(&'a self, id: &'a str, _: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
-        Box::pin(self.call(move |ledger| ledger.intent(id)))
+        Box::pin(self.call(move |ledger| ledger.intent(self.account.as_deref(), id)))
     }
 
     fn refund<'a>(
@@ -166,8 +189,8 @@ impl Gateway for FaultyGateway {
     ) -> BoxFuture<'a, Result<Refund, GatewayError>> {
         Box::pin(self.call(move |ledger| {
             let next = format!("re_{}", ledger.keys.len());
-            let refund_id = ledger.keys.entry(key.to_owned()).or_insert(next).clone();
-            let entry = ledger.find(id)?;
+            let refund_id = ledger.keys.entry((self.account.clone(), key.to_owned())).or_insert(next).clone();
+            let entry = ledger.find(self.account.as_deref(), id)?;
             if let Some(known) = entry.refunds.iter().find(|refund| refund.id == refund_id) {
                 return Ok(known.clone());
             }
@@ -179,11 +202,12 @@ impl Gateway for FaultyGateway {
             let (amount, created_at) = (ask.amount, None);
             let refund = Refund { id: refund_id, number, attempt, amount, created_at, state: RefundState::Done };
             entry.refunds.push(refund.clone());
+            entry.refunded_with_fee += if ask.returns_fee { amount } else { 0 };
             Ok(refund)
         }))
     }
 
     fn refunds<'a>(&'a self, id: &'a str, _: Money) -> BoxFuture<'a, Result<Vec<Refund>, GatewayError>> {
-        Box::pin(self.call(move |ledger| Ok(ledger.find(id)?.refunds.clone())))
+        Box::pin(self.call(move |ledger| Ok(ledger.find(self.account.as_deref(), id)?.refunds.clone())))
     }
 }

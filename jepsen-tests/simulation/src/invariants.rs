@@ -10,6 +10,7 @@ use livedrop_workers::payments::gateway::IntentState;
 use crate::clients::Clients;
 use crate::draw;
 use crate::faulty_gateway::GatewayLedger;
+use crate::marketplace;
 use crate::node::Node;
 use crate::request::DecidedRequest;
 
@@ -125,7 +126,8 @@ pub fn check_final_state(node: &Node, clients: &Clients, ledger: &GatewayLedger)
             }
         }
         draw::check(view, &clients.decided)?;
-        check_payments(view, ledger)
+        check_payments(view, ledger)?;
+        if clients.is_marketplace { marketplace::check(view, ledger) } else { Ok(()) }
     });
     settled.or_else(|error| violation("the state can be read", error))?
 }

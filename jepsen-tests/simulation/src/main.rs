@@ -1,8 +1,8 @@
 //! Deterministic simulation of whole clusters, each from one seed. Network, disks, clocks, payment gateway and clients
 //! are simulated; the domain, the store, consensus, the write path and the payment worker are the server's own code.
 //!
-//! In reading order: [`simulation`] (one run), [`node`], [`network`], [`faults`], [`clients`], [`draw`], [`invariants`],
-//! [`campaign`] (many runs).
+//! In reading order: [`simulation`] (one run), [`node`], [`network`], [`faults`], [`clients`], [`draw`],
+//! [`marketplace`], [`invariants`], [`campaign`] (many runs).
 
 mod campaign;
 mod clients;
@@ -15,6 +15,7 @@ mod injected_bugs;
 mod invariants;
 mod ledger;
 mod libc_overrides;
+mod marketplace;
 mod network;
 mod node;
 mod regressions;

@@ -10,6 +10,7 @@ use crate::draw;
 use crate::faults::Faults;
 use crate::faulty_gateway::FaultyGateway;
 use crate::invariants::{self, Invariants, Violation};
+use crate::marketplace;
 use crate::network::Network;
 use crate::node::{self, CrashPoint, Node, NodeOptions};
 use crate::rng::SeededRng;
@@ -90,7 +91,7 @@ pub fn run(seed: u64, root: &Path, verbose: bool) -> anyhow::Result<Report> {
         nodes: (1..=size).map(|id| Node::new(id, plan.clone())).collect(),
         crash_points: (0..size).map(|_| CrashPoint::default()).collect(),
         network,
-        clients: Clients::new(random.in_range(3..14), random.fork()),
+        clients: Clients::new(random.in_range(3..14), marketplace::is_chosen(seed), random.fork()),
         faults: Faults::new(random.fork()),
         gateway,
         invariants: Invariants::default(),

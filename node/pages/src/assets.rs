@@ -257,7 +257,7 @@ pub async fn embed(request_headers: HeaderMap) -> Response {
 }
 
 pub async fn robots() -> &'static str {
-    "User-agent: *\nDisallow: /orders\nDisallow: /studio\nDisallow: /v1/\n"
+    "User-agent: *\nDisallow: /orders\nDisallow: /report\nDisallow: /studio\nDisallow: /v1/\n"
 }
 
 /// An image that never changes.
@@ -339,9 +339,9 @@ mod tests {
 
     #[test]
     fn a_script_has_its_texts_in_every_language() {
-        let script = add_texts("const t = TEXTS(language);\nbutton.textContent = t(\"embed-buy\", price);\n");
-        for (code, button) in [("en", "Buy for {}"), ("de", "Für {} kaufen")] {
-            assert!(script.contains(&format!(r#""{code}":{{"embed-buy":"{button}"}}"#)), "{script}");
+        let script = add_texts("const t = TEXTS(language);\nbutton.textContent = t(\"embed-left\", count);\n");
+        for (code, button) in [("en", "{} left"), ("de", "noch {}")] {
+            assert!(script.contains(&format!(r#""{code}":{{"embed-left":"{button}"}}"#)), "{script}");
         }
         for (name, file) in ASSETS.iter().filter(|(name, _)| name.ends_with(".js") && *name != "live.js") {
             let script = std::str::from_utf8(&file.bytes).expect("scripts are text");

@@ -27,6 +27,8 @@ pub struct DropView {
     /// Absent if those who come first get the units.
     pub draw: Option<DrawView>,
     now: Timestamp,
+    /// Only its creator and operators see such a drop.
+    pub is_taken_down: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -77,6 +79,7 @@ struct BadgeFragment<'a> {
 impl DropView {
     pub fn new(drop: &Drop, now: Timestamp) -> Self {
         DropView {
+            is_taken_down: drop.taken_down,
             id: drop.id.clone(),
             status: drop.status,
             price: drop.product.price.clone(),
@@ -107,7 +110,7 @@ impl DropView {
             round_at: String::new(),
             entrants: 0,
         });
-        Some(DropView { id, status, price, starts_at, ends_at, items, draw, now })
+        Some(DropView { is_taken_down: false, id, status, price, starts_at, ends_at, items, draw, now })
     }
 
     /// The status as a CSS class.

@@ -125,13 +125,27 @@ pub fn refusal(error: PageError, labels: &[(&str, &'static str)]) -> Result<Stri
     match error {
         PageError::Refused(problem) if !problem.errors.is_empty() => Ok(field_error_text(&problem, labels)),
         PageError::Refused(problem)
-            if [code::INVALID_REQUEST, code::SOLD_OUT, code::TOO_MANY_KEYS, code::WRONG_STATUS]
-                .contains(&problem.code.as_str()) =>
+            if [
+                code::INVALID_REQUEST,
+                code::SOLD_OUT,
+                code::TOO_MANY_KEYS,
+                code::SELLER_ACCOUNT_INACTIVE,
+                code::WRONG_STATUS,
+            ]
+            .contains(&problem.code.as_str()) =>
         {
             Ok(problem.detail)
         }
         error => Err(error),
     }
+}
+
+/// The sentence for a name that was refused because it looks like another creator's or the shop's.
+pub fn taken_name(error: &PageError) -> Option<String> {
+    let PageError::Refused(problem) = error else { return None };
+    let details = [t("field-name-taken"), t("field-name-of-shop")];
+    let is_taken = problem.errors.iter().any(|error| details.contains(&error.detail.as_str()));
+    is_taken.then(|| field_error_text(problem, &[("display_name", "application-the-name")]))
 }
 
 fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, PageError> {

@@ -17,12 +17,16 @@ mod api;
 mod assets;
 mod branding;
 mod card_payments;
+mod checks;
 mod components;
 mod cookies;
 mod drop_view;
+mod early_access;
+mod earnings;
 mod error_page;
 mod following;
 mod form;
+mod form_errors;
 mod format;
 mod html;
 mod inbox;
@@ -40,6 +44,7 @@ mod purchase_panel;
 mod request_context;
 mod sale_terms;
 mod sealed;
+mod seller;
 mod session;
 mod shop;
 mod sign_in_queue;
@@ -187,9 +192,14 @@ fn routes() -> Router<Pages> {
         .route("/orders/{id}/pay", get(orders::show::back).post(orders::show::pay))
         .route("/orders/{id}/cancel", get(orders::show::back).post(orders::show::cancel))
         .route("/orders/{id}/receipt", get(orders::receipt::show))
+        .route("/orders/{id}/withdrawal", get(orders::withdrawal::show).post(orders::withdrawal::revoke))
+        .route("/withdrawal", get(orders::withdrawal::show_form).post(orders::withdrawal::submit))
+        .route("/report", get(shop::report::show).post(shop::report::submit))
         .route("/following", get(following::show))
         .route("/inbox", get(inbox::show))
         .route("/inbox/read", post(inbox::mark_read))
+        .route("/sell", get(account::sell::show).post(account::sell::apply))
+        .route("/studio/takedowns", get(studio::standing::show))
         .route("/studio", get(studio::overview::show))
         .route("/studio/products/new", get(studio::product::show_new).post(studio::product::create))
         .route("/studio/products/{id}", get(studio::product::show).post(studio::product::change))
@@ -197,6 +207,11 @@ fn routes() -> Router<Pages> {
         .route("/studio/pictures", post(studio::pictures::upload))
         .route("/studio/tables/{list}", post(studio::table_file::encodings))
         .route("/studio/profile", get(studio::profile::show).post(studio::profile::save))
+        .route("/studio/seller-details", get(studio::seller_details::show).post(studio::seller_details::save))
+        .route("/studio/payments", get(studio::payments::show).post(studio::payments::onboard))
+        .route("/studio/payments/return", get(studio::payments::returned).post(studio::payments::check))
+        .route("/studio/payments/refresh", get(studio::payments::link_expired))
+        .route("/studio/payments/sandbox", get(studio::payments::show_sandbox).post(studio::payments::review_sandbox))
         .route("/studio/site", get(studio::site::show).post(studio::site::save))
         .route("/studio/drops", get(studio::overview::drops))
         .route("/studio/drops/new", get(studio::schedule_drop::show).post(studio::schedule_drop::create))
@@ -211,15 +226,45 @@ fn routes() -> Router<Pages> {
         .route("/studio/drops/{id}/parcels", get(studio::parcels::show).post(studio::parcels::import))
         .route("/studio/drops/{id}/parcels.csv", get(studio::parcels::export))
         .route("/studio/drops/{id}/site.html", get(studio::site::example))
+        .route(
+            "/studio/drops/{id}/shared-addresses",
+            get(studio::shared_addresses::show).post(studio::shared_addresses::refund),
+        )
         .route("/studio/drops/{id}/slips", get(studio::parcels::show_slips))
         .route("/studio/drops/{id}/{what}", post(studio::drop::change_status))
+        .route("/studio/orders/{id}/cancel", post(studio::drop::cancel_hold))
         .route("/studio/orders/{id}/refund", post(studio::drop::refund))
         .route("/studio/orders/{id}/ship", post(studio::parcels::ship))
+        .route("/studio/earnings", get(studio::earnings::show))
+        .route("/studio/earnings/export", get(studio::earnings::export))
         .route("/studio/followers", get(studio::followers::show).post(studio::followers::invite))
         .route("/studio/webhooks", get(studio::webhooks::show).post(studio::webhooks::create))
         .route("/studio/webhooks/{id}/{what}", post(studio::webhooks::change))
         .route("/studio/webhooks/{id}/resend/{delivery}", post(studio::webhooks::resend))
         .route("/ops", get(ops::show))
+        .route("/ops/reports", get(ops::reports::list_open))
+        .route("/ops/reports/all", get(ops::reports::list_all))
+        .route("/ops/reports/{id}", get(ops::reports::show).post(ops::reports::decide))
+        .route("/ops/earnings", get(ops::earnings::show_all))
+        .route("/ops/earnings/export", get(ops::earnings::export_all))
+        .route("/ops/earnings/{id}", get(ops::earnings::show).post(ops::earnings::record_payout))
+        .route("/ops/earnings/{id}/export", get(ops::earnings::export))
+        .route("/ops/earnings/{id}/payouts/{number}/void", get(ops::earnings::back).post(ops::earnings::void_payout))
+        .route("/ops/sellers", get(ops::applications::show))
+        .route("/ops/sellers/{id}", post(ops::applications::decide))
+        .route("/ops/find", get(ops::find::show))
+        .route("/ops/accounts/{id}", get(ops::accounts::show))
+        .route("/ops/accounts/{id}/{what}", post(ops::accounts::change))
+        .route("/ops/orders/{id}", get(ops::orders::show))
+        .route("/ops/orders/{id}/refund", post(ops::orders::refund))
+        .route("/ops/takedowns", get(ops::takedowns::list))
+        .route("/ops/takedowns/{id}", get(ops::takedowns::show).post(ops::takedowns::take_down))
+        .route("/ops/takedowns/{id}/restore", post(ops::takedowns::restore))
+        .route("/ops/drops/{id}", post(ops::drops::change))
+        .route("/ops/drops/{id}/orders", get(ops::drops::orders))
+        .route("/ops/payments", get(ops::queues::payments))
+        .route("/ops/mail", get(ops::queues::mail))
+        .route("/ops/mail/{id}/resend", post(ops::queues::resend))
         .route("/ops/requests", get(ops::trace::show))
         .route("/ops/nodes/{id}/{what}", post(ops::change))
         .route("/live", get(live::follow))

@@ -23,6 +23,7 @@ pub struct PurchasePanel {
     pub drop: DropView,
     pub name: String,
     pub description: String,
+    pub safety_information: Option<String>,
     pub tags: Vec<String>,
     pub product_id: String,
     /// The first one, and all others. Both are HTML.
@@ -46,6 +47,8 @@ pub struct PurchasePanel {
     pub entry: Option<DrawEntry>,
     /// Who may buy, if not everybody.
     pub access: Option<DropAccess>,
+    /// The main drop, if this one is its early access.
+    pub main_id: Option<String>,
     /// Whether a form was refused because the visitor has not given the code.
     pub needs_code: bool,
     /// The drop in which some can buy the same already, and who they are.
@@ -108,6 +111,7 @@ impl PurchasePanel {
             drop: view,
             name: drop.product.name.clone(),
             description: product.description,
+            safety_information: product.safety_information,
             tags: product.tags,
             product_id: product.id,
             picture,
@@ -124,6 +128,7 @@ impl PurchasePanel {
             waiting,
             entry,
             access: drop.access.clone(),
+            main_id: drop.main_drop_id.clone(),
             needs_code: false,
             early,
             follows,

@@ -69,6 +69,11 @@ impl Tokens {
         format!("{expires_s}{SEPARATOR}{access}{SEPARATOR}{refresh}")
     }
 
+    /// The same tokens, to be renewed at once.
+    pub fn expired(self) -> Self {
+        Tokens { expires_s: 0, ..self }
+    }
+
     fn remaining_s(&self, now: Timestamp) -> i64 {
         self.expires_s - now.as_second()
     }

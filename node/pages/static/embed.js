@@ -19,7 +19,7 @@
   ];
   // Why orders are refused, if the visitor can do something about it in the shop. The limit may be that of another buyer,
   // who has used this browser before.
-  const SOLVABLE = ["access_needed", "draw_only", "email_not_verified", "limit_reached"];
+  const SOLVABLE = ["access_needed", "draw_only", "email_not_verified", "limit_reached", "mailbox_limit_reached"];
 
   const script = document.currentScript;
   const { origin: shop } = new URL(script.src);
@@ -96,7 +96,7 @@
     if (closed) button.textContent = t(closed);
     else if (status === "upcoming") button.textContent = opening(Date.parse(drop.starts_at));
     else if (status === "sold_out") button.textContent = t("embed-sold-out");
-    else button.textContent = sells() ? t("embed-buy", price.textContent) : t("embed-draw");
+    else button.textContent = sells() ? t("embed-reserve") : t("embed-draw");
     if (!root.firstChild) root.append(...parts);
   };
 
@@ -175,7 +175,7 @@
       opened.close();
       note.textContent = said.detail;
     } else {
-      if (said.code === "limit_reached") note.textContent = said.detail;
+      if (said.code?.endsWith("limit_reached")) note.textContent = said.detail;
       // The shop's own page knows whether there is an order.
       go(page);
     }

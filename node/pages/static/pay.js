@@ -29,13 +29,13 @@
 
   const start = () => {
     const [form, bank] = [document.querySelector("[data-card]"), document.querySelector("[data-client-secret]")];
-    const { key } = (form ?? bank)?.dataset ?? {};
+    const { key, account } = (form ?? bank)?.dataset ?? {};
     if (!key) return;
     if (!window.Stripe) {
       say(t("script-no-card-field"));
       return;
     }
-    stripe ??= window.Stripe(key, { locale: lang });
+    stripe ??= window.Stripe(key, { locale: lang, ...(account && { stripeAccount: account }) });
     // An update of the page empties the field and removes the mark.
     const field = document.getElementById("card-field");
     if (form && !field.dataset.mounted) {
@@ -46,10 +46,10 @@
     if (clientSecret && !asked.has(clientSecret)) askBank(clientSecret);
   };
 
-  const createToken = async () => {
+  const createToken = async (form) => {
     const { error } = await elements.submit();
-    // Where the bank sends the buyer back to.
-    const params = { return_url: location.origin + location.pathname };
+    // The buyer's details are for Radar, and the bank sends the buyer back to this page.
+    const params = { ...JSON.parse(form.dataset.params), return_url: location.origin + location.pathname };
     return error ? { error } : stripe.createConfirmationToken({ elements, params });
   };
 
@@ -61,7 +61,7 @@
     const button = form.querySelector("button");
     button.disabled = true;
     say("");
-    const { error, confirmationToken } = await createToken().catch((error) => ({ error }));
+    const { error, confirmationToken } = await createToken(form).catch((error) => ({ error }));
     button.disabled = false;
     if (error) {
       say(error.message);

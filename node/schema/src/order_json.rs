@@ -2,11 +2,10 @@
 
 use bytes::Bytes;
 use livedrop_domain::orders::Order;
-use livedrop_domain::payments::{Dispute, Payment, Refund, Stage};
+use livedrop_domain::payments::{CardCheck, Dispute, Payment, Refund, Stage};
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::delivery::Receipt;
-use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use serde_json::value::RawValue;
 
@@ -16,7 +15,7 @@ use crate::text::Text;
 /// Enough for an order with a long SKU.
 const TYPICAL_BYTES: usize = 640;
 
-/// An order as [`models::Order`], in one pass and one allocation: every purchase is answered with it.
+/// An order as [`livedrop_proto::rest::models::Order`], in one pass and one allocation: every purchase is answered with it.
 pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     let mut json = Text::with_capacity(TYPICAL_BYTES);
     json.raw(r#"{"id":""#).id(OrderId::PREFIX, order.id.bytes());
@@ -33,9 +32,15 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     json.raw(r#"","log_index":""#).value(&order.placed_index).raw("\"");
     if let Some(payment) = payment {
         json.raw(r#","payment":"#).value(&payment_shape(payment));
+        if payment.card_check == Some(CardCheck::NoFingerprint) {
+            json.raw(r#","card_unchecked":true"#);
+        }
     }
     if let Some(units) = order.refunded_units {
         json.raw(r#","refunded_units":"#).value(&units);
+    }
+    if let Some(at) = order.withdrawn_at {
+        json.raw(r#","withdrawn_at":""#).time(at).raw("\"");
     }
     if let Some(shipping) = &order.shipping {
         json.raw(r#","shipping":{"country":"#).value(&shipping.country.as_ref().map(Country::as_str));
@@ -53,7 +58,15 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
 
 /// An order within other JSON, such as a list.
 pub fn embedded_order(order: &Order, payment: Option<&Payment>) -> Box<RawValue> {
-    let json = String::from_utf8(write_order(order, payment).into()).expect("JSON is text");
+    order_for_creator(order, payment, None)
+}
+
+/// An order with the email address of its buyer, which purchases never need.
+pub fn order_for_creator(order: &Order, payment: Option<&Payment>, buyer_email: Option<&str>) -> Box<RawValue> {
+    let mut json = String::from_utf8(write_order(order, payment).into()).expect("JSON is text");
+    if let Some(email) = buyer_email {
+        json.insert_str(json.len() - 1, &format!(r#","buyer_email":{}"#, serde_json::Value::from(email)));
+    }
     RawValue::from_string(json).expect("an order is written as JSON")
 }
 
@@ -151,6 +164,8 @@ mod tests {
             shipping: None,
             refunded_units: None,
             restocked_units: None,
+            withdrawn_at: None,
+            claims: None,
         }
     }
 
@@ -173,7 +188,10 @@ mod tests {
             version: 9,
             dispute: Some(Dispute::Open),
             units_restocked: None,
+            card_check: None,
+            declines: None,
             hold_on_decline: None,
+            settlement: None,
         }
     }
 
@@ -197,7 +215,8 @@ mod tests {
             for order in [placed, waiting, addressed, sent] {
                 for payment in [None, Some(payment(&order))] {
                     let json = String::from_utf8(write_order(&order, payment.as_ref()).into()).expect("JSON is text");
-                    let read: models::Order = serde_json::from_str(&json).expect("it has the fields of the shape");
+                    let read: livedrop_proto::rest::models::Order =
+                        serde_json::from_str(&json).expect("it has the fields of the shape");
                     assert_eq!(serde_json::to_string(&read).expect("API types serialize to JSON"), json);
                     assert_eq!((&read.sku, read.status), (&order.sku, format::order_status_shape(status)));
                     let optional = (read.payment.is_some(), read.refunded_units, read.shipping.is_some());

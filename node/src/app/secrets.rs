@@ -24,6 +24,10 @@ pub(crate) fn problems(config: &NodeConfig) -> Problems {
     let files = [
         ("payments.stripe_key_file", payments::read_stripe_key(&config.payments).map(drop)),
         ("payments.stripe_webhook_secrets_file", payments::read_webhook_secrets(&config.payments).map(drop)),
+        (
+            "payments.stripe_connect_webhook_secrets_file",
+            payments::read_connect_webhook_secrets(&config.payments).map(drop),
+        ),
         ("mail.password_file", mail::Mailer::check(&config.mail)),
         ("pictures.s3_keys_file", pictures::read_keys(&config.pictures).map(drop)),
         ("cdn.token_file", cdn::open(&config.cdn).map(drop)),

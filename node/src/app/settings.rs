@@ -279,6 +279,7 @@ pub(super) fn shop_identity(branding: &Branding) -> ShopIdentity {
         name: branding.name().to_owned(),
         contact: branding.contact().to_owned(),
         pages: branding.pages(),
+        terms: branding.contract_texts(),
         has_logo: branding.has_logo(),
         accent: branding.accent().map_or(plain.accent, str::to_owned),
         public_url: plain.public_url,

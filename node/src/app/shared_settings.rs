@@ -11,12 +11,13 @@ use serde_json::Value;
 use super::settings;
 
 /// Whole sections, and single options.
-const SHARED: [&str; 11] = [
+const SHARED: [&str; 12] = [
     "payments",
     "delivery",
     "mail",
     "draws",
     "shop",
+    "sellers",
     "pictures",
     "cdn",
     "http.public_url",
@@ -55,9 +56,9 @@ fn meaning(config: &NodeConfig, path: &str, value: &Value) -> Vec<u8> {
             pages.into_iter().flat_map(|(name, text)| [name, text]).collect::<Vec<_>>().join("\0")
         }
         // Stripe's secrets decide whose account is used. They are long and random, so a digest does not reveal them.
-        "payments.stripe_key_file" | "payments.stripe_webhook_secrets_file" => {
-            unordered(&fs::read_to_string(text).unwrap_or_default())
-        }
+        "payments.stripe_key_file"
+        | "payments.stripe_webhook_secrets_file"
+        | "payments.stripe_connect_webhook_secrets_file" => unordered(&fs::read_to_string(text).unwrap_or_default()),
         // Other credentials may differ between nodes, and a password could be guessed from its digest. Some relays take
         // their token as the user name.
         _ if path.ends_with("_file") || path == "mail.user" => text.is_empty().to_string(),

@@ -49,6 +49,9 @@ pub struct Options {
     /// Start without sample data and simulated buyers
     #[arg(long)]
     pub empty: bool,
+    /// Let buyers pay creators directly, with simulated Stripe Connect accounts and a fee of 5% [default: as in DIR]
+    #[arg(long)]
+    pub connect: bool,
 }
 
 /// Runs the cluster until SIGINT, SIGTERM or SIGHUP.

@@ -79,6 +79,16 @@ pub(super) fn print_summary(plan: &Plan, pids: &Pids, shop: Option<&SeededShop>)
             print_line(format_args!("  {:<9} {}  {}", drop.status, drop.id, drop.name));
         }
     }
+    print_line("\nPayments");
+    match plan.nodes[0].sellers.payment {
+        livedrop_config::SellerPayment::Shop => {
+            print_line("  buyers pay the shop; `livedropd demo --connect --dir demo-connect` shows Stripe Connect");
+        }
+        livedrop_config::SellerPayment::Connect => {
+            let url = &plan.nodes[0].own_member().http;
+            print_line(format_args!("  buyers pay creators, who set up their accounts at {url}/studio/payments"));
+        }
+    }
     print_line("\nTry");
     for command in commands(plan, shop) {
         print_line(format_args!("  {command}"));

@@ -4,7 +4,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail};
-use livedrop_config::{Flags, Member, NodeConfig};
+use livedrop_config::{Flags, Member, NodeConfig, SellerPayment};
 
 use crate::demo::{Options, certificates, moved};
 use crate::supervise::Program;
@@ -49,7 +49,7 @@ impl Plan {
             }
             let members = members(options)?;
             std::fs::create_dir_all(&directory).with_context(|| format!("cannot make {}", directory.display()))?;
-            write_configuration(&file, &directory, &members)?;
+            write_configuration(&file, &directory, &members, options.connect)?;
         } else if let Some(text) =
             std::fs::read_to_string(&file).ok().and_then(|text| moved::relocated(&text, &directory))
         {
@@ -67,6 +67,9 @@ impl Plan {
             }
         };
         check_matches(options, &nodes[0].cluster.members, &directory)?;
+        if options.connect && nodes[0].sellers.payment != SellerPayment::Connect {
+            bail!("{} contains a demo without --connect; choose another directory with --dir", directory.display());
+        }
         certificates::create_missing(&directory, &nodes).inspect_err(|_| {
             if is_new {
                 remove_cluster_files(&directory);
@@ -170,7 +173,7 @@ fn members(options: &Options) -> anyhow::Result<Vec<Member>> {
     (0..nodes).map(member).collect()
 }
 
-fn write_configuration(file: &Path, directory: &Path, members: &[Member]) -> anyhow::Result<()> {
+fn write_configuration(file: &Path, directory: &Path, members: &[Member], connect: bool) -> anyhow::Result<()> {
     let data_dir = directory.join(moved::DATA_DIR);
     let data_dir = data_dir.to_str().with_context(|| format!("{} is not UTF-8", directory.display()))?;
     let mut random = [0; 8];
@@ -195,6 +198,10 @@ fn write_configuration(file: &Path, directory: &Path, members: &[Member]) -> any
     // All clients of a demo, including benchmarks, share one address.
     text += "\n[limits]\naccount_per_minute = 1000000\naccount_burst = 1000000\n";
     text += "address_per_minute = 100000000\naddress_burst = 100000000\n";
+    if connect {
+        text += "\n[sellers]\npayment = \"connect\"\nfee_percent = 5\n";
+        text += "countries = [\"DE\", \"ES\", \"FR\", \"GB\", \"US\"]\n";
+    }
     write_atomically(file, &text)
 }
 
@@ -234,7 +241,7 @@ mod tests {
     use super::*;
 
     fn options(dir: &Path) -> Options {
-        Options { nodes: None, dir: dir.to_owned(), http_base: None, peer_base: None, empty: false }
+        Options { nodes: None, dir: dir.to_owned(), http_base: None, peer_base: None, empty: false, connect: false }
     }
 
     fn make(options: &Options) -> anyhow::Result<Plan> {

@@ -302,3 +302,32 @@ async fn orders_and_slips_have_the_names_of_the_day_of_purchase() {
     let slips = Browser::signed_in(&shop, "mira").await.get("/studio/drops/drp_live/slips").await.text;
     assert!(slips.contains("Ceramic Moon Lamp") && slips.contains(">Mira<"), "{slips}");
 }
+
+#[tokio::test]
+async fn the_card_field_tells_radar_who_pays_and_where_it_goes() {
+    let shop = sample_shop().await;
+    let ships_to = serde_json::json!([{"country": "DE", "postage": livedrop_test_shop::euros(490)}]);
+    super::sample_shop::add_drop(&shop, "new", "Stoneware Vase", serde_json::json!({"ships_to": ships_to})).await;
+    shop.reserve("ada", "ord_1", "drp_new", 1).await;
+    let address =
+        r#"{"name": "Ada \"<b>", "line1": "Hafenweg 1", "postal_code": "20457", "city": "Hamburg", "country": "DE"}"#;
+    shop.call("ada", "PUT /v1/orders/ord_1/address", address.parse().unwrap()).await;
+    let mut ada = Browser::with_settings(&shop, with_stripe("https://api.stripe.com")).sign_in("ada").await;
+    let page = ada.get("/orders/ord_1").await.text;
+    let params = page.split_once("data-params=\"").unwrap().1.split_once('"').unwrap().0;
+    let params = params.replace("&#34;", "\"").replace("&#60;", "<").replace("&#62;", ">");
+    let params: serde_json::Value = params.parse().unwrap();
+    assert_eq!(params["payment_method_data"]["billing_details"]["email"], livedrop_test_shop::email("ada"));
+    assert_eq!(params["shipping"]["name"], "Ada \"<b>");
+    assert_eq!(params["shipping"]["address"]["postal_code"], "20457");
+}
+
+#[tokio::test]
+async fn a_creator_cancels_an_unpaid_order_in_the_studio() {
+    let shop = sample_shop().await;
+    shop.reserve("ada", "ord_1", "drp_live", 1).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let cancelled = mira.submit_form("/studio/drops/drp_live?order=ord_1", "/studio/orders/ord_1/cancel", &[]).await;
+    assert!(!mira.get(cancelled.location()).await.text.contains("/studio/orders/ord_1/cancel"));
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["status"], "cancelled");
+}

@@ -256,22 +256,22 @@ async fn early_access_and_a_draw_are_scheduled_together() {
     let draws = ("draws", "2026-11-27T18:00");
     let times =
         [("start", "later"), ("starts", "2026-11-24T18:00"), ("mode", "draw"), draws, ("zone", "Europe/Berlin")];
-    // The draw comes ten seconds after closing. The drop for early access must not be left alone.
+    // The draw comes ten seconds after closing.
     let too_early = [&times[..], &[("ends", "2026-11-27T18:00:05")]].concat();
     let refused = mira.submit_form(&third, "/studio/drops/new", &too_early).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert_contains(&refused, &["The end must be later than the draw", "name=\"draws\" value=\"2026-11-27T18:00\""]);
-    assert_eq!(shop.count_requests("POST /v1/drops/drp_1/cancel"), 1);
+    assert!(!shop.requests().iter().any(|request| request.contains("LANTERN")), "no early access is left alone");
 
     let created = mira.submit_form(&third, "/studio/drops/new", &times).await;
     let main = created.location().strip_prefix("/studio/drops/").expect("it leads to a drop");
     assert_eq!(shop.get("", &format!("/v1/drops/{main}")).await["items"][0]["stock"], 30);
     let requests = shop.requests();
     let sent: Vec<&String> = requests.iter().filter(|request| request.starts_with("POST /v1/drops {")).collect();
-    let [.., early, main] = &sent[..] else { panic!("two drops are created: {sent:?}") };
+    let [.., main, early] = &sent[..] else { panic!("two drops are created: {sent:?}") };
     for part in [
-        r#""ends_at":"2026-11-27T17:00:00Z[Europe/Berlin]","items":[{"sku":"default","stock":10}]"#,
-        r#""access_code":"LANTERN","followers_since":"2026-11-01T22:59:59Z""#,
+        r#""items":[{"sku":"default","stock":10}]"#,
+        r#""access_code":"LANTERN","followers_since":"2026-11-01T22:59:59Z","main_drop_id":"drp_"#,
     ] {
         assert!(early.contains(part) && !early.contains("starts_at"), "{part} in {early}");
     }

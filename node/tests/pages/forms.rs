@@ -196,7 +196,8 @@ async fn a_creator_schedules_a_drop_in_three_steps() {
     assert!(first.contains("value=\"prd_live\""), "{first}");
     let second = mira.get("/studio/drops/new?step=2&product=prd_live").await.text;
     assert!(second.contains("Ceramic Moon Lamp") && second.contains("name=\"stock\""));
-    let third = "/studio/drops/new?step=3&product=prd_live&sizes=S+40%2C+M+60&limit=2&hold=15&offer=24&verified=yes";
+    let third =
+        "/studio/drops/new?step=3&product=prd_live&sizes=S+40%2C+M+60&limit=2&hold=15&offer=24&protection=protected";
     let fields = [("start", "later"), ("starts", "2026-11-24T18:00"), ("zone", "Europe/Berlin")];
     mira.submit_form(third, "/studio/drops/new", &fields).await;
     let requests = shop.requests().join("\n");
@@ -205,7 +206,7 @@ async fn a_creator_schedules_a_drop_in_three_steps() {
         r#"{"sku":"S","stock":40}"#,
         r#""hold_seconds":900"#,
         r#""per_customer_limit":2"#,
-        r#""offer_seconds":86400,"verified_email":true"#,
+        r#""offer_seconds":86400,"protected":true"#,
     ] {
         assert!(requests.contains(part), "{part} in\n{requests}");
     }

@@ -2,8 +2,12 @@
 
 mod branding;
 mod browser;
+mod checkout;
+mod connect;
 mod delivery;
 mod draws;
+mod early_access;
+mod earnings;
 mod forms;
 mod languages;
 mod live;
@@ -13,6 +17,11 @@ mod own_account;
 mod own_site;
 mod passkeys;
 mod previews;
+mod protected;
 mod rendering;
+mod reports;
 mod sample_shop;
+mod shared_addresses;
 mod studio;
+mod takedowns;
+mod withdrawals;

@@ -16,7 +16,7 @@ const HTML_MAX: usize = 30 << 10;
 const CSS_MAX: usize = 15 << 10;
 const SCRIPTS_MAX: usize = 60 << 10;
 
-const PUBLIC_PAGES: [&str; 20] = [
+const PUBLIC_PAGES: [&str; 22] = [
     "/",
     "/search?q=moon",
     "/drops/drp_live",
@@ -27,6 +27,8 @@ const PUBLIC_PAGES: [&str; 20] = [
     "/creators/usr_mira",
     "/sign-in",
     "/sign-up",
+    "/report?page=/drops/drp_live",
+    "/withdrawal",
     "/forgot",
     "/reset/good",
     "/code",
@@ -53,7 +55,7 @@ const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-const CREATOR_PAGES: [&str; 12] = [
+const CREATOR_PAGES: [&str; 16] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
@@ -62,8 +64,12 @@ const CREATOR_PAGES: [&str; 12] = [
     "/studio/drops/drp_soon",
     "/studio/drops/drp_live/parcels",
     "/studio/drops/drp_live/slips",
+    "/studio/drops/drp_live/shared-addresses",
+    "/studio/earnings",
     "/studio/followers",
     "/studio/profile",
+    "/studio/payments",
+    "/studio/seller-details",
     "/studio/site",
     "/studio/webhooks",
 ];
@@ -71,7 +77,7 @@ const CREATOR_PAGES: [&str; 12] = [
 /// How an element begins that has data.
 const DATA: &str = "script type=\"application/ld+json\"";
 
-const OPERATOR_PAGES: [&str; 2] = ["/ops", "/ops/requests?id=req_1"];
+const OPERATOR_PAGES: [&str; 3] = ["/ops", "/ops/reports", "/ops/requests?id=req_1"];
 
 /// A shop in which each of those pages has something to show.
 async fn busy_shop() -> Shop {

@@ -24,10 +24,17 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/common.ftl")),
             include_str!(concat!("../texts/", $folder, "/shop.ftl")),
             include_str!(concat!("../texts/", $folder, "/orders.ftl")),
+            include_str!(concat!("../texts/", $folder, "/checkout.ftl")),
             include_str!(concat!("../texts/", $folder, "/account.ftl")),
             include_str!(concat!("../texts/", $folder, "/studio.ftl")),
+            include_str!(concat!("../texts/", $folder, "/earnings.ftl")),
+            include_str!(concat!("../texts/", $folder, "/shared_addresses.ftl")),
+            include_str!(concat!("../texts/", $folder, "/takedowns.ftl")),
             include_str!(concat!("../texts/", $folder, "/mail.ftl")),
             include_str!(concat!("../texts/", $folder, "/problems.ftl")),
+            include_str!(concat!("../texts/", $folder, "/connect.ftl")),
+            include_str!(concat!("../texts/", $folder, "/notices.ftl")),
+            include_str!(concat!("../texts/", $folder, "/checks.ftl")),
         ]
     };
 }

@@ -108,6 +108,12 @@ pub fn weekday(day: Weekday, is_short: bool) -> &'static str {
     t(names[day.to_monday_zero_offset() as usize])
 }
 
+/// The month of a day: `March 2027`.
+pub fn month(day: Date) -> String {
+    let name = t(MONTHS[day.month() as usize - 1]);
+    text("time-month").with("month", name).with("year", day.year().to_string()).to_string()
+}
+
 /// A time in its time zone.
 pub fn time(at: &Zoned, style: TimeStyle) -> String {
     let is_short = matches!(style, TimeStyle::Short | TimeStyle::ShortDay);

@@ -158,6 +158,8 @@ mod tests {
             shipping: Some(Box::new(Shipping { shipped_at: shipped.map(at), ..Shipping::default() })),
             refunded_units: None,
             restocked_units: None,
+            withdrawn_at: None,
+            claims: None,
         }
     }
 

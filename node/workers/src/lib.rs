@@ -8,6 +8,7 @@ pub mod draws;
 mod http_client;
 mod http_response;
 pub mod mail;
+pub mod name_keys;
 pub mod payments;
 pub mod pictures;
 pub mod push;

@@ -24,7 +24,7 @@ use super::{ORDER, WEBHOOK_SECRET, charge, create, received_events};
 const SOON: Duration = Duration::from_secs(20);
 
 fn ask(number: u32, amount: u64) -> RefundRequest {
-    RefundRequest { order_id: ORDER, number, attempt: 1, charged: charge("").amount, amount }
+    RefundRequest { order_id: ORDER, number, attempt: 1, charged: charge("").amount, amount, returns_fee: false }
 }
 
 fn client(gateway: &Double, deadline: Duration) -> Stripe {
@@ -215,7 +215,7 @@ async fn a_card_token_is_charged_once() {
     assert!(matches!(stripe.confirm("confirm", &id, &card).await, Err(GatewayError::Unknown(_))));
     assert_eq!(stripe.retrieve(&id, &card).await.unwrap().state, IntentState::Succeeded);
     let second = stripe.create("create-2", &card).await.unwrap().id;
-    assert_eq!(stripe.confirm("confirm-2", &second, &card).await, Err(refused("confirmation_token_used")));
+    assert_eq!(stripe.confirm("confirm-2", &second, &card).await, Err(refused("token_already_used")));
     assert_eq!(gateway.ledger().movements.len(), 1);
 }
 

@@ -154,7 +154,8 @@ async fn a_payment_is_made_confirmed_once_and_paid_back(localstripe: Localstripe
     let charges = localstripe.get("/v1/charges").await.unwrap();
     assert_eq!(charges["data"].as_array().unwrap().len(), 1, "a second confirmation charges nothing");
 
-    let request = RefundRequest { order_id: ORDER, number: 2, attempt: 1, charged: card.amount, amount: 500 };
+    let request =
+        RefundRequest { order_id: ORDER, number: 2, attempt: 1, charged: card.amount, amount: 500, returns_fee: false };
     assert_eq!(stripe.refund("refund", &id, &request).await.unwrap().state, RefundState::Done);
     let refunds = stripe.refunds(&id, card.amount).await.unwrap();
     assert_eq!((refunds.len(), refunds[0].number, refunds[0].amount), (1, Some(2), 500));

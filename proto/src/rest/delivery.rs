@@ -189,12 +189,15 @@ pub struct OrderNames {
     pub order_id: String,
     /// The name of the product.
     pub product: String,
-    /// The `seller` of the drop, or else the name of its creator.
+    /// The seller details and `seller` of the drop, or else the name of its creator.
     pub seller: String,
+    /// The email address in the creator's current seller details; absent without them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seller_email: Option<String>,
 }
 
 impl OrderNames {
     pub fn new(order_id: String, product: String, seller: String) -> Self {
-        OrderNames { order_id, product, seller }
+        OrderNames { order_id, product, seller, seller_email: None }
     }
 }

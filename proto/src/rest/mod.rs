@@ -6,16 +6,20 @@
 //!
 //! [`operations`] defines which method and path takes and returns which of these types.
 
+pub mod abuse_reports;
 pub mod accounts;
 pub mod admin;
 pub mod api_keys;
 pub mod audit;
+pub mod checks;
 pub mod cluster;
+pub mod connect;
 pub mod creators;
 pub mod delivery;
 mod deprecated;
 pub mod draws;
 pub mod drops;
+pub mod earnings;
 pub mod events;
 pub mod follows;
 pub mod health;
@@ -32,9 +36,13 @@ pub mod pictures;
 pub mod problem;
 pub mod products;
 pub mod search;
+pub mod seller_details;
+pub mod sellers;
+pub mod shared_addresses;
 pub mod waitlist;
 pub mod webhooks;
 mod wide;
+pub mod withdrawals;
 
 pub use list::List;
 pub use problem::Problem;

@@ -101,6 +101,8 @@ pub struct ListCharges {
     pub limit: Option<u32>,
     /// The `next_cursor` of the page before; the first page when absent.
     pub cursor: Option<String>,
+    /// A creator's account, `acct_…`; the shop's own when absent. Its charges that name no order are left out.
+    pub account: Option<String>,
 }
 
 /// How a charge at the gateway compares with the shop's records.

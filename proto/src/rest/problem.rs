@@ -85,6 +85,10 @@ pub mod code {
     pub const SOLD_OUT: &str = "sold_out";
     /// 409: the customer would have more units than one customer may.
     pub const LIMIT_REACHED: &str = "limit_reached";
+    /// 409: other accounts with the same mailbox have used the limit, entered the draw or joined the waitlist.
+    pub const MAILBOX_LIMIT_REACHED: &str = "mailbox_limit_reached";
+    pub const TOO_MANY_UNPAID_HOLDS: &str = "too_many_unpaid_holds";
+    pub const TOO_MANY_DECLINES: &str = "too_many_declines";
     /// 409: there is nothing to wait for, as units are for sale.
     pub const UNITS_AVAILABLE: &str = "units_available";
     /// 409: the account is already on the waiting list, for another variant or for fewer units.
@@ -119,6 +123,10 @@ pub mod code {
     pub const PICTURES_FULL: &str = "pictures_full";
     /// 409: the product was retired.
     pub const PRODUCT_RETIRED: &str = "product_retired";
+    /// An operator has taken down the drop, its product or its creator.
+    pub const TAKEN_DOWN: &str = "taken_down";
+    /// The creator is not approved to sell.
+    pub const SELLER_NOT_APPROVED: &str = "seller_not_approved";
     /// 412: it has changed since the caller read it.
     pub const CHANGED_SINCE: &str = "changed_since";
     /// 413: the body is longer than the node takes.
@@ -149,6 +157,8 @@ pub mod code {
     pub const OVERLOADED: &str = "overloaded";
     /// 503: so many nodes have no room on their disks that nothing can be written; nothing was done.
     pub const DISK_FULL: &str = "disk_full";
+    /// 409: the creator's Stripe account is missing or cannot take payments.
+    pub const SELLER_ACCOUNT_INACTIVE: &str = "seller_account_inactive";
     /// 503: the payment gateway does not answer; nothing was changed.
     pub const GATEWAY_UNAVAILABLE: &str = "gateway_unavailable";
     /// 503: the node is making its search index; everything else is served.

@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use crate::messaging::Invitation;
 use crate::pictures::{Picture, PictureState};
+use crate::reports::Report;
 use crate::shipping::{self, SealedAddress, StoredAddress};
 use crate::view::ScanOrder;
+use crate::withdrawals::Notice;
 use crate::{FatalError, PictureId, View, codec, keys};
 
 /// The number of rows that are read at a time.
@@ -19,7 +21,7 @@ pub struct BackupNeeds {
     pub pictures: Vec<(PictureId, [u8; 32])>,
 }
 
-/// Reads all addresses, invitations and pictures.
+/// Reads all addresses, invitations, abuse reports, withdrawal notices and pictures.
 pub fn read(view: &dyn View) -> Result<BackupNeeds, FatalError> {
     let (mut needs, first_day) = (BackupNeeds::default(), shipping::first_key_day(view)?);
     // An invitation stays after it was answered, and after its key was destroyed.
@@ -33,6 +35,12 @@ pub fn read(view: &dyn View) -> Result<BackupNeeds, FatalError> {
     })?;
     for_each_row(view, keys::FOLLOWER_INVITATION, |row| {
         codec::decode::<Invitation>(row, "an invitation").map(|invitation| count(invitation.address))
+    })?;
+    for_each_row(view, keys::REPORT, |row| {
+        codec::decode::<Report>(row, "a report").map(|report| count(report.content))
+    })?;
+    for_each_row(view, keys::WITHDRAWAL, |row| {
+        codec::decode::<Notice>(row, "a withdrawal notice").map(|notice| count(notice.content))
     })?;
     for_each_row(view, keys::PICTURE, |row| {
         let picture: Picture = codec::decode(row, "a picture")?;

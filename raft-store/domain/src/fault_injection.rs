@@ -45,6 +45,8 @@ bugs! {
     LateChargeKept,
     /// A refund is reported as done without calling the gateway.
     RefundNotAsked,
+    /// A payment that belongs on a creator's account is made on the shop's.
+    WrongAccount,
     /// Entries of an apply batch do not see each other's stock.
     BlindBatch,
     /// Entries are applied with the local clock.
@@ -73,6 +75,8 @@ bugs! {
     ChangedRoot,
     /// Any round of the beacon decides a draw, also a second one afterwards.
     SecondBeacon,
+    /// Released units still count against their mailbox.
+    ClaimKept,
 }
 
 /// Whether the fault is active: never, in this build.

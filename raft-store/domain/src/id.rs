@@ -131,6 +131,11 @@ id!(
     "inv_"
 );
 id!(
+    /// An abuse report.
+    ReportId,
+    "rpt_"
+);
+id!(
     /// A picture that a creator uploaded.
     PictureId,
     "pic_"

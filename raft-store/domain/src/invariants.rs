@@ -1,13 +1,19 @@
 //! Invariants of the whole state, checked by the tests after every entry and by audits of a cluster.
 
 mod accounts;
+mod claims;
+mod connect;
 mod draws;
+mod early;
+mod earnings;
 mod follows;
 mod messaging;
 mod money;
+mod notices;
 mod notifications;
 mod pictures;
 mod sandbox;
+mod sellers;
 mod shipping;
 mod waitlist;
 mod webhooks;
@@ -85,6 +91,14 @@ pub enum Violation {
     Picture { picture: PictureId, what: &'static str },
     #[error("the bytes of pictures are {counted:?}, but {summed:?} by their rows")]
     PictureBytes { counted: BTreeMap<AccountId, u64>, summed: BTreeMap<AccountId, u64> },
+    #[error("the claims of {drop}: {what}")]
+    Claim { drop: DropId, what: &'static str },
+    #[error("{drop} {what}")]
+    EarlyAccess { drop: DropId, what: &'static str },
+    #[error("{subject} {what}")]
+    Takedown { subject: String, what: &'static str },
+    #[error("{what}")]
+    Notices { what: &'static str },
     #[error(transparent)]
     Fatal(#[from] FatalError),
 }
@@ -94,13 +108,19 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
     check_stock(view)?;
     accounts::check(view)?;
     sandbox::check(view)?;
+    connect::check(view)?;
     webhooks::check(view)?;
     follows::check(view)?;
     notifications::check(view)?;
     shipping::check(view)?;
     messaging::check(view)?;
     pictures::check(view)?;
+    notices::check(view)?;
+    claims::check(view)?;
     draws::check(view)?;
+    early::check(view)?;
+    earnings::check(view)?;
+    sellers::check(view)?;
     waitlist::check(view)
 }
 
@@ -113,6 +133,8 @@ fn check_stock(view: &dyn View) -> Result<(), Violation> {
     let orders = orders::all(view)?;
     let payments = payments::all(view)?.into_iter().map(|payment| (payment.order_id, payment)).collect();
     money::check(view, &orders, &payments)?;
+    let drops = drops::all(view)?;
+    let limit_drops: BTreeMap<DropId, DropId> = drops.iter().map(|(drop, _)| (drop.id, drop.limit_drop_id())).collect();
     for order in orders {
         if order.id > newest {
             return Err(Violation::NewestOrderId { order: order.id, newest });
@@ -126,10 +148,11 @@ fn check_stock(view: &dyn View) -> Result<(), Violation> {
         };
         if count > 0 {
             *sums.entry((order.drop_id, order.sku)).or_default() += u64::from(count);
-            *units.entry((order.drop_id, order.buyer_id)).or_default() += u64::from(count);
+            let limit_drop = limit_drops.get(&order.drop_id).copied().unwrap_or(order.drop_id);
+            *units.entry((limit_drop, order.buyer_id)).or_default() += u64::from(count);
         }
     }
-    for (drop, stock) in drops::all(view)? {
+    for (drop, stock) in drops {
         for item in &stock.0 {
             let (id, sku) = (drop.id, item.sku.clone());
             if item.available.checked_add(item.held).and_then(|sum| sum.checked_add(item.sold)) != Some(item.stock) {

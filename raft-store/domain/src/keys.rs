@@ -204,12 +204,86 @@ pub const DISABLED_ACCOUNT: u8 = 0x99;
 /// `account` that was disabled or closed, while its unpaid orders are being cancelled → the progress.
 pub const ACCOUNT_RELEASE: u8 = 0x9c;
 
+/// `creator` → the creator's individual fee rate and current account at the gateway.
+pub const CONNECT_SELLER: u8 = 0xa8;
+/// `gateway's account id` → a creator's account at the gateway.
+pub const CONNECT_ACCOUNT: u8 = 0xa9;
+/// `gateway's account id, 0x00, drop` that is live and charged on this account.
+pub const DIRECT_DROP_LIVE: u8 = 0xaa;
+/// `gateway's account id, 0x00, order` with an open refund on this account.
+pub const DIRECT_REFUND_OPEN: u8 = 0xab;
+/// `gateway's account id` → a creator's account in the sandbox.
+pub const SANDBOX_ACCOUNT: u8 = 0xac;
+
+/// `creator` → its seller details.
+pub const SELLER_DETAILS: u8 = 0xbc;
+
+/// `drop, kind (1 byte), digest` → the units that a mailbox or a card holds or has bought.
+pub const CLAIM: u8 = 0xc0;
+/// `drop` → the key of its digests, and how far their retention has come.
+pub const DROP_CLAIMS: u8 = 0xc1;
+/// `drop, digest` → the account that entered the draw or joined a waitlist with that mailbox.
+pub const MAILBOX_PLACE: u8 = 0xc2;
+/// `time, drop`: the next step in the retention of a drop's digests → the progress.
+pub const CLAIMS_DUE: u8 = 0xc3;
+
+/// `account` → its unpaid holds and declined payments.
+pub const CONDUCT: u8 = 0xc8;
+
+/// `kind (1 byte), id` of a drop, a product or a creator → its takedown.
+pub const TAKEDOWN: u8 = 0xa0;
+/// `creator, time, kind, id`.
+pub const TAKEDOWN_BY_CREATOR: u8 = 0xa1;
+/// `time, kind, id`.
+pub const TAKEDOWN_BY_TIME: u8 = 0xa2;
+/// `account` → its standing as a seller.
+pub const SELLER: u8 = 0xa3;
+/// `time, account` whose application waits for a decision.
+pub const PENDING_APPLICATION: u8 = 0xa4;
+/// `key of the name (8 bytes), creator`.
+pub const CREATOR_NAME: u8 = 0xa5;
+/// `picture, kind, product` that is taken down and had it.
+pub const TAKEDOWN_PICTURE: u8 = 0xa6;
+/// `kind, id` of a creator or a product whose drops are stopped, although not all are marked yet.
+pub const TAKEDOWN_FENCE: [u8; 2] = [0xa7, 0];
+/// `kind, id` of a creator or a product whose drops are being marked or unmarked → the progress.
+pub const TAKEDOWN_SWEEP: [u8; 2] = [0xa7, 1];
+/// `drop` that was taken down, while its payments in progress are being cancelled → the progress.
+pub const TAKEDOWN_PAYMENTS: [u8; 2] = [0xa7, 2];
+/// How far the accounts from before state version 4 have a standing: one row.
+pub const SELLER_BACKFILL: [u8; 2] = [0xa7, 3];
+
+/// `report`: an abuse report.
+pub const REPORT: u8 = 0xb4;
+/// `report` that waits for a decision.
+pub const REPORT_OPEN: u8 = 0xb5;
+/// `day (4 bytes), report`: the reports whose key expires after that day.
+pub const REPORT_EXPIRY: u8 = 0xb6;
+/// `kind (1 byte), digest (2 bytes)` of a network or a mailbox → its reports on one day.
+pub const REPORT_QUOTA: u8 = 0xb7;
+/// The number of reports that wait for a decision: one row.
+pub const REPORT_OPEN_COUNT: u8 = 0xb8;
+/// `order` → its encrypted withdrawal notice.
+pub const WITHDRAWAL: u8 = 0xb9;
+/// `day (4 bytes), order`: the withdrawal notices whose key expires after that day.
+pub const WITHDRAWAL_EXPIRY: u8 = 0xba;
+
+/// `creator, number` → a recorded payout.
+pub const PAYOUT: u8 = 0xb0;
+/// `creator` → the sums and the version of its payouts.
+pub const PAYOUT_SUMMARY: u8 = 0xb1;
+/// `order` → when its payment was charged and its refunds failed, if the payment's row does not tell.
+pub const PAYMENT_HISTORY: u8 = 0xb2;
+/// `time` → the mode in which the shop has used Stripe since then.
+pub const STRIPE_MODE: u8 = 0xb3;
+
 /// Rows that end with their account: their keys begin with its id.
-pub const OF_ACCOUNT: [u8; 11] = [
+pub const OF_ACCOUNT: [u8; 13] = [
     FOLLOWER,
     FOLLOWING,
     FOLLOW_COUNTS,
     PROFILE,
+    SELLER_DETAILS,
     WEBHOOK_ENDPOINT,
     INBOX,
     MAIL_REQUESTS,
@@ -217,10 +291,11 @@ pub const OF_ACCOUNT: [u8; 11] = [
     SESSION_BY_ACCOUNT,
     API_KEYS,
     SIGN_IN_METHODS,
+    CONDUCT,
 ];
 
 /// Rows that are only read by their full key, except by invariant checks: a store need not keep recent ones sorted.
-pub const POINT_LOOKUP: [u8; 3] = [IDEMPOTENCY, CUSTOMER_UNITS, ORDER];
+pub const POINT_LOOKUP: [u8; 4] = [IDEMPOTENCY, CUSTOMER_UNITS, ORDER, CLAIM];
 
 /// Rows that are only scanned within the same first [`SCAN_PREFIX_BYTES`] bytes: no order is needed beyond that.
 pub const PREFIX_SCAN: [u8; 1] = [ORDER_BY_BUYER];

@@ -14,9 +14,12 @@ pub mod audit;
 pub mod backup_needs;
 pub mod batch;
 pub mod cdn;
+pub mod claims;
 pub mod codec;
+pub mod connect;
 pub mod draws;
 pub mod drops;
+pub mod earnings;
 mod error;
 pub mod event_log;
 pub mod fault_injection;
@@ -39,11 +42,14 @@ pub mod payments;
 pub mod pictures;
 pub mod products;
 pub mod profiles;
+pub mod reports;
 pub mod restore_marker;
 pub mod sample_entries;
 pub mod sample_shop;
 pub mod sandbox;
 pub mod scheduler;
+pub mod seller_details;
+pub mod sellers;
 pub mod shipping;
 pub mod state_machine;
 pub mod state_version;
@@ -53,12 +59,13 @@ mod typed;
 pub mod view;
 pub mod waitlist;
 pub mod webhooks;
+pub mod withdrawals;
 mod write_buffer;
 
 pub use error::{ApplyError, FatalError};
 pub use id::{
-    AccountId, AliasId, ApiKeyId, DropId, InvitationId, MailId, OrderId, ParseIdError, PictureId, ProductId, SessionId,
-    WebhookId,
+    AccountId, AliasId, ApiKeyId, DropId, InvitationId, MailId, OrderId, ParseIdError, PictureId, ProductId, ReportId,
+    SessionId, WebhookId,
 };
 pub use idempotency::idempotency_record;
 pub use iso_code::{Country, Currency, ParseCodeError};

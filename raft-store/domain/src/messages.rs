@@ -4,8 +4,9 @@
 use minicbor::{Decode, Encode};
 
 use crate::{
-    AccountId, accounts, cdn, draws, drops, follows, members, messaging, notifications, orders, payments, pictures,
-    products, profiles, sandbox, scheduler, shipping, waitlist, webhooks,
+    AccountId, accounts, cdn, connect, draws, drops, earnings, follows, members, messaging, notifications, orders,
+    payments, pictures, products, profiles, reports, sandbox, scheduler, seller_details, sellers, shipping, waitlist,
+    webhooks, withdrawals,
 };
 
 /// A request: a command with its context. Encoded once, by the node that took it.
@@ -136,6 +137,24 @@ pub enum Command {
     /// Since state version 3.
     #[n(19)]
     Draws(#[n(0)] draws::Command),
+    /// Since state version 4.
+    #[n(27)]
+    Connect(#[n(0)] connect::Command),
+    /// Since state version 4.
+    #[n(24)]
+    SellerDetails(#[n(0)] seller_details::Command),
+    /// Since state version 4.
+    #[n(25)]
+    Sellers(#[n(0)] sellers::Command),
+    /// Since state version 4.
+    #[n(29)]
+    Reports(#[n(0)] reports::Command),
+    /// Since state version 4.
+    #[n(30)]
+    Withdrawals(#[n(0)] withdrawals::Command),
+    /// Since state version 4.
+    #[n(28)]
+    Earnings(#[n(0)] earnings::Command),
 }
 
 /// The reply to a successful command.
@@ -177,6 +196,23 @@ pub enum Reply {
     Profiles(#[n(0)] profiles::Reply),
     #[n(19)]
     Draws(#[n(0)] draws::Reply),
+    /// Since state version 4.
+    #[n(27)]
+    Connect(#[n(0)] connect::Reply),
+    #[n(24)]
+    SellerDetails(#[n(0)] seller_details::Reply),
+    /// Since state version 4.
+    #[n(25)]
+    Sellers(#[n(0)] sellers::Reply),
+    /// Since state version 4.
+    #[n(29)]
+    Reports(#[n(0)] reports::Reply),
+    /// Since state version 4.
+    #[n(30)]
+    Withdrawals(#[n(0)] withdrawals::Reply),
+    /// Since state version 4.
+    #[n(28)]
+    Earnings(#[n(0)] earnings::Reply),
 }
 
 /// The reason why a command was rejected. It wrote nothing.
@@ -219,6 +255,23 @@ pub enum Rejection {
     Profiles(#[n(0)] profiles::Rejection),
     #[n(19)]
     Draws(#[n(0)] draws::Rejection),
+    /// Since state version 4.
+    #[n(27)]
+    Connect(#[n(0)] connect::Rejection),
+    #[n(24)]
+    SellerDetails(#[n(0)] seller_details::Rejection),
+    /// Since state version 4.
+    #[n(25)]
+    Sellers(#[n(0)] sellers::Rejection),
+    /// Since state version 4.
+    #[n(29)]
+    Reports(#[n(0)] reports::Rejection),
+    /// Since state version 4.
+    #[n(30)]
+    Withdrawals(#[n(0)] withdrawals::Rejection),
+    /// Since state version 4.
+    #[n(28)]
+    Earnings(#[n(0)] earnings::Rejection),
 }
 
 impl Rejection {
@@ -266,6 +319,9 @@ pub enum Event {
     Waitlist(#[n(0)] waitlist::Event),
     #[n(12)]
     Draws(#[n(0)] draws::Event),
+    /// Since state version 4.
+    #[n(25)]
+    Sellers(#[n(0)] sellers::Event),
 }
 
 macro_rules! impl_from {
@@ -291,11 +347,17 @@ impl_from!(
     notifications => Notifications: Command Reply Rejection,
     waitlist => Waitlist: Command Reply Rejection Event,
     cdn => Cdn: Command Reply Rejection,
+    connect => Connect: Command Reply Rejection,
     shipping => Shipping: Command Reply Rejection,
     messaging => Messaging: Command Reply Rejection,
     pictures => Pictures: Command Reply Rejection,
     profiles => Profiles: Command Reply Rejection,
+    earnings => Earnings: Command Reply Rejection,
+    seller_details => SellerDetails: Command Reply Rejection,
     draws => Draws: Command Reply Rejection Event,
+    sellers => Sellers: Command Reply Rejection Event,
+    reports => Reports: Command Reply Rejection,
+    withdrawals => Withdrawals: Command Reply Rejection,
 );
 
 /// The encoding of a result: CBOR has no `Result`.

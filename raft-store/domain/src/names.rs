@@ -26,11 +26,11 @@ pub fn product(view: &dyn View, order: &Order) -> Result<String, FatalError> {
     }
 }
 
-/// The seller of an order of `drop`: as the drop names it for receipts, or else the name of its creator when the order
-/// was placed.
+/// The seller of an order of `drop`: its seller details and seller text, or else the name of its creator when the
+/// order was placed.
 pub fn seller(view: &dyn View, order: &Order, drop: &Drop) -> Result<String, FatalError> {
     if let Some(seller) = stated_seller(drop) {
-        return Ok(seller.to_owned());
+        return Ok(seller);
     }
     let prefix = keys::of_id(keys::FORMER_CREATOR_NAME, drop.creator_id.bytes());
     match former_name(view, prefix, order.placed_index)? {
@@ -104,8 +104,11 @@ fn name_key(prefix: Prefix, index: u64) -> Vec<u8> {
     [&prefix[..], &index.to_be_bytes()].concat()
 }
 
-fn stated_seller(drop: &Drop) -> Option<&str> {
-    drop.terms.as_ref()?.seller.as_deref()
+/// The seller text follows the details, so that it cannot hide the seller whom the buyer saw before paying.
+fn stated_seller(drop: &Drop) -> Option<String> {
+    let text = drop.terms.as_ref().and_then(|terms| terms.seller.as_deref());
+    let parts: Vec<&str> = drop.seller_details.iter().flat_map(|details| details.parts()).chain(text).collect();
+    (!parts.is_empty()).then(|| parts.join("\n"))
 }
 
 #[cfg(test)]
@@ -135,6 +138,7 @@ mod tests {
             price: None,
             tags: None,
             pictures: None,
+            safety_information: None,
         }))
     }
 

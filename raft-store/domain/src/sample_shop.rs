@@ -29,6 +29,7 @@ pub fn product(n: u128, creator: u128) -> Create {
         price: Money { amount: 4_999, currency: Currency::EUR },
         tags: vec![],
         pictures: None,
+        safety_information: None,
     }
 }
 
@@ -48,5 +49,7 @@ pub fn drop(n: u128) -> Schedule {
         terms: None,
         offer_ms: None,
         draw: None,
+        seller_terms: None,
+        main_drop_id: None,
     }
 }

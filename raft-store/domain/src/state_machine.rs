@@ -2,6 +2,7 @@
 
 mod audited;
 mod authorize;
+mod restricted;
 
 use crate::error::{ApplyError, FatalError};
 use crate::event_log::{self, Meta};
@@ -13,8 +14,9 @@ use crate::transaction::Tx;
 use crate::view::View;
 use crate::write_buffer::WriteBuffer;
 use crate::{
-    Timestamp, accounts, audit, batch, cdn, codec, draws, drops, follows, members, messaging, names, notifications,
-    orders, payments, pictures, products, profiles, sandbox, scheduler, shipping, state_version, waitlist, webhooks,
+    Timestamp, accounts, audit, batch, cdn, codec, connect, draws, drops, earnings, follows, members, messaging, names,
+    notifications, orders, payments, pictures, products, profiles, reports, sandbox, scheduler, seller_details,
+    sellers, shipping, state_version, waitlist, webhooks, withdrawals,
 };
 
 /// The context of a command handler, besides the state.
@@ -55,7 +57,8 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     let entry = Entry { index, now: before.clock.max(now) };
     tx.add_to_hash(&before.hash);
     tx.add_to_hash(&index.to_be_bytes());
-    tx.may_share_writes = state_version::current(&tx)? >= 3;
+    let active = state_version::read(&tx)?;
+    (tx.may_share_writes, tx.may_have_fences) = (active.version >= 3, active.has_fences());
     let mut outcomes = Vec::with_capacity(batch.requests.len());
     for request in batch.requests {
         outcomes.push(apply_request(&mut tx, &entry, codec::decode(request, "a request")?)?);
@@ -142,12 +145,13 @@ fn refresh_reply(tx: &mut Tx, reply: Reply) -> Result<Reply, FatalError> {
 }
 
 fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
+    restricted::check(tx, &command)?;
     Ok(match command {
         Command::Scheduler(command) => Reply::Scheduler(scheduler::tick(tx, entry, &command)?),
         Command::Members(command) => members::apply(tx, entry, command)?.into(),
         Command::Accounts(command) => {
             names::keep_creator_name(tx, entry, &command)?;
-            accounts::apply(tx, entry, command)?.into()
+            sellers::apply_to_account(tx, entry, command)?.into()
         }
         Command::Products(command) => {
             names::keep_product_name(tx, entry, &command)?;
@@ -159,6 +163,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Sandbox(command) => sandbox::apply(tx, entry, command)?.into(),
         Command::Webhooks(command) => webhooks::apply(tx, entry, command)?.into(),
         Command::Cdn(command) => cdn::apply(tx, entry, command)?.into(),
+        Command::Connect(command) => connect::apply(tx, entry, command, payments::on_account_problem)?.into(),
         Command::Follows(command) => follows::apply(tx, entry, command)?.into(),
         Command::Notifications(command) => notifications::apply(tx, entry, command)?.into(),
         Command::Waitlist(command) => waitlist::apply(tx, entry, command)?.into(),
@@ -166,7 +171,12 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Messaging(command) => messaging::apply(tx, entry, command)?.into(),
         Command::Pictures(command) => pictures::apply(tx, entry, command)?.into(),
         Command::Profiles(command) => profiles::apply(tx, entry, command)?.into(),
+        Command::SellerDetails(command) => seller_details::apply(tx, command)?.into(),
+        Command::Reports(command) => reports::apply(tx, entry, command)?.into(),
+        Command::Withdrawals(command) => withdrawals::apply(tx, entry, command)?.into(),
+        Command::Earnings(command) => earnings::apply(tx, entry, command)?.into(),
         Command::Draws(command) => draws::apply(tx, entry, command)?.into(),
+        Command::Sellers(command) => sellers::apply(tx, entry, command)?.into(),
     })
 }
 

@@ -42,6 +42,14 @@ use crate::{FatalError, View};
 ///   purchases read no others.
 /// - 4: the cluster records its payment gateway. Refunds that were made at the gateway are recorded. Receipts keep the
 ///   names of the day of purchase. Closing an account releases the units that are offered to it.
+///   Creators have their own accounts at the gateway, and drops and payments an account and a fee rate.
+///   Creators have seller details, which their drops copy. Products have safety information.
+///   The limit of a drop that needs a confirmed email address also applies per mailbox, and on request per card.
+///   Creators may need approval. Drops, products and creators can be taken down, and operators cancel ended drops.
+///   There are abuse reports and withdrawal notices.
+///   Payouts are recorded, and so are Stripe's mode and the days on which charges arrive and refunds fail.
+///   Accounts wait after repeated unpaid holds, five declines end an order, and creators and operators cancel unpaid
+///   orders.
 pub const LATEST: u32 = 4;
 
 /// The version of a new cluster.
@@ -49,9 +57,19 @@ const INITIAL: u32 = 1;
 
 /// The stored row, once a version was activated.
 #[derive(Debug, Encode, Decode)]
-struct StateVersion {
+pub(crate) struct StateVersion {
     #[n(0)]
-    version: u32,
+    pub version: u32,
+    /// Whether a takedown has a fence (`drops/takedown.rs`). It is here because every entry reads this row anyway, so
+    /// purchases need no other. Absent for `false`. Since state version 4.
+    #[n(1)]
+    fences: Option<bool>,
+}
+
+impl StateVersion {
+    pub fn has_fences(&self) -> bool {
+        self.fences == Some(true)
+    }
 }
 
 fn state_version_key() -> Vec<u8> {
@@ -60,8 +78,20 @@ fn state_version_key() -> Vec<u8> {
 
 /// The active version. If it is newer than [`LATEST`], this program must not touch the state.
 pub fn current(view: &dyn View) -> Result<u32, FatalError> {
-    let stored: Option<StateVersion> = transaction::read_row(view, &state_version_key(), "the state version")?;
-    Ok(stored.map_or(INITIAL, |stored| stored.version))
+    Ok(read(view)?.version)
+}
+
+pub(crate) fn read(view: &dyn View) -> Result<StateVersion, FatalError> {
+    let stored = transaction::read_row(view, &state_version_key(), "the state version")?;
+    Ok(stored.unwrap_or(StateVersion { version: INITIAL, fences: None }))
+}
+
+pub(crate) fn set_has_fences(tx: &mut Tx, has_fences: bool) -> Result<(), FatalError> {
+    let row = StateVersion { fences: has_fences.then_some(true), ..read(tx)? };
+    tx.put(state_version_key(), &row);
+    // Stays set for the rest of the entry, so that a rollback cannot leave it unset.
+    tx.may_have_fences |= has_fences;
+    Ok(())
 }
 
 /// Activates a version; an older one than the active one changes nothing.
@@ -71,7 +101,8 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
         return Err(FatalError::new("activating a state version", UnsupportedVersion { version }));
     }
     if version > before {
-        tx.put(state_version_key(), &StateVersion { version });
+        let row = StateVersion { version, ..read(tx)? };
+        tx.put(state_version_key(), &row);
     }
     Ok(version.max(before))
 }

@@ -36,6 +36,8 @@ pub struct Tx<'a> {
     savepoint: (usize, usize),
     /// Whether purchases may share writes in this entry: since state version 3.
     pub(crate) may_share_writes: bool,
+    /// Whether takedowns may stop drops that are not marked yet: see `drops::Fence`.
+    pub(crate) may_have_fences: bool,
     /// The drop whose purchases share writes now.
     sharing: Option<DropId>,
     /// What these purchases appended to rows: keys and bytes.
@@ -78,6 +80,7 @@ impl<'a> Tx<'a> {
             recently_disabled: None,
             savepoint: (start, 0),
             may_share_writes: false,
+            may_have_fences: true,
             sharing: None,
             shared_appends: Vec::new(),
         }
@@ -85,15 +88,15 @@ impl<'a> Tx<'a> {
 
     /// Called before each command, with the drop if it is a purchase, and after the last one.
     ///
-    /// Consecutive purchases of a plain drop all change its stock, and append to the same rows. Since state version 3
+    /// Consecutive purchases of a drop all change its stock, and append to the same rows. If the drop is plain or protected,
     /// they write that once, after the last of them. They do not read these rows, and they are rejected before they
     /// change anything, so there is nothing to roll back. Every other command finds the rows written.
     pub(crate) fn share_writes(&mut self, purchases_of: Option<DropId>) -> Result<(), FatalError> {
         let mut next = purchases_of.filter(|_| self.may_share_writes);
-        // Purchases leave a plain drop plain, so this is asked for the first one.
+        // Purchases do not change whether a drop shares writes, so this is asked for the first one.
         if let Some(id) = next
             && self.sharing != next
-            && drops::get_cached(self, id)?.is_none_or(|drop| !drop.is_plain())
+            && drops::get_cached(self, id)?.is_none_or(|drop| !drop.shares_writes())
         {
             next = None;
         }

@@ -114,11 +114,17 @@ impl Command {
             Command::Notifications(command) => command.check_reply(reply),
             Command::Waitlist(command) => command.check_reply(reply),
             Command::Cdn(command) => command.check_reply(reply),
+            Command::Connect(command) => command.check_reply(reply),
             Command::Shipping(command) => command.check_reply(reply),
             Command::Messaging(command) => command.check_reply(reply),
             Command::Pictures(command) => command.check_reply(reply),
             Command::Profiles(command) => command.check_reply(reply),
+            Command::Reports(command) => command.check_reply(reply),
+            Command::Withdrawals(command) => command.check_reply(reply),
+            Command::SellerDetails(command) => command.check_reply(reply),
             Command::Draws(command) => command.check_reply(reply),
+            Command::Earnings(command) => command.check_reply(reply),
+            Command::Sellers(command) => command.check_reply(reply),
         }
     }
 }

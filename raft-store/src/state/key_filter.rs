@@ -1,4 +1,4 @@
-//! Which idempotency keys and customers the database has, so that apply need not ask it for new ones.
+//! Which idempotency keys, customers and claims the database has, so that apply need not ask it for new ones.
 //!
 //! Purchases look up keys that are nearly always new, and the database asks each of its files for them. This Bloom
 //! filter answers from one cache line: its "no" is certain, and after a "maybe" the database is asked.
@@ -22,7 +22,7 @@ use livedrop_domain::keys;
 use super::memtable::MemTable;
 
 /// The rows that a purchase looks up before they exist.
-pub(super) const FILTERED_PREFIXES: [u8; 2] = [keys::IDEMPOTENCY, keys::CUSTOMER_UNITS];
+pub(super) const FILTERED_PREFIXES: [u8; 3] = [keys::IDEMPOTENCY, keys::CUSTOMER_UNITS, keys::CLAIM];
 
 /// 16 bits for each key: about one new key in a thousand is a "maybe".
 const KEYS_PER_LINE: usize = 32;

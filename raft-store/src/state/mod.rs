@@ -240,9 +240,11 @@ impl SharedState {
     /// Waits while an entry is executed ahead. That may take long, so the other tasks of this thread, such as heartbeats,
     /// go on elsewhere.
     fn executor(&self) -> MutexGuard<'_, Executor> {
-        self.executor
-            .try_lock()
-            .unwrap_or_else(|_| run_blocking_in_place(|| self.executor.lock().expect("no panic while it is locked")))
+        // The error of a poisoned lock holds its guard, so it must be dropped before locking again.
+        if let Ok(executor) = self.executor.try_lock() {
+            return executor;
+        }
+        run_blocking_in_place(|| self.executor.lock().expect("no panic while it is locked"))
     }
 
     pub fn execute_ahead(&self, payload: Bytes) {

@@ -15,7 +15,7 @@ async function sellPhoto(page) {
   // The upload script must have run before a file is chosen.
   await page.waitForURL("**/studio/products/new");
   await page.locator("input[name=picture]").setInputFiles(PHOTO);
-  await page.getByLabel("Name").fill("Bottle Lamp");
+  await page.getByLabel("Name", { exact: true }).fill("Bottle Lamp");
   await page.getByLabel("Price").fill("24.50");
   await page.getByRole("button", { name: "Save and schedule a drop" }).click(CONVERSION);
   await page.getByLabel("How many are there?").fill("12", CONVERSION);

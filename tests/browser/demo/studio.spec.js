@@ -6,11 +6,12 @@ import { idInUrl, signInAs } from "../support/steps.js";
 test("a seller creates a drop and watches it sell", async ({ page, ben }) => {
   await signInAs(page, "seller");
   await page.getByRole("link", { name: "New product" }).click();
-  await page.getByLabel("Name").fill("Bottle Lamp");
+  await page.getByLabel("Name", { exact: true }).fill("Bottle Lamp");
   await page.getByLabel("Price").fill("24.50");
   await page.getByRole("button", { name: "Save and schedule a drop" }).click();
   await page.getByLabel("How many are there?").fill("20");
   await page.getByLabel("Limit per person").fill("20");
+  await page.getByRole("radio", { name: /^Open/ }).check();
   await page.getByRole("button", { name: "Next" }).click();
   await page.getByRole("button", { name: "Start the drop" }).click();
   await page.waitForURL(/studio\/drops\/drp_/);

@@ -30,6 +30,8 @@ export async function pagesByRole({ nora, ada }) {
       "/code",
       "/nothing",
       "/pages/terms",
+      "/report",
+      "/withdrawal",
       `/drops/${draw.id}/draw`,
       `/drops/${live.id}/ledger`,
       ...dropPerStatus.values(),
@@ -42,6 +44,7 @@ export async function pagesByRole({ nora, ada }) {
       "/following",
       "/inbox",
       "/settings",
+      "/sell",
       `/orders/${order.id}`,
     ],
     seller: [
@@ -56,7 +59,20 @@ export async function pagesByRole({ nora, ada }) {
       "/studio/webhooks",
       "/studio/followers",
       "/studio/profile",
+      "/studio/earnings",
+      "/studio/payments",
+      "/studio/seller-details",
     ],
-    operator: ["/ops", "/ops/requests?id=req_unknown"],
+    operator: [
+      "/ops",
+      "/ops/requests?id=req_unknown",
+      "/ops/sellers",
+      "/ops/reports",
+      "/ops/earnings",
+      `/ops/earnings/${live.creator_id}`,
+      `/ops/accounts/${live.creator_id}`,
+      `/ops/orders/${order.id}`,
+      `/ops/takedowns/${live.id}`,
+    ],
   };
 }

@@ -50,7 +50,7 @@ export async function submitSignUp(page, email, password) {
 }
 
 /** Follows a link on the page of a drop, creates an account, and returns to the drop. */
-export async function signUpFromDrop(page, email, password, linkName = /^Buy for/) {
+export async function signUpFromDrop(page, email, password, linkName = /^Reserve/) {
   const { pathname } = new URL(page.url());
   await page.getByRole("link", { name: linkName }).click();
   await page.getByRole("link", { name: "Create an account" }).click();
@@ -59,7 +59,7 @@ export async function signUpFromDrop(page, email, password, linkName = /^Buy for
 }
 
 /** What a drop offers to visitors who are signed out. */
-export const buyLink = (page) => page.getByRole("link", { name: /^Buy for/ });
+export const buyLink = (page) => page.getByRole("link", { name: /^Reserve/ });
 
 export const payButton = (page) => page.getByRole("button", { name: /^Pay / });
 

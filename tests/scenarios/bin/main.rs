@@ -9,7 +9,7 @@ use clap::{Parser, Subcommand};
 use livedrop_harness::cluster::Options;
 use livedrop_harness::rng::SeededRng;
 use livedrop_jepsen::ledger::LedgerEntry;
-use livedrop_scenarios::{Report, failover};
+use livedrop_scenarios::{Report, earnings, failover};
 use serde_json::{Value, json};
 
 /// Runs scenarios on real processes. Exit code 0 only when everything passed.
@@ -101,6 +101,22 @@ enum Scenario {
         /// Maximum requests per second that the gateway accepts.
         #[arg(long, default_value_t = 2_000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
         calls_per_second: u32,
+    },
+    /// Many creators sell in three currencies, with refunds, disputes and leader crashes; their earnings must agree with
+    /// the gateway's books.
+    Earnings {
+        /// Whose account buyers pay into.
+        #[arg(long, value_enum, default_value = "connect")]
+        mode: earnings::Mode,
+        #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u16).range(1..))]
+        creators: u16,
+        #[arg(long, default_value_t = 5_000)]
+        orders: usize,
+        #[arg(long, default_value_t = 32, value_parser = clap::value_parser!(u16).range(1..))]
+        at_once: u16,
+        /// The leader is killed in each round, and once more at the end.
+        #[arg(long, default_value_t = 10)]
+        rounds: usize,
     },
     /// Random orders with postage, taxes and partial refunds, while limits, ends and stock change and leaders crash.
     Sale {
@@ -254,6 +270,17 @@ enum Scenario {
         #[arg(long, default_value_t = 5)]
         rounds: usize,
     },
+    /// A reseller's script against ordinary buyers, with a leader crash: as a sale and as a draw, protected and open.
+    Reseller {
+        #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(16..))]
+        units: u32,
+        /// Ordinary buyers; more than there are units.
+        #[arg(long, default_value_t = 300)]
+        buyers: usize,
+        /// The reseller's accounts, on five mailboxes and with three cards.
+        #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(5..))]
+        accounts: u32,
+    },
     /// Event streams, read while nodes are killed, with changing follows and absences longer than the retention.
     Streams {
         #[arg(long, default_value_t = 500)]
@@ -402,6 +429,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::Search { products: 100_000, rate: 500, seconds: 30, rounds: 5 },
         Scenario::Pictures { pictures: 10_000, reads: 1_000, rounds: 5 },
         Scenario::Draw { entrants: 1_000_000, rounds: 5 },
+        Scenario::Reseller { units: 100, buyers: 300, accounts: 1_000 },
         Scenario::Waitlist { units: 10, waiting_buyers: 30, rate: 1_000 },
         Scenario::Membership { transfers: 50 },
         Scenario::InterruptedChanges,

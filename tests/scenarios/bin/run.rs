@@ -15,10 +15,10 @@ use livedrop_scenarios::load_balancer::Balancer;
 use livedrop_scenarios::membership_change::Victim;
 use livedrop_scenarios::{
     Report, addresses, blackout, catch_up, closing, come_back, cpu_starvation, crash_matrix, disk_corruption, draw,
-    draw_load, failover, http_cache, interrupted_changes, kubernetes, load_balancer, lost_entries, mail,
+    draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, load_balancer, lost_entries, mail,
     many_followers, membership, memory_plateau, payments, pictures, push, quorum, race, rate_limits, reach,
-    rejected_refunds, restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load, sell_out,
-    sign_in_load, sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
+    rejected_refunds, reseller, restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load,
+    sell_out, sign_in_load, sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
 };
 
 use super::Scenario;
@@ -99,6 +99,14 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let options = gateway::with_gateway(options, &gateway.url(), folder.path())?;
             let size = sale::Parameters { orders, concurrency: at_once, leader_kills: kills };
             let run = async |cluster: &mut Cluster| sale::run(cluster, &gateway, seed, size).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::Earnings { mode, creators, orders, at_once, rounds } => {
+            let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+            let options = earnings::options(options, mode, &gateway, folder.path())?;
+            let (creators, concurrency) = (creators.into(), at_once.into());
+            let size = earnings::Parameters { mode, creators, orders, concurrency, rounds };
+            let run = async |cluster: &mut Cluster| earnings::run(cluster, &gateway, seed, size).await;
             reports.push(Cluster::with(options, run).await?);
         }
         Scenario::RestoreMidSale { units } => {
@@ -230,6 +238,17 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let size = draw_load::Parameters { entrants, rounds };
             let run = async |cluster: &mut Cluster| draw_load::run(cluster, &beacon, seed, size).await;
             reports.push(Cluster::with(draw_load::options(options, &beacon), run).await?);
+        }
+        Scenario::Reseller { units, buyers, accounts } => {
+            for (is_draw, is_protected) in [(false, true), (false, false), (true, true), (true, false)] {
+                let (gateway, beacon, folder) = (Gateway::start().await?, Beacon::start().await?, tempfile::tempdir()?);
+                let options = reseller::options(options.clone(), &gateway, &beacon, folder.path())?;
+                let (units, reseller_accounts) = (units as usize, accounts as usize);
+                let size =
+                    reseller::Parameters { units, ordinary_buyers: buyers, reseller_accounts, is_draw, is_protected };
+                let run = async |cluster: &mut Cluster| reseller::run(cluster, (&gateway, &beacon), seed, size).await;
+                reports.push(Cluster::with(options, run).await?);
+            }
         }
         Scenario::Waitlist { units, waiting_buyers, rate } => {
             for kill in [false, true] {

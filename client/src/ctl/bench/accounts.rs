@@ -5,7 +5,8 @@ use std::time::{Duration, Instant};
 
 use futures_util::stream::{self, StreamExt, TryStreamExt};
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Session};
+use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Role, Session};
+use livedrop_proto::rest::admin::{ImportAccounts, ImportedAccount};
 use livedrop_proto::rest::models::{NewDrop, NewProduct};
 
 use super::progress::Progress;
@@ -13,10 +14,12 @@ use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, ErrorContext, Exit};
 use crate::ctl::output::print_note;
 use crate::ctl::text_file;
-use crate::{Client, Error, Policy, ids};
+use crate::{Client, Error, IdempotencyKey, Policy, ids};
 
 /// How many accounts are created concurrently: each costs a node two password hashes.
 pub const CONCURRENCY: usize = 8;
+/// The most accounts in one import request.
+const IMPORT_MAX: usize = 200;
 /// How long the tokens must stay valid after the load, for the audit.
 const AUDIT_TIME: Duration = Duration::from_secs(60);
 
@@ -45,7 +48,37 @@ impl Tokens {
         };
         let created: Result<Vec<Credentials>, Error> =
             stream::iter(0..count).map(open).buffered(CONCURRENCY).try_collect().await;
-        let created = created.context("the accounts cannot be created")?;
+        Self::sign_in(client, created.context("the accounts cannot be created")?, &progress).await
+    }
+
+    /// As [`Tokens::open`], with confirmed email addresses. Only an operator's import confirms them without a mail.
+    pub async fn open_verified(context: &Context, client: &Client, count: u32) -> Result<Self, CommandError> {
+        const WHAT: &str = "accounts with confirmed email addresses cannot be created (operators only)";
+        print_note(&format!("importing {count} accounts"));
+        let progress = Progress::steps(2 * count as usize, "accounts created and signed in");
+        let all: Vec<_> = (0..count).map(|_| (format!("usr_{}", ids::random_id()), Credentials::random())).collect();
+        for batch in all.chunks(IMPORT_MAX) {
+            let account = |(id, credentials): &(String, Credentials)| ImportedAccount {
+                id: Some(id.clone()),
+                email: credentials.email.clone(),
+                display_name: "Benchmark".to_owned(),
+                role: Role::Buyer,
+                password_hash: None,
+            };
+            let (import, key) =
+                (ImportAccounts { accounts: batch.iter().map(account).collect() }, IdempotencyKey::random());
+            context.signed_in(WHAT, async |operator| operator.import_verified_accounts(&import, &key).await).await?;
+        }
+        let set_password = async |(id, credentials): (String, Credentials)| {
+            context.signed_in(WHAT, async |operator| operator.set_password(&id, &credentials.password).await).await?;
+            progress.step();
+            Ok::<_, CommandError>(credentials)
+        };
+        let created = stream::iter(all).map(set_password).buffered(CONCURRENCY).try_collect().await?;
+        Self::sign_in(client, created, &progress).await
+    }
+
+    async fn sign_in(client: &Client, created: Vec<Credentials>, progress: &Progress) -> Result<Self, CommandError> {
         let began = Instant::now();
         let sign_in = async |credentials: Credentials| {
             let session = client.sign_in(&credentials.email, &credentials.password).await;
@@ -91,8 +124,14 @@ struct Credentials {
     password: String,
 }
 
+impl Credentials {
+    fn random() -> Self {
+        Credentials { email: format!("{}@bench.example", ids::random_id().to_lowercase()), password: ids::random_id() }
+    }
+}
+
 async fn sign_up(client: &Client, role: PublicRole) -> Result<Credentials, Error> {
-    let (email, password) = (format!("{}@bench.example", ids::random_id().to_lowercase()), ids::random_id());
+    let Credentials { email, password } = Credentials::random();
     let display_name = "Benchmark".to_owned();
     client
         .create_account(&CreateAccount { email: email.clone(), password: password.clone(), display_name, role })

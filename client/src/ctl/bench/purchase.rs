@@ -44,6 +44,10 @@ pub struct BenchPurchaseArgs {
     /// The most units per buyer; 0 is no limit
     #[arg(long, default_value_t = 0)]
     per_customer_limit: u32,
+    /// Sell from a protected drop, to accounts with confirmed email addresses, which needs an operator's token. Without
+    /// --per-customer-limit, the limit is more than can be sold
+    #[arg(long)]
+    protected: bool,
     /// Seconds at the start that are not measured [default: 2; 0 with --units and no --duration]
     #[arg(long, value_name = "SECONDS", value_parser = zero_or_seconds)]
     warm_up: Option<Duration>,

@@ -106,7 +106,7 @@ async fn show(context: &Context, drop: &str, file: Option<&Path>) -> Result<(), 
         false => None,
     };
     if let Some(file) = file {
-        save(context, file, &context.client.draw_proof(drop).await.context(what)?)?;
+        save(context, file, &context.client.draw_file(drop).await.context(what)?)?;
     }
     let mut fields = vec![
         ("status", status_words(&draw)),

@@ -10,13 +10,13 @@ use clap::Args;
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::input::parse_timestamp;
 use livedrop_proto::proof::{self, ProofError};
+use livedrop_proto::rest::checks::{DrawFile, DropChecks, LedgerFile};
 use livedrop_proto::rest::draws::{DrawProof, Statement, StatementKind, StockLedger};
 
 use crate::ctl::context::Context;
-use crate::ctl::drop;
 use crate::ctl::error::{CommandError, Exit};
 use crate::ctl::output::print_note;
-use crate::ctl::text_file;
+use crate::ctl::{checks, drop, text_file};
 
 #[derive(Debug, Args)]
 pub struct VerifyArgs {
@@ -43,13 +43,15 @@ pub fn run(context: &Context, args: &VerifyArgs) -> Result<Exit, CommandError> {
     let text = text_file::read(&args.file)
         .map_err(|why| CommandError::new(Exit::NotFound, format!("{file} cannot be read"), why, "name another file"))?;
     let wrong = |why: String| CommandError::new(Exit::Failed, format!("{file} proves nothing"), why, "");
-    if let Ok(ledger) = serde_json::from_str::<StockLedger>(&text) {
-        check_ledger(&ledger, args).map_err(|why| wrong(why.to_string()))?;
-        drop::show_ledger(context, &ledger)?;
+    if let Ok(file) = serde_json::from_str::<LedgerFile>(&text) {
+        check_ledger(&file.ledger, args).map_err(|why| wrong(why.to_string()))?;
+        note_checks(file.checks);
+        drop::show_ledger(context, &file)?;
         return Ok(Exit::Ok);
     }
-    let draw: DrawProof = serde_json::from_str(&text).map_err(|why| wrong(why.to_string()))?;
+    let DrawFile { proof: draw, checks, .. } = serde_json::from_str(&text).map_err(|why| wrong(why.to_string()))?;
     let order = check_draw(&draw, args).map_err(|why| wrong(why.to_string()))?;
+    note_checks(checks);
     if context.output.is_table() {
         let lines: String = order.iter().map(|line| format!("{}\n", line.escape_debug())).collect();
         context.output.bytes(lines.as_bytes())?;
@@ -58,6 +60,12 @@ pub fn run(context: &Context, args: &VerifyArgs) -> Result<Exit, CommandError> {
     }
     check_beacon(&draw, args.beacon_key).map_err(wrong)?;
     Ok(Exit::Ok)
+}
+
+fn note_checks(stated: Option<DropChecks>) {
+    if let Some(stated) = stated {
+        print_note(&format!("checks: {}, according to the shop; this cannot be verified", checks::describe(stated)));
+    }
 }
 
 fn check_ledger(ledger: &StockLedger, args: &VerifyArgs) -> Result<(), ProofError> {

@@ -9,6 +9,7 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::list::{LIMIT_MAX, Page};
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::payments::{ChargeFinding, GatewayCharge, ListCharges, PaymentLine};
+use livedrop_proto::rest::problem::code;
 use serde::Serialize;
 
 use super::stage_word;
@@ -28,6 +29,7 @@ const CHARGE_PAGES_MAX: usize = 20_000;
 /// How many sandbox orders and foreign charges are named in a note. The JSON output has all.
 const NAMED_MAX: usize = 10;
 const SANDBOX: &str = "sandbox";
+const INCOMPLETE: &str = "the audit is incomplete: not all charges at Stripe were compared";
 
 #[derive(Debug, Args)]
 pub struct AuditArgs {
@@ -66,6 +68,10 @@ struct Audit {
     charges_since: Option<String>,
     /// The number of charges that were compared.
     charges: u64,
+    /// The number of creators' accounts whose charges were compared.
+    accounts: u64,
+    /// Creators' accounts that the shop's key cannot read.
+    unread_accounts: Vec<String>,
     /// Charges at Stripe whose money is not where the shop's records say.
     unmatched_charges: Vec<GatewayCharge>,
     /// Charges at Stripe that name no order, so the shop has not made them.
@@ -116,28 +122,59 @@ fn parse_since(flag: Option<&str>) -> Result<String, CommandError> {
     Ok(since.to_string())
 }
 
-/// Reads Stripe's charges through a node, unless the node has no access to Stripe.
+/// Reads Stripe's charges through a node, unless the node has no access to Stripe: those of the shop's account, and then
+/// those of each creator's.
 async fn compare_charges(context: &Context, since: String, audit: &mut Audit) -> Result<(), CommandError> {
-    let what = "the audit is incomplete: not all charges at Stripe were compared";
+    if !compare_account(context, &since, None, audit).await? {
+        return Ok(());
+    }
+    let mut page = Page { limit: Some(LIMIT_MAX), cursor: None, consistency: None };
+    while let Some(list) = context.signed_in(INCOMPLETE, async |client| client.connected_accounts(&page).await).await? {
+        for account in list.items.into_iter().filter(|account| account.sandbox_books.is_none()) {
+            match compare_account(context, &since, Some(&account.id), audit).await? {
+                true => audit.accounts += 1,
+                false => audit.unread_accounts.push(account.id),
+            }
+        }
+        page.cursor = list.next_cursor;
+        if page.cursor.is_none() {
+            break;
+        }
+    }
+    audit.charges_since = Some(since);
+    Ok(())
+}
+
+/// Compares the charges of one account. Returns `false` if the node has no access to it.
+async fn compare_account(
+    context: &Context,
+    since: &str,
+    account: Option<&str>,
+    audit: &mut Audit,
+) -> Result<bool, CommandError> {
     let mut query = ListCharges::default();
-    (query.since, query.limit) = (Some(since), Some(LIMIT_MAX));
+    (query.since, query.limit, query.account) = (Some(since.to_owned()), Some(LIMIT_MAX), account.map(str::to_owned));
     for _ in 0..CHARGE_PAGES_MAX {
-        let list = match context.signed_in(what, async |client| client.gateway_charges(&query).await).await? {
+        let read = context.signed_in(INCOMPLETE, async |client| match client.gateway_charges(&query).await {
+            Err(error) if error.code() == Some(code::SELLER_ACCOUNT_INACTIVE) => Ok(None),
+            result => result,
+        });
+        let list = match read.await? {
             Some(list) => list,
-            None if query.cursor.is_none() => return Ok(()),
+            None if query.cursor.is_none() || account.is_some() => return Ok(false),
             None => {
                 let why = "another node responded, which has no key for Stripe or an older version";
-                return Err(CommandError::new(Exit::Failed, what, why, "name one node with --endpoints"));
+                return Err(CommandError::new(Exit::Failed, INCOMPLETE, why, "name one node with --endpoints"));
             }
         };
         list.items.into_iter().for_each(|charge| audit.add_charge(charge));
         query.cursor = list.next_cursor;
         if query.cursor.is_none() {
-            audit.charges_since = query.since;
-            return Ok(());
+            return Ok(true);
         }
     }
-    Err(CommandError::new(Exit::Failed, what, "Stripe lists too many payments", "choose a later time with --since"))
+    let why = "Stripe lists too many payments";
+    Err(CommandError::new(Exit::Failed, INCOMPLETE, why, "choose a later time with --since"))
 }
 
 impl Sums {
@@ -220,6 +257,13 @@ impl Audit {
         if !self.foreign_charges.is_empty() {
             let named = name_some(self.foreign_charges.iter().map(|charge| &charge.intent_id));
             notes.push(format!("charges at Stripe that name no order, so the shop has not made them: {named}"));
+        }
+        if !self.unread_accounts.is_empty() {
+            let named = name_some(self.unread_accounts.iter());
+            notes.push(format!("not compared, because the shop's key has no access to these accounts: {named}"));
+        }
+        if self.accounts > 0 {
+            notes.push(format!("the Stripe accounts of {} creators are included", self.accounts));
         }
         if let Some(since) = &self.charges_since {
             notes.push(format!("{} charges at Stripe since {since} were compared", self.charges));

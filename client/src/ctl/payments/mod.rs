@@ -16,6 +16,8 @@ use super::product::{PageFlags, print_next_cursor};
 pub enum Command {
     /// List payments and their orders, oldest first (operators)
     List(PageFlags),
+    /// List the payments that wait for the gateway, and since when (operators)
+    Open(PageFlags),
     /// List the charges of the sandbox gateway, oldest first (operators)
     Ledger(PageFlags),
     /// Check that charged = confirmed + refunded, and list the gateway's charges that no order has (operators)
@@ -25,6 +27,7 @@ pub enum Command {
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     match command {
         Command::List(page) => list(context, page).await,
+        Command::Open(page) => open(context, page).await,
         Command::Ledger(page) => ledger(context, page).await,
         Command::Audit(args) => audit::run(context, &args).await,
     }
@@ -48,6 +51,27 @@ async fn list(context: &Context, page: PageFlags) -> Result<Exit, CommandError> 
     let rows = list.items.iter().map(row).collect();
     let header = ["ORDER", "STATUS", "PAYMENT", "AMOUNT", "CHARGED", "REFUNDED", "INTENT"];
     context.output.list(&list, &header, rows)?;
+    print_next_cursor(list.next_cursor.as_deref());
+    Ok(Exit::Ok)
+}
+
+async fn open(context: &Context, page: PageFlags) -> Result<Exit, CommandError> {
+    let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
+    let what = "the open payments cannot be listed";
+    let list = context.signed_in(what, async |client| client.open_payments(&page).await).await?;
+    let row = |line: &PaymentLine| {
+        let or_dash = |value: &Option<String>| value.clone().unwrap_or_else(|| "-".to_owned());
+        let stage = stage_word(line.stage).to_owned();
+        vec![
+            line.order_id.clone(),
+            stage,
+            money::show(&line.amount),
+            or_dash(&line.waits_since),
+            or_dash(&line.intent_id),
+        ]
+    };
+    let header = ["ORDER", "PAYMENT", "AMOUNT", "WAITS SINCE", "INTENT"];
+    context.output.list(&list, &header, list.items.iter().map(row).collect())?;
     print_next_cursor(list.next_cursor.as_deref());
     Ok(Exit::Ok)
 }

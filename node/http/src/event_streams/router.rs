@@ -7,6 +7,7 @@ use std::time::Duration;
 use futures_util::future::BoxFuture;
 use livedrop_domain::accounts::Event as AccountEvent;
 use livedrop_domain::notifications::Kind;
+use livedrop_domain::sellers::{Event as SellerEvent, Subject};
 use livedrop_domain::{AccountId, DropId, Event, FatalError};
 use livedrop_store::{CommittedEvents, EventReceiver};
 use tokio::sync::broadcast::error::RecvError;
@@ -138,8 +139,11 @@ impl Hub {
         self.metrics.frames(sent);
     }
 
-    /// Closes streams whose session or signing key has ended.
+    /// Closes streams whose session or signing key has ended, or whose drop was taken down.
     fn close_streams(&self, event: &Event) {
+        if let Event::Sellers(SellerEvent::VisibilityChanged { subject: Subject::Drop(id), is_hidden: true }) = event {
+            self.state().registry.of_drop(*id).for_each(|stream| stream.close());
+        }
         let Event::Accounts(event) = event else { return };
         let state = self.state();
         match event {

@@ -49,6 +49,10 @@ impl Tags {
         let joined = |by| HeaderValue::try_from(names.join(by)).expect("ids are visible ASCII");
         Tags { cache_tag: joined(","), surrogate_key: joined(" ") }
     }
+
+    pub fn attach(&self, response: ApiResponse) -> ApiResponse {
+        response.with(CACHE_TAG, self.cache_tag.clone()).with(SURROGATE_KEY, self.surrogate_key.clone())
+    }
 }
 
 /// Makes a response cacheable, or replaces it by 304 if the client's copy is current.
@@ -96,11 +100,9 @@ fn with_cache_headers(response: ApiResponse, policy: &'static str, tags: &Tags) 
         Some(policy) => response.with(CDN_CACHE_CONTROL, policy),
         None => response,
     };
-    response
+    tags.attach(response)
         .with(header::CACHE_CONTROL, HeaderValue::from_static(policy))
         .with(header::VARY, HeaderValue::from_static(MIN_INDEX_HEADER))
-        .with(CACHE_TAG, tags.cache_tag.clone())
-        .with(SURROGATE_KEY, tags.surrogate_key.clone())
 }
 
 /// Whether the client has the version with this ETag.

@@ -56,8 +56,15 @@ pub static ACCOUNT_DISABLED: ErrorCode = code(
     403,
     named::ACCOUNT_DISABLED,
     "problem-account_disabled",
-    "An operator has disabled the account. Its drops and paid orders stay; unpaid orders are cancelled. \
+    "An operator has disabled the account. Its drops are taken down, and its unpaid orders are cancelled. \
      Please contact support.",
+);
+pub static SELLER_NOT_APPROVED: ErrorCode = code(
+    403,
+    named::SELLER_NOT_APPROVED,
+    "problem-seller_not_approved",
+    "The creator can prepare products, but cannot schedule drops or invite followers until an operator approves it. \
+     `GET /v1/me/seller_application` has the status.",
 );
 pub static SIGN_IN_AGAIN: ErrorCode = code(
     403,
@@ -114,6 +121,26 @@ pub static LIMIT_REACHED: ErrorCode = code(
     "problem-limit_reached",
     "The order would exceed the number of units that one customer may buy of this drop.",
 );
+pub static MAILBOX_LIMIT_REACHED: ErrorCode = code(
+    409,
+    named::MAILBOX_LIMIT_REACHED,
+    "problem-mailbox_limit_reached",
+    "Accounts whose email addresses reach the same mailbox share the limit, one entry in the draw and one place on the \
+     waitlist. Continue with the account that was used first, or cancel its order, entry or place.",
+);
+pub static TOO_MANY_UNPAID_HOLDS: ErrorCode = code(
+    409,
+    named::TOO_MANY_UNPAID_HOLDS,
+    "problem-too_many_unpaid_holds",
+    "At least two holds of this account ended unpaid while the drop was sold out. `Retry-After` says when it may order \
+     of this drop again, with a new idempotency key.",
+);
+pub static TOO_MANY_DECLINES: ErrorCode = code(
+    409,
+    named::TOO_MANY_DECLINES,
+    "problem-too_many_declines",
+    "Ten payments of this account were declined within an hour. `Retry-After` says when it may pay again.",
+);
 pub static UNITS_AVAILABLE: ErrorCode = code(
     409,
     named::UNITS_AVAILABLE,
@@ -137,6 +164,13 @@ pub static DROP_PAUSED: ErrorCode =
     code(409, named::DROP_PAUSED, "problem-drop_paused", "The drop is paused. Its creator may resume it later.");
 pub static DROP_ENDED: ErrorCode =
     code(409, named::DROP_ENDED, "problem-drop_ended", "The drop has ended or was cancelled. Sales are closed.");
+pub static SELLER_ACCOUNT_INACTIVE: ErrorCode = code(
+    409,
+    named::SELLER_ACCOUNT_INACTIVE,
+    "problem-seller_account_inactive",
+    "Buyers pay the creator's own Stripe account, which is missing or not active. Nothing was charged. The creator finds \
+     the reason at `GET /v1/me/seller/payments`.",
+);
 pub static WRONG_STATUS: ErrorCode =
     code(409, named::WRONG_STATUS, "problem-wrong_status", "The current status of the resource does not allow this.");
 pub static ADDRESS_REQUIRED: ErrorCode = code(
@@ -198,6 +232,13 @@ pub static PICTURES_FULL: ErrorCode = code(
     named::PICTURES_FULL,
     "problem-pictures_full",
     "The pictures of the creator take as much room as they may. Take some off products; those that nothing shows are removed after a day.",
+);
+pub static TAKEN_DOWN: ErrorCode = code(
+    409,
+    named::TAKEN_DOWN,
+    "problem-taken_down",
+    "An operator has taken down the drop, its product or its creator. Only an operator can restore it. \
+     `GET /v1/me/takedowns` tells the creator why.",
 );
 pub static PRODUCT_RETIRED: ErrorCode =
     code(409, named::PRODUCT_RETIRED, "problem-product_retired", "The product can no longer be changed or sold.");
@@ -307,7 +348,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 56] = [
+pub static ALL: [&ErrorCode; 62] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,
@@ -316,6 +357,7 @@ pub static ALL: [&ErrorCode; 56] = [
     &SECOND_FACTOR_REQUIRED,
     &FORBIDDEN,
     &ACCOUNT_DISABLED,
+    &SELLER_NOT_APPROVED,
     &SIGN_IN_AGAIN,
     &MISSING_RIGHT,
     &NOT_FOUND,
@@ -326,11 +368,15 @@ pub static ALL: [&ErrorCode; 56] = [
     &TOO_MANY_KEYS,
     &SOLD_OUT,
     &LIMIT_REACHED,
+    &MAILBOX_LIMIT_REACHED,
+    &TOO_MANY_UNPAID_HOLDS,
+    &TOO_MANY_DECLINES,
     &UNITS_AVAILABLE,
     &ALREADY_WAITING,
     &LINE_FULL,
     &DROP_PAUSED,
     &DROP_ENDED,
+    &SELLER_ACCOUNT_INACTIVE,
     &WRONG_STATUS,
     &ADDRESS_REQUIRED,
     &EMAIL_NOT_VERIFIED,
@@ -343,6 +389,7 @@ pub static ALL: [&ErrorCode; 56] = [
     &TOO_MANY_REFUNDS,
     &PICTURES_FULL,
     &PRODUCT_RETIRED,
+    &TAKEN_DOWN,
     &CHANGED_SINCE,
     &BODY_TOO_LARGE,
     &URI_TOO_LONG,

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use livedrop_domain::{
-    AccountId, ApiKeyId, DropId, MailId, OrderId, PictureId, ProductId, SessionId, Timestamp, WebhookId,
+    AccountId, ApiKeyId, DropId, MailId, OrderId, PictureId, ProductId, ReportId, SessionId, Timestamp, WebhookId,
 };
 use ulid::Ulid;
 
@@ -67,6 +67,10 @@ pub fn picture(now: Timestamp) -> PictureId {
 
 pub fn webhook(now: Timestamp) -> WebhookId {
     WebhookId::from_u128(ulid(now))
+}
+
+pub fn report(now: Timestamp) -> ReportId {
+    ReportId::from_u128(ulid(now))
 }
 
 pub fn mail(now: Timestamp) -> MailId {

@@ -17,6 +17,7 @@ mod context;
 mod error_codes;
 mod handlers;
 mod ids;
+mod long_reads;
 mod middleware;
 mod openapi;
 mod operator_token;
@@ -29,19 +30,21 @@ pub mod starting;
 #[cfg(test)]
 mod tests;
 mod validation;
+mod visibility;
 mod web;
 
 use std::ops::Deref;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
 
-use livedrop_domain::{OperatorIdentity, Outcome, Request, Timestamp, TypedCommand};
+use livedrop_domain::{MailId, OperatorIdentity, Outcome, Request, Timestamp, TypedCommand, reports};
 use livedrop_pages::{Branding, CardPayments, DemoAccount};
 use livedrop_texts::text;
 use metrics_exporter_prometheus::PrometheusHandle;
 use tokio::sync::Mutex;
 
 pub use body_cache::BodyCache;
+pub use handlers::sellers::SellerPolicy;
 pub use livedrop_workers::payments::PaymentConfig;
 pub use middleware::client_address::{TrustedProxies, subnet};
 pub use middleware::metrics::install as install_metrics;
@@ -60,6 +63,7 @@ use livedrop_consensus::telemetry::Telemetry;
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_workers::draws::Beacon;
 use livedrop_workers::mail::Mailer;
+use livedrop_workers::payments::connect::Connect;
 use livedrop_workers::payments::gateway::Gateway;
 use livedrop_workers::payments::{StripeWebhooks, is_version_active};
 use livedrop_workers::pictures::Pictures;
@@ -88,6 +92,7 @@ struct Inner {
     places: draws::Places,
     /// Held while a part of a public file is made. Anybody can ask for these files, so they get one processor at most.
     file_part: Mutex<()>,
+    long_reads: long_reads::LongReads,
 }
 
 /// The dependencies of the API.
@@ -110,6 +115,8 @@ pub struct Parts {
     pub stripe: Option<StripeWebhooks>,
     /// Lists the charges at Stripe for audits, if this node has a key for it.
     pub stripe_gateway: Option<Arc<dyn Gateway>>,
+    /// Creators' own accounts at the gateway, and the shop's fee.
+    pub connect: Connect,
     /// Stripe's card field on the pages.
     pub card_payments: Option<&'static CardPayments>,
     /// Encrypts and decrypts delivery addresses.
@@ -130,6 +137,8 @@ pub struct Parts {
     pub branding: &'static Branding,
     /// The time zone of drops whose times name none; `None` for UTC.
     pub time_zone: Option<String>,
+    /// Who may sell, and who sees followers.
+    pub sellers: SellerPolicy,
     /// Demo accounts with a button on the sign-in page.
     pub demo_sign_ins: &'static [DemoAccount],
     /// The event streams of this node.
@@ -162,6 +171,7 @@ impl AppState {
             statement_key: OnceLock::new(),
             places: draws::Places::default(),
             file_part: Mutex::default(),
+            long_reads: long_reads::LongReads::default(),
         }))
     }
 
@@ -178,6 +188,9 @@ impl AppState {
         middleware::metrics::collect_process();
         ::metrics::gauge!("livedrop_http_requests_in_flight").set(self.0.in_flight.load(Ordering::Relaxed) as f64);
         ::metrics::gauge!("livedrop_sign_ins_waiting").set(self.auth.passwords.waiting() as f64);
+        if let Ok(open) = livedrop_consensus::backend::read_state(&*self.backend, reports::open_count) {
+            ::metrics::gauge!("livedrop_abuse_reports_open").set(f64::from(open.value));
+        }
         let mut collected = Exposition::default();
         self.backend.collect(&mut collected);
         self.body_cache.collect(&mut collected);
@@ -227,6 +240,11 @@ impl AppState {
     /// Rejects what needs a mail in a shop that sends none.
     fn ensure_mail(&self) -> Result<&Arc<Mailer>, Problem> {
         self.mailer.as_ref().ok_or_else(|| Problem::new(&error_codes::WRONG_STATUS, text("detail-no-mail")))
+    }
+
+    /// The id for a mail that a command is to queue; `None` in a shop that sends none.
+    fn new_mail_id(&self) -> Option<MailId> {
+        self.mailer.as_ref().map(|_| ids::mail(self.now()))
     }
 
     /// Rejects passkeys in a shop whose address can have none.

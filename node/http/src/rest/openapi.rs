@@ -43,11 +43,13 @@ use livedrop_schema::event_schema;
         (name = "products", description = "Products of creators."),
         (name = "pictures", description = "Pictures that creators upload for their products and their page."),
         (name = "creators", description = "Public profiles of creators, and their followers."),
+        (name = "earnings", description = "What creators have earned, and the payouts that operators have recorded."),
         (name = "notifications", description = "Notifications of an account."),
         (name = "accounts", description = "Accounts of buyers, creators and operators."),
         (name = "sessions", description = "Signing in and out."),
         (name = "events", description = "Streams of events."),
         (name = "webhooks", description = "Events sent to the servers of creators."),
+        (name = "reports", description = "Reports of illegal content, and the decisions of operators."),
         (name = "operations", description = "Health, cluster and administration."),
     )
 )]
@@ -131,8 +133,8 @@ impl IntoResponses for Problems {
 }
 
 /// Prefixes of ids.
-const ID_PREFIXES: [&str; 11] =
-    ["usr_", "prd_", "drp_", "ord_", "whk_", "msg_", "inv_", "pic_", "als_", "ses_", "key_"];
+const ID_PREFIXES: [&str; 12] =
+    ["usr_", "prd_", "drp_", "ord_", "whk_", "msg_", "inv_", "pic_", "als_", "ses_", "key_", "rpt_"];
 /// The part after the prefix: Crockford's Base32, in upper or lower case.
 const ULID_PATTERN: &str = "[0-9A-HJKMNP-TV-Za-hjkmnp-tv-z]{26}";
 /// Text without control characters.

@@ -5,7 +5,7 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use livedrop_domain::{
     FatalError, Rejection, Timestamp, UnexpectedReply, accounts, draws, drops, follows, messaging, notifications,
-    orders, payments, pictures, products, profiles, shipping, waitlist, webhooks,
+    orders, payments, pictures, products, profiles, seller_details, shipping, waitlist, webhooks,
 };
 use livedrop_proto::input::InputError;
 use livedrop_proto::rest;
@@ -332,6 +332,9 @@ impl From<Rejection> for Problem {
             Rejection::Products(rejection) => product(rejection),
             Rejection::Drops(rejection) => drop(rejection),
             Rejection::Draws(rejection) => draw(rejection),
+            Rejection::Earnings(rejection) => super::handlers::earnings::payouts::problem(rejection),
+            Rejection::Sellers(rejection) => super::handlers::sellers::problem(&rejection),
+            Rejection::Connect(rejection) => super::handlers::connect::problem(&rejection),
             Rejection::Orders(rejection) => order(rejection),
             Rejection::Payments(rejection) => payment(rejection),
             Rejection::Webhooks(rejection) => webhook(rejection),
@@ -340,8 +343,11 @@ impl From<Rejection> for Problem {
             Rejection::Follows(rejection) => follow(rejection),
             Rejection::Messaging(rejection) => message(rejection),
             Rejection::Pictures(rejection) => picture(rejection),
+            Rejection::Reports(rejection) => super::handlers::abuse_reports::problem(rejection),
+            Rejection::Withdrawals(rejection) => super::handlers::withdrawals::problem(rejection),
             Rejection::Profiles(profiles::Rejection::BadField) => out_of_range(),
             Rejection::Profiles(profiles::Rejection::PictureNotFound) => picture_not_found("/picture"),
+            Rejection::SellerDetails(seller_details::Rejection::BadField) => out_of_range(),
             Rejection::Notifications(notifications::Rejection::BadField) => {
                 Problem::field("/muted_creators", list_of(notifications::MUTED_MAX))
             }
@@ -453,7 +459,9 @@ fn drop(rejection: drops::Rejection) -> Problem {
         NeedsNoParcel => Problem::new(&error_codes::WRONG_STATUS, text("detail-drop-no-parcels")),
         NotLater => Problem::field("/ships_by", text("field-later-day")),
         BadTerms => Problem::field("/ships_to", text("field-is-out-of-range")),
+        BadEarlyAccess => Problem::field("/main_drop_id", text("field-early-access")),
         BadDraw => Problem::field("/draw_at", text("field-draw-at")),
+        TakenDown => Problem::new(&error_codes::TAKEN_DOWN, text("detail-taken-down")),
     }
 }
 
@@ -467,6 +475,8 @@ fn order(rejection: orders::Rejection) -> Problem {
         Ended => Problem::new(&error_codes::DROP_ENDED, text("detail-drop-ended")),
         UnknownSku => Problem::field("/sku", text("field-variant-needed")),
         LimitReached { limit } => limit_reached(limit),
+        MailboxLimitReached { limit } => mailbox_limit(text("detail-mailbox-limit").with("limit", limit)),
+        MustWait { wait_ms } => must_wait(&error_codes::TOO_MANY_UNPAID_HOLDS, text("detail-unpaid-holds"), wait_ms),
         SoldOut => Problem::new(&error_codes::SOLD_OUT, text("detail-sold-out")),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-order-unknown")),
         EmailNotVerified => email_not_verified(),
@@ -474,6 +484,11 @@ fn order(rejection: orders::Rejection) -> Problem {
         AccessNeeded => access_needed(),
         WrongCode => Problem::field("/code", text("field-access-code")),
     }
+}
+
+/// A refusal that ends after a time, which `detail` gives in minutes.
+pub fn must_wait(code: &'static ErrorCode, detail: Text, wait_ms: u64) -> Problem {
+    Problem::new(code, detail.with("minutes", wait_ms.div_ceil(60_000))).retry_after(wait_ms.div_ceil(1_000))
 }
 
 fn not_open(opens_at: Timestamp) -> Problem {
@@ -493,6 +508,8 @@ fn waitlist(rejection: waitlist::Rejection) -> Problem {
         BadQuantity => Problem::field("/quantity", from_to(1, waitlist::QUANTITY_MAX)),
         AlreadyWaiting => Problem::new(&error_codes::ALREADY_WAITING, text("detail-already-waiting")),
         LimitReached { limit } => limit_reached(limit),
+        MailboxLimitReached { limit } => mailbox_limit(text("detail-mailbox-limit").with("limit", limit)),
+        MailboxWaiting => mailbox_limit(text("detail-mailbox-waiting")),
         UnitsAvailable => Problem::new(&error_codes::UNITS_AVAILABLE, text("detail-units-available")),
         LineFull => {
             Problem::new(&error_codes::LINE_FULL, text("detail-line-full").with("most", waitlist::WAITLIST_MAX))
@@ -522,12 +539,17 @@ fn draw(rejection: draws::Rejection) -> Problem {
         LimitReached { limit } => limit_reached(limit),
         Full => Problem::new(&error_codes::LINE_FULL, text("detail-draw-full").with("most", draws::ENTRANTS_MAX)),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-entry-unknown")),
+        MailboxEntered => mailbox_limit(text("detail-mailbox-entered")),
         WrongRound => Problem::field("/signature", text("field-draw-round")),
     }
 }
 
 fn draw_only() -> Problem {
     Problem::new(&error_codes::DRAW_ONLY, text("detail-draw-only"))
+}
+
+fn mailbox_limit(detail: Text) -> Problem {
+    Problem::new(&error_codes::MAILBOX_LIMIT_REACHED, detail)
 }
 
 fn limit_reached(limit: u32) -> Problem {

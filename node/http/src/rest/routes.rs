@@ -20,9 +20,10 @@ pub use policy::{BodyLimit, Policy, Wait};
 pub use table::{Route, RouteTable};
 
 use super::handlers::{
-    accounts, admin, api_keys, creators, delivery, draws, drops, events, follows, health, inbox, invitations,
-    messaging, orders, own_account, own_data, passkeys, payments, pictures, products, profiles, search, second_factor,
-    sessions, statements, stripe, waitlist, webhooks,
+    abuse_reports, accounts, admin, api_keys, connect, creators, delivery, draws, drops, earnings, events, follows,
+    health, inbox, invitations, messaging, orders, own_account, own_data, passkeys, payments, pictures, products,
+    profiles, search, second_factor, seller_details, sellers, sessions, statements, stripe, takedowns, waitlist,
+    webhooks, withdrawals,
 };
 use super::middleware::rights;
 use super::openapi;
@@ -35,9 +36,12 @@ pub static ROUTES: LazyLock<Routes> = LazyLock::new(|| {
     session_routes(&mut routes);
     messaging_routes(&mut routes);
     creator_routes(&mut routes);
+    seller_routes(&mut routes);
     product_routes(&mut routes);
     drop_routes(&mut routes);
     order_routes(&mut routes);
+    notice_routes(&mut routes);
+    earnings_routes(&mut routes);
     webhook_routes(&mut routes);
     operator_routes(&mut routes);
     service_routes(&mut routes);
@@ -115,6 +119,12 @@ fn creator_routes(routes: &mut Registry) {
     routes.add(routes!(creators::read)).cors_any_origin();
     routes.add(routes!(profiles::read));
     routes.add(routes!(profiles::set));
+    routes.add(routes!(connect::read));
+    routes.add(routes!(connect::refresh));
+    routes.add(routes!(connect::onboard));
+    routes.add(routes!(connect::review_sandbox_account));
+    routes.add(routes!(seller_details::read));
+    routes.add(routes!(seller_details::set));
     routes.add(routes!(follows::followers)).cors_any_origin();
     routes.add(routes!(follows::following)).scope(Right::Read);
     routes.add(routes!(follows::follows)).scope(Right::Read);
@@ -124,6 +134,19 @@ fn creator_routes(routes: &mut Registry) {
     routes.add(routes!(inbox::mark_read));
     routes.add(routes!(inbox::preferences));
     routes.add(routes!(inbox::set_preferences));
+}
+
+fn seller_routes(routes: &mut Registry) {
+    routes.add(routes!(sellers::own)).scope(Right::Read);
+    routes.add(routes!(sellers::apply));
+    routes.add(routes!(sellers::list));
+    routes.add(routes!(sellers::read));
+    routes.add(routes!(sellers::decide));
+    routes.add(routes!(takedowns::own)).scope(Right::Read);
+    routes.add(routes!(takedowns::list));
+    routes.add(routes!(takedowns::read));
+    routes.add(routes!(takedowns::take_down));
+    routes.add(routes!(takedowns::restore));
 }
 
 fn product_routes(routes: &mut Registry) {
@@ -158,6 +181,8 @@ fn drop_routes(routes: &mut Registry) {
     routes.add(routes!(drops::parcels::export)).scope(Right::Fulfil).cors_any_origin();
     routes.add(routes!(drops::parcels::list)).scope(Right::Fulfil).cors_any_origin();
     routes.add(routes!(drops::parcels::ship)).scope(Right::Fulfil).body_limit(BodyLimit::Table);
+    routes.add(routes!(drops::shared_addresses::list)).scope(Right::Fulfil);
+    routes.add(routes!(drops::refunds::refund)).scope(Right::Sell);
     routes.add(routes!(waitlist::join)).scope(Right::Buy);
     routes.add(routes!(waitlist::read)).scope(Right::Read).cors_any_origin();
     routes.add(routes!(waitlist::leave)).scope(Right::Buy);
@@ -192,6 +217,30 @@ fn order_routes(routes: &mut Registry) {
     routes.add(routes!(delivery::shipments)).scope(Right::Read);
     routes.add(routes!(delivery::receipt)).scope(Right::Read);
     routes.add(routes!(stripe::take));
+    routes.add(routes!(stripe::take_connect));
+}
+
+fn notice_routes(routes: &mut Registry) {
+    routes.add(routes!(abuse_reports::create));
+    routes.add(routes!(admin::abuse_reports::list));
+    routes.add(routes!(admin::abuse_reports::read));
+    routes.add(routes!(admin::abuse_reports::decide));
+    routes.add(routes!(withdrawals::create));
+    routes.add(routes!(withdrawals::read)).scope(Right::Fulfil);
+    routes.add(routes!(withdrawals::revoke)).scope(Right::Buy);
+}
+
+fn earnings_routes(routes: &mut Registry) {
+    routes.add(routes!(earnings::read_own)).scope(Right::Read);
+    routes.add(routes!(earnings::export_own)).scope(Right::Read);
+    routes.add(routes!(earnings::payouts::list_own)).scope(Right::Read);
+    routes.add(routes!(earnings::list));
+    routes.add(routes!(earnings::export_all));
+    routes.add(routes!(earnings::read));
+    routes.add(routes!(earnings::export));
+    routes.add(routes!(earnings::payouts::list));
+    routes.add(routes!(earnings::payouts::record));
+    routes.add(routes!(earnings::payouts::void));
 }
 
 fn webhook_routes(routes: &mut Registry) {
@@ -220,6 +269,7 @@ fn operator_routes(routes: &mut Registry) {
     routes.add(routes!(admin::accounts::create));
     routes.add(routes!(admin::accounts::list));
     routes.add(routes!(admin::accounts::read));
+    routes.add(routes!(admin::accounts::orders));
     routes.add(routes!(admin::accounts::close));
     routes.add(routes!(admin::accounts::set_role));
     routes.add(routes!(admin::accounts::set_password));
@@ -237,8 +287,12 @@ fn operator_routes(routes: &mut Registry) {
     routes.add(routes!(admin::import::accounts)).body_limit(BodyLimit::Table);
     routes.add(routes!(admin::import::followers)).body_limit(BodyLimit::Table);
     routes.add(routes!(payments::list));
+    routes.add(routes!(payments::open));
     routes.add(routes!(payments::ledger));
     routes.add(routes!(payments::charges));
+    routes.add(routes!(connect::list_accounts));
+    routes.add(routes!(connect::read_of_creator));
+    routes.add(routes!(connect::set_fee));
 }
 
 fn service_routes(routes: &mut Registry) {

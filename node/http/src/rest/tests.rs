@@ -6,11 +6,13 @@ mod cache_purging;
 mod charges;
 mod common_behavior;
 mod compatibility;
+mod connect;
 mod connections;
 mod cors;
 mod delivery;
 mod draws;
 mod drops;
+mod earnings;
 mod events;
 mod follows;
 mod idempotency;
@@ -29,6 +31,7 @@ mod payments;
 mod pictures;
 mod products;
 mod profiles;
+mod protected;
 mod purchase_retries;
 mod rate_limit;
 mod reference;
@@ -38,7 +41,10 @@ mod roles;
 mod route_policies;
 mod search;
 mod second_factor;
+mod seller_details;
+mod sellers;
 mod session_revocation;
+mod shared_addresses;
 mod sign_in_queue;
 mod single_lines;
 mod sse_reader;
@@ -228,6 +234,7 @@ impl Node {
             },
             stripe,
             stripe_gateway: None,
+            connect: connect::open(backend, &config()),
             card_payments: None,
             address_keys: ADDRESS_KEYS.clone(),
             pictures: pictures.expect("pictures on the nodes need nothing else"),
@@ -238,6 +245,7 @@ impl Node {
             relying_party: RelyingParty::new(PUBLIC_URL),
             branding: Branding::plain(PUBLIC_URL),
             time_zone: None,
+            sellers: super::SellerPolicy::default(),
             demo_sign_ins: &[],
             search: Some(Search::default()),
             beacon: BEACON.clone(),

@@ -13,6 +13,7 @@ pub mod methods;
 pub mod outbox;
 pub mod password;
 pub mod second_step;
+pub mod sell;
 pub mod sessions;
 pub mod settings;
 

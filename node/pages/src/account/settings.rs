@@ -24,7 +24,7 @@ struct SettingsPage {
     frame: Frame,
     /// As it is, or what was typed and refused.
     name: String,
-    wrong_name: Option<&'static str>,
+    wrong_name: Option<String>,
     email: String,
     /// What was typed. Unless it was refused, a link was sent there.
     new_email: String,
@@ -131,7 +131,10 @@ pub async fn change(context: RequestContext, Form(fields): Form<Vec<(String, Str
     match api.request(op::EditMe::new(edit)).execute().await {
         Ok(()) => Ok(saved()),
         Err(error) => {
-            let wrong_name = Some(sign_in::refusal(error, t("account-wrong-name"))?);
+            let wrong_name = match crate::form::taken_name(&error) {
+                Some(sentence) => Some(sentence),
+                None => Some(sign_in::refusal(error, t("account-wrong-name"))?.to_owned()),
+            };
             let page = SettingsPage { name, wrong_name, ..SettingsPage::load(&context).await? };
             Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
         }

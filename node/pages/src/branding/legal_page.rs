@@ -2,6 +2,7 @@
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
+use super::plain_text;
 use crate::format;
 
 #[derive(Debug)]
@@ -12,6 +13,8 @@ pub struct LegalPage {
     pub title: String,
     /// Everything else, as HTML.
     pub html: String,
+    /// The same as plain text.
+    pub text: String,
 }
 
 impl LegalPage {
@@ -35,9 +38,10 @@ impl LegalPage {
         if name.is_empty() || title.is_empty() {
             return Err(format!("The page `{file_name}` needs a name and a heading, as in `# Terms`."));
         }
+        let text = plain_text::from_markdown(&body);
         let mut html = String::new();
         html::push_html(&mut html, body.into_iter());
-        Ok(LegalPage { name: name.to_owned(), title, html })
+        Ok(LegalPage { name: name.to_owned(), title, html, text })
     }
 
     pub fn path(&self) -> String {

@@ -2,11 +2,13 @@
 
 mod legal_page;
 mod logo;
+mod plain_text;
 
 use askama::Template;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode};
+use livedrop_texts::Language;
 use serde_json::json;
 
 use crate::accent::Accent;
@@ -16,6 +18,14 @@ use crate::request_context::RequestContext;
 use crate::{Pages, assets, t};
 use legal_page::LegalPage;
 use logo::{Logo, LogoFile};
+
+/// The names of the pages with the terms and with the withdrawal policy, in each language.
+const CONTRACT_PAGES: [(Language, [&str; 2]); Language::ALL.len()] = [
+    (Language::English, ["terms", "withdrawal"]),
+    (Language::German, ["agb", "widerruf"]),
+    (Language::French, ["cgv", "retractation"]),
+    (Language::Spanish, ["condiciones", "desistimiento"]),
+];
 
 /// What [`Branding`] is made of.
 #[derive(Debug, Clone, Default)]
@@ -106,6 +116,21 @@ impl Branding {
     /// Path and title of the legal pages.
     pub fn pages(&self) -> Vec<(String, String)> {
         self.pages.iter().map(|page| (page.path(), page.title.clone())).collect()
+    }
+
+    /// For the receipts in each language: title and plain text of the terms and the withdrawal policy.
+    pub fn contract_texts(&self) -> Vec<(Language, Vec<(String, String)>)> {
+        let texts = |language| self.contract_pages(language).map(|page| (page.title.clone(), page.text.clone()));
+        Language::ALL.map(|language| (language, texts(language).collect())).into()
+    }
+
+    /// The terms and the withdrawal policy, if the shop has them: in this language, or else in the first that exists.
+    pub(crate) fn contract_pages(&self, language: Language) -> impl Iterator<Item = &LegalPage> {
+        (0..2).filter_map(move |kind| {
+            let preferred = CONTRACT_PAGES.iter().filter(|(of, _)| *of == language);
+            let mut names = preferred.chain(&CONTRACT_PAGES).map(|(_, names)| names[kind]);
+            names.find_map(|name| self.pages.iter().find(|page| page.name.eq_ignore_ascii_case(name)))
+        })
     }
 
     pub(crate) fn logo(&self) -> Option<&Logo> {

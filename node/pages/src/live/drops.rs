@@ -11,7 +11,7 @@ use bytes::Bytes;
 use http_body_util::BodyExt;
 use jiff::Timestamp;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::drops::ReadDrop;
+use livedrop_proto::rest::drops::{DropStatus, ReadDrop};
 use livedrop_proto::rest::operations as op;
 use livedrop_texts::Language;
 use tokio::sync::watch;
@@ -23,6 +23,8 @@ use crate::{t, text};
 
 /// How long to wait before the API's event stream is opened again.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
+/// How often a drop that cannot be read is looked for again.
+const MISSING_DELAY: Duration = Duration::from_secs(10);
 
 #[derive(Clone)]
 pub struct DropFeeds(Arc<Inner>);
@@ -76,6 +78,14 @@ impl DropFeeds {
                 ended = self.publish_changes(&feed.1, &sender, &mut before) => match ended {
                     FeedEnd::Closed => break,
                     FeedEnd::Retry => tokio::time::sleep(RETRY_DELAY).await,
+                    FeedEnd::Missing => {
+                        // Pages that are open must stop offering a drop that was taken down.
+                        if let Some(mut drop) = before.take() {
+                            drop.status = DropStatus::Paused;
+                            sender.send_replace(sse_message(&DropUpdate { drop, announcement: None }));
+                        }
+                        let _timed_out = tokio::time::timeout(MISSING_DELAY, sender.closed()).await;
+                    }
                 },
                 () = sender.closed() => {}
             }
@@ -97,9 +107,8 @@ impl DropFeeds {
     ) -> FeedEnd {
         let mut events = match self.0.api.request(op::StreamDropEvents::new(drop_id)).stream().await {
             Ok(events) => events.into_body(),
-            Err(PageError::Refused(problem)) if problem.status == 404 || problem.code == "stopping" => {
-                return FeedEnd::Closed;
-            }
+            Err(PageError::Refused(problem)) if problem.status == 404 => return FeedEnd::Missing,
+            Err(PageError::Refused(problem)) if problem.code == "stopping" => return FeedEnd::Closed,
             Err(_) => return FeedEnd::Retry,
         };
         loop {
@@ -113,6 +122,7 @@ impl DropFeeds {
                     sender.send_replace(sse_message(&update));
                     *before = Some(update.drop);
                 }
+                Err(PageError::Refused(problem)) if problem.status == 404 => return FeedEnd::Missing,
                 Err(_) => return FeedEnd::Retry,
             }
             match next_event(&mut events).await {
@@ -126,7 +136,9 @@ impl DropFeeds {
 
 enum FeedEnd {
     Retry,
-    /// There is no such drop, or the node is stopping: pages reconnect to another one.
+    /// There is no such drop, or it is taken down. Closing the feed would make its pages reconnect without end.
+    Missing,
+    /// The node is stopping: pages reconnect to another one.
     Closed,
 }
 

@@ -257,7 +257,7 @@ mod tests {
         let stalled =
             serde_json::json!({"id": "3", "healthy": false, "takes_entries": false, "alarms": ["replication: no"]});
         let mut seen = ClusterHealth::default();
-        seen.nodes.push(serde_json::from_value(stalled).unwrap());
+        seen.nodes.push(serde_json::from_value(stalled).expect("it is a node's health"));
         assert_eq!(Health::assess(&nodes, &seen).summary, "2 of 3 voters healthy; survives no failure");
         let card = NodeCard::new(nodes[2].clone(), &seen);
         assert!(card.alarms == ["replication: no"] && card.action.is_none());

@@ -1,4 +1,4 @@
-//! The cluster dashboard for operators.
+//! The pages of operators. This file has the cluster dashboard.
 //!
 //! ```text
 //!  /v1/cluster, /metrics ──► monitor ──► charts, events ─┐
@@ -7,11 +7,21 @@
 //!
 //! Everything on it is also available through `livedropctl`; each action shows its command.
 
+pub mod accounts;
+pub mod applications;
 pub mod chart;
 mod cluster_diff;
 pub mod dashboard;
+pub mod drops;
+pub mod earnings;
+pub mod find;
 mod metrics_parser;
 mod monitor;
+pub mod navigation;
+pub mod orders;
+pub mod queues;
+pub mod reports;
+pub mod takedowns;
 pub mod trace;
 
 pub use monitor::ClusterMonitor;
@@ -31,13 +41,14 @@ use dashboard::Dashboard;
 #[template(path = "ops/page.html")]
 struct DashboardPage {
     frame: Frame,
+    section: &'static str,
     board: Dashboard,
 }
 
 pub async fn show(State(pages): State<Pages>, context: RequestContext) -> Result<Page, PageError> {
     context.require_account()?;
     let board = Dashboard::load(&context, &pages.0.monitor).await?;
-    Page::render(&DashboardPage { frame: context.frame(), board })
+    Page::render(&DashboardPage { frame: context.frame(), section: "/ops", board })
 }
 
 /// `lead` or `promote`.

@@ -5,14 +5,14 @@ use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{OrderShipping, OrderStatus};
 
-use super::countries;
+use super::{checkout, countries};
 use crate::address::{self, AddressForm};
 use crate::error_page::PageError;
 use crate::request_context::RequestContext;
-use crate::{format, sale_terms, t, text};
+use crate::{format, sale_terms, text};
 
 pub struct Delivery {
-    /// What the order costs, before it is paid.
+    /// What the order costs, until it has an address. Then the summary above the pay button shows that.
     pub prices: Vec<(&'static str, String)>,
     /// By when it is sent, until it is.
     pub promise: Option<String>,
@@ -39,7 +39,8 @@ impl Delivery {
                 None => Ok(Vec::new()),
             }
         };
-        let drop = api.get(op::ReadDrop::new(&order.drop_id));
+        // A drop that is taken down cannot be read, and its orders stay.
+        let drop = api.get_optional(op::ReadDrop::new(&order.drop_id));
         let (drop, address, shipments) = tokio::join!(drop, address, shipments);
         let (drop, address, shipments) = (drop?, address?, shipments?);
         let (is_reserved, awaits_parcel) = (order.status == OrderStatus::Reserved, shipping.shipped_at.is_none());
@@ -53,36 +54,24 @@ impl Delivery {
                 let fixed = shipping.country.as_deref().filter(|_| !is_reserved);
                 let countries = countries::all().into_iter().filter(|(code, _)| match fixed {
                     Some(fixed) => *code == fixed,
-                    None => sale_terms::destination(&drop.ships_to, code).is_some(),
+                    None => drop.as_ref().is_some_and(|drop| sale_terms::destination(&drop.ships_to, code).is_some()),
                 });
                 Some(AddressForm::new(known, countries.collect()))
             }
             false => None,
         };
         Ok(Delivery {
-            prices: if is_reserved { prices(order, shipping, &drop) } else { Vec::new() },
-            promise: promise(context, &drop).filter(|_| awaits_parcel),
+            prices: drop
+                .as_ref()
+                .filter(|_| shipping.country.is_none())
+                .map(|drop| checkout::prices(order, drop))
+                .unwrap_or_default(),
+            promise: drop.as_ref().and_then(|drop| promise(context, drop)).filter(|_| awaits_parcel),
             shipments,
             address: lines,
             form,
         })
     }
-}
-
-/// Units, postage, and the sum once the country is known.
-fn prices(order: &Order, shipping: &OrderShipping, drop: &Drop) -> Vec<(&'static str, String)> {
-    let price = format::money(&order.unit_price);
-    let units = if order.quantity > 1 { format!("{} × {price}", order.quantity) } else { price };
-    let Some(code) = shipping.country.as_deref() else {
-        return vec![(t("order-price"), units), (t("order-postage"), sale_terms::postage_list(&drop.ships_to))];
-    };
-    let country = countries::name(code).unwrap_or(code);
-    let tax = sale_terms::included_tax(drop, Some(code)).map(|tax| format!(", {tax}")).unwrap_or_default();
-    vec![
-        (t("order-price"), units),
-        (t("order-postage"), format!("{} ({country})", format::money(&shipping.postage))),
-        (t("order-total"), format!("{}{tax}", format::money(&order.amount))),
-    ]
 }
 
 fn promise(context: &RequestContext, drop: &Drop) -> Option<String> {

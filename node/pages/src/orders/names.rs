@@ -31,4 +31,9 @@ impl NameLookup {
     pub fn seller(&self, order_id: &str, current: &str) -> String {
         self.0.get(order_id).map_or(current, |names| names.seller.as_str()).to_owned()
     }
+
+    /// The email address at which the seller of an order can be reached now.
+    pub fn seller_email(&self, order_id: &str) -> Option<&str> {
+        self.0.get(order_id)?.seller_email.as_deref()
+    }
 }

@@ -12,6 +12,7 @@ use livedrop_proto::rest::problem::code;
 use livedrop_texts::Value;
 use serde::Deserialize;
 
+use super::checkout::Checkout;
 use super::delivery::Delivery;
 use super::names::NameLookup;
 use super::receipt::has_receipt;
@@ -25,7 +26,7 @@ use crate::layout::{Frame, Page};
 use crate::live::order_version;
 use crate::product_image::ProductImage;
 use crate::request_context::{RequestContext, random_token};
-use crate::{format, t};
+use crate::{format, seller, t};
 
 #[derive(Template)]
 #[template(path = "orders/show.html")]
@@ -41,6 +42,8 @@ struct OrderPage {
     reloads: bool,
     /// The address of Stripe's script.
     card_script: Option<&'static str>,
+    /// A `mailto:` URL, if the seller has given an email address.
+    seller_contact: Option<String>,
 }
 
 /// The part of the page that is updated.
@@ -63,14 +66,24 @@ pub struct OrderFragment {
     card_field: Option<CardField>,
     /// For Stripe's script while the bank asks the buyer.
     card_key: Option<&'static str>,
+    /// The creator's account that Stripe's script acts on.
+    stripe_account: Option<String>,
+    /// What the card field sends about the buyer, as JSON.
+    token_params: String,
     /// Whether a payment was declined and another card may be tried.
     was_declined: bool,
+    /// Why the shop, and not the bank, has refused the card.
+    refusal: Option<&'static str>,
     /// Whether it has ended, and the card may still have been charged.
     may_be_charged: bool,
     /// If it needs a parcel and is reserved or confirmed.
     delivery: Option<Delivery>,
     /// Whether it cannot be paid before the buyer gives an address.
     needs_address: bool,
+    /// While it can be paid.
+    checkout: Option<Checkout>,
+    /// Whether it is reserved in a drop that is taken down, and so cannot be paid.
+    is_taken_down: bool,
     has_receipt: bool,
 }
 
@@ -82,12 +95,13 @@ pub struct TestCard {
     outcome: &'static str,
 }
 
-const TEST_CARDS: [TestCard; 5] = [
+const TEST_CARDS: [TestCard; 6] = [
     TestCard { method: "pm_card_ok", number: "4242", outcome: "card-succeeds" },
     TestCard { method: "pm_card_slow", number: "5005", outcome: "card-succeeds-later" },
     TestCard { method: "pm_card_declined", number: "0002", outcome: "card-is-declined" },
     TestCard { method: "pm_card_insufficient_funds", number: "9995", outcome: "card-has-no-funds" },
     TestCard { method: "pm_card_timeout", number: "3184", outcome: "card-response-lost" },
+    TestCard { method: "pm_card_shared", number: "1881", outcome: "card-is-shared" },
 ];
 
 impl OrderFragment {
@@ -97,9 +111,21 @@ impl OrderFragment {
             Some(shipping) => Some(Delivery::load(context, &order, shipping).await?),
             None => None,
         };
+        let needs_address = order.shipping.as_ref().is_some_and(|shipping| shipping.country.is_none());
+        let can_be_paid = order.status == OrderStatus::Reserved && !needs_address;
+        let checkout = if can_be_paid { Checkout::load(context, &order).await? } else { None };
+        let is_taken_down = order.status == OrderStatus::Reserved
+            && checkout.is_none()
+            && context.api().get_optional(op::ReadDrop::new(&order.drop_id)).await?.is_none();
         let now = context.current_time();
         let was_declined = order.payment.as_ref().is_some_and(|payment| payment.declined.is_some());
+        let decline_code = order.payment.as_ref().and_then(|payment| payment.declined.as_deref());
+        let is_refused_here = matches!(decline_code, Some("card_limit_reached" | "card_required"));
+        let refusal = is_refused_here.then(|| super::timeline::decline_reason(&order));
         let title = match order.status {
+            OrderStatus::Reserved | OrderStatus::Failed if decline_code == Some("seller_unavailable") => {
+                t("connect-order-title")
+            }
             OrderStatus::Reserved if was_declined => t("order-your-card-declined"),
             OrderStatus::Reserved => t("order-held"),
             OrderStatus::Paying => t("order-awaits-bank"),
@@ -115,8 +141,20 @@ impl OrderFragment {
         let timer = format::timer(until, format::countdown(now, until));
         let deadline = format::deadline(now, until).map(|words| format::near_as(until, &words));
         let card_payments = context.card_payments();
+        let stripe_account = match order.status {
+            OrderStatus::Reserved | OrderStatus::Paying if card_payments.is_some() => context
+                .api()
+                .get_optional(op::ReadDrop::new(&order.drop_id))
+                .await?
+                .and_then(|drop| drop.stripe_account),
+            _ => None,
+        };
+        let has_card_field = order.status == OrderStatus::Reserved && card_payments.is_some();
+        let token_params =
+            if has_card_field { super::payer::token_params(context, &order).await? } else { String::new() };
         Ok(OrderFragment {
             frame: context.frame(),
+            token_params,
             steps: steps(&order, now),
             title,
             amount: format::money(&amount_of(&order)),
@@ -126,10 +164,14 @@ impl OrderFragment {
             cards: if context.uses_test_gateway() { &TEST_CARDS } else { &[] },
             card_field: card_payments.and_then(|cards| cards.field(&order.amount)),
             card_key: card_payments.map(CardPayments::key),
+            stripe_account,
             was_declined,
+            refusal,
             may_be_charged: may_be_charged(&order),
             delivery,
-            needs_address: order.shipping.as_ref().is_some_and(|shipping| shipping.country.is_none()),
+            needs_address,
+            checkout,
+            is_taken_down,
             has_receipt: has_receipt(&order),
             order,
         })
@@ -182,22 +224,27 @@ async fn render_page(
     let ids = [order.id.as_str()];
     let (names, product, fragment) = tokio::join!(
         NameLookup::load(context, &ids),
-        context.api().get(op::ReadProduct::new(&order.product_id)),
+        context.api().get_optional(op::ReadProduct::new(&order.product_id)),
         OrderFragment::load(context, order.clone()),
     );
     let (product, mut fragment) = (product?, fragment?);
-    let name = names?.product(&order.id, &product.name);
+    let names = names?;
+    let subject = format::percent_encode(&order.id);
+    let seller_contact =
+        names.seller_email(&order.id).map(|email| format!("{}?subject={subject}", seller::mailto(email)));
+    let name = names.product(&order.id, product.as_ref().map_or("", |product| &product.name));
     let form = fragment.delivery.as_mut().and_then(|delivery| delivery.form.as_mut());
     if let Some((form, (typed, wrong))) = form.zip(refused) {
         form.refuse(typed, wrong);
     }
-    let picture = ProductImage::of(&product).url(960);
+    // A product that is taken down cannot be read, and its orders stay.
+    let picture = product.as_ref().map_or_else(|| ProductImage::unknown(&order.product_id), ProductImage::of).url(960);
     let may_be_paid = matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying);
     let card_script = context.card_payments().filter(|_| may_be_paid).map(CardPayments::script);
     let reloads = matches!(order.status, OrderStatus::Paying | OrderStatus::Refunding);
     let version = order_version(&order);
     let frame = context.frame();
-    let page = OrderPage { frame, version, name, picture, order, fragment, reloads, card_script };
+    let page = OrderPage { frame, version, name, picture, order, fragment, reloads, seller_contact, card_script };
     Page::render_with_status(status, &page)
 }
 

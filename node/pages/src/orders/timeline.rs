@@ -1,6 +1,7 @@
 //! The timeline of an order: past, current and upcoming steps.
 
 use jiff::Timestamp;
+use livedrop_proto::rest::checks::CARD_LIMIT_REACHED;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus, PaymentStatus};
 
@@ -100,9 +101,12 @@ pub fn may_be_charged(order: &Order) -> bool {
 }
 
 /// Why a payment was declined, in words for the buyer.
-fn decline_reason(order: &Order) -> &'static str {
+pub(super) fn decline_reason(order: &Order) -> &'static str {
     match order.payment.as_ref().and_then(|payment| payment.declined.as_deref()) {
         Some("insufficient_funds") => t("order-no-funds"),
+        Some(CARD_LIMIT_REACHED) => t("order-card-limit"),
+        Some("card_required") => t("order-card-required"),
+        Some("seller_unavailable") => t("connect-order-declined"),
         Some("expired_card") => t("order-card-expired"),
         Some("amount_too_large") => t("order-amount-too-large"),
         _ => t("order-bank-declined"),

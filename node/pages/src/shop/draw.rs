@@ -44,6 +44,7 @@ struct DrawPage {
     name: String,
     drop: DropView,
     draw: DropDraw,
+    checks: String,
     /// That of the visitor.
     entry: Option<DrawEntry>,
 }
@@ -56,7 +57,8 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
         None => None,
     };
     let view = DropView::new(&drop, context.now());
-    Page::render(&DrawPage { frame: context.frame(), name: drop.product.name, drop: view, draw, entry })
+    let checks = crate::checks::describe_for_draw(&drop);
+    Page::render(&DrawPage { frame: context.frame(), name: drop.product.name, drop: view, draw, checks, entry })
 }
 
 /// The texts of the script by id, as JSON. It replaces what stands in braces. `one`, `two`, `few` and `other` are ordinals

@@ -21,6 +21,7 @@ use crate::layout::{Frame, Page};
 use crate::link_preview::LinkPreview;
 use crate::purchase_panel::PurchasePanel;
 use crate::request_context::RequestContext;
+use crate::seller::SellerView;
 use crate::{format, live, sale_terms, t};
 
 #[derive(Template)]
@@ -36,6 +37,9 @@ struct DropPage {
     /// The day by which it is sent, and why that was moved.
     ships_by: Option<String>,
     delay_reason: Option<String>,
+    seller: Option<SellerView>,
+    /// What the limit applies to.
+    checks: Option<String>,
     refused: Refusal,
     /// More products of the same creator.
     cards: Vec<ProductCard>,
@@ -55,6 +59,9 @@ struct Refusal {
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let drop = load_drop(&context, &id).await?;
+    if let Some(main_id) = crate::early_access::opened_main_drop(&context, &drop).await {
+        return Ok(Page::redirect(&format!("/drops/{main_id}")));
+    }
     render_page(&context, drop, StatusCode::OK, Refusal::default()).await
 }
 
@@ -97,7 +104,9 @@ async fn render_page(
         frame: context.frame(),
         preview: LinkPreview::for_drop(context.branding(), &drop, &panel, context.now()),
         panel,
+        seller: SellerView::of(&drop),
         set_aside: drop.set_aside.unwrap_or_default(),
+        checks: crate::checks::describe(&drop),
         postage: sale_terms::postage_list(&drop.ships_to),
         ships_by: drop.ships_by.map(|day| format::day(context.now(), &day)),
         delay_reason: drop.delay_reason,
@@ -156,6 +165,8 @@ async fn render_refusal(
     let about_the_drop = [
         code::SOLD_OUT,
         code::LIMIT_REACHED,
+        code::MAILBOX_LIMIT_REACHED,
+        code::TOO_MANY_UNPAID_HOLDS,
         code::DROP_PAUSED,
         code::DROP_ENDED,
         code::DROP_NOT_OPEN,

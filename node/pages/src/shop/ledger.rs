@@ -23,8 +23,12 @@ struct LedgerPage {
     /// The units for sale. Those that were set aside may be among them again.
     stock: u64,
     set_aside: u64,
+    /// The main drop of an early access, and how many units have moved there.
+    moved: Option<(String, u64)>,
+    early_id: Option<String>,
     /// Whether the shop has kept the ledger of this drop.
     has_file: bool,
+    checks: Option<String>,
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
@@ -35,9 +39,12 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     let (view, set_aside) = (DropView::new(&drop, context.now()), drop.set_aside.unwrap_or_default());
     Page::render(&LedgerPage {
         frame: context.frame(),
+        checks: crate::checks::describe_for_ledger(&drop),
         name: drop.product.name,
         stock: view.stock(),
         set_aside,
+        moved: drop.main_drop_id.zip(drop.moved_units),
+        early_id: drop.early_drop_id,
         drop: view,
         has_file,
     })

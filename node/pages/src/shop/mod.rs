@@ -7,6 +7,7 @@ pub mod drop;
 pub mod home;
 pub mod ledger;
 pub mod product;
+pub mod report;
 pub mod search;
 pub mod sign_in;
 pub mod sign_up;

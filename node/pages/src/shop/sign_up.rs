@@ -34,7 +34,7 @@ struct SignUpPage<'a> {
 
 #[derive(Default)]
 struct FieldErrors {
-    name: Option<&'static str>,
+    name: Option<String>,
     email: Option<&'static str>,
     password: Option<&'static str>,
 }
@@ -112,11 +112,14 @@ fn field_errors(error: PageError) -> Result<FieldErrors, PageError> {
         code::EMAIL_TAKEN => wrong.email = Some(t("sign-up-email-taken")),
         code::WEAK_PASSWORD => wrong.password = Some(t(PASSWORD_TOO_WEAK)),
         code::INVALID_REQUEST => {
-            for error in &problem.errors {
-                match error.pointer.as_str() {
+            for field in &problem.errors {
+                match field.pointer.as_str() {
                     "/email" => wrong.email = Some(t("sign-up-wrong-email")),
                     "/password" => wrong.password = Some(t(PASSWORD_TOO_SHORT)),
-                    _ => wrong.name = Some(t("sign-up-wrong-name")),
+                    _ => {
+                        wrong.name =
+                            crate::form::taken_name(&error).or_else(|| Some(t("sign-up-wrong-name").to_owned()))
+                    }
                 }
             }
         }

@@ -30,6 +30,7 @@ use super::schedule_drop::ScheduleForm;
 use super::spreadsheet::{Spreadsheet, download};
 use super::wording::{drop_name, duration, local_time};
 use crate::drop_view::DropView;
+use crate::early_access;
 use crate::error_page::PageError;
 use crate::form::{EmptyForm, Form};
 use crate::format;
@@ -59,8 +60,11 @@ struct StudioDropPage {
     offer: Option<String>,
     /// How many followers heard of it; empty if none did.
     reached: String,
-    /// The drops in which some can buy the same before all others. They go on when this one is cancelled.
+    /// Early access to the same product that is not linked to a drop. It goes on when this one is cancelled.
     early: Vec<OpenDrop>,
+    /// The linked early access, or the main drop if this is one.
+    early_id: Option<String>,
+    main_id: Option<String>,
     /// What can be changed before it opens.
     plan: ScheduleForm,
     /// Whether its orders are sent by post, and by which day.
@@ -68,6 +72,8 @@ struct StudioDropPage {
     ships_by: Option<String>,
     /// Units that the creator has taken off sale.
     set_aside: u64,
+    /// Whether the creator's Stripe account may be why it is paused.
+    may_be_suspended: bool,
     refused: RefusedChange,
     numbers: SalesNumbers,
     buyers: Buyers,
@@ -160,7 +166,7 @@ pub async fn render_page(
         SalesNumbers::load(context, &drop),
         api.get(op::ReadDropAlerts::new(id)),
         api.get(op::ReadProduct::new(&drop.product.id)),
-        Buyers::load(context, id, params),
+        Buyers::load(context, &drop, params),
         find_early_access(context, &drop, &view),
     );
     let page = StudioDropPage {
@@ -173,10 +179,13 @@ pub async fn render_page(
         offer: drop.offer_seconds.map(|seconds| duration(seconds.into())),
         reached: alerts.map(|alerts| reached(&alerts.items)).unwrap_or_default(),
         early,
+        early_id: drop.early_drop_id.clone(),
+        main_id: drop.main_drop_id.clone(),
         plan: refused.plan.take().unwrap_or_else(|| ScheduleForm::of(&drop, version)),
         has_parcels: !drop.ships_to.is_empty(),
         ships_by: drop.ships_by.as_ref().map(|day| format::day(context.now(), day)),
         set_aside: drop.set_aside.unwrap_or_default(),
+        may_be_suspended: drop.stripe_account.is_some() && drop.status == DropStatus::Paused && !drop.taken_down,
         refused,
         drop: view,
         numbers: numbers?,
@@ -185,13 +194,13 @@ pub async fn render_page(
     Page::render_with_status(status, &page)
 }
 
-/// The drops for early access to the same product, until all others can buy.
+/// Unlinked early access to the same product, until all others can buy.
 async fn find_early_access(context: &RequestContext, drop: &Drop, view: &DropView) -> Vec<OpenDrop> {
     if drop.access.is_some() || !matches!(view.class(), "upcoming" | "entering" | "cancelled") {
         return Vec::new();
     }
     let same = OpenDrop::of_product(context, &drop.product.id).await;
-    same.into_iter().filter(|other| other.is_early_access).collect()
+    same.into_iter().filter(|other| other.is_unlinked_early_access).collect()
 }
 
 /// How many devices and mails the opening has reached, or the reminder before it: `1,203 devices, 10,003 mails`.
@@ -231,14 +240,15 @@ impl Times {
 }
 
 impl Buyers {
-    async fn load(context: &RequestContext, drop_id: &str, params: BuyersParams) -> Result<Self, PageError> {
+    async fn load(context: &RequestContext, drop: &Drop, params: BuyersParams) -> Result<Self, PageError> {
+        let drop_id = drop.id.as_str();
         let (from, wanted) = (PageParams { cursor: params.cursor }, params.order.trim().to_owned());
         let ListPage { items, more } = match wanted.is_empty() {
             true => {
                 let list = |page| op::ListDropOrders::new(drop_id).with_query(page);
                 from.fetch(context, list, 10, &format!("/studio/drops/{drop_id}")).await?
             }
-            false => ListPage { items: find_order(context, drop_id, &wanted).await?, more: None },
+            false => ListPage { items: find_order(context, drop, &wanted).await?, more: None },
         };
         let now = context.current_time();
         Ok(Buyers {
@@ -252,13 +262,18 @@ impl Buyers {
     }
 }
 
-/// The order with this id, if it is one of the drop.
-async fn find_order(context: &RequestContext, drop_id: &str, id: &str) -> Result<Vec<Order>, PageError> {
+/// The order with this id, if it belongs to the drop or its early access.
+async fn find_order(context: &RequestContext, drop: &Drop, id: &str) -> Result<Vec<Order>, PageError> {
     let order = context.api().get_optional(op::ReadOrder::new(id)).await?;
-    Ok(order.into_iter().filter(|order| order.drop_id == drop_id).collect())
+    let is_listed = |order: &Order| order.drop_id == drop.id || drop.early_drop_id.as_ref() == Some(&order.drop_id);
+    Ok(order.into_iter().filter(is_listed).collect())
 }
 
 impl BuyerRow {
+    fn is_unpaid(&self) -> bool {
+        self.order.status == OrderStatus::Reserved
+    }
+
     fn new(order: Order, now: Timestamp) -> Self {
         let disputed = order.payment.as_ref().and_then(|payment| payment.dispute);
         let is_disputed = matches!(disputed, Some(Dispute::Open | Dispute::Lost));
@@ -288,7 +303,7 @@ impl BuyerRow {
 
 impl SalesNumbers {
     async fn load(context: &RequestContext, drop: &Drop) -> Result<Self, PageError> {
-        let stats = context.api().get(op::ReadDropStats::new(&drop.id)).await?;
+        let stats = early_access::load_stats(context, drop, None).await?;
         let now = context.current_time();
         let mut sales = SalesChart::new(60);
         sales.add(&stats.per_minute, now);
@@ -296,7 +311,7 @@ impl SalesNumbers {
         latest.add(&stats.per_minute, now);
         let refunded = stats.refunded.iter().filter(|money| money.amount > 0).map(format::money);
         Ok(SalesNumbers {
-            drop: DropView::new(drop, now),
+            drop: early_access::view(drop, Some(&stats), now),
             revenue: Revenue::new(&stats).in_words(&drop.product.price.currency),
             refunded: refunded.collect::<Vec<_>>().join(" + "),
             conversion: stats.hold_conversion.map(|share| (share * 100.0).round() as u32),
@@ -368,7 +383,7 @@ impl Follower {
         };
         let mut buyers = None;
         if self.next_read.take_if(|at| *at <= now).is_some() {
-            buyers = Some(Buyers::load(&self.context, &self.drop_id, BuyersParams::default()).await.ok()?);
+            buyers = Some(Buyers::load(&self.context, &drop, BuyersParams::default()).await.ok()?);
             self.last_read = Some((now, orders));
         }
         Some(sse_message(&NumbersUpdate { numbers, buyers }))
@@ -457,7 +472,20 @@ pub async fn refund(
     let key = form.key.unwrap_or_else(|| format!("studio-refund-{id}"));
     let order = call.idempotency_key(&key).send().await?;
     let shown = form.wanted.map(|_| format!("?order={}", order.id)).unwrap_or_default();
-    Ok(Page::redirect(&format!("/studio/drops/{}{shown}", order.drop_id)))
+    let drop_id = early_access::listing_drop(&context, order.drop_id).await;
+    Ok(Page::redirect(&format!("/studio/drops/{drop_id}{shown}")))
+}
+
+/// Cancels a buyer's unpaid order, and shows that order.
+pub async fn cancel_hold(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Form(crate::form::EmptyForm {}): Form<crate::form::EmptyForm>,
+) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let order = context.api().request(op::CancelOrder::new(&id)).send().await?;
+    let drop_id = early_access::listing_drop(&context, order.drop_id).await;
+    Ok(Page::redirect(&format!("/studio/drops/{drop_id}?order={}", order.id)))
 }
 
 #[cfg(test)]

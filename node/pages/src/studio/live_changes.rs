@@ -47,7 +47,8 @@ pub struct RefusedChange {
 }
 
 /// What the forms call the API's fields.
-const LABELS: [(&str, &str); 9] = [
+const LABELS: [(&str, &str); 10] = [
+    ("main_drop_id", "schedule-name-early"),
     ("draw_at", "schedule-the-closing"),
     ("per_customer_limit", "schedule-the-limit"),
     ("hold_seconds", "schedule-the-hold"),

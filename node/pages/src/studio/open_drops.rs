@@ -12,7 +12,7 @@ pub struct OpenDrop {
     pub id: String,
     pub name: String,
     pub price: String,
-    pub is_early_access: bool,
+    pub is_unlinked_early_access: bool,
 }
 
 impl OpenDrop {
@@ -33,7 +33,7 @@ impl OpenDrop {
             id: drop.id.clone(),
             name: drop_name(drop),
             price: format::money(&drop.product.price),
-            is_early_access: drop.access.is_some(),
+            is_unlinked_early_access: drop.access.is_some() && drop.main_drop_id.is_none(),
         }
     }
 }

@@ -20,7 +20,7 @@ use crate::layout::{Frame, Page};
 use crate::pagination::{ListPage, PageParams};
 use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
-use crate::{format, live};
+use crate::{early_access, format, live};
 
 /// The drops of the start page, those on sale first, and of each page of all drops.
 const DROPS_PER_PAGE: usize = 10;
@@ -36,6 +36,10 @@ struct OverviewPage {
     name: String,
     /// Whether a password alone opens the account.
     needs_second_step: bool,
+    standing: super::standing::Standing,
+    /// The id of the text that says why paid drops cannot sell.
+    payment_obstacle: Option<&'static str>,
+    needs_seller_details: bool,
     followers: u64,
     /// Both without what was refunded.
     revenue: String,
@@ -87,6 +91,7 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
         api.get(op::ReadSignInMethods::new()),
     );
     let (List { items: mut drops, has_more, .. }, ListPage { items: products, more }) = (drops?, products?);
+    drops.retain(has_row);
     drops.sort_by_key(|drop| match drop.status {
         DropStatus::Live | DropStatus::Paused | DropStatus::SoldOut => 0,
         DropStatus::Upcoming => 1,
@@ -96,6 +101,8 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     let has_more_drops = drops.len() > DROPS_PER_PAGE;
     drops.truncate(DROPS_PER_PAGE);
     let rows = load_rows(&context, &drops, &stats).await;
+
+    let payments = api.get(op::ReadSellerPayments::new()).await;
 
     let (mut sales, mut earned, mut units) = (SalesChart::new(120), Revenue::default(), 0);
     for stats in stats.iter().flatten() {
@@ -108,10 +115,14 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
         price: format::money(&product.price),
         product: product.clone(),
     };
+    let seller_details = context.api().get_optional(op::ReadSellerDetails::new()).await;
     Page::render(&OverviewPage {
         frame: context.frame(),
         name: account.display_name.clone(),
+        payment_obstacle: payments.ok().as_ref().and_then(super::payments::obstacle),
+        standing: super::standing::Standing::load(&context).await?,
         needs_second_step: methods.is_ok_and(|methods| !methods.second_factor),
+        needs_seller_details: matches!(seller_details, Ok(None)),
         followers: creator.map(|creator| creator.follower_count).unwrap_or_default(),
         revenue: earned.in_words("EUR"),
         units,
@@ -129,9 +140,15 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
 pub async fn drops(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     let account = context.require_creator()?;
     let drops = |page| drops_of(&account.id, page);
-    let ListPage { items, more } = from.fetch(&context, drops, DROPS_PER_PAGE, "/studio/drops").await?;
+    let ListPage { mut items, more } = from.fetch(&context, drops, DROPS_PER_PAGE, "/studio/drops").await?;
+    items.retain(has_row);
     let rows = load_rows(&context, &items, &load_stats(&context, &items).await).await;
     Page::render(&DropsPage { frame: context.frame(), live: stream_of(&rows), rows, more })
+}
+
+/// Linked early access is part of the row of its main drop.
+fn has_row(drop: &Drop) -> bool {
+    drop.main_drop_id.is_none()
 }
 
 fn products_of(creator_id: &str, list::Page { limit, cursor, .. }: list::Page) -> op::ListProducts {
@@ -146,7 +163,7 @@ fn drops_of(creator_id: &str, list::Page { limit, cursor, .. }: list::Page) -> o
 
 /// The statistics of each drop; `None` where they cannot be read.
 async fn load_stats(context: &RequestContext, drops: &[Drop]) -> Vec<Option<DropStats>> {
-    join_all(drops.iter().map(|drop| async { context.api().get(op::ReadDropStats::new(&drop.id)).await.ok() })).await
+    join_all(drops.iter().map(|drop| async { early_access::load_stats(context, drop, None).await.ok() })).await
 }
 
 async fn load_rows(context: &RequestContext, drops: &[Drop], stats: &[Option<DropStats>]) -> Vec<DropRow> {
@@ -155,7 +172,7 @@ async fn load_rows(context: &RequestContext, drops: &[Drop], stats: &[Option<Dro
         let product = context.api().get(op::ReadProduct::new(id)).await.ok();
         let revenue = stats.as_ref().map(|stats| Revenue::new(stats).in_words(&drop.product.price.currency));
         DropRow {
-            drop: DropView::new(drop, context.now()),
+            drop: early_access::view(drop, stats.as_ref(), context.now()),
             name: drop_name(drop),
             picture: product.as_ref().map_or_else(|| ProductImage::unknown(id), ProductImage::of).url(160),
             revenue: revenue.unwrap_or_default(),

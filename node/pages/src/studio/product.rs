@@ -33,6 +33,8 @@ pub struct ProductForm {
     tags: String,
     #[serde(default)]
     image_url: String,
+    #[serde(default)]
+    safety_information: String,
     /// The ids, which are several fields of one name.
     #[serde(skip)]
     pictures: Vec<String>,
@@ -58,13 +60,14 @@ struct ProductFormPage {
 const CURRENCIES: [&str; 5] = ["EUR", "USD", "GBP", "CHF", "JPY"];
 
 /// What the form calls the API's fields.
-const LABELS: [(&str, &str); 6] = [
+const LABELS: [(&str, &str); 7] = [
     ("name", "studio-the-name"),
     ("description", "studio-the-description"),
     ("price", "studio-the-price"),
     ("tags", "studio-each-tag"),
     ("image_url", "studio-the-image-address"),
     ("pictures", "studio-the-pictures"),
+    ("safety_information", "studio-the-safety-information"),
 ];
 
 pub async fn show_new(context: RequestContext) -> Result<Page, PageError> {
@@ -86,6 +89,7 @@ pub async fn create(context: RequestContext, form: UploadForm) -> Result<Page, P
         .price(price)
         .tags(fields.tags())
         .pictures(fields.pictures.clone())
+        .safety_information(fields.safety_information.replace("\r\n", "\n"))
         .build();
     match context.api().request(op::CreateProduct::new(product)).idempotent().send().await {
         Ok(product) => Ok(Page::redirect(&format!("/studio/drops/new?product={}", product.id))),
@@ -175,6 +179,7 @@ impl ProductForm {
             description: product.description,
             tags: product.tags.join(", "),
             image_url: product.image_url.unwrap_or_default(),
+            safety_information: product.safety_information.unwrap_or_default(),
             pictures: product.pictures,
             version: version.to_owned(),
         })
@@ -188,6 +193,7 @@ impl ProductForm {
         let is_new =
             |field: fn(&ProductForm) -> &str| before.is_none_or(|before| line(field(before)) != line(field(self)));
         let description = before.is_none_or(|before| lines(&before.description) != lines(&self.description));
+        let safety = before.is_none_or(|before| lines(&before.safety_information) != lines(&self.safety_information));
         let pictures = before.is_none_or(|before| before.pictures != self.pictures);
         let price = is_new(|fields| &fields.price) || is_new(|fields| &fields.currency);
         Ok(ChangeProduct::builder()
@@ -196,6 +202,7 @@ impl ProductForm {
             .maybe_image_url(is_new(|fields| &fields.image_url).then(|| self.image_url.trim().to_owned()))
             .maybe_price(price.then(|| self.price()).transpose()?)
             .maybe_tags(is_new(|fields| &fields.tags).then(|| self.tags()))
+            .maybe_safety_information(safety.then(|| lines(&self.safety_information)))
             .maybe_pictures(pictures.then(|| self.pictures.clone()))
             .build())
     }

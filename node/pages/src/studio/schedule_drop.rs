@@ -42,8 +42,8 @@ pub struct ScheduleForm {
     hold: String,
     /// For how many hours an offer of the waiting list lasts.
     offer: String,
-    /// Given if only people with a confirmed address may order.
-    verified: String,
+    /// `protected`, `open`, or `email` for a drop that only needs a confirmed email address. Empty in a shop without mail.
+    protection: String,
     /// Countries with their postage; empty if no parcel is needed.
     ships_to: String,
     ships_by: String,
@@ -74,13 +74,25 @@ const STEPS: [(u8, &str); 3] = [(1, "schedule-step-what"), (2, "schedule-step-ho
 
 /// The inputs of the second and the third step. Each step carries along those of the others.
 const QUANTITIES: [&str; 13] = [
-    "stock", "sizes", "limit", "hold", "offer", "verified", "ships_to", "ships_by", "tax", "seller", "early", "code",
+    "stock",
+    "sizes",
+    "limit",
+    "hold",
+    "offer",
+    "protection",
+    "ships_to",
+    "ships_by",
+    "tax",
+    "seller",
+    "early",
+    "code",
     "since",
 ];
 const TIMES: [&str; 7] = ["start", "starts", "early_starts", "mode", "draws", "ends", "zone"];
 
 /// What the form calls the API's fields.
-const LABELS: [(&str, &str); 13] = [
+const LABELS: [(&str, &str); 14] = [
+    ("main_drop_id", "schedule-name-early"),
     ("starts_at", "schedule-the-opening"),
     ("draw_at", "schedule-the-closing"),
     ("access_code", "schedule-the-code"),
@@ -232,7 +244,6 @@ pub async fn create(context: RequestContext, Form(mut form): Form<ScheduleForm>)
     let early = quantities.early.as_ref().map(|early| {
         let mut drop = sell(&early.items);
         drop.starts_at = moment(times.early_starts);
-        drop.ends_at = moment(times.draws.or(times.starts));
         drop.access_code = early.code.clone();
         // Today counts from its beginning: else everybody who follows now could buy.
         drop.followers_since = (early.since)
@@ -260,27 +271,26 @@ pub async fn create(context: RequestContext, Form(mut form): Form<ScheduleForm>)
     }
 }
 
-/// Creates the drop for early access, if there is one, and then the main one, which is returned.
+/// Creates the main drop, which is returned, and then its early access, if there is one.
 async fn schedule(context: &RequestContext, early: Option<NewDrop>, drop: &NewDrop) -> Result<Drop, PageError> {
     let api = context.api();
-    let Some(early) = early else {
-        return api.request(op::CreateDrop::new(drop.clone())).idempotent().send().await;
-    };
-    let early = api.request(op::CreateDrop::new(early)).idempotent_part("early").send().await?;
-    // This form was sent before, and its main drop was refused.
-    if api.get(op::ReadDrop::new(&early.id)).await?.status == DropStatus::Cancelled {
+    let main = api.request(op::CreateDrop::new(drop.clone())).idempotent().send().await?;
+    let Some(mut early) = early else { return Ok(main) };
+    // This form was sent before, and its early access was refused.
+    if api.get(op::ReadDrop::new(&main.id)).await?.status == DropStatus::Cancelled {
         return Err(PageError::StaleForm);
     }
-    let created = api.request(op::CreateDrop::new(drop.clone())).idempotent().send().await;
-    // The creator will try again, with another drop for early access.
+    early.main_drop_id = Some(main.id.clone());
+    let created = api.request(op::CreateDrop::new(early)).idempotent_part("early").send().await;
+    // The creator will try again, with another main drop.
     let is_refused = |error: &PageError| error.code() != Some(code::OUTCOME_UNKNOWN) && !error.is_busy();
     if created.as_ref().is_err_and(is_refused) {
-        let cancelled = api.request(op::CancelDrop::new(&early.id)).execute().await;
+        let cancelled = api.request(op::CancelDrop::new(&main.id)).execute().await;
         if let Err(error) = cancelled {
-            tracing::warn!(drop = %early.id, %error, "a drop for early access has no main drop");
+            tracing::warn!(drop = %main.id, %error, "a drop is missing its early access");
         }
     }
-    created
+    created.map(|_| main)
 }
 
 /// Reschedules an upcoming drop. Without an end, the current one stays.
@@ -313,7 +323,7 @@ impl ScheduleForm {
             "limit" => &self.limit,
             "hold" => &self.hold,
             "offer" => &self.offer,
-            "verified" => &self.verified,
+            "protection" => &self.protection,
             "ships_to" => &self.ships_to,
             "ships_by" => &self.ships_by,
             "tax" => &self.tax,
@@ -455,7 +465,8 @@ impl ScheduleForm {
                 .maybe_tax_percent(rate.map_err(wrong_input("schedule-name-tax"))?.map(input::format_percent))
                 .maybe_seller(given(&self.seller))
                 .maybe_offer_seconds(given(&self.offer).map(|typed| parse_offer_hours(&typed)).transpose()?)
-                .maybe_verified_email((!self.verified.is_empty()).then_some(true))
+                .maybe_verified_email((self.protection == "email").then_some(true))
+                .maybe_protected((self.protection == "protected" && self.parse_limit()? > 0).then_some(true))
                 .build())
         };
         all().map_err(|why| ("2", why))

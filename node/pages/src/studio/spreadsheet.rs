@@ -22,6 +22,15 @@ pub fn download(response: Response, name: &str, mut sheet: Spreadsheet) -> Resul
     Ok(Response::from_parts(head, Body::from_stream(chunks)))
 }
 
+/// As [`download`], for earnings. The file keeps the name that the API gave it, which has the period.
+pub fn download_earnings(response: Response) -> Result<Response, PageError> {
+    const AMOUNTS: &[&str] = &["sales", "shipping", "refunds", "disputes", "fee", "net", "tax", "paid_directly"];
+    let disposition = response.headers().get(CONTENT_DISPOSITION).and_then(|value| value.to_str().ok());
+    let name = disposition.and_then(|value| value.split('"').nth(1)?.strip_suffix(".csv")).unwrap_or("earnings");
+    let name = name.to_owned();
+    download(response, &name, Spreadsheet { decimal_names: AMOUNTS, ..Spreadsheet::default() })
+}
+
 /// Rewrites CSV as a stream of arbitrary chunks: amounts become decimal numbers as the reader's language writes them, and
 /// the rows are those of [`excel_rows`].
 pub struct Spreadsheet {
@@ -29,6 +38,9 @@ pub struct Spreadsheet {
     rest: Vec<u8>,
     /// The columns of the amount in minor units and of the decimal amount.
     amounts: Option<(usize, usize)>,
+    /// The names and the columns of other decimal amounts.
+    decimal_names: &'static [&'static str],
+    decimals: Vec<usize>,
     has_header: bool,
     /// Between whole and decimal digits: the response is written when the reader's language is no longer known.
     point: String,
@@ -37,7 +49,14 @@ pub struct Spreadsheet {
 impl Default for Spreadsheet {
     fn default() -> Self {
         let point = format::decimal(".");
-        Spreadsheet { rest: Vec::new(), amounts: None, has_header: false, point }
+        Spreadsheet {
+            rest: Vec::new(),
+            amounts: None,
+            decimal_names: &[],
+            decimals: Vec::new(),
+            has_header: false,
+            point,
+        }
     }
 }
 
@@ -63,14 +82,17 @@ impl Spreadsheet {
     fn header(&mut self, row: StringRecord) -> StringRecord {
         let place = |name: &str| row.iter().position(|column| column == name);
         self.amounts = place("amount").zip(place("total"));
+        self.decimals = self.decimal_names.iter().filter_map(|name| place(name)).collect();
         self.has_header = true;
         row
     }
 
     fn with_decimal(&self, row: &StringRecord) -> StringRecord {
-        let Some((amount, total)) = self.amounts else { return row.clone() };
-        let shown = |(at, value): (usize, &str)| match row.get(total) {
-            Some(decimal) if at == amount || at == total => decimal.replace('.', &self.point),
+        let shown = |(at, value): (usize, &str)| match self.amounts {
+            Some((amount, total)) if at == amount || at == total => {
+                row.get(total).unwrap_or(value).replace('.', &self.point)
+            }
+            _ if self.decimals.contains(&at) => value.replace('.', &self.point),
             _ => value.to_owned(),
         };
         row.iter().enumerate().map(shown).collect()
@@ -100,6 +122,12 @@ mod tests {
         let written: Vec<u8> = file.as_bytes().chunks(length).flat_map(|chunk| sheet.rewrite(chunk)).collect();
         let units: Vec<u16> = written.chunks_exact(2).map(|unit| u16::from_le_bytes([unit[0], unit[1]])).collect();
         String::from_utf16(&units).expect("it is UTF-16")
+    }
+
+    #[test]
+    fn named_columns_get_the_decimal_sign_of_the_reader() {
+        let mut sheet = Spreadsheet { decimal_names: &["net"], point: ",".into(), ..Spreadsheet::default() };
+        assert_eq!(sheet.rewrite(b"name,net\r\nA.B,-1.50\r\n"), excel_rows(b"name,net\nA.B,\"-1,50\"\n", true));
     }
 
     #[test]

@@ -12,7 +12,7 @@ pub use data::{add_refund, data, fields};
 pub use id::{id, parse_id};
 
 /// The types of all public events.
-pub const KINDS: [&str; 23] = [
+pub const KINDS: [&str; 25] = [
     "drop.scheduled",
     "drop.live",
     "drop.low_stock",
@@ -32,6 +32,8 @@ pub const KINDS: [&str; 23] = [
     "order.refunded",
     "order.partially_refunded",
     "order.shipped",
+    "order.withdrawn",
+    "order.withdrawal_revoked",
     "waitlist.offered",
     "draw.closed",
     "draw.drawn",
@@ -126,5 +128,7 @@ pub fn order_event_parts(event: &orders::Event) -> (&OrderSummary, &'static str)
         Refunded(order) => (order, "order.refunded"),
         PartiallyRefunded { order, .. } => (order, "order.partially_refunded"),
         Shipped(order) => (order, "order.shipped"),
+        Withdrawn(order) => (order, "order.withdrawn"),
+        WithdrawalRevoked(order) => (order, "order.withdrawal_revoked"),
     }
 }

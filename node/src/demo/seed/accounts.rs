@@ -3,6 +3,7 @@
 use livedrop_pages::DemoAccount;
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::pictures::Profile;
+use livedrop_proto::rest::seller_details::{NewSellerDetails, SellerKind};
 
 /// An account. The passwords are public, and the nodes listen on this machine only.
 #[derive(Debug)]
@@ -52,6 +53,17 @@ pub(super) fn profile_of_nora() -> Profile {
         links: vec!["https://atelier-nora.example".to_owned()],
         picture: None,
     }
+}
+
+/// Invented seller details of a creator.
+pub(super) fn seller_details_of(creator: &Account) -> NewSellerDetails {
+    NewSellerDetails::builder()
+        .kind(SellerKind::Trader)
+        .legal_name(format!("{} GmbH", creator.display_name))
+        .address("Musterstraße 1\n12345 Musterstadt\nGermany")
+        .email(creator.email)
+        .registration("VAT ID DE000000000")
+        .build()
 }
 
 /// More creators besides Nora, who is in [`ACCOUNTS`].

@@ -7,6 +7,7 @@ use anyhow::Context;
 use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Role, SignIn};
 use livedrop_proto::rest::admin::AdminCreateAccount;
 use livedrop_proto::rest::api_keys::Sites;
+use livedrop_proto::rest::connect::{ConnectedStatus, PaymentRoute, SandboxReview, StartOnboarding};
 use livedrop_proto::rest::drops::{DropStage, ListDrops, ReadDrop, Restock};
 use livedrop_proto::rest::list::LIMIT_MAX;
 use livedrop_proto::rest::models::{Drop, NewDrop, NewProduct, Product};
@@ -15,6 +16,7 @@ use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::pictures::Profile;
 use livedrop_proto::rest::problem::{Problem, code};
 use livedrop_proto::rest::products::ListProducts;
+use livedrop_proto::rest::seller_details::NewSellerDetails;
 use livedrop_proto::rest::{Consistency, IDEMPOTENCY_KEY_HEADER, Money};
 use reqwest::header::CONTENT_TYPE;
 use reqwest::{Client, RequestBuilder, StatusCode};
@@ -25,6 +27,8 @@ use super::accounts::Account;
 use super::products::DemoProduct;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
+const SET_SELLER_DETAILS: &str = "set seller details";
+const CONNECT: &str = "open a sandbox account";
 const SET_PROFILE: &str = "set a profile";
 
 /// The REST API of one node.
@@ -67,8 +71,9 @@ struct ApiError {
 pub(super) fn is_transient(error: &anyhow::Error) -> bool {
     match error.downcast_ref::<ApiError>() {
         Some(ApiError { what, problem }) => {
-            // There are profiles as soon as all nodes have reported that they know them.
-            let is_early = *what == SET_PROFILE && problem.code == code::WRONG_STATUS;
+            // There are profiles and seller details as soon as all nodes have reported that they know them.
+            let is_early =
+                [SET_PROFILE, SET_SELLER_DETAILS, CONNECT].contains(what) && problem.code == code::WRONG_STATUS;
             problem.status >= 500 || problem.status == 429 || is_early
         }
         None => error.downcast_ref::<reqwest::Error>().is_some_and(|error| !error.is_decode()),
@@ -113,6 +118,22 @@ impl Api {
         };
         let call = self.call(op::CreateAnyAccount::new(body)).with_token(token);
         ignore_taken(self.send("create an operator", call).await)
+    }
+
+    /// Opens an approved sandbox account for a creator who needs one, or completes an interrupted attempt.
+    pub async fn connect(&self, creator: &SignedIn) -> anyhow::Result<()> {
+        let token = &creator.token;
+        let payments = self.send(CONNECT, self.call(op::ReadSellerPayments::new()).with_token(token)).await?;
+        let is_needed = payments.payment == PaymentRoute::Connect
+            && payments.is_sandbox
+            && payments.account.is_none_or(|account| account.status == ConnectedStatus::Incomplete);
+        if let Some(country) = payments.countries.first().filter(|_| is_needed) {
+            let onboard = op::StartOnboarding::new(StartOnboarding::new(country));
+            self.send(CONNECT, self.call(onboard).with_token(token)).await?;
+            let approve = op::ReviewSandboxAccount::new(SandboxReview::new(ConnectedStatus::Active));
+            self.send(CONNECT, self.call(approve).with_token(token)).await?;
+        }
+        Ok(())
     }
 
     pub async fn sign_in(&self, account: &Account) -> anyhow::Result<SignedIn> {
@@ -209,6 +230,18 @@ impl Api {
             let call = self.call(op::SetProfile::new(profile.clone())).with_token(&creator.token);
             self.send(SET_PROFILE, call).await?;
         }
+        Ok(())
+    }
+
+    /// Sets the seller details of a creator who has none.
+    pub async fn set_seller_details(&self, creator: &SignedIn, details: NewSellerDetails) -> anyhow::Result<()> {
+        let read = self.call(op::ReadSellerDetails::new()).with_token(&creator.token);
+        let Err(error) = self.send("read seller details", read).await else { return Ok(()) };
+        if error.downcast_ref::<ApiError>().is_none_or(|error| error.problem.code != code::NOT_FOUND) {
+            return Err(error);
+        }
+        let call = self.call(op::SetSellerDetails::new(details)).with_token(&creator.token);
+        self.send(SET_SELLER_DETAILS, call).await?;
         Ok(())
     }
 

@@ -18,7 +18,7 @@ use crate::demo::output::print_line;
 use crate::demo::plan::Plan;
 pub use accounts::SIGN_INS;
 pub(super) use accounts::{ACCOUNTS, Account};
-use accounts::{BUYERS, CREATORS, creators, profile_of_nora};
+use accounts::{BUYERS, CREATORS, creators, profile_of_nora, seller_details_of};
 use api::{Api, SignedIn};
 use livedrop_consensus::clock;
 use livedrop_http::rest::OPERATOR_TOKEN_FILE;
@@ -99,7 +99,11 @@ async fn seed_creator(
     products_to_create: &'static [DemoProduct],
     buyers: &[SignedIn],
 ) -> anyhow::Result<Vec<SeededDrop>> {
+    let details = seller_details_of(creator);
     let creator = api.sign_in(creator).await?;
+    // Drops copy the details, so these come first.
+    api.set_seller_details(&creator, details).await?;
+    api.connect(&creator).await?;
     let mut products = api.products_of(&creator).await?;
     let mut drops = api.drops_of(&creator).await?;
     let mut shown = Vec::new();

@@ -56,11 +56,23 @@ pub struct Options {
     pub allow_private: bool,
     /// The URL of an S3 service that browsers upload into.
     pub bucket_url: Option<String>,
+    /// Whether buyers pay creators' own accounts, which are in Germany or France and pay a fee of 2.5 %.
+    pub connect: bool,
+    /// Whether new creators need approval.
+    pub requires_approval: bool,
 }
 
 impl Default for Options {
     fn default() -> Self {
-        Options { nodes: 1, state_version: state_version::LATEST, mail: true, allow_private: false, bucket_url: None }
+        Options {
+            nodes: 1,
+            state_version: state_version::LATEST,
+            mail: true,
+            allow_private: false,
+            bucket_url: None,
+            connect: false,
+            requires_approval: false,
+        }
     }
 }
 

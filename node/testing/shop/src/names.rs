@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use crate::{Shop, lock};
 
 /// The kinds of ids that get a name when they are first seen.
-const PREFIXES: [&str; 9] = ["usr_", "prd_", "drp_", "ord_", "pic_", "key_", "ses_", "whk_", "msg_"];
+const PREFIXES: [&str; 10] = ["usr_", "prd_", "drp_", "ord_", "pic_", "key_", "ses_", "whk_", "msg_", "rpt_"];
 const PREFIX_LENGTH: usize = 4;
 /// A prefix and a ULID.
 const ID_LENGTH: usize = PREFIX_LENGTH + 26;

@@ -21,7 +21,8 @@ use livedrop_pages::Branding;
 use livedrop_testing::FakeBackend;
 use livedrop_workers::draws::Beacon;
 use livedrop_workers::mail::{Mailer, ShopIdentity};
-use livedrop_workers::payments::payment_config;
+use livedrop_workers::payments::connect::Connect;
+use livedrop_workers::payments::{Gateways, payment_config};
 use livedrop_workers::pictures::{Converter, Pictures};
 use livedrop_workers::push::PushSender;
 use livedrop_workers::search::Search;
@@ -58,9 +59,14 @@ pub struct SharedParts {
 impl SharedParts {
     pub fn new(backend: Arc<FakeBackend>, options: &Options) -> Self {
         let folder = tempfile::tempdir().expect("there is a folder for temporary files");
-        let config = NodeConfig::parse(Some(("shop.toml", CONFIG)), std::iter::empty(), Default::default());
+        let connect = "[sellers]\npayment = 'connect'\ncountries = ['DE', 'FR']\nfee_percent = 2.5";
+        let text = format!("{CONFIG}\n{}", if options.connect { connect } else { "" });
+        let config = NodeConfig::parse(Some(("shop.toml", &text)), std::iter::empty(), Default::default());
         let mut config = config.expect("the configuration is valid");
         config.webhooks.allow_private = options.allow_private;
+        if options.requires_approval {
+            config.sellers.approval = livedrop_config::SellerApproval::Required;
+        }
         if let Some(url) = &options.bucket_url {
             let keys_file = folder.path().join("bucket.keys");
             fs::write(&keys_file, "id\nsecret\n").expect("the folder is writable");
@@ -110,6 +116,7 @@ impl Node {
         let event_hub = event_hub.expect("the state is in memory");
         tokio::spawn(event_streams::run(event_hub.clone(), events.into(), CancellationToken::new()));
 
+        let gateways = Gateways::open(&shared.config.payments, shared.backend.clone()).expect("no key is named");
         let state = AppState::new(Parts {
             backend: Arc::new(MemberBackend { shared: shared.backend.clone(), members: shared.members.clone(), index }),
             auth: Arc::new(Auth::new(CLUSTER_ID, auth_options())),
@@ -122,6 +129,7 @@ impl Node {
             payments: payment_config(&shared.config),
             stripe: None,
             stripe_gateway: None,
+            connect: Connect::open(&shared.config, gateways, shared.backend.clone()).expect("no secrets are named"),
             card_payments: None,
             address_keys: shared.address_keys.clone(),
             pictures: shared.pictures.clone(),
@@ -132,6 +140,7 @@ impl Node {
             relying_party: RelyingParty::new(PUBLIC_URL),
             branding: Branding::plain(PUBLIC_URL),
             time_zone: None,
+            sellers: livedrop_http::rest::SellerPolicy::from(&shared.config.sellers),
             demo_sign_ins: &[],
             event_hub,
             search: Some(shared.search.clone()),

@@ -105,6 +105,34 @@ impl Shop {
         items(self.get("", "/v1/outbox").await)
     }
 
+    /// Runs the mail worker for as long as the result is held. Events from now on cause their mails.
+    pub async fn run_mail_worker(&self) -> impl Sized + use<> {
+        let parts = &self.0.parts;
+        let worker = MailWorker::new(parts.backend.clone(), parts.mailer.clone(), parts.address_keys.clone(), 1);
+        let (leadership, leads) =
+            watch::channel(Leadership { term: 1, leader: Some(1), is_leader: true, has_quorum: true });
+        let stop = CancellationToken::new();
+        tokio::spawn(worker.run(leads, stop.clone()));
+        let started = async {
+            while self.read(livedrop_domain::messaging::cursor).is_none() {
+                tokio::time::sleep(MAIL_POLL_INTERVAL).await;
+            }
+        };
+        tokio::time::timeout(MAIL_TIMEOUT, started).await.expect("the worker starts");
+        (stop.drop_guard(), leadership)
+    }
+
+    /// Waits until the outbox has a mail with all these words.
+    pub async fn expect_mail(&self, words: &[&str]) {
+        let has_words = |mail: &Value| words.iter().all(|word| mail.to_string().contains(word));
+        let sent = async {
+            while !items(self.get("", "/v1/outbox").await).iter().any(has_words) {
+                tokio::time::sleep(MAIL_POLL_INTERVAL).await;
+            }
+        };
+        tokio::time::timeout(MAIL_TIMEOUT, sent).await.unwrap_or_else(|_| panic!("no mail has {words:?}"));
+    }
+
     /// Makes sign-ins at the first node wait in line for as long as the result is held.
     pub async fn occupy_password_hashing(&self) -> HashPermit {
         let passwords = &self.0.nodes[0].state.auth.passwords;

@@ -202,7 +202,6 @@ detail-no-passkeys-here = Browser merken sich Passkeys für Namen, und dieser Sh
 detail-upgrade-first = Das geht, sobald jeder Server des Shops aktualisiert ist.
 detail-creators-only = Das können nur Creators.
 detail-operators-only = Das können nur Betreiber.
-detail-refund-forbidden = Nur der Creator des Drops und Betreiber können eine Bestellung erstatten.
 
 ## Tokens und API-Schlüssel.
 
@@ -417,6 +416,8 @@ field-draw-needed = ist für eine Verlosung nötig
 field-draw-mode = braucht den Modus draw
 field-after-draw = muss nach der Verlosung am { DATETIME($at) } liegen
 field-draw-at = muss nach dem Start liegen, und die Verlosung vor dem Ende
+field-main-drop = muss die ID eines Drops sein
+field-early-access = lässt sich so nicht einrichten. Ein eigener Drop kann vor dem Verkaufsstart einen Vorabzugang bekommen. Dieser braucht einen Code oder ein Follower-Datum, keine Verlosung und dasselbe Produkt, dasselbe Limit und denselben Schutz. Er startet vor dem Hauptverkauf und endet mit dessen Start. Ändere Limit, Schutz und Startzeit am Haupt-Drop; nach dem Start des Vorabzugangs lässt sich der Schutz nicht mehr ändern
 field-draw-round = muss aus der Runde stammen, die entscheidet
 field-round = muss aus den 96 Hexadezimalziffern der Runde { $round } bestehen
 field-limit-not-now = lässt sich nicht einführen, während der Drop im Verkauf ist

@@ -130,7 +130,7 @@ drop-choose = Wähle eine Variante
 drop-size-sold-out = ausverkauft
 drop-size-left = noch { $count }
 drop-how-many = Anzahl
-drop-buy = Für { $price } kaufen
+drop-reserve = Reservieren
 drop-no-limit = Kein Limit pro Person
 drop-limit = Höchstens { $limit } pro Person
 drop-minutes = { $minutes } min zum Bezahlen
@@ -197,6 +197,7 @@ drop-only-for =
         [followers] Nur für alle, die <bdi>{ $creator }</bdi> seit { $since } folgen.
        *[both] Nur für Leute mit einem Code und für alle, die <bdi>{ $creator }</bdi> seit { $since } folgen.
     }
+drop-to-main = Zum Hauptverkauf
 drop-early-access =
     { $who ->
         [code] <a href="/drops/{ $drop }">Vorabzugang</a> haben jetzt Leute mit einem Code.
@@ -318,6 +319,8 @@ ledger-title = Wohin jedes Stück ging: { $name }
 ledger-heading = Wohin jedes Stück ging
 ledger-sum = { $stock } gemacht, { $sold } verkauft
 ledger-sum-set-aside = { $stock } zum Verkauf, { $aside } zurückgelegt, { $sold } verkauft
+ledger-moved = An den <a href="/drops/{ $drop }">Haupt-Drop</a> übertragene Stücke: { $count }. In der Datei stehen sie als zurückgelegt.
+ledger-from-early = Nicht verkaufte Stücke aus dem <a href="/drops/{ $drop }/ledger">Vorabzugang</a> gehen an diesen Drop. In der Datei stehen sie als nachgefüllt.
 ledger-sold = { $count } von { $stock } verkauft
 ledger-none = Dieser Drop ist aus der Zeit, bevor der Shop eine Liste aller Schritte führte.
 ledger-later = Nach dem Ende des Drops veröffentlicht der Shop eine Liste aller Schritte: wer wann eins bekam, was zurückkam und was der Creator zurückgelegt hat.

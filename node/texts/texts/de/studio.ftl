@@ -65,6 +65,8 @@ studio-drop-view = Im Shop ansehen
 studio-drop-entries = Teilnahmen: { $count }
 studio-drop-reached = Erreicht: { $what }
 studio-drop-early = Der Vorabzugang ist ein eigener Drop. Wenn du den Verkauf an alle absagst oder verschiebst, läuft er weiter: <a href="/studio/drops/{ $drop }" dir="auto">{ $name }</a>
+studio-drop-with-early = Zahlen, Bestellungen und Pakete enthalten den <a href="/studio/drops/{ $drop }">Vorabzugang</a>. Er endet mit dem Start des Hauptverkaufs, auch wenn du diesen verschiebst. Nicht verkaufte Stücke kommen dann hierher. Das Limit gilt für beide Teile zusammen. Wenn du diesen Drop absagst, wird auch der Vorabzugang abgesagt und erstattet. Versandkosten und Steuer stellst du für jeden Teil einzeln ein.
+studio-drop-of-main = Das ist der Vorabzugang zum <a href="/studio/drops/{ $drop }">Haupt-Drop</a>. Dort findest du alle Bestellungen und Pakete und legst Limit, Schutz und Ende fest. Nicht verkaufte Stücke gehen zum Verkaufsstart dorthin, auch wenn du den Vorabzugang beendest oder absagst.
 studio-devices =
     { $count ->
         [one] { $count } Gerät
@@ -321,7 +323,6 @@ schedule-hold-note = was nicht bezahlt ist, wird danach wieder frei
 schedule-offer = Stunden für ein Angebot der Warteliste
 schedule-offer-day = ohne Angabe ein Tag
 schedule-offer-hold = ohne Angabe so lange wie die Zeit zum Bezahlen
-schedule-verified = Nur für Leute mit bestätigter E-Mail-Adresse
 schedule-ships-to = Versandkosten je Land
 schedule-ships-to-note = leer lassen, wenn nichts verschickt wird
 schedule-ships-to-example = DE 4,90, EU 14,90, other 24,90
@@ -329,7 +330,7 @@ schedule-ships-by = Versand bis
 schedule-tax = Steuer im Preis, in Prozent
 schedule-tax-note = optional, für Belege
 schedule-seller = Verkäufer auf Belegen
-schedule-seller-note = Name, Adresse, Steuernummer; ohne Angabe dein Name
+schedule-seller-note = optional; steht unter deinen Verkäuferangaben, ohne diese statt deines Namens
 schedule-early = Vorabzugang für einige
 schedule-early-units = Für den Vorabzugang
 schedule-early-units-note = ein Teil davon, den nur einige vor allen anderen kaufen können

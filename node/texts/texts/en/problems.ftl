@@ -187,7 +187,6 @@ detail-no-passkeys-here = Browsers keep passkeys for names, and this shop is at 
 detail-upgrade-first = This works once every node of the cluster has been upgraded.
 detail-creators-only = Only creators can do this.
 detail-operators-only = Only operators can do this.
-detail-refund-forbidden = Only the creator of the drop and operators can refund an order.
 
 ## Tokens and API keys.
 
@@ -380,6 +379,8 @@ field-draw-needed = is required for a draw
 field-draw-mode = needs the mode draw
 field-after-draw = must be later than the draw at { $at }
 field-draw-at = must be after the opening, and the draw before the end
+field-main-drop = must be the id of a drop
+field-early-access = cannot be set up this way. A drop of yours can get one early access, before its sale starts. Early access needs a code or a follower date, no draw, and the same product, limit and protection. It starts before the main sale and ends when that starts. Change the limit, protection and opening time on the main drop; the protection cannot change once early access has started
 field-draw-round = must be that of the round that decides
 field-round = must be the 96 hex digits of round { $round }
 field-limit-not-now = cannot be introduced while the drop sells

@@ -131,7 +131,7 @@ drop-choose = Choose an option
 drop-size-sold-out = sold out
 drop-size-left = { $count } left
 drop-how-many = How many
-drop-buy = Buy for { $price }
+drop-reserve = Reserve
 drop-no-limit = No limit per customer
 drop-limit = Limit { $limit } per customer
 drop-minutes = { $minutes } min to pay
@@ -197,6 +197,7 @@ drop-only-for =
         [followers] Only for people who have followed <bdi>{ $creator }</bdi> since { $since }.
        *[both] Only for people with a code, or who have followed <bdi>{ $creator }</bdi> since { $since }.
     }
+drop-to-main = Go to the main sale
 drop-early-access =
     { $who ->
         [code] <a href="/drops/{ $drop }">Early access</a> is open for people with a code.
@@ -318,6 +319,8 @@ ledger-title = Where each { $name } went
 ledger-heading = Where each one went
 ledger-sum = { $stock } made, { $sold } sold
 ledger-sum-set-aside = { $stock } for sale, { $aside } set aside, { $sold } sold
+ledger-moved = Units moved to <a href="/drops/{ $drop }">the main drop</a>: { $count }. The file lists them as set aside.
+ledger-from-early = Unsold units from <a href="/drops/{ $drop }/ledger">early access</a> move to this drop. The file lists them as restocked.
 ledger-sold = { $count } of { $stock } sold
 ledger-none = This drop is from before the shop kept a list of every step.
 ledger-later = When the drop is over, the shop publishes a list of every step: who got one and when, what came back, and what the creator set aside.

@@ -62,6 +62,8 @@ studio-drop-view = View in shop
 studio-drop-entries = Entries: { $count }
 studio-drop-reached = Reached: { $what }
 studio-drop-early = Early access is a drop of its own, which goes on if you cancel or reschedule this one: <a href="/studio/drops/{ $drop }" dir="auto">{ $name }</a>
+studio-drop-with-early = Figures, orders and parcels include <a href="/studio/drops/{ $drop }">early access</a>. It ends when the main sale starts, even if you reschedule, and its unsold units then move here. The limit counts both parts. Cancelling this drop also cancels early access and refunds its buyers. Each part has its own shipping costs and tax.
+studio-drop-of-main = This is the early access of <a href="/studio/drops/{ $drop }">the main drop</a>, which lists all orders and parcels and sets the limit, the protection and the end. Unsold units move there when its sale starts, even if you end or cancel early access.
 studio-devices =
     { $count ->
         [one] { $count } device
@@ -309,7 +311,6 @@ schedule-hold-note = unpaid items are released afterwards
 schedule-offer = Hours that an offer of the waiting list lasts
 schedule-offer-day = a day if empty
 schedule-offer-hold = as long as the time to pay if empty
-schedule-verified = Only for people with a confirmed e-mail address
 schedule-ships-to = Postage by country
 schedule-ships-to-note = leave empty if it needs no parcel
 schedule-ships-to-example = DE 4.90, EU 14.90, other 24.90
@@ -317,7 +318,7 @@ schedule-ships-by = Ships by
 schedule-tax = Tax in the price, in percent
 schedule-tax-note = optional, for receipts
 schedule-seller = Seller on receipts
-schedule-seller-note = name, address, tax number; your name if empty
+schedule-seller-note = optional; follows your seller details, or replaces your name if you have none
 schedule-early = Early access for some
 schedule-early-units = For early access
 schedule-early-units-note = a part of them, which only some can buy before all others

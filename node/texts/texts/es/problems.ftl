@@ -202,7 +202,6 @@ detail-no-passkeys-here = Los navegadores guardan las llaves de acceso para dire
 detail-upgrade-first = Funcionará cuando todos los servidores estén actualizados.
 detail-creators-only = Solo los creadores pueden hacer esto.
 detail-operators-only = Solo los operadores pueden hacer esto.
-detail-refund-forbidden = Solo el creador del drop y los operadores pueden reembolsar un pedido.
 
 ## Tokens y claves de API.
 
@@ -417,6 +416,8 @@ field-draw-needed = es obligatorio para un sorteo
 field-draw-mode = necesita el modo draw
 field-after-draw = debe ser posterior al sorteo del { DATETIME($at) }
 field-draw-at = debe ser posterior al inicio, y el sorteo anterior al fin
+field-main-drop = debe ser el id de un drop
+field-early-access = no se puede configurar así. Un drop tuyo puede tener un acceso anticipado, creado antes de que empiece su venta. Este necesita un código o una fecha de seguimiento, ningún sorteo y el mismo producto, límite y protección. Empieza antes de la venta principal y termina cuando esta empieza. Cambia el límite, la protección y el inicio en el drop principal; la protección no se puede cambiar una vez iniciado el acceso anticipado
 field-draw-round = debe ser la de la ronda que decide
 field-round = debe tener las 96 cifras hexadecimales de la ronda { $round }
 field-limit-not-now = no se puede poner mientras el drop está a la venta

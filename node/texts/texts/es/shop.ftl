@@ -156,7 +156,7 @@ drop-size-left =
        *[other] quedan { $count }
     }
 drop-how-many = Cantidad
-drop-buy = Comprar por { $price }
+drop-reserve = Reservar
 drop-no-limit = Sin límite por persona
 drop-limit = Máximo { $limit } por persona
 drop-minutes = { $minutes } min para pagar
@@ -226,6 +226,7 @@ drop-only-for =
         [followers] Solo para quienes siguen a <bdi>{ $creator }</bdi> desde el { $since }.
        *[both] Solo con un código, o para quienes siguen a <bdi>{ $creator }</bdi> desde el { $since }.
     }
+drop-to-main = Ir a la venta principal
 drop-early-access =
     { $who ->
         [code] Ya hay <a href="/drops/{ $drop }">acceso anticipado</a> con un código.
@@ -369,6 +370,8 @@ ledger-title = Qué fue de cada unidad: { $name }
 ledger-heading = Qué fue de cada unidad
 ledger-sum = Hechas: { $stock } · Vendidas: { $sold }
 ledger-sum-set-aside = A la venta: { $stock } · Apartadas: { $aside } · Vendidas: { $sold }
+ledger-moved = Unidades que han pasado al <a href="/drops/{ $drop }">drop principal</a>: { $count }. En el archivo figuran como apartadas.
+ledger-from-early = Las unidades sin vender del <a href="/drops/{ $drop }/ledger">acceso anticipado</a> pasan a este drop. En el archivo figuran como repuestas.
 ledger-sold =
     { $count ->
         [one] { $count } de { $stock } vendida

@@ -63,6 +63,8 @@ studio-drop-view = Ver en la tienda
 studio-drop-entries = Participaciones: { $count }
 studio-drop-reached = Avisos enviados: { $what }
 studio-drop-early = El acceso anticipado es un drop aparte. Sigue aunque canceles o reprogrames la venta para todos: <a href="/studio/drops/{ $drop }" dir="auto">{ $name }</a>
+studio-drop-with-early = Las cifras, los pedidos y los paquetes incluyen el <a href="/studio/drops/{ $drop }">acceso anticipado</a>. Termina cuando empieza la venta principal, aunque la reprogrames, y sus unidades sin vender pasan aquí. El límite cuenta ambas partes. Si cancelas este drop, también se cancela y se reembolsa el acceso anticipado. Cada parte tiene sus propios gastos de envío e impuestos.
+studio-drop-of-main = Este es el acceso anticipado del <a href="/studio/drops/{ $drop }">drop principal</a>, que muestra todos los pedidos y paquetes y fija el límite, la protección y el fin. Las unidades sin vender pasan allí cuando empieza su venta, aunque termines o canceles el acceso anticipado.
 studio-devices =
     { $count ->
         [one] { $count } dispositivo
@@ -316,7 +318,6 @@ schedule-hold-note = después, lo que no se paga queda libre
 schedule-offer = Horas que dura un turno de la lista de espera
 schedule-offer-day = si queda vacío, un día
 schedule-offer-hold = si queda vacío, lo mismo que el plazo para pagar
-schedule-verified = Solo para personas con la dirección de correo confirmada
 schedule-ships-to = Gastos de envío por país
 schedule-ships-to-note = déjalo vacío si no hace falta paquete
 schedule-ships-to-example = ES 4,90, EU 14,90, other 24,90
@@ -324,7 +325,7 @@ schedule-ships-by = Fecha límite de envío
 schedule-tax = Impuestos incluidos en el precio, en %
 schedule-tax-note = opcional, para los recibos
 schedule-seller = Vendedor en los recibos
-schedule-seller-note = nombre, dirección, número fiscal; si queda vacío, tu nombre
+schedule-seller-note = opcional; va tras tus datos de vendedor o, si no los hay, en lugar de tu nombre
 schedule-early = Acceso anticipado para algunos
 schedule-early-units = Para el acceso anticipado
 schedule-early-units-note = una parte, que solo algunos pueden comprar antes que los demás

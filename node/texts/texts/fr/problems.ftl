@@ -203,7 +203,6 @@ detail-no-passkeys-here = Les clés d'accès ne marchent qu'avec un nom de site,
 detail-upgrade-first = Ce sera possible quand tous les serveurs auront été mis à jour.
 detail-creators-only = Seuls les créateurs peuvent faire cela.
 detail-operators-only = Seuls les opérateurs peuvent faire cela.
-detail-refund-forbidden = Seuls le créateur du drop et les opérateurs peuvent rembourser une commande.
 
 ## Les jetons et les clés d'API.
 
@@ -418,6 +417,8 @@ field-draw-needed = est obligatoire pour un tirage au sort
 field-draw-mode = demande le mode draw
 field-after-draw = doit être après le tirage au sort du { DATETIME($at) }
 field-draw-at = doit être après l'ouverture, et le tirage au sort avant la fin
+field-main-drop = doit être l'identifiant d'un drop
+field-early-access = ne peut pas être configuré ainsi. Un de vos drops peut recevoir un seul accès anticipé, avant l'ouverture de sa vente. Il lui faut un code ou une date d'abonnement, aucun tirage au sort, et les mêmes produit, limite et protection. Il ouvre avant la vente principale et se termine à son ouverture. Modifiez la limite, la protection et l'ouverture sur le drop principal. La protection ne peut plus changer une fois l'accès anticipé ouvert
 field-draw-round = doit correspondre au tour qui décide
 field-round = doit contenir les 96 chiffres hexadécimaux du tour { $round }
 field-limit-not-now = ne peut pas être ajoutée pendant la vente

@@ -143,7 +143,7 @@ drop-choose = Choisissez une variante
 drop-size-sold-out = épuisé
 drop-size-left = encore { $count }
 drop-how-many = Quantité
-drop-buy = Acheter pour { $price }
+drop-reserve = Réserver
 drop-no-limit = Sans limite par personne
 drop-limit = Au plus { $limit } par personne
 drop-minutes = { $minutes } min pour payer
@@ -214,6 +214,7 @@ drop-only-for =
         [followers] Seulement pour ceux qui suivent <bdi>{ $creator }</bdi> depuis le { $since }.
        *[both] Seulement pour ceux qui ont un code, ou qui suivent <bdi>{ $creator }</bdi> depuis le { $since }.
     }
+drop-to-main = Voir la vente principale
 drop-early-access =
     { $who ->
         [code] <a href="/drops/{ $drop }">L'accès anticipé</a> est ouvert à ceux qui ont un code.
@@ -339,6 +340,8 @@ ledger-title = Où est allé chaque exemplaire : { $name }
 ledger-heading = Où est allé chaque exemplaire
 ledger-sum = Fabriqués : { $stock }, vendus : { $sold }
 ledger-sum-set-aside = Mis en vente : { $stock }, mis de côté : { $aside }, vendus : { $sold }
+ledger-moved = Exemplaires transférés au <a href="/drops/{ $drop }">drop principal</a> : { $count }. Le fichier les indique comme mis de côté.
+ledger-from-early = Les invendus de <a href="/drops/{ $drop }/ledger">l'accès anticipé</a> sont transférés à ce drop. Le fichier les indique comme réassort.
 ledger-sold =
     { $count ->
         [one] { $count } vendu sur { $stock }

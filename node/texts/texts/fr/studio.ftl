@@ -68,6 +68,8 @@ studio-drop-view = Voir dans la boutique
 studio-drop-entries = Participations : { $count }
 studio-drop-reached = Annonce envoyée : { $what }
 studio-drop-early = L'accès anticipé est un drop à part. Il continue même si vous annulez ou reprogrammez la vente ouverte à tous : <a href="/studio/drops/{ $drop }" dir="auto">{ $name }</a>
+studio-drop-with-early = Les chiffres, commandes et colis incluent <a href="/studio/drops/{ $drop }">l'accès anticipé</a>. Il se termine à l'ouverture de la vente principale, même si vous la reprogrammez, et ses invendus arrivent alors ici. La limite vaut pour les deux parties. Annuler ce drop annule aussi l'accès anticipé et rembourse ses acheteurs. Chaque partie a ses propres frais de port et sa taxe.
+studio-drop-of-main = Ceci est l'accès anticipé du <a href="/studio/drops/{ $drop }">drop principal</a>, qui regroupe toutes les commandes et tous les colis et fixe la limite, la protection et la fin. Les invendus y sont transférés à l'ouverture de sa vente, même si vous terminez ou annulez l'accès anticipé.
 studio-devices =
     { $count ->
         [one] { $count } appareil
@@ -323,7 +325,6 @@ schedule-hold-note = ensuite, ce qui n'est pas payé est remis en vente
 schedule-offer = Durée d'une offre de la liste d'attente, en heures
 schedule-offer-day = vide : un jour
 schedule-offer-hold = vide : comme le temps pour payer
-schedule-verified = Seulement pour les personnes dont l'adresse e-mail est confirmée
 schedule-ships-to = Frais de port par pays
 schedule-ships-to-note = vide : pas de colis
 schedule-ships-to-example = FR 4,90, EU 14,90, other 24,90
@@ -331,7 +332,7 @@ schedule-ships-by = Date limite d'expédition
 schedule-tax = Taxe incluse dans le prix, en %
 schedule-tax-note = facultatif, pour les reçus
 schedule-seller = Vendeur sur les reçus
-schedule-seller-note = nom, adresse, numéro fiscal ; vide : votre nom
+schedule-seller-note = facultatif, après vos coordonnées de vendeur ou, à défaut, à la place de votre nom
 schedule-early = Accès anticipé pour certains
 schedule-early-units = Exemplaires en accès anticipé
 schedule-early-units-note = une partie du stock, que certains peuvent acheter avant tous les autres

@@ -4,7 +4,8 @@
 //! |---|---|
 //! | `drop-…` | the drop |
 //! | `product-…` | the product, and the drops of it |
-//! | `creator-…` | the creator, their products and their drops |
+//! | `creator-…` | the creator, their products, their drops and their pictures |
+//! | `pictures-…` | the pictures of a creator |
 //! | `drops`, `products` | lists of them |
 //!
 //! A tag is *purged* when the cached response must not be served again, because it is wrong about whether something can
@@ -13,6 +14,7 @@
 
 use std::collections::BTreeSet;
 
+use livedrop_domain::sellers::{self, Subject};
 use livedrop_domain::{Event, accounts, drops, products};
 
 use livedrop_schema::event_schema::draw_event_parts;
@@ -78,6 +80,18 @@ impl PurgeSet {
                 self.purge.extend([format!("drop-{drop_id}"), "drops".to_owned()]);
             }
             Event::Products(event) => self.add_product_event(event),
+            Event::Sellers(sellers::Event::VisibilityChanged { subject, .. }) => {
+                let tags = match subject {
+                    Subject::Drop(id) => vec![format!("drop-{id}")],
+                    Subject::Product(id) => vec![format!("product-{id}"), "products".to_owned()],
+                    Subject::Creator(id) => vec![format!("creator-{id}"), "products".to_owned()],
+                };
+                self.purge.extend(tags.into_iter().chain(["drops".to_owned()]));
+            }
+            // Pictures do not know their products.
+            Event::Sellers(sellers::Event::TakenDown { subject: Subject::Product(_), creator_id }) => {
+                self.purge.insert(format!("pictures-{creator_id}"));
+            }
             Event::Accounts(accounts::Event::Renamed { account_id }) => {
                 self.invalidate.insert(format!("creator-{account_id}"));
             }

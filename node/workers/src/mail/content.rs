@@ -1,5 +1,7 @@
 //! What mails say. A mail is written when it is sent, from the state of that moment.
 
+mod sellers;
+
 use askama::Template;
 use jiff::tz::TimeZone;
 use livedrop_domain::accounts::{self, Account};
@@ -8,7 +10,9 @@ use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Broadcast, Channel, InvitationStatus, Kind, Mail};
 use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::shipping::{self, SealedAddress};
-use livedrop_domain::{AccountId, FatalError, InvitationId, Timestamp, View, names, payments, products};
+use livedrop_domain::{
+    AccountId, FatalError, InvitationId, Timestamp, View, names, payments, products, seller_details,
+};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::Money;
 use livedrop_texts::{Language, Text, TimeStyle, decimal, t, text};
@@ -42,6 +46,10 @@ pub struct MailContent {
     pub is_optional: bool,
     /// The path that ends such mails.
     pub leave: Option<String>,
+    /// The email address that replies go to.
+    pub reply_to: Option<String>,
+    /// Whether the shop's terms follow in full: a link is no durable copy of a contract.
+    pub has_terms: bool,
 }
 
 #[derive(Template)]
@@ -90,6 +98,9 @@ pub enum Recipient {
 
 /// Writes a mail in the language of its account. `None` if there is nothing to say any more.
 pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Result<Option<(Recipient, MailContent)>, FatalError> {
+    if matches!(mail.kind, Kind::Takedown | Kind::Restored | Kind::SellerDecision) {
+        return sellers::content(view, mail);
+    }
     let account = accounts::get(view, mail.account_id)?.filter(|account| account.disabled_at.is_none());
     let Some(account) = account else { return Ok(None) };
     in_language_of(&account, || write(view, mail, &account, now))
@@ -153,6 +164,9 @@ fn about_account(
     account: &Account,
     now: Timestamp,
 ) -> Result<Option<MailContent>, FatalError> {
+    if mail.kind == Kind::PaymentAccount {
+        return super::payment_account::content(view, account.id);
+    }
     if mail.kind == Kind::SignInChanged {
         return sign_in_methods(view, account).map(Some);
     }
@@ -354,6 +368,8 @@ fn about_order(view: &dyn View, kind: Kind, order: &Order, now: Timestamp) -> Re
         button: Some((button, format!("/orders/{}", order.id))),
         reason: reason.to_owned(),
         is_optional: true,
+        reply_to: seller_details::get(view, drop.creator_id)?.map(|details| details.email),
+        has_terms: kind == Kind::Receipt,
         ..MailContent::default()
     }))
 }
@@ -366,7 +382,9 @@ fn invitation(
 ) -> Result<Option<(Recipient, MailContent)>, FatalError> {
     let open = messaging::invitation(view, id)?.filter(|invitation| invitation.status == InvitationStatus::Open);
     let Some(invitation) = open else { return Ok(None) };
-    if !messaging::may_invite(view, invitation.anyone)? {
+    if !messaging::may_invite(view, invitation.anyone)?
+        || livedrop_domain::sellers::is_creator_hidden(view, creator.id)?
+    {
         return Ok(None);
     }
     let creator = name(&creator.display_name);
@@ -472,7 +490,7 @@ fn about_draw(
 }
 
 /// A name as people have typed it: in one line, and not too long.
-fn name(text: &str) -> String {
+pub(super) fn name(text: &str) -> String {
     let line = single_line(text).split_whitespace().collect::<Vec<_>>().join(" ");
     match line.char_indices().nth(NAME_MAX) {
         Some((end, _)) => format!("{}…", &line[..end]),

@@ -5,7 +5,7 @@ use std::time::Duration;
 use livedrop_domain::messaging::{self, AddKeys, BATCH_MAX, Enqueue, Kind, NewBroadcast, NewMail};
 use livedrop_domain::{
     AccountId, DropId, Event, FatalError, MailId, OrderId, Timestamp, View, accounts, draws, drops, event_log, orders,
-    waitlist,
+    sellers, waitlist,
 };
 use tokio::sync::Notify;
 use tokio::time::Instant;
@@ -152,7 +152,8 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
                 _ => false,
             };
             if !is_needless {
-                mails.push(NewMail { id: MailId::of_event(entry.at, (*index, ordinal)), kind, account_id, order_id });
+                let (id, subject) = (MailId::of_event(entry.at, (*index, ordinal)), subject_of(event));
+                mails.push(NewMail { id, kind, account_id, order_id, subject });
             }
         }
     }
@@ -198,8 +199,20 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         Event::Accounts(accounts::Event::SignInChanged { account_id }) => {
             return Some((Kind::SignInChanged, *account_id, None));
         }
+        Event::Payments(livedrop_domain::payments::Event::AccountProblem { creator_id }) => {
+            return Some((Kind::PaymentAccount, *creator_id, None));
+        }
         Event::Waitlist(waitlist::Event::Offered { account_id, order_id, .. }) => {
             return Some((Kind::WaitlistOffer, *account_id, Some(*order_id)));
+        }
+        Event::Sellers(sellers::Event::TakenDown { creator_id, .. }) => {
+            return Some((Kind::Takedown, *creator_id, None));
+        }
+        Event::Sellers(sellers::Event::Restored { creator_id, .. }) => {
+            return Some((Kind::Restored, *creator_id, None));
+        }
+        Event::Sellers(sellers::Event::Decided { account_id }) => {
+            return Some((Kind::SellerDecision, *account_id, None));
         }
         Event::Orders(Order::Confirmed(order)) => (Kind::Receipt, order),
         Event::Orders(Order::Shipped(order)) => (Kind::Shipped, order),
@@ -207,6 +220,15 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         _ => return None,
     };
     Some((kind, order.buyer_id, Some(order.order_id)))
+}
+
+fn subject_of(event: &Event) -> Option<sellers::Subject> {
+    match event {
+        Event::Sellers(sellers::Event::TakenDown { subject, .. } | sellers::Event::Restored { subject, .. }) => {
+            Some(*subject)
+        }
+        _ => None,
+    }
 }
 
 /// The broadcast that follows from an event: its drop, the creator, and its kind.
@@ -243,7 +265,8 @@ fn due_reminders(view: &dyn View, now: Timestamp, by_mail: bool) -> Result<Vec<N
             continue;
         }
         // Without this, the drop of a disabled creator would cause a command at every search.
-        if accounts::get(view, drop.creator_id)?.is_some_and(|creator| creator.disabled_at.is_none()) {
+        let is_active = accounts::get(view, drop.creator_id)?.is_some_and(|creator| creator.disabled_at.is_none());
+        if is_active && drop.takedown.is_none() {
             let (drop_id, creator_id) = (drop.id, drop.creator_id);
             reminders.push(NewBroadcast { drop_id, creator_id, kind: Kind::Reminder, by_mail });
         }
@@ -272,6 +295,7 @@ mod tests {
             kind: Kind::Receipt,
             account_id: CREATOR,
             order_id: None,
+            subject: None,
         };
         let commands = commands(7, through, (0..mails).map(mail).collect(), vec![]);
         commands.into_iter().map(|command| (command.through, command.mails.len())).collect()
@@ -288,7 +312,13 @@ mod tests {
     #[test]
     fn broadcasts_come_with_the_cursor() {
         let (drop_id, kind) = (DropId::from_u128(1), Kind::Draw);
-        let mail = NewMail { id: MailId::from_u128(1), kind: Kind::Receipt, account_id: CREATOR, order_id: None };
+        let mail = NewMail {
+            id: MailId::from_u128(1),
+            kind: Kind::Receipt,
+            account_id: CREATOR,
+            order_id: None,
+            subject: None,
+        };
         let closed = NewBroadcast { drop_id, creator_id: CREATOR, kind, by_mail: true };
         let sizes = |mails: usize, broadcasts: usize| -> Vec<(u64, usize)> {
             let commands = commands(7, 9, vec![mail.clone(); mails], vec![closed.clone(); broadcasts]);
@@ -370,6 +400,7 @@ mod tests {
             time_zone: None,
             terms: None,
             offer_ms: None,
+            seller_terms: None,
         }));
         assert_eq!(reminded(9 * DAY_MS - 1), []);
         assert_eq!(reminded(9 * DAY_MS), [DropId::from_u128(2)], "on the day before the new start");

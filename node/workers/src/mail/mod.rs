@@ -15,8 +15,10 @@ mod content;
 mod enqueue;
 pub mod links;
 mod metrics;
+mod notices;
 mod outbox;
 mod pace;
+mod payment_account;
 mod ranges;
 mod relay;
 mod worker;
@@ -32,6 +34,7 @@ use lettre::message::{Mailbox, MultiPart};
 use lettre::{Address, Message};
 use livedrop_domain::Timestamp;
 use livedrop_proto::rest::messaging::{MailTested, OutboxMail};
+use livedrop_texts::Language;
 
 pub use self::worker::MailWorker;
 
@@ -60,6 +63,8 @@ pub struct ShopIdentity {
     pub contact: String,
     /// Path and title.
     pub pages: Vec<(String, String)>,
+    /// For each language, title and plain text of the terms and the withdrawal policy. Receipts contain them.
+    pub terms: Vec<(Language, Vec<(String, String)>)>,
     pub has_logo: bool,
     /// White letters are readable on it.
     pub accent: String,
@@ -73,9 +78,16 @@ impl ShopIdentity {
             name: "Live Drops".to_owned(),
             contact: String::new(),
             pages: Vec::new(),
+            terms: Vec::new(),
             has_logo: false,
             accent: "#1f6f54".to_owned(),
         }
+    }
+
+    /// Title and text of the legal pages that a mail contains.
+    fn terms_for(&self, content: &MailContent) -> &[(String, String)] {
+        let terms = self.terms.iter().find(|(language, _)| content.has_terms && *language == content.language);
+        terms.map_or(&[], |(_, pages)| pages)
     }
 
     /// What the contact links to.
@@ -216,6 +228,11 @@ impl Mailer {
             .message_id(Some(format!("<{}@{}>", mail.id, connection.domain)))
             .subject(mail.content.subject.as_str())
             .raw_header(header("Auto-Submitted", "auto-generated".to_owned()));
+        // A Reply-To header with other characters would need SMTPUTF8, which the relay may lack.
+        let reply_to = mail.content.reply_to.as_deref().and_then(relay::recipient);
+        if let Some(address) = reply_to.filter(|address| address.user().is_ascii()) {
+            message = message.reply_to(Mailbox::new(None, address));
+        }
         if let Some(path) = &mail.content.leave {
             // Mail programs show a button for it, and press it without a visit (RFC 8058).
             message = message

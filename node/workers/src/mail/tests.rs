@@ -207,6 +207,25 @@ async fn each_answer_of_the_relay_has_its_result() {
 }
 
 #[tokio::test]
+async fn replies_to_a_receipt_go_to_the_seller() {
+    use livedrop_domain::seller_details::{self, SellerDetails};
+
+    let shop = Shop::start(backend(2)).await;
+    shop.backend.activate_version(4);
+    shop.buy(1);
+    shop.tried_mail(1).await;
+    let (legal_name, email) = ("Ada".to_owned(), "shop@ada.example".to_owned());
+    let details = SellerDetails { is_trader: false, legal_name, address: None, email, phone: None, registration: None };
+    shop.backend.execute(seller_details::Command::Set(seller_details::Set { creator_id: CREATOR, details }));
+    shop.buy(2);
+    shop.tried_mail(2).await;
+    let messages = shop.relay.messages();
+    let receipts = messages.iter().filter(|message| message.header("To").is_some_and(|to| to.contains("ben-")));
+    let reply_to: Vec<_> = receipts.map(|message| message.header("Reply-To").map(|to| to.to_string())).collect();
+    assert_eq!(reply_to, [None, Some("shop@ada.example".to_owned())]);
+}
+
+#[tokio::test]
 async fn a_refused_former_address_says_nothing_about_the_current_one() {
     let (shop, account_id) = (Shop::start(backend(1)).await, buyer(1));
     shop.relay.plan(|plan| plan.always(Step::Recipient, Fault::Reply("550 5.1.1 Unknown")));

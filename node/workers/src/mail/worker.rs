@@ -22,7 +22,7 @@ use super::connections::Connections;
 use super::content::{self, Recipient};
 use super::pace::{Pace, Priority};
 use super::relay::{Delivery, RelayError};
-use super::{Connection, Mailer, OutgoingMail, Sender, metrics};
+use super::{Connection, Mailer, OutgoingMail, Sender, metrics, notices};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
@@ -170,7 +170,12 @@ impl MailWorker {
     /// Writes a mail from the current state. `None` if there is nothing to say any more.
     async fn write(&self, mail: &Mail) -> anyhow::Result<Option<OutgoingMail>> {
         let now = self.backend.now();
-        let written = read_state(&*self.backend, |view| content::content(view, mail, now))?.value;
+        let written = if notices::is_notice(mail.kind) {
+            let written = notices::write(&*self.backend, &self.address_keys, mail).await?;
+            written.map(|(to, content)| (Recipient::Known(to), content))
+        } else {
+            read_state(&*self.backend, |view| content::content(view, mail, now))?.value
+        };
         let Some((recipient, content)) = written else { return Ok(None) };
         let to = match recipient {
             Recipient::Known(address) => address,
@@ -380,7 +385,7 @@ async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Conn
     };
     // The account of an invitation is that of the creator, and the others go to its next or its former address.
     let is_own_address = !matches!(mail.kind, Kind::Invitation | Kind::NewEmail | Kind::EmailChanged);
-    let refused = (is_refused && is_own_address).then_some(mail.account_id);
+    let refused = (is_refused && is_own_address && mail.report_id.is_none()).then_some(mail.account_id);
     let retry_in_ms = retry_in_ms(mail.tries);
     Done::Tried {
         result: MailResult { id: mail.id, try_number: mail.tries, state, retry_in_ms, answer },

@@ -28,9 +28,11 @@ pub struct ChargePage {
 
 /// Compares a charge with the state, which must be read after the gateway: a payment's id is committed before it is
 /// charged, so every charge of this cluster is found then.
-pub fn compare(view: &dyn View, charge: &ListedCharge) -> Result<ChargeFinding, FatalError> {
+/// `account` is the creator's account that has the charge.
+pub fn compare(view: &dyn View, account: Option<&str>, charge: &ListedCharge) -> Result<ChargeFinding, FatalError> {
     let Some(order_id) = charge.order_id else { return Ok(ChargeFinding::Foreign) };
     Ok(match payments::get(view, order_id)? {
+        Some(payment) if payment.account() != account => ChargeFinding::NotRecorded,
         Some(payment) => compare_payment(&payment, charge),
         None if orders::get(view, order_id)?.is_some() => ChargeFinding::NotRecorded,
         None => ChargeFinding::NoOrder,

@@ -1,15 +1,32 @@
 //! The interface to payment gateways, and the kinds of errors that a call can have.
 
 use std::future::ready;
+use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
 use livedrop_domain::{Money, OrderId, Timestamp, payments};
 
 use super::audit::ChargePage;
+use super::connect::AccountGateway;
 
 /// A payment gateway. Every call that changes something carries an idempotency key; the same key repeats the same
 /// request.
 pub trait Gateway: Send + Sync + 'static {
+    /// The same gateway, acting on a creator's account. Payments, events and idempotency keys belong to one account.
+    fn for_account(&self, _account_id: &str) -> Option<Arc<dyn Gateway>> {
+        None
+    }
+
+    /// Creates and reads creators' accounts, if the gateway has them.
+    fn accounts(&self) -> Option<&dyn AccountGateway> {
+        None
+    }
+
+    /// What identifies the card of a charge across payment methods; `None` if the gateway cannot tell.
+    fn card_fingerprint<'a>(&'a self, _charge: &'a Charge) -> BoxFuture<'a, Result<Option<String>, GatewayError>> {
+        Box::pin(ready(Ok(None)))
+    }
+
     /// Creates a payment without confirming it: no money moves.
     fn create<'a>(&'a self, key: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>>;
 
@@ -82,6 +99,8 @@ pub struct Charge {
     pub amount: Money,
     /// The gateway's id of the payment method.
     pub method: String,
+    /// The platform's fee in minor units, which may be 0, for a charge on a creator's account; otherwise `None`.
+    pub application_fee: Option<u64>,
 }
 
 /// What to refund.
@@ -96,6 +115,8 @@ pub struct RefundRequest {
     pub charged: Money,
     /// In the minor unit of the charged currency.
     pub amount: u64,
+    /// Whether the gateway returns the refund's share of the platform's fee to the creator.
+    pub returns_fee: bool,
 }
 
 /// A payment at the gateway.
@@ -193,4 +214,7 @@ pub enum GatewayError {
     /// will.
     #[error("the payment was only a test")]
     TestPayment,
+    /// Definitely not done: the shop has no access to this creator's account. Other accounts are not affected.
+    #[error("the gateway denies access to the creator's account")]
+    AccountRefused,
 }

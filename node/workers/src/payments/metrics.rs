@@ -14,6 +14,11 @@ pub fn describe() {
         "On the leader: how long the oldest open payment or refund has waited, without those that the gateway does not \
          know; 0 without any."
     );
+    metrics::describe_gauge!(
+        "livedrop_payments_waiting_for_seller",
+        "On the leader: open payments and refunds that wait for funds in a creator's Stripe account, or for access to \
+         it. They do not count as the oldest open payment."
+    );
     metrics::describe_counter!("livedrop_payment_results_total", "Payment results that were reported to the log.");
 }
 
@@ -25,11 +30,15 @@ pub fn set_open(open: usize, not_found: usize, oldest_ms: Option<u64>) {
     metrics::gauge!("livedrop_payments_oldest_open_seconds").set(oldest_ms.unwrap_or_default() as f64 / 1e3);
 }
 
+pub fn set_waiting_for_seller(count: usize) {
+    metrics::gauge!("livedrop_payments_waiting_for_seller").set(count as f64);
+}
+
 /// Counts a result that is reported to the log.
 pub fn count_report(command: &Command) {
     let result = match command {
         Command::Report(report) => match report.result {
-            Outcome::Created { .. } => "created",
+            Outcome::Created { .. } | Outcome::CreatedWithCard { .. } => "created",
             Outcome::Succeeded => "succeeded",
             Outcome::Declined { .. } => "declined",
             Outcome::ActionRequired { .. } => "action_required",
@@ -40,7 +49,7 @@ pub fn count_report(command: &Command) {
             Outcome::Refused { .. } => "refused",
         },
         Command::ReportRefund(report) => match report.result {
-            RefundOutcome::Done { .. } => "refunded",
+            RefundOutcome::Done { .. } | RefundOutcome::DoneManually { .. } => "refunded",
             RefundOutcome::Failed { .. } => "refund_failed",
         },
         Command::ReportDispute(_) => "disputed",
@@ -49,6 +58,7 @@ pub fn count_report(command: &Command) {
         | Command::Pay(_)
         | Command::PlaceAndPay(_)
         | Command::Cancel(_)
+        | Command::CancelHold(_)
         | Command::Refund(_) => return,
     };
     metrics::counter!("livedrop_payment_results_total", "result" => result).increment(1);

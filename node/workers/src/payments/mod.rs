@@ -9,7 +9,9 @@
 //! continues where the last one stopped. The state machine of a payment is in the domain (module `payments`).
 
 pub mod audit;
+pub mod card;
 mod config;
+pub mod connect;
 pub mod gateway;
 mod gateway_setting;
 mod metrics;
@@ -29,6 +31,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use livedrop_config::{GatewaySource, NodeConfig, PaymentGateway, Payments};
+use livedrop_domain::fault_injection::{self, Bug};
 use livedrop_domain::payments::{self as domain, Command, GatewayMode};
 use livedrop_domain::{Timestamp, state_version};
 use livedrop_proto::input::trim_invisible;
@@ -46,6 +49,8 @@ pub struct Gateways {
     stripe: Option<Arc<dyn Gateway>>,
     /// The mode of the key for Stripe; `Sandbox` without one.
     key_mode: GatewayMode,
+    /// The shop's domain, which is registered on creators' accounts for wallets.
+    wallet_domain: Option<String>,
 }
 
 impl Gateways {
@@ -68,17 +73,42 @@ impl Gateways {
             anyhow::Ok(Arc::new(Stripe::new(settings)?) as Arc<dyn Gateway>)
         });
         let stripe = stripe.transpose()?;
-        Ok(Gateways { sandbox: Arc::new(Sandbox::new(backend)), stripe, key_mode })
+        Ok(Gateways { sandbox: Arc::new(Sandbox::new(backend)), stripe, key_mode, wallet_domain: None })
     }
 
     /// The sandbox, and a replacement for Stripe.
     pub fn with_stripe(backend: Arc<dyn Backend>, stripe: Arc<dyn Gateway>) -> Self {
-        Gateways { sandbox: Arc::new(Sandbox::new(backend)), stripe: Some(stripe), key_mode: GatewayMode::StripeLive }
+        Gateways {
+            sandbox: Arc::new(Sandbox::new(backend)),
+            stripe: Some(stripe),
+            key_mode: GatewayMode::StripeLive,
+            wallet_domain: None,
+        }
     }
 
     /// Stripe, if this node has a key for it.
     pub fn stripe(&self) -> Option<Arc<dyn Gateway>> {
         self.stripe.clone()
+    }
+
+    /// Registers the shop's domain on creators' accounts. Wallets work only over HTTPS and with a domain name.
+    #[must_use]
+    pub fn with_public_url(self, public_url: &str) -> Self {
+        let url = reqwest::Url::parse(public_url).ok().filter(|url| url.scheme() == "https");
+        let domain = url.as_ref().and_then(reqwest::Url::domain).filter(|domain| domain.contains('.'));
+        Gateways { wallet_domain: domain.map(str::to_owned), ..self }
+    }
+
+    /// The gateway of a payment, acting on the account that the payment belongs to.
+    pub fn for_payment(&self, payment: &domain::Payment) -> Option<Arc<dyn Gateway>> {
+        let gateway = match payment.gateway {
+            domain::Gateway::Sandbox => &self.sandbox,
+            domain::Gateway::Stripe => self.stripe.as_ref()?,
+        };
+        match payment.account() {
+            Some(id) if !fault_injection::is_active(Bug::WrongAccount) => gateway.for_account(id),
+            _ => Some(gateway.clone()),
+        }
     }
 
     fn get(&self, gateway: domain::Gateway) -> Option<&dyn Gateway> {
@@ -164,7 +194,15 @@ pub fn read_stripe_key(config: &Payments) -> anyhow::Result<Option<String>> {
 
 /// With which Stripe signs its webhooks; `None` without them or without Stripe.
 pub fn read_webhook_secrets(config: &Payments) -> anyhow::Result<Option<Secrets>> {
-    let file = &config.stripe_webhook_secrets_file;
+    read_secrets(config, &config.stripe_webhook_secrets_file)
+}
+
+/// The same for the events of creators' accounts.
+pub fn read_connect_webhook_secrets(config: &Payments) -> anyhow::Result<Option<Secrets>> {
+    read_secrets(config, &config.stripe_connect_webhook_secrets_file)
+}
+
+fn read_secrets(config: &Payments, file: &str) -> anyhow::Result<Option<Secrets>> {
     if file.is_empty() || config.stripe_key_file.is_empty() {
         return Ok(None);
     }

@@ -3,14 +3,16 @@
 //!
 //! The payment method determines the result: `pm_card_ok`, `pm_card_declined`, `pm_card_insufficient_funds`,
 //! `pm_card_slow` (the response takes 5 seconds), `pm_card_timeout` (the charge succeeds, and the response is lost).
+//! In a protected drop they count as a different card for each account; `pm_card_shared` is the same card for all.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use livedrop_domain::sandbox::{self, IntentId, RefundId, Rejection, Status};
-use livedrop_domain::{self as domain, Money, TypedCommand};
+use livedrop_domain::{self as domain, Money, TypedCommand, connect};
 
+use super::connect::{AccountGateway, NewAccount, SANDBOX_PATH};
 use super::gateway::{Charge, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest, RefundState};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::propose::ProposeError;
@@ -20,11 +22,13 @@ const SLOW_CARD_DELAY: Duration = Duration::from_secs(5);
 
 pub struct Sandbox {
     backend: Arc<dyn Backend>,
+    /// The creator's account that it acts on.
+    account: Option<String>,
 }
 
 impl Sandbox {
     pub fn new(backend: Arc<dyn Backend>) -> Self {
-        Sandbox { backend }
+        Sandbox { backend, account: None }
     }
 
     async fn propose(
@@ -53,10 +57,55 @@ impl Sandbox {
     }
 }
 
+/// Onboarding is a page of the studio, on which the creator chooses the result.
+impl AccountGateway for Sandbox {
+    fn create_account<'a>(&'a self, key: &'a str, _: &'a NewAccount) -> BoxFuture<'a, Result<String, GatewayError>> {
+        Box::pin(async { Ok(format!("acct_sandbox_{:024x}", u128::from_be_bytes(id_of_key(key)) >> 32)) })
+    }
+
+    fn onboarding_link<'a>(&'a self, _: &'a str, shop_url: &'a str) -> BoxFuture<'a, Result<String, GatewayError>> {
+        Box::pin(async move { Ok(format!("{shop_url}{SANDBOX_PATH}")) })
+    }
+
+    fn status<'a>(&'a self, account_id: &'a str) -> BoxFuture<'a, Result<connect::Status, GatewayError>> {
+        Box::pin(async move {
+            self.backend.linearizable().await.map_err(|why| GatewayError::Unavailable(why.to_string()))?;
+            let seen = read_state(&*self.backend, |view| sandbox::account(view, account_id));
+            Ok(seen.map_err(|fault| GatewayError::Unavailable(fault.to_string()))?.value.status)
+        })
+    }
+
+    /// The sandbox has no wallets.
+    fn register_domain<'a>(&'a self, _: &'a str, _: &'a str) -> BoxFuture<'a, Result<(), GatewayError>> {
+        Box::pin(async { Ok(()) })
+    }
+}
+
 impl Gateway for Sandbox {
+    fn for_account(&self, account_id: &str) -> Option<Arc<dyn Gateway>> {
+        Some(Arc::new(Sandbox { backend: self.backend.clone(), account: Some(account_id.to_owned()) }))
+    }
+
+    fn accounts(&self) -> Option<&dyn AccountGateway> {
+        Some(self)
+    }
+
+    fn card_fingerprint<'a>(&'a self, charge: &'a Charge) -> BoxFuture<'a, Result<Option<String>, GatewayError>> {
+        Box::pin(async {
+            if charge.method == sandbox::SHARED_CARD {
+                return Ok(Some(charge.method.clone()));
+            }
+            let seen = read_state(&*self.backend, |view| domain::orders::get(view, charge.order_id));
+            let order = seen.map_err(|fault| GatewayError::Unavailable(fault.to_string()))?.value;
+            Ok(order.map(|order| order.buyer_id.to_string()))
+        })
+    }
+
     fn create<'a>(&'a self, key: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
-        let Charge { order_id, amount, method } = charge.clone();
-        let command = sandbox::Create { id: IntentId::from_bytes(id_of_key(key)), order_id, amount, method };
+        let Charge { order_id, amount, method, application_fee } = charge.clone();
+        let fee = application_fee.unwrap_or(0);
+        let direct = self.account.clone().map(|account_id| Box::new(sandbox::Direct { account_id, fee }));
+        let command = sandbox::Create { id: IntentId::from_bytes(id_of_key(key)), order_id, amount, method, direct };
         Box::pin(async { Ok(to_intent(self.propose(command).await?)) })
     }
 
@@ -148,6 +197,7 @@ fn to_gateway_error(rejection: Rejection) -> GatewayError {
         Rejection::Canceled => "canceled",
         Rejection::WrongStatus { .. } => "wrong_status",
         Rejection::MoreThanCharged { .. } => "more_than_charged",
+        Rejection::AccountInactive => super::steps::SELLER_UNAVAILABLE,
     };
     GatewayError::Refused { code: code.to_owned() }
 }

@@ -69,6 +69,12 @@ pub fn verify(
     secrets: &Secrets,
     now: Timestamp,
 ) -> Result<Option<StripeEvent>, SignatureError> {
+    verify_signature(header, body, secrets, now)?;
+    payment_event(body)
+}
+
+/// Verifies the signature and age of a webhook.
+pub fn verify_signature(header: &str, body: &[u8], secrets: &Secrets, now: Timestamp) -> Result<(), SignatureError> {
     let signed = parse(header).ok_or(SignatureError::Malformed)?;
     if !secrets.0.iter().any(|key| signed.is_signed_by(key, body)) {
         return Err(SignatureError::Forged);
@@ -81,6 +87,11 @@ pub fn verify(
     if signed.signed_at > now + TOLERANCE {
         return Err(SignatureError::FromTheFuture);
     }
+    Ok(())
+}
+
+/// Parses a verified webhook. `None` for events that do not concern a payment.
+pub fn payment_event(body: &[u8]) -> Result<Option<StripeEvent>, SignatureError> {
     let event: EventBody = serde_json::from_slice(body).map_err(|_| SignatureError::NotAnEvent)?;
     event.into_event()
 }

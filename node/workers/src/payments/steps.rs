@@ -32,6 +32,9 @@ const DISPUTE_POLL_INTERVAL: Duration = Duration::from_secs(3_600);
 /// How often a payment is looked for that the gateway does not know, once its units are released or sold.
 const NOT_FOUND_POLL_INTERVAL: Duration = Duration::from_secs(3_600);
 
+/// The decline code when the creator's account cannot be charged.
+pub const SELLER_UNAVAILABLE: &str = "seller_unavailable";
+
 /// The result of one step.
 #[derive(Debug)]
 pub enum Step {
@@ -45,6 +48,10 @@ pub enum Step {
     RetryAfter(Duration),
     /// The gateway does not know the payment, and an operator has to look. Retry after at least this long.
     NotFound(Duration),
+    /// The shop has no access to the creator's account.
+    AccountRefused,
+    /// A refund on a creator's account is pending, as it is while the account lacks the funds.
+    RefundPending,
     /// The payment no longer needs the gateway.
     Done,
 }
@@ -70,6 +77,9 @@ async fn create(gateway: &dyn Gateway, payment: &Payment) -> Step {
     match gateway.create(&idempotency_key(payment, "create"), &charge(payment)).await {
         Ok(intent) => Step::Report(report(payment, Outcome::Created { intent_id: intent.id })),
         Err(GatewayError::Refused { code }) => Step::Report(report(payment, Outcome::Refused { code })),
+        Err(GatewayError::AccountRefused) => {
+            Step::Report(report(payment, Outcome::Refused { code: SELLER_UNAVAILABLE.to_owned() }))
+        }
         // Even if the payment was created, it is unconfirmed and charges nothing, so another one may be created.
         Err(GatewayError::Unknown(why) | GatewayError::KeySpent(why)) => {
             tracing::debug!(order_id = %payment.order_id, why, "it is unknown whether a payment was created");
@@ -85,6 +95,9 @@ async fn confirm(gateway: &dyn Gateway, payment: &Payment) -> Step {
         Ok(intent) => report_intent(payment, intent),
         // The payment is cancelled next, which determines its actual state.
         Err(GatewayError::Refused { code }) => Step::Report(report(payment, Outcome::Declined { code })),
+        Err(GatewayError::AccountRefused) => {
+            Step::Report(report(payment, Outcome::Declined { code: SELLER_UNAVAILABLE.to_owned() }))
+        }
         Err(GatewayError::Unknown(why) | GatewayError::KeySpent(why)) => {
             tracing::info!(order_id = %payment.order_id, why, "it is unknown whether a payment was confirmed");
             Step::ReportAndWait(report(payment, Outcome::Unknown), Duration::ZERO)
@@ -159,7 +172,8 @@ async fn issue_refund(gateway: &dyn Gateway, payment: &Payment, refund: &Refund)
         Err(error) => return after_error(payment, "list refunds", &error),
     }
     let Refund { number, attempt, amount, .. } = *refund;
-    let request = RefundRequest { order_id: payment.order_id, number, attempt, charged: payment.amount, amount };
+    let (order_id, returns_fee) = (payment.order_id, payment.account().is_some() && payment.fee() > 0);
+    let request = RefundRequest { order_id, number, attempt, charged: payment.amount, amount, returns_fee };
     let key = format!("ld:{}:refund:{number}:{attempt}", payment.order_id);
     match gateway.refund(&key, id, &request).await {
         Ok(seen) => report_listed_refund(payment, refund, seen),
@@ -173,7 +187,9 @@ async fn issue_refund(gateway: &dyn Gateway, payment: &Payment, refund: &Refund)
                     "this refund was made manually at the gateway"
                 );
                 let refund_id = external_refund(&listed, payment).map_or_else(|| code.clone(), |seen| seen.id.clone());
-                Step::Report(report_refund(payment, refund, RefundOutcome::Done { refund_id }))
+                let own = listed.iter().filter(|seen| is_live(seen) && seen.number == Some(number));
+                let manual = amount.saturating_sub(own.map(|seen| seen.amount).sum());
+                Step::Report(report_refund(payment, refund, payment.refund_outcome(refund_id, manual)))
             }
             Ok(_) if code == "charge_disputed" => match wait_for_dispute(gateway, payment).await {
                 // The bank has decided, but the gateway still repeats its old response to this key. Or it refuses to
@@ -268,8 +284,13 @@ pub async fn refund_updates(gateway: &dyn Gateway, payment: &Payment) -> Result<
         let RefundState::Failed { code } = &seen.state else { return None };
         Some(report_refund(payment, refund, RefundOutcome::Failed { code: code.clone() }))
     });
+    // The worker polls a pending refund on a creator's account only every few hours.
+    let done = payment.open_refunds().filter(|_| payment.account().is_some()).find_map(|refund| {
+        let seen = find_counterpart(&listed, payment, refund).filter(|seen| seen.state == RefundState::Done)?;
+        Some(report_done_refund(payment, refund, seen))
+    });
     // External refunds come first, since their report needs the unchanged payment.
-    Ok(report_external_refunds(&listed, payment).into_iter().chain(failed).collect())
+    Ok(report_external_refunds(&listed, payment).into_iter().chain(failed).chain(done).collect())
 }
 
 /// Reports the refunds that the log neither knows nor waits for. They include those that the shop made after the backup
@@ -368,10 +389,16 @@ fn is_known(seen: &gateway::Refund, payment: &Payment) -> bool {
 
 fn report_listed_refund(payment: &Payment, refund: &Refund, seen: gateway::Refund) -> Step {
     match seen.state {
-        RefundState::Done => Step::Report(report_refund(payment, refund, RefundOutcome::Done { refund_id: seen.id })),
+        RefundState::Done => Step::Report(report_done_refund(payment, refund, &seen)),
+        RefundState::Pending if payment.account().is_some() => Step::RefundPending,
         RefundState::Pending => Step::Retry,
         RefundState::Failed { code } => report_failed_refund(payment, refund, code),
     }
+}
+
+fn report_done_refund(payment: &Payment, refund: &Refund, seen: &gateway::Refund) -> Command {
+    let by_shop = if seen.number.is_some() { seen.amount } else { 0 };
+    report_refund(payment, refund, payment.refund_outcome(seen.id.clone(), refund.amount.saturating_sub(by_shop)))
 }
 
 /// The gateway will never complete it under this key. The refund is still owed, so it is retried under the next key,
@@ -422,6 +449,7 @@ fn after_error(payment: &Payment, call: &str, error: &GatewayError) -> Step {
     tracing::debug!(order_id = %payment.order_id, call, %error, "a call of the gateway has no result");
     match (error, payment.stage) {
         (GatewayError::TestPayment, _) => end_test_payment(payment),
+        (GatewayError::AccountRefused, _) => Step::AccountRefused,
         // They hold no units, and only another key changes the answer.
         (GatewayError::NotFound, Stage::Abandoned | Stage::Charged) => Step::NotFound(NOT_FOUND_POLL_INTERVAL),
         (GatewayError::NotFound, _) => Step::NotFound(Duration::ZERO),
@@ -444,7 +472,12 @@ fn intent_id(payment: &Payment) -> Option<&str> {
 
 /// The charge of a payment.
 pub fn charge(payment: &Payment) -> Charge {
-    Charge { order_id: payment.order_id, amount: payment.amount, method: payment.method.clone() }
+    Charge {
+        order_id: payment.order_id,
+        amount: payment.amount,
+        method: payment.method.clone(),
+        application_fee: payment.account().map(|_| payment.fee()),
+    }
 }
 
 fn idempotency_key(payment: &Payment, call: &str) -> String {

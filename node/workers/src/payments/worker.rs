@@ -10,9 +10,10 @@
 //! A deposed leader uses the same idempotency keys as its successor, and what it reports is rejected as stale. There is
 //! no local state to recover: a new leader reads the open payments from the replicated state.
 
+mod accounts;
 mod reconcile;
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -72,6 +73,10 @@ pub struct PaymentWorker {
     webhooks_arrive: AtomicBool,
     /// The payments that the gateway did not know when it was asked last.
     not_found: Mutex<HashSet<OrderId>>,
+    /// The payments that wait for funds in a creator's account, or for access to it.
+    waiting_for_seller: Mutex<HashSet<OrderId>>,
+    /// Creators' accounts whose status is read next, because the gateway has refused a payment.
+    suspects: Mutex<BTreeSet<String>>,
 }
 
 /// The queue and the running tasks.
@@ -103,6 +108,8 @@ impl PaymentWorker {
             backoff_max: limits.backoff_max,
             webhooks_arrive: AtomicBool::new(false),
             not_found: Mutex::default(),
+            waiting_for_seller: Mutex::default(),
+            suspects: Mutex::default(),
         })
     }
 
@@ -118,10 +125,14 @@ impl PaymentWorker {
                 tokio::select! {
                     () = self.clone().run_as_leader(reader.subscribe_to(EventGroup::Payments).into()) => {}
                     () = self.run_reconciler() => {}
+                    () = self.reconcile_accounts() => {}
+                    () = self.watch_accounts() => {}
                 }
             };
             while run_leader_term(&mut leadership, &stop, work()).await {
                 metrics::set_open(0, 0, None);
+                self.waiting_for_seller().clear();
+                metrics::set_waiting_for_seller(0);
             }
         })
     }
@@ -201,12 +212,16 @@ impl PaymentWorker {
         let not_found = not_found + missing.len();
         // The gateway may refuse for good to refund what a lost dispute has left.
         let known = known.into_iter().filter(|payment| payment.dispute != Some(payments::Dispute::Lost));
+        // Operators cannot speed up what waits for a creator.
+        let waiting_for_seller = self.waiting_for_seller();
+        let known = known.filter(|payment| !waiting_for_seller.contains(&payment.order_id));
         let oldest = known.filter_map(waits_since).chain(oldest).min();
         match page.last() {
             Some(last) if page.len() == SCAN_PAGE => {
                 Some(OpenPaymentsScan { began, after: Some(last.order_id), open, not_found, oldest })
             }
             _ => {
+                metrics::set_waiting_for_seller(waiting_for_seller.len());
                 metrics::set_open(open, not_found, oldest.map(|at| self.backend.now().0.saturating_sub(at.0)));
                 None
             }
@@ -215,6 +230,10 @@ impl PaymentWorker {
 
     fn not_found(&self) -> MutexGuard<'_, HashSet<OrderId>> {
         self.not_found.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn waiting_for_seller(&self) -> MutexGuard<'_, HashSet<OrderId>> {
+        self.waiting_for_seller.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Remembers whether the gateway knows a payment. One that it does not know is named in the log once.
@@ -253,9 +272,10 @@ impl PaymentWorker {
                 self.webhooks_arrive.store(true, Ordering::Relaxed);
             }
             if !payment.needs_gateway() {
+                self.waiting_for_seller().remove(&order_id);
                 return None;
             }
-            let Some(gateway) = self.gateways.get(payment.gateway) else {
+            let Some(gateway) = self.gateways.for_payment(&payment) else {
                 tracing::error!(%order_id, gateway = ?payment.gateway, "the gateway of this payment is not configured");
                 return Some(Retry { kind, delay: UNCONFIGURED_RETRY, backoff: pause });
             };
@@ -274,9 +294,17 @@ impl PaymentWorker {
             if payment.gateway == payments::Gateway::Stripe && self.has_test_key_in_live_shop() {
                 return Some(Retry { kind, delay: TEST_KEY_RETRY, backoff: pause });
             }
-            let step = steps::next_step(gateway, &payment, just_reported).await;
+            let step = match super::card::is_due(&payment) {
+                true => super::card::create(&*self.backend, &*gateway, &payment).await,
+                false => steps::next_step(&*gateway, &payment, just_reported).await,
+            };
             self.note_found(&payment, !matches!(step, Step::NotFound(_)));
-            let mut at_least = Duration::ZERO;
+            let wait = self.after_direct_step(&payment, &step).await;
+            match wait {
+                Some(_) => self.waiting_for_seller().insert(order_id),
+                None => self.waiting_for_seller().remove(&order_id),
+            };
+            let mut at_least = wait.unwrap_or_default();
             match step {
                 Step::Done => return None,
                 Step::Report(command) => {
@@ -287,10 +315,10 @@ impl PaymentWorker {
                     latest = self.report(order_id, command).await;
                 }
                 Step::ReportAndWait(command, time) => {
-                    at_least = time;
+                    at_least = at_least.max(time);
                     drop(self.report(order_id, command).await);
                 }
-                Step::Retry => {}
+                Step::Retry | Step::AccountRefused | Step::RefundPending => {}
                 Step::RetryAfter(time) | Step::NotFound(time) => at_least = time,
             }
             if latest.is_none() {

@@ -125,6 +125,8 @@ pub fn relevance(drop: &Drop, broadcast: &Broadcast, now: Timestamp) -> Relevanc
     };
     match is_true {
         _ if end <= now => Relevance::Over,
+        // Entrants are still told what becomes of their draw.
+        true if drop.takedown.is_some() && broadcast.kind != Kind::Draw => Relevance::NotNow,
         true => Relevance::Until(end),
         false => Relevance::NotNow,
     }

@@ -2,7 +2,7 @@
 
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::products::{self, Product};
-use livedrop_domain::{Currency, FatalError, Money, ProductId, View, accounts};
+use livedrop_domain::{Currency, FatalError, Money, ProductId, View, accounts, sellers};
 use tantivy::TantivyDocument;
 
 use super::schema::Fields;
@@ -18,26 +18,31 @@ pub(super) struct ProductDocument {
     drop: Option<Drop>,
 }
 
-/// Reads a product; `None` when it does not exist or was retired.
+/// Reads a product; `None` when it does not exist, was retired or is hidden.
 pub(super) fn read_product(view: &dyn View, id: ProductId) -> Result<Option<ProductDocument>, FatalError> {
     let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { return Ok(None) };
-    from_product(view, product).map(Some)
+    from_product(view, product)
 }
 
 /// The same for a product that was read already.
-pub(super) fn from_product(view: &dyn View, product: Product) -> Result<ProductDocument, FatalError> {
+pub(super) fn from_product(view: &dyn View, product: Product) -> Result<Option<ProductDocument>, FatalError> {
+    if sellers::is_product_hidden(view, &product)? {
+        return Ok(None);
+    }
     let creator = accounts::get(view, product.creator_id)?;
     let drop = current_drop(view, product.id)?;
-    Ok(ProductDocument { creator_name: creator.map(|creator| creator.display_name).unwrap_or_default(), product, drop })
+    let creator_name = creator.map(|creator| creator.display_name).unwrap_or_default();
+    Ok(Some(ProductDocument { creator_name, product, drop }))
 }
 
-/// The current drop of a product, else the next one, else the last one that ended. Cancelled drops are ignored. One for
-/// early access counts only if none for all is open or planned.
+/// The current drop of a product, else the next one, else the last one that ended. Cancelled and hidden drops are ignored.
+/// One for early access counts only if none for all is open or planned.
 pub fn current_drop(view: &dyn View, product: ProductId) -> Result<Option<Drop>, FatalError> {
     let of_product = drops::of_product(view, product, None, DROPS_EXAMINED)?;
     // Ties: the latest announced first, except that the earliest upcoming drop is the next one.
     let rank = |drop: &Drop| match Status::of(drop) {
         Status::None => None,
+        _ if drop.takedown.is_some() => None,
         Status::Ended => Some((5, 0)),
         _ if drop.is_early_access() => Some((4, 0)),
         Status::Live => Some((0, 0)),
@@ -50,10 +55,6 @@ pub fn current_drop(view: &dyn View, product: ProductId) -> Result<Option<Drop>,
 }
 
 impl ProductDocument {
-    pub(super) fn id(&self) -> ProductId {
-        self.product.id
-    }
-
     pub(super) fn to_document(&self, fields: &Fields) -> TantivyDocument {
         let ProductDocument { product, creator_name, drop } = self;
         let mut document = TantivyDocument::new();

@@ -19,6 +19,7 @@ use livedrop_consensus::backend::{Backend, Versioned, read_event_log, read_state
 use livedrop_consensus::backoff::Backoff;
 use livedrop_domain::{
     AccountId, DropId, Event, FatalError, ProductId, Timestamp, View, accounts, draws, drops, event_log, products,
+    sellers,
 };
 use livedrop_store::{CommittedEvents, EventReceiver};
 use tokio::sync::broadcast::error::{RecvError, TryRecvError};
@@ -341,6 +342,11 @@ impl PendingChanges {
                 },
                 // The drop may be sold out now, without an event of its own.
                 Event::Draws(draws::Event::Drawn { drop_id, .. }) => self.drops.insert(*drop_id),
+                Event::Sellers(sellers::Event::VisibilityChanged { subject, .. }) => match *subject {
+                    sellers::Subject::Drop(id) => self.drops.insert(id),
+                    sellers::Subject::Product(id) => self.products.insert(id),
+                    sellers::Subject::Creator(id) => self.creators.insert(id),
+                },
                 Event::Accounts(accounts::Event::Renamed { account_id }) => self.creators.insert(*account_id),
                 _ => continue,
             };
@@ -410,14 +416,15 @@ impl Indexer {
         loop {
             let page = read_state(&*self.source.backend, |view| {
                 let page = products::list(view, products::Filter::All, before, PRODUCTS_PER_READ)?;
-                page.into_iter().map(|product| from_product(view, product)).collect::<Result<Vec<_>, _>>()
+                let read = |product: products::Product| Ok((product.id, from_product(view, product)?));
+                page.into_iter().map(read).collect::<Result<Vec<_>, FatalError>>()
             })?;
-            for subject in &page.value {
+            for subject in page.value.iter().filter_map(|(_, subject)| subject.as_ref()) {
                 open_index.dir.add(subject)?;
             }
             // As long as none was missed, the event log need not reach back before them.
             gapless = self.take_events(&mut open_index, gapless);
-            before = page.value.last().map(|subject| subject.id());
+            before = page.value.last().map(|(id, _)| *id);
             if page.value.len() < PRODUCTS_PER_READ || stop.is_cancelled() {
                 break;
             }

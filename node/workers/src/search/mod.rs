@@ -39,6 +39,7 @@ pub use facets::{Facets, PRICE_RANGES};
 pub use highlight::Highlighter;
 pub use index_dir::IndexIdentity;
 pub use indexer::{IndexSource, IndexerThread, Settings, spawn};
+pub use normalize::fold;
 pub use searcher::{Search, SearchError, SearchRequest, SearchResults};
 
 /// The status of a product's current or next drop.

@@ -41,7 +41,7 @@ pub(super) fn is_ideograph(letter: char) -> bool {
 }
 
 /// The word in lower case, without accents and other optional marks.
-pub(super) fn fold(word: &str) -> String {
+pub fn fold(word: &str) -> String {
     if word.is_ascii() {
         return word.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect();
     }

@@ -77,6 +77,9 @@ pub fn body(view: &dyn View, kind: &str, at: Timestamp, event: &Event) -> Result
 pub fn discord_body(view: &dyn View, event: &Event, public_url: &str) -> Result<Option<Vec<u8>>, FatalError> {
     let Some(Audience::Drop { drop_id, .. }) = audience(event) else { return Ok(None) };
     let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
+    if drops::is_taken_down(view, &drop)? {
+        return Ok(None);
+    }
     let name = products::get(view, drop.product_id)?.map(|product| escape_markdown(&product.name)).unwrap_or_default();
     // All others can buy later, whatever becomes of the units for some.
     let subject = if drop.is_early_access() { format!("**{name}** (early access)") } else { format!("**{name}**") };

@@ -170,6 +170,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "`ListedProduct` is released with this type")]
     fn the_names_of_columns_tell_the_encoding() {
         let bytes = encoded(MACINTOSH, "Name;Preis;Währung\r\nHöhle;5;EUR\r\n");
         let file = ImportFile::read_in(bytes, GERMAN, PRODUCT_COLUMNS).expect("`Währung` is a column");

@@ -19,7 +19,7 @@ pub const PARCEL_COLUMNS: &[&[&str]] = &[ORDER_ID, CARRIER, NUMBER, LINK];
 /// The columns of the export. Spreadsheets and programs rely on their position, so new ones are appended. `place` has
 /// postal code and city in one cell, because spreadsheets drop the leading zeros of a column of numbers.
 const HEADER: &str = "order_id,name,line1,line2,postal_code,city,region,country,country_name,place,product,sku,quantity,\
-                      ordered_at,carrier,tracking_number,tracking_link\r\n";
+                      ordered_at,carrier,tracking_number,tracking_link,withdrawn_at\r\n";
 
 impl ImportFile {
     /// The parcels of a list; `None` for a row without carrier and number, which is not sent yet. A table without the
@@ -90,7 +90,7 @@ pub fn parcels_csv(product: &str, parcels: &[delivery::Parcel], header: bool) ->
 /// column names, and the byte order mark without which Excel assumes another encoding.
 pub fn shipments_csv(product: &str, parcels: &[Parcel], header: bool) -> String {
     let mut lines = if header { ["\u{feff}", HEADER].concat() } else { String::new() };
-    for Parcel { order_id, sku, quantity, ordered_at, address, .. } in parcels {
+    for Parcel { order_id, sku, quantity, ordered_at, address, withdrawn_at, .. } in parcels {
         let text = |field: fn(&Address) -> &str| address.as_ref().map(field).unwrap_or_default();
         let (postal_code, city, code) = (text(|to| &to.postal_code), text(|to| &to.city), text(|to| &to.country));
         let place = format!("{postal_code} {city}");
@@ -112,7 +112,8 @@ pub fn shipments_csv(product: &str, parcels: &[Parcel], header: bool) -> String 
             lines.push_str(&quoted_cell(cell));
             lines.push(',');
         }
-        lines.push_str(&format!("{quantity},{},,,\r\n", quoted_cell(ordered_at)));
+        let withdrawn_at = withdrawn_at.as_deref().map(quoted_cell).unwrap_or_default();
+        lines.push_str(&format!("{quantity},{},,,,{withdrawn_at}\r\n", quoted_cell(ordered_at)));
     }
     lines
 }
@@ -183,13 +184,13 @@ mod tests {
     fn the_export_is_quoted_and_guarded() {
         let rows = shipments_csv("Lantern", &[to_send(), Parcel { address: None, ..to_send() }], true);
         let lines: Vec<&str> = rows.split("\r\n").collect();
-        assert!(lines[0].starts_with("\u{feff}order_id,name,") && lines[0].ends_with(",tracking_link"), "{}", lines[0]);
+        assert!(lines[0].starts_with("\u{feff}order_id,name,") && lines[0].ends_with(",withdrawn_at"), "{}", lines[0]);
         let expected = format!(
             "\"{ORDER}\",\"'=Ada\",\"Hauptstraße 5\",\"\",\"01067\",\"Dresden\",\"\",\"DE\",\"Germany\",\"01067 Dresden\",\
-             \"Lantern\",\"L \"\"large\"\"\",2,\"2027-03-01T18:00:00.000Z\",,,"
+             \"Lantern\",\"L \"\"large\"\"\",2,\"2027-03-01T18:00:00.000Z\",,,,"
         );
         assert_eq!(lines[1], expected);
-        assert_eq!(lines[0].split(',').count(), 17);
+        assert_eq!(lines[0].split(',').count(), 18);
         assert!(lines[2].contains(",\"\",\"\",\"Lantern\","), "the address was deleted: {}", lines[2]);
         assert_eq!((lines.len(), shipments_csv("Lantern", &[], false).as_str()), (4, ""));
     }
@@ -197,7 +198,7 @@ mod tests {
     #[test]
     fn the_export_is_imported_when_it_was_filled_in() {
         let export = shipments_csv("Lantern", &[to_send(), to_send()], true);
-        let filled = export.replacen(",,,\r\n", ",DHL,00340434161094013461,https://dhl.example/1\r\n", 1);
+        let filled = export.replacen(",,,,\r\n", ",DHL,00340434161094013461,https://dhl.example/1,\r\n", 1);
         let parcel = sent("DHL", Some("00340434161094013461"), Some("https://dhl.example/1"));
         assert_eq!(read(&filled), [("line 2".to_owned(), parcel), ("line 3".to_owned(), Ok(None))]);
     }

@@ -5,9 +5,11 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use crate::rest::checks::DropChecks;
 use crate::rest::delivery::Destination;
 use crate::rest::draws::{DropDraw, DropMode};
 use crate::rest::drops::{DropAccess, DropProduct, DropStatus, Item, NewItem};
+use crate::rest::seller_details::SellerDetails;
 
 /// `POST /v1/drops`.
 #[skip_serializing_none]
@@ -53,7 +55,7 @@ pub struct NewDrop {
     /// The tax that the price includes, in percent, as in `19`.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
-    /// Who sells, for receipts: name, address, tax number. The creator's name when absent.
+    /// A text about the seller for receipts, after the creator's seller details. Without both, receipts name the creator.
     #[schema(max_length = 500)]
     pub seller: Option<String>,
     /// How long an offer of the waitlist lasts, in seconds, 600 to 604,800. When absent, a day in a shop that sends
@@ -62,6 +64,9 @@ pub struct NewDrop {
     pub offer_seconds: Option<u32>,
     /// Whether only accounts with a confirmed e-mail address may order.
     pub verified_email: Option<bool>,
+    /// `true`: `per_customer_limit`, which must be set, also applies per mailbox and per card. This includes
+    /// `verified_email`, which alone makes the limit apply per mailbox.
+    pub protected: Option<bool>,
     /// Who gets the units; `first_come` when absent.
     pub mode: Option<DropMode>,
     /// With `mode` `draw`: when entries close, after `starts_at`. The draw comes ten minutes later, before `ends_at`.
@@ -73,6 +78,10 @@ pub struct NewDrop {
     /// Only who has followed the creator since then may order. With a code, too, one of them is enough.
     #[schema(format = DateTime)]
     pub followers_since: Option<String>,
+    /// `drp_…`: makes this drop the early access of that one, whose sale has not started. It needs `access_code` or
+    /// `followers_since`, and the same product, limit and protection. Leave out `ends_at`: it ends when the main drop
+    /// opens or its draw closes, and unsold units then move there. The limit applies to both drops together.
+    pub main_drop_id: Option<String>,
 }
 
 /// `PATCH /v1/drops/{id}`: what is given changes, the rest stays. Bounds as in [`NewDrop`].
@@ -114,6 +123,8 @@ pub struct ChangeDrop {
     #[schema(minimum = 600, maximum = 604_800)]
     pub offer_seconds: Option<u32>,
     pub verified_email: Option<bool>,
+    /// `false` also removes `verified_email`, unless the request sets that.
+    pub protected: Option<bool>,
     /// An empty text removes it.
     #[schema(max_length = 64)]
     pub access_code: Option<String>,
@@ -164,19 +175,38 @@ pub struct Drop {
     pub delay_reason: Option<String>,
     /// The tax that the price includes, in percent, as in `19`, for countries without a rate of their own.
     pub tax_percent: Option<String>,
-    /// Who sells, as receipts have it; absent: the creator, by name.
+    /// The seller text on receipts, after `seller_details`. Without both, receipts name the creator.
     pub seller: Option<String>,
+    /// The creator's seller details, copied when the drop was scheduled or last edited before it opened.
+    pub seller_details: Option<SellerDetails>,
     /// How long an offer of the waitlist lasts, in seconds; absent: `hold_seconds`, at least 600.
     pub offer_seconds: Option<u32>,
     /// `true` if only accounts with a confirmed e-mail address may order; absent otherwise.
     pub verified_email: Option<bool>,
+    /// `true` if the drop is protected; absent otherwise.
+    pub protected: Option<bool>,
+    /// The checks that run or ran; absent if the limit applies per account only.
+    pub checks: Option<DropChecks>,
     /// Absent if those who come first get the units.
     pub draw: Option<DropDraw>,
     /// Units that the creator took off sale; absent if there are none.
     pub set_aside: Option<u64>,
     /// Who may order, by a code or a date; absent without either.
     pub access: Option<DropAccess>,
+    /// `drp_…`: the drop for which this one is the early access.
+    pub main_drop_id: Option<String>,
+    /// `drp_…`: the early access of this drop. The lists of orders and shipments of this drop include its orders.
+    pub early_drop_id: Option<String>,
+    /// Units that have moved from this early access to the main drop; absent if there are none.
+    pub moved_units: Option<u64>,
+    /// The creator's Stripe account that buyers pay, for the `stripeAccount` option of Stripe.js; absent if they pay the
+    /// shop's.
+    pub stripe_account: Option<String>,
     // Keep this field last: cached responses replace the end of the JSON.
+    /// Whether an operator has taken it down, or its product or its creator. Only they and the creator can read it then.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub taken_down: bool,
     /// The node's time when it responded, to count down against.
     #[schema(format = DateTime)]
     pub server_time: String,

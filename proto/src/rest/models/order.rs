@@ -41,8 +41,17 @@ pub struct Order {
     /// Absent before a payment began, and in lists. Those of a drop's orders have it where a part was refunded or the
     /// charge is disputed.
     pub payment: Option<Payment>,
+    /// `true` if the drop is protected and the gateway has no fingerprint for the card, so that the limit per card was
+    /// not checked. Absent otherwise, and wherever `payment` is.
+    pub card_unchecked: Option<bool>,
     /// Units that were refunded while others were kept.
     pub refunded_units: Option<u32>,
+    /// When a withdrawal notice was received. Absent if there is none, or if the buyer revoked it.
+    #[schema(format = DateTime)]
+    pub withdrawn_at: Option<String>,
     /// Absent if the order needs no parcel.
     pub shipping: Option<OrderShipping>,
+    /// Only when the drop's creator reads a `confirmed` order, and only while the buyer's account is open. An API key
+    /// needs the scope `fulfil`.
+    pub buyer_email: Option<String>,
 }

@@ -24,4 +24,7 @@ pub struct Parcel {
     #[schema(required)]
     #[serialize_always]
     pub address: Option<Address>,
+    /// When a withdrawal notice was received. Such an order is usually refunded instead of shipped.
+    #[schema(format = DateTime)]
+    pub withdrawn_at: Option<String>,
 }

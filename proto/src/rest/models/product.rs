@@ -37,6 +37,10 @@ pub struct NewProduct {
     #[builder(default)]
     #[schema(max_items = 8)]
     pub pictures: Vec<String>,
+    /// The manufacturer's name and contact, and safety warnings. At most 2,000 characters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 2_000)]
+    pub safety_information: Option<String>,
 }
 
 /// `PATCH /v1/products/{id}` with `If-Match`: what is given changes, the rest stays.
@@ -64,6 +68,9 @@ pub struct ChangeProduct {
     /// `pic_…`: at most 8, the first one stands for the product. Replaces all.
     #[schema(max_items = 8)]
     pub pictures: Option<Vec<String>>,
+    /// At most 2,000 characters; an empty text removes it.
+    #[schema(max_length = 2_000)]
+    pub safety_information: Option<String>,
 }
 
 /// A product. Its `ETag` is the value for `If-Match`.
@@ -91,4 +98,7 @@ pub struct Product {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub pictures: Vec<String>,
+    /// The manufacturer's name and contact, and safety warnings.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub safety_information: Option<String>,
 }

@@ -46,6 +46,7 @@ operations! {
     ListAccounts {
         GET "/v1/admin/accounts",
         query: Page,
+        extra_query: crate::rest::sellers::WithEmail,
         response: List<admin::AdminAccount>,
     }
 

@@ -1,7 +1,7 @@
 //! Creators, with their profiles, sites, followers and invitations.
 
 use crate::rest::list::Page;
-use crate::rest::{List, api_keys, creators, follows, messaging, pictures};
+use crate::rest::{List, api_keys, creators, follows, messaging, pictures, seller_details};
 
 operations! {
     /// List the sites on which the caller sells.
@@ -93,5 +93,18 @@ operations! {
         PUT "/v1/me/profile",
         body: pictures::Profile,
         response: pictures::Profile,
+    }
+
+    /// Read the caller's seller details.
+    ReadSellerDetails {
+        GET "/v1/me/seller_details",
+        response: seller_details::SellerDetails,
+    }
+
+    /// Set the caller's seller details.
+    SetSellerDetails {
+        PUT "/v1/me/seller_details",
+        body: seller_details::NewSellerDetails,
+        response: seller_details::SellerDetails,
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Raw;
 use crate::rest::list::Page;
-use crate::rest::{List, delivery, draws, drops, models, waitlist};
+use crate::rest::{List, checks, delivery, draws, drops, models, waitlist};
 
 operations! {
     /// Enter the draw of a drop.
@@ -27,7 +27,7 @@ operations! {
     /// Read the list of entrants of a draw, with everything that is needed to repeat it.
     ReadDraw(id) {
         GET "/v1/drops/{id}/draw",
-        response: draws::DrawProof,
+        response: checks::DrawFile,
     }
 
     /// Hand in the beacon that decides a draw.
@@ -61,7 +61,7 @@ operations! {
     /// Read where each unit of a drop went.
     ReadLedger(id) {
         GET "/v1/drops/{id}/ledger",
-        response: draws::StockLedger,
+        response: checks::LedgerFile,
     }
 
     /// List the orders of a drop, newest first.

@@ -19,29 +19,39 @@ mod define;
 mod accounts;
 mod admin;
 mod cluster;
+mod connect;
 mod creators;
 mod drops;
+mod earnings;
 mod events;
+mod notices;
 mod notifications;
 mod orders;
 mod products;
 mod request;
+mod sellers;
 mod sessions;
+mod shared_addresses;
 mod webhooks;
 
 pub use accounts::*;
 pub use admin::*;
 pub use cluster::*;
+pub use connect::*;
 pub use creators::*;
 #[doc(hidden)]
 pub use define::Signature;
 pub use drops::*;
+pub use earnings::*;
 pub use events::*;
+pub use notices::*;
 pub use notifications::*;
 pub use orders::*;
 pub use products::*;
 pub use request::{Body, Request};
+pub use sellers::*;
 pub use sessions::*;
+pub use shared_addresses::*;
 pub use webhooks::*;
 
 use http::Method;
@@ -84,13 +94,18 @@ pub fn signatures() -> impl Iterator<Item = &'static Signature> {
         accounts::SIGNATURES,
         admin::SIGNATURES,
         cluster::SIGNATURES,
+        connect::SIGNATURES,
         creators::SIGNATURES,
         drops::SIGNATURES,
+        earnings::SIGNATURES,
         events::SIGNATURES,
+        notices::SIGNATURES,
         notifications::SIGNATURES,
         orders::SIGNATURES,
         products::SIGNATURES,
+        sellers::SIGNATURES,
         sessions::SIGNATURES,
+        shared_addresses::SIGNATURES,
         webhooks::SIGNATURES,
     ];
     areas.into_iter().flatten()

@@ -64,9 +64,9 @@ pub use types::{
     FormerEmail, IMPORT_MAX, KEY_NAME_MAX, MAIL_RESET_PAUSE_MS, ORIGIN_MAX, PASSKEYS_MAX, PUBLIC_KEY_MAX, Passkey,
     Right, Role, SIGNING_KEYS_MAX, SITES_MAX, Session, SignInMethods, SigningKey, TOKEN_LIFETIME_MAX_MS, Totp,
 };
-pub(crate) use update::sign_in_by_mail;
+pub(crate) use update::{make_creator, sign_in_by_mail};
 pub use verify_email::is_email_verified;
-pub(crate) use verify_email::{mark_email_refused, mark_email_verified};
+pub(crate) use verify_email::{confirmed_email, mark_email_refused, mark_email_verified};
 
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry};

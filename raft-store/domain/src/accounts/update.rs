@@ -63,6 +63,17 @@ pub(super) fn set_role(tx: &mut Tx, entry: &Entry, command: SetRole) -> Result<R
     Ok(Reply::Changed(close_sessions(tx, entry, account, None)?))
 }
 
+/// Makes a buyer a creator at its own request. Its sessions are closed like after [`set_role`], except the one to keep,
+/// which must be refreshed. Emits `SessionsClosed`.
+pub(crate) fn make_creator(
+    tx: &mut Tx,
+    entry: &Entry,
+    account: Account,
+    keep: Option<crate::SessionId>,
+) -> Result<Account, ApplyError> {
+    close_sessions(tx, entry, Account { role: super::Role::Creator, ..account }, keep)
+}
+
 /// Changes the password of an account and closes its sessions, except the one to keep. A link in a mail also
 /// [keeps strangers out](end_unproven_access), and proves the address. Without a password it proves nothing: then its
 /// reader has said that the account is not theirs.

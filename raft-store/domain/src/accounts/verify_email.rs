@@ -1,9 +1,11 @@
 //! Whether the owner of an account reads mail at its address.
 
+use minicbor::Decode;
+
 use super::{Account, Rejection, Reply, VerifyEmail, table};
 use crate::error::ensure;
-use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, View};
+use crate::transaction::{self, Tx};
+use crate::{AccountId, ApplyError, Entry, FatalError, Timestamp, View};
 
 /// Marks the address as read by its owner, who has opened a link in a mail.
 ///
@@ -45,6 +47,19 @@ pub(crate) fn mark_email_refused(tx: &mut Tx, entry: &Entry, id: AccountId) -> R
         tx.put(table::account_key(id), &account);
     }
     Ok(())
+}
+
+/// The email address of an account, if it is confirmed. Purchases call this, so it decodes no other field.
+pub(crate) fn confirmed_email(view: &dyn View, id: AccountId) -> Result<Option<String>, FatalError> {
+    #[derive(Decode)]
+    struct EmailOnly {
+        #[n(1)]
+        email: String,
+        #[n(9)]
+        email_verified_at: Option<Timestamp>,
+    }
+    let account: Option<EmailOnly> = transaction::read_row(view, &table::account_key(id), "an account")?;
+    Ok(account.filter(|account| account.email_verified_at.is_some()).map(|account| account.email))
 }
 
 /// Whether the owner has confirmed the address of the account.

@@ -114,6 +114,19 @@ actions! {
     57 PasskeyAdded "passkey.added",
     58 PasskeyRemoved "passkey.removed",
     59 SecondFactorSet "second_factor.set",
+    70 SellerApplied "seller.applied",
+    71 SellerApproved "seller.approved",
+    72 SellerDeclined "seller.declined",
+    73 TakenDown "takedown.imposed",
+    74 TakedownLifted "takedown.lifted",
+    77 GatewayAccountConnected "creator.gateway_account_connected",
+    78 FeeSet "creator.fee_set",
+    80 PayoutRecorded "payout.recorded",
+    81 PayoutVoided "payout.voided",
+    85 ReportDismissed "abuse_report.dismissed",
+    86 ReportUpheld "abuse_report.taken_down",
+    87 OrderWithdrawn "order.withdrawn",
+    88 WithdrawalRevoked "order.withdrawal_revoked",
 }
 
 /// An audit record to be written if the command takes effect.

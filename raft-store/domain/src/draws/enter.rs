@@ -1,17 +1,19 @@
 //! Entering and leaving a draw.
 
 use super::{ENTRANTS_MAX, Enter, Entrant, EntrantStatus, Leave, Rejection, Reply, table};
+use crate::claims::{Mailbox, Place};
 use crate::drops::{DrawTerms, Phase};
 use crate::error::ensure;
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, drops, orders, waitlist};
+use crate::{ApplyError, DropId, Entry, FatalError, accounts, drops, orders, waitlist};
 
 /// Enters a draw. An account that has entered keeps its order id, and may change variant and quantity. This opens the
 /// drop if its time has come, as a purchase does.
 ///
 /// Rejects, in this order: `DropNotFound`, `NoDraw`, `NotOpen`, `Paused` or `Ended`, `Closed`, `UnknownSku`,
-/// `BadQuantity`, `EmailNotVerified`, `AccessNeeded`, `LimitReached`, `Full`, `IdTaken`. Emits nothing of its own.
+/// `BadQuantity`, `EmailNotVerified`, `AccessNeeded`, `LimitReached`, `MailboxEntered`, `Full`, `IdTaken`. Emits
+/// nothing of its own.
 pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply, ApplyError> {
     let Enter { drop_id, alias, account_id, sku, quantity, order_id, is_verified, is_returning } = command;
     let drop = drops::get(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
@@ -30,12 +32,17 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
     }
     let item = drops::stock(tx, drop_id)?.index_of(sku.as_deref()).ok_or(Rejection::UnknownSku)? as u16;
     ensure((1..=waitlist::QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
-    orders::check_access(tx, &drop, account_id)?.map_err(Rejection::from)?;
+    let email = orders::check_access(tx, &drop, account_id)?.map_err(Rejection::from)?;
     // Nothing is sold before the draw, so the account has no units yet.
     let limit = drop.per_customer_limit;
     ensure(limit == 0 || quantity <= limit, Rejection::LimitReached { limit })?;
     let before = table::entrant(tx, drop_id, alias)?;
     let takes_part = before.as_ref().is_some_and(|before| before.status == EntrantStatus::In);
+    // An entry keeps the mailbox that it was made with.
+    let mailbox = if takes_part { None } else { Mailbox::read(tx, &drop, email.as_deref())? };
+    if let Some(mailbox) = &mailbox {
+        ensure(!has_mailbox_entered(tx, drop_id, mailbox)?, Rejection::MailboxEntered)?;
+    }
     let mut draw = table::get(tx, drop_id)?.unwrap_or_default();
     ensure(takes_part || draw.entrants < ENTRANTS_MAX, Rejection::Full)?;
     ensure(before.is_some() || !orders::is_taken(tx, order_id)?, Rejection::IdTaken)?;
@@ -49,6 +56,9 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
     }
     let entrant = Entrant { index: entry.index, at: entry.now, ..entrant };
     table::put_entrant(tx, drop_id, alias, &entrant);
+    if let Some(mailbox) = mailbox {
+        mailbox.take_place(tx, entry, Place { account_id, alias: Some(alias) });
+    }
     if !takes_part {
         draw.entrants += 1;
         draw.left_out -= u64::from(before.is_some());
@@ -58,6 +68,14 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
         drops::apply_schedule(tx, entry, drop_id)?;
     }
     Ok(Reply::Entered(entrant))
+}
+
+/// Whether the account that took the place of a mailbox still takes part. A closed account is left out when the list is
+/// fixed, but a disabled one may be enabled again before that.
+fn has_mailbox_entered(tx: &Tx, drop: DropId, mailbox: &Mailbox) -> Result<bool, FatalError> {
+    let Some(Place { account_id, alias: Some(alias) }) = mailbox.place(tx)? else { return Ok(false) };
+    let is_in = table::entrant(tx, drop, alias)?.is_some_and(|entrant| entrant.status == EntrantStatus::In);
+    Ok(is_in && accounts::is_open(tx, account_id)?)
 }
 
 /// Leaves a draw. The row stays, so that the list shows that the account left by itself.

@@ -131,6 +131,9 @@ pub enum Rejection {
     /// Another round of the beacon decides.
     #[n(13)]
     WrongRound,
+    /// Another account with this mailbox has entered. Since state version 4.
+    #[n(14)]
+    MailboxEntered,
 }
 
 impl From<orders::AccessError> for Rejection {

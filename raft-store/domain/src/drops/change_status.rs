@@ -8,7 +8,7 @@ use super::{
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, length};
+use crate::{ApplyError, Entry, connect, length};
 
 /// Pauses the sale; held units stay held.
 ///
@@ -23,14 +23,20 @@ pub(super) fn pause(tx: &mut Tx, entry: &Entry, command: ChangeStatus) -> Result
 
 /// Resumes a paused sale.
 ///
-/// Rejects, in this order: `NotFound`, `WrongStatus`. Emits `Live`.
+/// Rejects, in this order: `NotFound`, `WrongStatus`, `TakenDown`. Emits `Live`.
 pub(super) fn resume(tx: &mut Tx, entry: &Entry, command: ChangeStatus) -> Result<Reply, ApplyError> {
     change(tx, entry, command, &[Phase::Paused], |tx, drop, stock| {
-        drop.sold_out = drop.for_sale(stock) == 0;
-        transitions::open(tx, entry, drop);
-        waitlist_link::notify_units_freed(tx, drop);
+        ensure(!super::is_stopped(tx, drop)?, Rejection::TakenDown)?;
+        connect::can_charge(tx, drop.stripe_account())??;
+        reopen(tx, entry, drop, stock);
         Ok(())
     })
+}
+
+pub(super) fn reopen(tx: &mut Tx, entry: &Entry, drop: &mut Drop, stock: &Stock) {
+    drop.sold_out = drop.for_sale(stock) == 0;
+    transitions::open(tx, entry, drop);
+    waitlist_link::notify_units_freed(tx, drop);
 }
 
 /// Ends a sale; held units can still be paid for.
@@ -43,11 +49,29 @@ pub(super) fn end(tx: &mut Tx, entry: &Entry, command: ChangeStatus) -> Result<R
     })
 }
 
-/// Cancels a drop. Its orders, which may be many, are cancelled by ticks.
+/// Cancels a drop with its early access. Its orders, which may be many, are cancelled by ticks.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`. Emits `Cancelled`.
 pub(super) fn cancel(tx: &mut Tx, entry: &Entry, command: ChangeStatus) -> Result<Reply, ApplyError> {
-    change(tx, entry, command, &[Phase::Scheduled, Phase::Live, Phase::Paused], |tx, drop, stock| {
+    cancel_from(tx, entry, command, &[Phase::Scheduled, Phase::Live, Phase::Paused])
+}
+
+/// Like [`cancel`], for operators: any creator's drop, even after its end.
+pub(crate) fn cancel_any(tx: &mut Tx, entry: &Entry, drop_id: crate::DropId) -> Result<(Drop, Stock), ApplyError> {
+    let creator_id = table::get(tx, drop_id)?.ok_or(Rejection::NotFound)?.creator_id;
+    let phases = [Phase::Scheduled, Phase::Live, Phase::Paused, Phase::Ended];
+    let (Reply::Changed(drop, stock) | Reply::Scheduled(drop, stock)) =
+        cancel_from(tx, entry, ChangeStatus { drop_id, creator_id }, &phases)?;
+    Ok((drop, stock))
+}
+
+fn cancel_from(tx: &mut Tx, entry: &Entry, command: ChangeStatus, phases: &[Phase]) -> Result<Reply, ApplyError> {
+    change(tx, entry, command, phases, |tx, drop, stock| {
+        if let Some(early_id) = drop.early_drop_id
+            && super::early::get_linked(tx, early_id)?.phase != Phase::Cancelled
+        {
+            cancel_any(tx, entry, early_id)?;
+        }
         drop.phase = Phase::Cancelled;
         if stock.0.iter().any(|item| item.held + item.sold > 0) {
             cancellation::begin_cancellation(tx, drop.id);
@@ -58,7 +82,7 @@ pub(super) fn cancel(tx: &mut Tx, entry: &Entry, command: ChangeStatus) -> Resul
     })
 }
 
-/// Promises a later day by which everything is sent, also after the drop has ended.
+/// Promises a later day by which everything is sent, also after the drop has ended, and for its early access too.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `NeedsNoParcel`, `NotLater`, `BadTerms`. Emits `Delayed`.
 pub(super) fn delay(tx: &mut Tx, entry: &Entry, command: Delay) -> Result<Reply, ApplyError> {
@@ -73,7 +97,14 @@ pub(super) fn delay(tx: &mut Tx, entry: &Entry, command: Delay) -> Result<Reply,
     (terms.ships_by, terms.delay_reason) = (Some(ships_by), Some(reason.clone()));
     let drop = Drop { terms: Some(terms), version: entry.index, ..before.clone() };
     table::put(tx, &drop, Some(&before));
-    tx.emit(Event::Delayed { drop_id, creator_id, ships_by, reason });
+    tx.emit(Event::Delayed { drop_id, creator_id, ships_by, reason: reason.clone() });
+    if let Some(early_id) = drop.early_drop_id {
+        let early = super::early::get_linked(tx, early_id)?;
+        let is_later = early.terms.as_ref().is_some_and(|terms| terms.ships_by < Some(ships_by));
+        if early.phase != Phase::Cancelled && early.ships() && is_later {
+            delay(tx, entry, Delay { drop_id: early_id, creator_id, ships_by, reason })?;
+        }
+    }
     let stock = table::stock(tx, drop_id)?;
     Ok(Reply::Changed(drop, stock))
 }

@@ -3,14 +3,15 @@ use super::types::HOLD_MS_RANGE;
 use super::{Drop, Edit, Event, Phase, Rejection, Reply, ledger, of_creator, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, state_version};
+use crate::{ApplyError, Entry, seller_details, state_version};
 
 /// Edits a drop that has not started. While it sells, since state version 3, its end, hold, low-stock threshold and the
 /// duration of offers can be changed, and its limit per customer be raised: orders and their terms stay as they are. So
-/// does its time zone, in which receipts are dated.
+/// does its time zone, in which receipts are dated. A drop that has not started copies the seller details again.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `BadTerms`, `LimitNotRaised`,
-/// `EndsTooEarly`, `BadDraw`. Emits `Edited`. A drop whose new start is not in the future opens with the next tick.
+/// `EndsTooEarly`, `BadDraw`, `BadEarlyAccess`. Emits `Edited`. A drop whose new start is not in the future opens with
+/// the next tick.
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, ApplyError> {
     let before = of_creator(tx, command.drop_id, command.creator_id)?;
     let (has_started, is_version_3) = (before.phase != Phase::Scheduled, state_version::current(tx)? >= 3);
@@ -38,6 +39,12 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     let items_fit = command.items.as_deref().map_or(Ok(true), |items| items_are_well_formed(tx, items))?;
     ensure(items_fit && HOLD_MS_RANGE.contains(&drop.hold_ms), Rejection::BadField)?;
     drop.terms = storable_terms(tx, entry, before.terms.as_deref(), command.terms)?;
+    if drop.is_paid() && !before.is_paid() {
+        drop.settlement = crate::connect::settlement(tx, drop.creator_id, command.seller_terms)?;
+    }
+    if !has_started {
+        drop.seller_details = seller_details::for_drop(tx, drop.creator_id)?;
+    }
     // The units of buyers are counted only for drops with a limit.
     let (limit, new_limit) = (before.per_customer_limit, drop.per_customer_limit);
     let is_raised = new_limit == limit || limit != 0 && new_limit > limit;
@@ -47,10 +54,11 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     let draw_fits = awaited_draw.is_none_or(|draw| draw.fits(drop.starts_at, drop.ends_at));
     ensure(draw_fits, Rejection::BadDraw)?;
     let has_new_stock = command.items.is_some();
-    let stock = match command.items {
+    let mut stock = match command.items {
         Some(items) => initial_stock(items),
         None => table::stock(tx, drop.id)?,
     };
+    super::early::follow_edit(tx, entry, &drop, &mut stock)?;
     // No rejections from here on.
     drop.low_stock_notified &= drop.for_sale(&stock) <= drop.low_stock_threshold;
     drop.sold_out &= drop.for_sale(&stock) == 0;

@@ -63,7 +63,9 @@ pub(crate) fn check_hold(
     let opens_now = before.phase == Phase::Scheduled && before.starts_at <= entry.now;
     match before.phase {
         _ if before.ends_at <= entry.now => return Ok(Err(HoldError::Ended)),
+        Phase::Scheduled | Phase::Live if super::is_stopped(tx, &before)? => return Ok(Err(HoldError::Paused)),
         Phase::Scheduled if !opens_now => return Ok(Err(HoldError::NotOpen { opens_at: before.starts_at })),
+        Phase::Scheduled if !super::direct::is_payable(tx, &before)? => return Ok(Err(HoldError::Paused)),
         Phase::Scheduled | Phase::Live => {}
         Phase::Paused => return Ok(Err(HoldError::Paused)),
         Phase::Ended | Phase::Cancelled => return Ok(Err(HoldError::Ended)),
@@ -73,9 +75,14 @@ pub(crate) fn check_hold(
     }
     let stock = cache::stock(tx, id)?;
     let Some(item) = stock.index_of(sku) else { return Ok(Err(HoldError::UnknownSku)) };
-    let available = stock.0[item].available;
+    let mut available = stock.0[item].available;
+    if opens_now && before.early_drop_id.is_some() {
+        let counts = stock.0[item].clone();
+        available += super::incoming_units(tx, &before, &counts)?;
+    }
     let limit = before.per_customer_limit;
-    let units = if limit == 0 { 0 } else { table::units_of(tx, id, buyer)?.saturating_add(quantity) };
+    let units =
+        if limit == 0 { 0 } else { table::units_of(tx, before.limit_drop_id(), buyer)?.saturating_add(quantity) };
     if units > limit {
         return Ok(Err(HoldError::LimitReached { limit }));
     }
@@ -88,9 +95,14 @@ pub(crate) fn check_hold(
 /// Holds the units until `entry.now + hold_ms`. Emits `Live` for the first purchase after the start, `LowStock` and
 /// `SoldOut` when the thresholds are crossed.
 pub(crate) fn hold(tx: &mut Tx, entry: &Entry, allowed: AllowedHold) -> Result<HeldUnits, FatalError> {
-    let AllowedHold { drop, item, quantity, buyer, units, opens_now } = allowed;
+    let AllowedHold { mut drop, item, quantity, buyer, units, mut opens_now } = allowed;
+    if opens_now && drop.early_drop_id.is_some() {
+        // The purchase may need units that move when the drop opens.
+        transitions::apply_schedule(tx, entry, drop.id)?;
+        (drop, opens_now) = (waitlist_link::get_existing(tx, drop.id)?, false);
+    }
     if drop.per_customer_limit != 0 {
-        table::put_units(tx, drop.id, buyer, units);
+        table::put_units(tx, drop.limit_drop_id(), buyer, units);
     }
     let (held, left) = hold_units(tx, &drop, item, quantity, entry.now.after_ms(drop.hold_ms))?;
     raise_stock_alerts(tx, entry, &drop, opens_now, left);
@@ -144,6 +156,21 @@ fn raise_stock_alerts(tx: &mut Tx, entry: &Entry, before: &Drop, opens_now: bool
         }
     }
     table::put(tx, &drop, Some(before));
+}
+
+/// A live drop and the index of its variant, if that variant has no units for sale.
+pub(crate) fn sold_out_variant(tx: &mut Tx, id: DropId, sku: &str) -> Result<Option<(Rc<Drop>, u16)>, FatalError> {
+    let Some(drop) = cache::get(tx, id)?.filter(|drop| drop.phase == Phase::Live) else { return Ok(None) };
+    let stock = cache::stock(tx, id)?;
+    let item = stock.index_of(Some(sku)).filter(|item| stock.0[*item].available == 0 || drop.is_waitlisted(*item));
+    Ok(item.map(|item| (drop, item as u16)))
+}
+
+/// Records that an account has to wait until then, so that purchases check for it.
+pub(crate) fn note_wait(tx: &mut Tx, before: &Drop, until: Timestamp) {
+    if before.waits_end_at < Some(until) {
+        table::put(tx, &Drop { waits_end_at: Some(until), ..before.clone() }, Some(before));
+    }
 }
 
 /// Releases held units. Emits `Restocked` if a live drop was sold out and has units for sale again.
@@ -201,14 +228,23 @@ fn return_units(
 ) -> Result<(), FatalError> {
     let drop = cache::get(tx, id)?.ok_or_else(|| FatalError::new("moving units", format!("{id} does not exist")))?;
     if drop.per_customer_limit != 0 && !fault_injection::is_active(Bug::WrongCount) {
-        let units = table::units_of(tx, id, buyer)?;
-        table::put_units(tx, id, buyer, units.checked_sub(quantity).expect("no count is ever negative"));
+        let units = table::units_of(tx, drop.limit_drop_id(), buyer)?;
+        table::put_units(
+            tx,
+            drop.limit_drop_id(),
+            buyer,
+            units.checked_sub(quantity).expect("no count is ever negative"),
+        );
     }
     let item = shift_counts(tx, id, sku, moved)?;
     ledger::record(tx, entry, &drop, ChangeKind::GivenBack, item, quantity.into(), Some(buyer));
     waitlist_link::notify_units_freed(tx, &drop);
     let left = drop.for_sale(cache::stock(tx, id)?);
-    reset_stock_alerts(tx, entry, &drop, left)
+    reset_stock_alerts(tx, entry, &drop, left)?;
+    if drop.main_drop_id.is_some() {
+        super::early::hand_over(tx, entry, &drop)?;
+    }
+    Ok(())
 }
 
 /// Ends the sold-out status and re-arms the low-stock alert if `left` units for sale are enough.

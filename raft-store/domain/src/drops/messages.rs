@@ -66,6 +66,12 @@ pub struct Schedule {
     /// Without the last two fields. Since state version 3.
     #[n(12)]
     pub draw: Option<Box<DrawTerms>>,
+    /// Since state version 4.
+    #[n(13)]
+    pub seller_terms: Option<Box<crate::connect::SellerTerms>>,
+    /// Makes it the early access of that drop. Since state version 4.
+    #[n(14)]
+    pub main_drop_id: Option<DropId>,
 }
 
 /// Sale terms to set. Absent fields do not change. An empty `ships_to` or `seller`, a `ships_by`, `tax_rate` or
@@ -87,6 +93,9 @@ pub struct NewTerms {
     pub code: Option<[u8; 16]>,
     #[n(6)]
     pub followers_since: Option<Timestamp>,
+    /// `false` removes it. Since state version 4.
+    #[n(7)]
+    pub per_card: Option<bool>,
 }
 
 /// A variant and its initial stock.
@@ -129,6 +138,9 @@ pub struct Edit {
     /// Also while it sells: open offers keep their end. Since state version 3.
     #[n(11)]
     pub offer_ms: Option<u64>,
+    /// For a free drop that gets postage. Since state version 4.
+    #[n(12)]
+    pub seller_terms: Option<Box<crate::connect::SellerTerms>>,
 }
 
 /// Adds units of one variant.
@@ -295,6 +307,12 @@ pub enum Rejection {
     /// Start, closing, beacon and end do not follow each other, or the beacon comes too late.
     #[n(17)]
     BadDraw,
+    /// An operator has taken down the drop, its product or its creator. Since state version 4.
+    #[n(18)]
+    TakenDown,
+    /// Early access and its main drop would not fit together. Since state version 4.
+    #[n(19)]
+    BadEarlyAccess,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -389,7 +407,7 @@ pub enum Event {
         per_customer_limit: Option<u32>,
         #[n(5)]
         hold_ms: Option<u64>,
-        /// The variant of which units were withdrawn, or added before a draw, as it is afterwards.
+        /// The variants whose units were withdrawn, added before a draw or moved from early access, as they are now.
         #[n(6)]
         items: Option<Vec<Item>>,
     },

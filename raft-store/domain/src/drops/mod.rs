@@ -27,7 +27,9 @@
 mod cache;
 mod cancellation;
 mod change_status;
+mod direct;
 mod draw_link;
+mod early;
 mod edit;
 mod hold;
 mod ledger;
@@ -35,14 +37,21 @@ mod messages;
 mod restore;
 mod schedule;
 mod table;
+mod takedown;
 mod transitions;
 mod types;
 mod waitlist_link;
 
 pub(crate) use cache::{DecodedDropCache, get as get_cached, write_stock};
 pub(crate) use cancellation::{pending_cancellations, save_cancellation_progress};
+pub(crate) use change_status::cancel_any;
+pub use direct::live_on_account;
+pub(crate) use direct::pause_on_account;
 pub(crate) use draw_link::{close_draw, fail_draw, finish_draw};
-pub(crate) use hold::{HeldUnits, HoldError, check_hold, hold, release, return_sold, sell_held};
+pub(crate) use early::incoming_units;
+pub(crate) use hold::{
+    HeldUnits, HoldError, check_hold, hold, note_wait, release, return_sold, sell_held, sold_out_variant,
+};
 pub use ledger::{ChangeKind, StockChange, stock_changes};
 pub use messages::{
     Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply, Restock,
@@ -52,20 +61,37 @@ pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
 pub use table::{Filter, get, list, of_product, starting, stock, units_of};
 pub(crate) use table::{all, due, ensure_product_index, list_after, was_in_drop};
+pub use takedown::is_taken_down;
+pub(crate) use takedown::{
+    Fence, any_fence, is_stopped, next_with_payments, save_payments_progress, set_fence, set_taken_down, stop_if_fenced,
+};
 pub(crate) use transitions::apply_schedule;
 pub use types::{
     DESTINATIONS_MAX, DRAW_GAP_MAX_MS, Destination, DrawTerms, Drop, HOLD_MS_RANGE, ITEMS_MAX, Item, OFFER_MS_RANGE,
     Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, SaleTerms, Stage, Status, Stock, TAX_RATE_MAX, TERMS_TEXT_MAX,
+    TakedownMark,
 };
 pub(crate) use waitlist_link::{
     free_waitlisted_units, hold_for_waitlist, queue_waitlists, refresh_reply, set_waitlist_demand,
     take_queued_waitlists,
 };
 
+pub use crate::connect::Settlement;
 use crate::transaction::Tx;
 use crate::{AccountId, ApplyError, DropId, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
+    match dispatch(tx, entry, command)? {
+        // Resuming or ending a main drop may end its early access.
+        Reply::Changed(drop, stock) if drop.early_drop_id.is_some() => {
+            early::hand_over(tx, entry, &drop)?;
+            Ok(refresh_reply(tx, Reply::Changed(drop, stock))?)
+        }
+        reply => Ok(reply),
+    }
+}
+
+fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     match command {
         Command::Schedule(command) => schedule::schedule(tx, entry, command),
         Command::Edit(command) => edit::edit(tx, entry, command),

@@ -9,12 +9,14 @@ use super::{
 use crate::error::ensure;
 use crate::products;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, PRICE_MAX, Timestamp, View, length, state_version};
+use crate::{
+    ApplyError, Entry, FatalError, PRICE_MAX, Timestamp, View, connect, length, seller_details, state_version,
+};
 
 /// Schedules a drop of a product at the product's current price; it is live at once if it starts now or earlier.
 ///
 /// Rejects, in this order: `products::NotFound`, `products::Retired`, `BadField`, `BadTerms`, `EndsTooEarly`,
-/// `BadDraw`, `IdTaken`. Emits `Scheduled` or `Live`.
+/// `BadDraw`, `IdTaken`, `connect::Inactive`, `BadEarlyAccess`, `TakenDown`. Emits `Scheduled` or `Live`.
 pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<Reply, ApplyError> {
     let product = products::for_sale_by(tx, command.product_id, command.creator_id)?;
     let starts_at = command.starts_at.unwrap_or(entry.now).max(entry.now);
@@ -33,7 +35,14 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         .is_none_or(|draw| draw.fits(starts_at, ends_at) && draw.closed_at.is_none() && draw.drawn_at.is_none());
     ensure(draw_fits, Rejection::BadDraw)?;
     ensure(table::get(tx, command.drop_id)?.is_none(), Rejection::IdTaken)?;
-    // No rejections from here on.
+    let settlement = match super::direct::is_paid(product.price, terms.as_deref()) {
+        true => connect::settlement(tx, command.creator_id, command.seller_terms)?,
+        false => None,
+    };
+    let main_drop_id = match command.main_drop_id {
+        Some(id) if state_version::current(tx)? >= 4 => Some(id),
+        _ => None,
+    };
     let stock = initial_stock(command.items);
     let mut drop = Drop {
         id: command.drop_id,
@@ -55,9 +64,18 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         terms,
         offer_ms,
         has_ledger: is_version_3.then_some(true),
+        seller_details: seller_details::for_drop(tx, command.creator_id)?,
         set_aside: None,
+        takedown: None,
+        waits_end_at: None,
+        main_drop_id,
+        early_drop_id: None,
+        moved_units: None,
+        settlement,
         draw,
     };
+    super::early::link(tx, entry, &mut drop, &stock)?;
+    // No rejections from here on.
     if starts_at == entry.now {
         transitions::open(tx, entry, &mut drop);
     } else {
@@ -108,7 +126,8 @@ pub(super) fn storable_terms(
     new: Option<NewTerms>,
 ) -> Result<Option<Box<SaleTerms>>, ApplyError> {
     let mut terms = before.cloned().unwrap_or_default();
-    if let Some(NewTerms { ships_to, ships_by, tax_rate, seller, verified_email, code, followers_since }) = new
+    if let Some(NewTerms { ships_to, ships_by, tax_rate, seller, verified_email, code, followers_since, per_card }) =
+        new
         && state_version::current(view)? >= 3
     {
         if let Some(mut ships_to) = ships_to {
@@ -136,6 +155,11 @@ pub(super) fn storable_terms(
         }
         if let Some(since) = followers_since {
             terms.followers_since = Some(since).filter(|since| since.0 > 0);
+        }
+        if let Some(is_limited) = per_card
+            && state_version::current(view)? >= 4
+        {
+            terms.per_card = is_limited.then_some(true);
         }
         ensure(terms_are_well_formed(view, &terms)?, Rejection::BadTerms)?;
     }
@@ -264,6 +288,7 @@ mod tests {
             verified_email: Some(false),
             code: Some([0; 16]),
             followers_since: Some(Timestamp(0)),
+            per_card: Some(false),
         };
         let without_terms = Schedule { terms: Some(empty), ..drop(3) };
         machine.run(Command::Schedule(without_terms)).expect("the creator is allowed");

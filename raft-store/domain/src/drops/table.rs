@@ -55,6 +55,7 @@ pub(super) fn put(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
         }
     }
     tx.put(drop_key(drop.id), drop);
+    super::direct::index(tx, drop, before);
     if before.is_none_or(|before| stage_key(before) != stage_key(drop)) {
         tx.put_empty(stage_key(drop));
     }
@@ -72,7 +73,7 @@ pub(super) fn put_stock(tx: &mut Tx, id: DropId, stock: &Stock) {
     tx.put(stock_key(id), stock);
 }
 
-/// Units that the account holds or bought; counted only for drops with a limit.
+/// Units that the account holds or bought; counted only for drops with a limit, under [`Drop::limit_drop_id`].
 pub fn units_of(view: &dyn View, drop: DropId, account: AccountId) -> Result<u32, FatalError> {
     Ok(transaction::read_row(view, &customer_key(drop, account), "a customer's units")?.unwrap_or(0))
 }

@@ -4,17 +4,25 @@ use crate::{DropId, Entry, FatalError};
 
 /// Opens or ends a drop according to its schedule. Emits `Live`, `Ended`, or both.
 pub(crate) fn apply_schedule(tx: &mut Tx, entry: &Entry, id: DropId) -> Result<(), FatalError> {
+    super::stop_if_fenced(tx, entry, id)?;
     let before = table::get(tx, id)?
         .ok_or_else(|| FatalError::new("applying the schedule of a drop", format!("{id} does not exist")))?;
     let mut drop = before.clone();
+    if drop.phase == Phase::Scheduled && drop.starts_at <= entry.now && drop.takedown.is_some() {
+        drop.version = entry.index;
+        super::takedown::pause(tx, &mut drop);
+    }
     if drop.phase == Phase::Scheduled && drop.starts_at <= entry.now {
-        open(tx, entry, &mut drop);
+        match super::direct::is_payable(tx, &drop)? {
+            true => open(tx, entry, &mut drop),
+            false => super::direct::pause(tx, entry, &mut drop),
+        }
     }
     if matches!(drop.phase, Phase::Live | Phase::Paused) && drop.ends_at <= entry.now {
         end(tx, entry, &mut drop);
     }
     table::put(tx, &drop, Some(&before));
-    Ok(())
+    super::early::hand_over(tx, entry, &drop)
 }
 
 pub(super) fn open(tx: &mut Tx, entry: &Entry, drop: &mut Drop) {

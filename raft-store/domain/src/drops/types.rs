@@ -2,6 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
+use crate::seller_details::SellerDetails;
 use crate::{AccountId, Country, DropId, Money, ProductId, Timestamp};
 
 /// The maximum number of variants of a drop.
@@ -128,6 +129,35 @@ pub struct Drop {
     pub set_aside: Option<u64>,
     #[n(20)]
     pub draw: Option<Box<DrawTerms>>,
+    /// The account and fee rate when it was scheduled. Since state version 4.
+    #[n(21)]
+    pub settlement: Option<Box<super::Settlement>>,
+    /// A copy of the creator's details from before the drop opened. Since state version 4.
+    #[n(22)]
+    pub seller_details: Option<Box<SellerDetails>>,
+    /// Present while it is taken down: itself, or with its product or its creator. Since state version 4.
+    #[n(23)]
+    pub takedown: Option<TakedownMark>,
+    /// Until when some account has to wait after unpaid holds. Since state version 4.
+    #[n(24)]
+    pub waits_end_at: Option<Timestamp>,
+    /// The drop for which this one is the early access. Since state version 4, like the next two.
+    #[n(25)]
+    pub main_drop_id: Option<DropId>,
+    /// The early access of this drop.
+    #[n(26)]
+    pub early_drop_id: Option<DropId>,
+    /// Units that have moved from this drop to its main drop.
+    #[n(27)]
+    pub moved_units: Option<u64>,
+}
+
+/// Marks a drop that is taken down. Such a drop is never live.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct TakedownMark {
+    /// Whether it is paused only because of the takedown, and so resumes afterwards.
+    #[n(0)]
+    pub resumes: bool,
 }
 
 /// What is announced of a draw, and how far it has come.
@@ -188,6 +218,9 @@ pub struct SaleTerms {
     /// Who has followed the creator since then may order, too.
     #[n(7)]
     pub followers_since: Option<Timestamp>,
+    /// Whether the limit also applies per card: see [`Drop::limits_cards`]. Absent for `false`. Since state version 4.
+    #[n(8)]
+    pub per_card: Option<bool>,
 }
 
 /// A country that a drop ships to; [`Country::OTHER`] stands for every country without a destination of its own.
@@ -225,6 +258,28 @@ impl Drop {
     /// Whether only accounts with a confirmed address may order.
     pub fn needs_verified_email(&self) -> bool {
         self.terms.as_ref().is_some_and(|terms| terms.verified_email == Some(true))
+    }
+
+    /// The drop whose limit applies to orders of this one. The counts of accounts, mailboxes and cards are stored
+    /// under its id, and digests use its key.
+    pub fn limit_drop_id(&self) -> DropId {
+        self.main_drop_id.unwrap_or(self.id)
+    }
+
+    /// Whether the limit also applies per mailbox, from state version 4 on.
+    pub fn limits_mailboxes(&self) -> bool {
+        self.per_customer_limit != 0 && self.needs_verified_email()
+    }
+
+    /// Whether the limit applies per mailbox and per card. The API calls such a drop protected.
+    pub fn limits_cards(&self) -> bool {
+        self.limits_mailboxes() && self.terms.as_ref().is_some_and(|terms| terms.per_card == Some(true))
+    }
+
+    /// Whether consecutive purchases write its stock once. Other drops with terms do not, since that would change the
+    /// hashes of state version 3.
+    pub(crate) fn shares_writes(&self) -> bool {
+        self.is_plain() || self.limits_cards() && self.draw.is_none() && self.waitlisted_items.is_none()
     }
 
     /// Whether only those may order who have its code, or have followed its creator for long enough.

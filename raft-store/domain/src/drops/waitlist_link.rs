@@ -85,14 +85,14 @@ pub(crate) fn hold_for_waitlist(
     let index = usize::from(item);
     let available = cache::stock(tx, id)?.0.get(index).map_or(0, |item| item.available);
     let limit = drop.per_customer_limit;
-    let units = if limit == 0 { 0 } else { table::units_of(tx, id, buyer)? };
+    let units = if limit == 0 { 0 } else { table::units_of(tx, drop.limit_drop_id(), buyer)? };
     let allowed = if limit == 0 { u32::MAX } else { limit.saturating_sub(units) };
     let quantity = max_quantity.min(allowed).min(u32::try_from(available).unwrap_or(u32::MAX));
     if quantity == 0 {
         return Ok(None);
     }
     if limit != 0 {
-        table::put_units(tx, id, buyer, units + quantity);
+        table::put_units(tx, drop.limit_drop_id(), buyer, units + quantity);
     }
     let (held, _) = hold_units(tx, &drop, index, quantity, expires_at)?;
     ledger::record(tx, entry, &drop, ChangeKind::Offered, item, quantity.into(), Some(buyer));

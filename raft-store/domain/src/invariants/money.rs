@@ -189,6 +189,7 @@ mod tests {
             done_at: None,
             units: None,
             was_returned: None,
+            manual_amount: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));
     }

@@ -50,7 +50,9 @@ mod tests {
     fn check_after_charge(bug: impl FnOnce(&mut Machine)) -> Result<(), Violation> {
         let mut machine = Machine::default();
         let (order_id, method) = (OrderId::from_u128(1), "pm_card_ok".to_owned());
-        machine.run(Command::Create(Create { id: INTENT, order_id, amount: AMOUNT, method })).expect("it is new");
+        machine
+            .run(Command::Create(Create { id: INTENT, order_id, amount: AMOUNT, method, direct: None }))
+            .expect("it is new");
         machine.run(Command::Confirm(Confirm { id: INTENT })).expect("it exists");
         bug(&mut machine);
         check(&machine.view)

@@ -103,6 +103,9 @@ pub struct NewMail {
     pub account_id: AccountId,
     #[n(3)]
     pub order_id: Option<OrderId>,
+    /// What a mail about a takedown is about. Since state version 4.
+    #[n(4)]
+    pub subject: Option<crate::sellers::Subject>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -26,6 +26,7 @@ mod advance;
 mod devices;
 mod invite;
 mod messages;
+mod notices;
 mod recipients;
 mod request_mail;
 mod send;
@@ -37,6 +38,7 @@ pub use messages::{
     InviteCounts, MailResult, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange,
     RecordMail, Rejection, RemoveDevices, Reply, RequestMail, Resend, SetChannels, SignInByCode,
 };
+pub(crate) use notices::{mail_about_order, mail_reporter};
 pub use recipients::{mail_recipient, push_recipient};
 pub(crate) use request_mail::forget;
 pub(crate) use table::{all_broadcasts, all_due, all_expiries, expire_mail, first_expired};

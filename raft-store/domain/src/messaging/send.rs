@@ -27,8 +27,8 @@ pub(super) fn enqueue(tx: &mut Tx, entry: &Entry, command: Enqueue) -> Result<Re
     ensure(from.is_none_or(|from| through >= from) && mails_fit && broadcasts_fit, Rejection::BadField)?;
     ensure(from == table::cursor(tx)?, Rejection::Stale)?;
     // No rejections from here on.
-    for NewMail { id, kind, account_id, order_id } in mails {
-        table::insert(tx, entry, &Mail { order_id, ..Mail::new(entry, id, kind, account_id) })?;
+    for NewMail { id, kind, account_id, order_id, subject } in mails {
+        table::insert(tx, entry, &Mail { order_id, subject, ..Mail::new(entry, id, kind, account_id) })?;
         tx.flush();
     }
     for new in broadcasts {

@@ -6,7 +6,7 @@ use minicbor::{Decode, Encode};
 
 use crate::accounts::{Account, FORMER_EMAIL_MS};
 use crate::shipping::SealedAddress;
-use crate::{AccountId, DropId, Entry, InvitationId, MailId, OrderId, Timestamp};
+use crate::{AccountId, DropId, Entry, InvitationId, MailId, OrderId, ReportId, Timestamp};
 
 /// The maximum number of mails, broadcasts, results and invitations in one command, each.
 pub const BATCH_MAX: usize = 250;
@@ -75,11 +75,36 @@ pub enum Kind {
     /// What becomes of a draw, for its entrants. The number is also that of the bit and in keys.
     #[n(15)]
     Draw = 15,
+    /// To a creator: what was taken down, why, and how to object. Since state version 4, like the next two.
+    #[n(16)]
+    Takedown,
+    #[n(17)]
+    Restored,
+    /// An application to sell was approved or declined.
+    #[n(18)]
+    SellerDecision,
+    /// A creator's account at the gateway cannot take payments, or lacks the funds for refunds. Since state version 4.
+    #[n(19)]
+    PaymentAccount,
+    /// To the sender of an abuse report. Since state version 4, like the next four.
+    #[n(20)]
+    ReportReceived,
+    #[n(21)]
+    ReportDecided,
+    /// The acknowledgement of a withdrawal notice, to the buyer.
+    #[n(22)]
+    WithdrawalReceived,
+    /// To the creator.
+    #[n(23)]
+    OrderWithdrawn,
+    /// To the creator.
+    #[n(24)]
+    WithdrawalRevoked,
 }
 
 impl Kind {
     /// By number.
-    pub const ALL: [Kind; 16] = [
+    pub const ALL: [Kind; 25] = [
         Kind::VerifyEmail,
         Kind::ResetPassword,
         Kind::SignInCode,
@@ -96,6 +121,15 @@ impl Kind {
         Kind::LostFactor,
         Kind::SignInChanged,
         Kind::Draw,
+        Kind::Takedown,
+        Kind::Restored,
+        Kind::SellerDecision,
+        Kind::PaymentAccount,
+        Kind::ReportReceived,
+        Kind::ReportDecided,
+        Kind::WithdrawalReceived,
+        Kind::OrderWithdrawn,
+        Kind::WithdrawalRevoked,
     ];
 
     pub const fn name(self) -> &'static str {
@@ -116,6 +150,15 @@ impl Kind {
             Kind::LostFactor => "lost_second_factor",
             Kind::SignInChanged => "sign_in_changed",
             Kind::Draw => "draw",
+            Kind::PaymentAccount => "payment_account",
+            Kind::Takedown => "takedown",
+            Kind::Restored => "takedown_lifted",
+            Kind::SellerDecision => "seller_decision",
+            Kind::ReportReceived => "report_received",
+            Kind::ReportDecided => "report_decided",
+            Kind::WithdrawalReceived => "withdrawal_received",
+            Kind::OrderWithdrawn => "order_withdrawn",
+            Kind::WithdrawalRevoked => "withdrawal_revoked",
         }
     }
 
@@ -130,8 +173,12 @@ impl Kind {
         match self {
             Kind::ResetPassword | Kind::SignInCode | Kind::NewEmail | Kind::LostFactor => 0,
             Kind::EmailChanged | Kind::SignInChanged => 0,
+            Kind::PaymentAccount => 1,
             Kind::VerifyEmail | Kind::WaitlistOffer => 1,
+            Kind::Takedown | Kind::Restored | Kind::SellerDecision => 1,
             Kind::Receipt | Kind::Shipped | Kind::Refunded => 2,
+            Kind::WithdrawalReceived | Kind::OrderWithdrawn | Kind::WithdrawalRevoked => 2,
+            Kind::ReportReceived | Kind::ReportDecided => 2,
             Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Invitation | Kind::Draw => 3,
         }
     }
@@ -234,6 +281,12 @@ pub struct Mail {
     /// What the relay said last.
     #[n(9)]
     pub answer: Option<String>,
+    /// What a mail about a takedown is about. Since state version 4.
+    #[n(10)]
+    pub subject: Option<crate::sellers::Subject>,
+    /// The abuse report that has the recipient's address. `account_id` is zero then. Since state version 4.
+    #[n(11)]
+    pub report_id: Option<ReportId>,
 }
 
 impl Mail {
@@ -245,6 +298,8 @@ impl Mail {
             account_id,
             order_id: None,
             invitation_id: None,
+            report_id: None,
+            subject: None,
             state: MailState::Pending,
             tries: 0,
             due_at: Some(entry.now),
@@ -499,7 +554,7 @@ mod tests {
     fn kinds_are_listed_by_number_with_unique_names() {
         assert!(Kind::ALL.is_sorted_by(|one, next| one < next));
         assert!(
-            Kind::ALL.iter().all(|kind| codec::encode(kind) == [*kind as u8]),
+            Kind::ALL.iter().all(|kind| codec::encode(kind) == codec::encode(&(*kind as u8))),
             "keys and bits have the same number"
         );
         assert_eq!(Kind::ALL.iter().map(|kind| kind.name()).collect::<BTreeSet<_>>().len(), Kind::ALL.len());

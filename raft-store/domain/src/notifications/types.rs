@@ -97,6 +97,7 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
     use orders::Event as Order;
     match event {
         Event::Orders(Order::Reserved(_) | Order::Paying(_)) => None,
+        Event::Orders(Order::Withdrawn(_) | Order::WithdrawalRevoked(_)) => None,
         Event::Orders(Order::Confirmed(order)) => Some((Kind::OrderConfirmed, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::Failed(order)) => Some((Kind::OrderFailed, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::Expired(order)) => Some((Kind::OrderExpired, Recipient::Account(order.buyer_id))),
@@ -120,7 +121,7 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
         Event::Drops(Edited { creator_id, .. }) => Some((Kind::DropRescheduled, Recipient::Followers(*creator_id))),
         Event::Drops(Paused { .. } | Ended { .. }) => None,
         Event::Accounts(_) | Event::Products(_) | Event::Payments(_) | Event::Webhooks(_) => None,
-        Event::Follows(_) | Event::Draws(_) => None,
+        Event::Sellers(_) | Event::Follows(_) | Event::Draws(_) => None,
     }
 }
 

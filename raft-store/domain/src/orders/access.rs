@@ -25,28 +25,30 @@ fn access_key(drop: DropId, account: AccountId) -> [u8; 33] {
     keys::of_ids(keys::EARLY_ACCESS, drop.bytes(), account.bytes())
 }
 
-/// Whether an account may order of a drop. With a code and a date, one of them is enough.
+/// Whether an account may order of a drop. With a code and a date, one of them is enough. Returns the account's
+/// email address if the drop needs a confirmed one.
 pub(crate) fn check_access(
     view: &dyn View,
     drop: &Drop,
     account: AccountId,
-) -> Result<Result<(), AccessError>, FatalError> {
-    let Some(terms) = &drop.terms else { return Ok(Ok(())) };
-    if terms.verified_email == Some(true) && !accounts::is_email_verified(view, account)? {
+) -> Result<Result<Option<String>, AccessError>, FatalError> {
+    let Some(terms) = &drop.terms else { return Ok(Ok(None)) };
+    let email = if drop.needs_verified_email() { accounts::confirmed_email(view, account)? } else { None };
+    if drop.needs_verified_email() && email.is_none() {
         return Ok(Err(AccessError::EmailNotVerified));
     }
     if !drop.is_early_access() {
-        return Ok(Ok(()));
+        return Ok(Ok(email));
     }
     if let Some(code) = terms.code
         && has_unlocked(view, drop.id, account, code)?
     {
-        return Ok(Ok(()));
+        return Ok(Ok(email));
     }
     if let Some(since) = terms.followers_since
         && follows::edge(view, account, drop.creator_id)?.is_some_and(|edge| edge.at <= since)
     {
-        return Ok(Ok(()));
+        return Ok(Ok(email));
     }
     Ok(Err(AccessError::AccessNeeded))
 }

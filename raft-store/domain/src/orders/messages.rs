@@ -46,6 +46,10 @@ pub struct Unlock {
 
 /// Numbers 1 and 2 were replies of removed commands. They must not be reused.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[expect(
+    clippy::large_enum_variant,
+    reason = "nearly every reply is an order, and a box would cost each purchase an allocation"
+)]
 pub enum Reply {
     #[n(0)]
     Placed(#[n(0)] Order),
@@ -103,6 +107,18 @@ pub enum Rejection {
     /// The drop has another code, or none.
     #[n(18)]
     WrongCode,
+    /// The limit would be exceeded by all accounts with the buyer's mailbox together. Since state version 4.
+    #[n(19)]
+    MailboxLimitReached {
+        #[n(0)]
+        limit: u32,
+    },
+    /// The account has let holds of the sold-out drop end unpaid. Since state version 4.
+    #[n(20)]
+    MustWait {
+        #[n(0)]
+        wait_ms: u64,
+    },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -143,6 +159,12 @@ pub enum Event {
         #[n(2)]
         units: Option<u32>,
     },
+    /// A withdrawal notice was received. Nothing is refunded automatically.
+    #[n(9)]
+    Withdrawn(#[n(0)] OrderSummary),
+    /// The buyer took the withdrawal notice back.
+    #[n(10)]
+    WithdrawalRevoked(#[n(0)] OrderSummary),
 }
 
 /// The order data that subscribers need for routing events.

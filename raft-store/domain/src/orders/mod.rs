@@ -19,7 +19,9 @@
 //! In this file a purchase passes `apply`, `place` and `reserve`.
 
 mod access;
+mod conduct;
 mod id_filter;
+mod limits;
 mod messages;
 mod movements;
 mod stats;
@@ -28,7 +30,10 @@ mod transitions;
 mod types;
 
 pub(crate) use access::{AccessError, check_access};
+pub use conduct::{DECLINES_PER_HOUR, wait_after_declines};
+pub(crate) use conduct::{ensure_no_wait, forget, is_passed_over, record_decline};
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
+pub(crate) use limits::{claim_card, forget_claims};
 pub use messages::{Command, Event, OrderSummary, PlaceOrder, Rejection, Reply, Unlock};
 pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movements};
 pub use stats::{DropStats, MinuteBucket, minute_buckets, stats};
@@ -37,10 +42,11 @@ pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule
 pub(crate) use transitions::{
     UnitsAfterRefund, WaitlistOffer, begin_payment, begin_refund, complete_refund, confirm, mark_shipped,
     record_refund, refund_units, release_units, report_partial_refund, reserve_again, reserve_offer, revert_refund,
-    set_destination,
+    set_destination, set_withdrawn,
 };
 pub use types::{Order, QUANTITY_MAX, Shipping, Status};
 
+use crate::claims::{Claims, Mailbox};
 use crate::drops::{self, HeldUnits};
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -48,7 +54,8 @@ use crate::{AccountId, ApplyError, DropId, Entry, OrderId};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     match command {
-        Command::Place(command) => Ok(Reply::Placed(place(tx, entry, command)?)),
+        // A repeated request restores this reply from the order's row, whose claims may have changed by then.
+        Command::Place(command) => Ok(Reply::Placed(Order { claims: None, ..place(tx, entry, command)? })),
         Command::Unlock(command) => access::unlock(tx, command),
     }
 }
@@ -56,8 +63,8 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
 /// Places an order and holds its units.
 ///
 /// Rejects, in this order: `BadQuantity`, `DropNotFound`, `NotOpen`, `Paused` or `Ended`, `DrawOnly`, `UnknownSku`,
-/// `LimitReached`, `SoldOut`, `IdTaken`, `EmailNotVerified`, `AccessNeeded`. Emits `Reserved`, after the events of the
-/// drop.
+/// `LimitReached`, `SoldOut`, `IdTaken`, `MustWait`, `EmailNotVerified`, `AccessNeeded`, `MailboxLimitReached`. Emits `Reserved`,
+/// after the events of the drop.
 ///
 /// The buyer is only looked up if not every account may order: the request had a valid token of that account, and
 /// commands of disabled accounts are rejected before.
@@ -68,10 +75,15 @@ pub(crate) fn place(tx: &mut Tx, entry: &Entry, command: PlaceOrder) -> Result<O
     let allowed = allowed.map_err(Rejection::from)?;
     // Checked last, so that a sold-out drop is rejected without this disk read.
     ensure(!id_filter::is_taken(tx, order_id)?, Rejection::IdTaken)?;
-    check_access(tx, &allowed.drop, buyer_id)?.map_err(Rejection::from)?;
+    ensure_no_wait(tx, entry, &allowed.drop, buyer_id)?;
+    let email = check_access(tx, &allowed.drop, buyer_id)?.map_err(Rejection::from)?;
+    let mailbox = Mailbox::read(tx, &allowed.drop, email.as_deref())?;
+    let fits_mailbox = mailbox.as_ref().is_none_or(|mailbox| quantity <= mailbox.remaining());
+    ensure(fits_mailbox, Rejection::MailboxLimitReached { limit: allowed.drop.per_customer_limit })?;
     // No rejections from here on: what purchases write together cannot be rolled back.
     let held = drops::hold(tx, entry, allowed)?;
-    Ok(reserve(tx, entry, (order_id, buyer_id, drop_id), held, quantity))
+    let claims = mailbox.map(|mailbox| mailbox.claim(tx, entry, quantity));
+    Ok(reserve(tx, entry, (order_id, buyer_id, drop_id), held, quantity, claims))
 }
 
 /// Creates an order for held units. Emits `Reserved`.
@@ -81,6 +93,7 @@ fn reserve(
     (id, buyer_id, drop_id): (OrderId, AccountId, DropId),
     held: HeldUnits,
     quantity: u32,
+    claims: Option<Box<Claims>>,
 ) -> Order {
     let order = Order {
         id,
@@ -99,6 +112,8 @@ fn reserve(
         shipping: held.ships.then(Box::default),
         refunded_units: None,
         restocked_units: None,
+        withdrawn_at: None,
+        claims,
     };
     table::insert(tx, entry, &order);
     tx.emit(Event::Reserved(summary(&order)));

@@ -45,6 +45,8 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
         shipping: order.shipping.map(|_| Box::default()),
         refunded_units: None,
         restocked_units: None,
+        withdrawn_at: None,
+        claims: None,
         ..order
     })
 }

@@ -1,8 +1,9 @@
 //! Changes of orders, made by payments, parcels, ticks and waitlists.
 
+use super::limits::{OfferLimit, offer_limit};
 use super::{Event, Order, Shipping, Status, id_filter, reserve, stats, summary, table};
 use crate::transaction::Tx;
-use crate::{AccountId, Country, DropId, Entry, FatalError, Money, OrderId, Timestamp, accounts, drops};
+use crate::{AccountId, Country, DropId, Entry, FatalError, Money, OrderId, Timestamp, accounts, claims, drops};
 
 /// Units for the next waiter.
 pub(crate) struct WaitlistOffer {
@@ -17,16 +18,24 @@ pub(crate) struct WaitlistOffer {
     pub expires_at: Timestamp,
 }
 
-/// Reserves units for a waiter: the requested quantity, limited by the available units and the per-customer limit.
-/// Returns `None` if that is zero, if the account is disabled, or if the order id is taken. Emits `Reserved`.
+/// Reserves units for a waiter: the requested quantity, limited by the available units and the limit of the
+/// account and its mailbox. Returns `None` if that is zero, if the account is disabled or its mailbox unknown, or if the
+/// order id is taken. Emits `Reserved`.
 pub(crate) fn reserve_offer(tx: &mut Tx, entry: &Entry, offer: WaitlistOffer) -> Result<Option<Order>, FatalError> {
     let WaitlistOffer { order_id, buyer_id, drop_id, item, max_quantity, expires_at } = offer;
     if id_filter::is_taken(tx, order_id)? || accounts::is_disabled(tx, buyer_id)? {
         return Ok(None);
     }
+    let mailbox = match offer_limit(tx, drop_id, buyer_id)? {
+        OfferLimit::None => None,
+        OfferLimit::Mailbox(mailbox) => Some(mailbox),
+        OfferLimit::Unconfirmed => return Ok(None),
+    };
+    let max_quantity = mailbox.as_ref().map_or(max_quantity, |mailbox| mailbox.remaining().min(max_quantity));
     let held = drops::hold_for_waitlist(tx, entry, drop_id, item, buyer_id, max_quantity, expires_at)?;
     let Some((held, quantity)) = held else { return Ok(None) };
-    Ok(Some(reserve(tx, entry, (order_id, buyer_id, drop_id), held, quantity)))
+    let claims = mailbox.map(|mailbox| mailbox.claim(tx, entry, quantity));
+    Ok(Some(reserve(tx, entry, (order_id, buyer_id, drop_id), held, quantity, claims)))
 }
 
 /// Sets where the parcel of an order goes, and what that costs. No parcel was sent yet.
@@ -46,6 +55,14 @@ pub(crate) fn mark_shipped(tx: &mut Tx, entry: &Entry, order: Order) -> Order {
     table::put(tx, &order);
     tx.emit(Event::Shipped(summary(&order)));
     order
+}
+
+/// Flags an order as withdrawn, or removes the flag. Emits `Withdrawn` or `WithdrawalRevoked`.
+pub(crate) fn set_withdrawn(tx: &mut Tx, entry: &Entry, order: Order, is_withdrawn: bool) {
+    let order = Order { withdrawn_at: is_withdrawn.then_some(entry.now), version: entry.index, ..order };
+    table::put(tx, &order);
+    let summary = summary(&order);
+    tx.emit(if is_withdrawn { Event::Withdrawn(summary) } else { Event::WithdrawalRevoked(summary) });
 }
 
 /// Starts the payment of a reserved order and extends its hold to `hold_ms` from now, if that is later. Another payment
@@ -68,10 +85,11 @@ pub(crate) fn begin_payment(tx: &mut Tx, entry: &Entry, order: Order, hold_ms: u
 }
 
 /// Reserves an order again after its payment was declined, until the hold expires.
-pub(crate) fn reserve_again(tx: &mut Tx, entry: &Entry, order: Order) -> Order {
-    let order = Order { status: Status::Reserved, version: entry.index, ..order };
+pub(crate) fn reserve_again(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order, FatalError> {
+    let mut order = Order { status: Status::Reserved, version: entry.index, ..order };
+    claims::release_card(tx, order.drop_id, &mut order.claims)?;
     table::put(tx, &order);
-    order
+    Ok(order)
 }
 
 /// Turns the held units of a paid order into sold ones. Emits `Confirmed`.
@@ -86,8 +104,10 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
 
 /// Ends an unpaid order as `Cancelled`, `Expired` or `Failed`, releases its units and emits the event.
 pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: Status) -> Result<Order, FatalError> {
+    super::conduct::record_lapse(tx, entry, &order)?;
     drops::release(tx, entry, order.drop_id, order.buyer_id, &order.sku, order.quantity)?;
-    let order = Order { status, version: entry.index, ..order };
+    let mut order = Order { status, version: entry.index, ..order };
+    claims::release(tx, order.drop_id, &mut order.claims, order.quantity)?;
     table::put(tx, &order);
     stats::record_unsold(tx, &order)?;
     let summary = summary(&order);
@@ -119,6 +139,7 @@ pub(crate) fn refund_units(
     *order.refunded_units.get_or_insert_default() += units;
     if restock {
         drops::return_sold(tx, entry, order.drop_id, order.buyer_id, &order.sku, units)?;
+        claims::release(tx, order.drop_id, &mut order.claims, units)?;
         *order.restocked_units.get_or_insert_default() += units;
     }
     table::put(tx, &order);
@@ -172,11 +193,13 @@ pub(crate) enum UnitsAfterRefund {
 pub(crate) fn complete_refund(
     tx: &mut Tx,
     entry: &Entry,
-    order: Order,
+    mut order: Order,
     units: UnitsAfterRefund,
 ) -> Result<Order, FatalError> {
     if units == UnitsAfterRefund::Restocked {
-        drops::return_sold(tx, entry, order.drop_id, order.buyer_id, &order.sku, order.units_left())?;
+        let returned = order.units_left();
+        drops::return_sold(tx, entry, order.drop_id, order.buyer_id, &order.sku, returned)?;
+        claims::release(tx, order.drop_id, &mut order.claims, returned)?;
     }
     let order = Order { status: Status::Refunded, version: entry.index, ..order };
     table::put(tx, &order);

@@ -2,6 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
+use crate::claims::Claims;
 use crate::{AccountId, Country, DropId, Money, OrderId, ProductId, Timestamp};
 
 /// The maximum number of units of an order.
@@ -79,6 +80,12 @@ pub struct Order {
     /// Those of them that are for sale again.
     #[n(15)]
     pub restocked_units: Option<u32>,
+    /// Its mailbox and its card, while its units count against them. Never sent to clients. Since state version 4.
+    #[n(16)]
+    pub claims: Option<Box<Claims>>,
+    /// When a withdrawal notice was received, unless the buyer revoked it. Since state version 4.
+    #[n(17)]
+    pub withdrawn_at: Option<Timestamp>,
 }
 
 /// The parcel of an order.

@@ -1,10 +1,10 @@
 //! Cancels payments for any reason: the buyer, a timeout, a decline, or a cancelled drop.
 
-use super::{Cancel, CancelReason, Event, Payment, Rejection, Reply, Stage, table};
+use super::{Cancel, CancelHold, CancelReason, DECLINES_PER_ORDER, Event, Payment, Rejection, Reply, Stage, table};
 use crate::drops::Phase;
 use crate::orders::{Order, Status};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, drops, orders};
+use crate::{ApplyError, Entry, FatalError, drops, orders, state_version};
 
 /// Cancels an order and releases its units, at once or when the gateway can no longer charge for it. Idempotent.
 ///
@@ -32,6 +32,14 @@ pub(super) fn cancel(tx: &mut Tx, entry: &Entry, command: Cancel) -> Result<Repl
         }
         status => Err(Rejection::WrongStatus { status }.into()),
     }
+}
+
+/// [`cancel`] for the drop's creator or an operator. Other creators get `NotFound`.
+pub(super) fn cancel_hold(tx: &mut Tx, entry: &Entry, command: CancelHold) -> Result<Reply, ApplyError> {
+    let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
+    let drop = drops::get(tx, order.drop_id)?;
+    drop.filter(|drop| command.creator_id.is_none_or(|id| id == drop.creator_id)).ok_or(Rejection::NotFound)?;
+    cancel(tx, entry, Cancel { order_id: order.id, buyer_id: order.buyer_id })
 }
 
 /// Cancels an order that is reserved or paying, as if its buyer had. Others stay as they are.
@@ -101,10 +109,17 @@ pub(super) fn close(
     tx: &mut Tx,
     entry: &Entry,
     order: Order,
-    before: Payment,
+    mut before: Payment,
     reason: CancelReason,
 ) -> Result<(Order, Payment), FatalError> {
     let reason = before.cancel_reason.unwrap_or(reason);
+    // It is not the buyer's doing if the seller cannot be paid.
+    let is_card_declined =
+        reason == CancelReason::Declined && before.decline_code.as_deref() != Some("seller_unavailable");
+    if is_card_declined && state_version::current(tx)? >= 4 {
+        *before.declines.get_or_insert_default() += 1;
+        orders::record_decline(tx, entry, order.buyer_id)?;
+    }
     if reason == CancelReason::Declined && may_retry(tx, entry, &order, &before)? {
         let payment = Payment {
             stage: Stage::Declined,
@@ -113,7 +128,7 @@ pub(super) fn close(
             next_action: None,
             ..before.clone()
         };
-        let order = orders::reserve_again(tx, entry, order);
+        let order = orders::reserve_again(tx, entry, order)?;
         return Ok((order, table::put(tx, entry, payment, Some(&before))));
     }
     let order = match before.stage {
@@ -131,8 +146,12 @@ pub(super) fn close(
     Ok((order, table::put(tx, entry, payment, Some(&before))))
 }
 
-/// Whether the units stay held after a decline: the hold has not expired and the drop was not cancelled.
+/// Whether the units stay held after a decline: the hold has not expired, the order has tries left and the drop was not
+/// cancelled.
 fn may_retry(tx: &Tx, entry: &Entry, order: &Order, payment: &Payment) -> Result<bool, FatalError> {
+    if payment.declines >= Some(DECLINES_PER_ORDER) {
+        return Ok(false);
+    }
     if payment.hold_on_decline != Some(true) || payment.stage == Stage::Abandoned || order.held_until() <= entry.now {
         return Ok(false);
     }

@@ -1,7 +1,7 @@
 //! Refunds that were made at the gateway without a request of the shop, as in Stripe's dashboard.
 
 use super::refund::{next_refund, refundable, report_refund};
-use super::{Event, Refund, RefundOutcome, Rejection, Reply, ReportExternalRefunds, ReportRefund, Stage, table};
+use super::{Event, Refund, Rejection, Reply, ReportExternalRefunds, ReportRefund, Stage, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, orders};
@@ -37,7 +37,7 @@ pub(super) fn report_external_refunds(
         if refundable(&payment) == 0 {
             order = orders::begin_refund(tx, entry, order);
         }
-        let result = RefundOutcome::Done { refund_id: external.refund_id };
+        let result = payment.refund_outcome(external.refund_id, amount);
         if external.is_done
             && let Reply::Changed(changed, paid) =
                 report_refund(tx, entry, ReportRefund { order_id, number, attempt, result })?
@@ -56,7 +56,7 @@ mod tests {
     use super::*;
     use crate::OrderId;
     use crate::orders::Status;
-    use crate::payments::{Command, ExternalRefund, RequestRefund};
+    use crate::payments::{Command, ExternalRefund, RefundOutcome, RequestRefund};
     use crate::state_machine::testing::{Machine, drop};
 
     const ORDER: OrderId = OrderId::from_u128(1);

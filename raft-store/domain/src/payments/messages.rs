@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::types::{Dispute, Gateway, GatewayMode, Payment, SettingSource};
+use crate::claims::Digest;
 use crate::orders::{Order, PlaceOrder, Status};
 use crate::typed::replies;
 use crate::{AccountId, OrderId};
@@ -30,6 +31,9 @@ pub enum Command {
     /// Since state version 4.
     #[n(8)]
     ReportGateway(#[n(0)] ReportGateway),
+    /// Since state version 4.
+    #[n(9)]
+    CancelHold(#[n(0)] CancelHold),
 }
 
 /// How an order is paid.
@@ -78,6 +82,16 @@ pub struct Cancel {
     pub order_id: OrderId,
     #[n(1)]
     pub buyer_id: AccountId,
+}
+
+/// Cancels a buyer's unpaid order for the drop's creator or an operator.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct CancelHold {
+    #[n(0)]
+    pub order_id: OrderId,
+    /// Absent for an operator.
+    #[n(1)]
+    pub creator_id: Option<AccountId>,
 }
 
 /// Reports a result of the gateway for the current attempt.
@@ -133,6 +147,14 @@ pub enum Outcome {
         #[n(0)]
         code: String,
     },
+    /// `Created`, with the digest of the card's fingerprint. Since state version 4.
+    #[n(9)]
+    CreatedWithCard {
+        #[n(0)]
+        intent_id: String,
+        #[n(1)]
+        card: Digest,
+    },
 }
 
 /// Requests a refund.
@@ -182,6 +204,15 @@ pub enum RefundOutcome {
     Failed {
         #[n(0)]
         code: String,
+    },
+    /// Done, in whole or in part by the creator in the dashboard of their own account. Since state version 4.
+    #[n(2)]
+    DoneManually {
+        #[n(0)]
+        refund_id: String,
+        /// The creator's part, in minor units.
+        #[n(1)]
+        amount: u64,
     },
 }
 
@@ -264,6 +295,7 @@ replies! {
     Pay(Pay) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     PlaceAndPay(PlaceAndPay) -> (Order, Box<Payment>) { Reply::Placed(order, payment) => (order, payment) }
     Cancel(Cancel) -> (Order, Option<Box<Payment>>) { Reply::Cancelled(order, payment) => (order, payment) }
+    CancelHold(CancelHold) -> (Order, Option<Box<Payment>>) { Reply::Cancelled(order, payment) => (order, payment) }
     Report(Report) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     Refund(RequestRefund) -> (Order, Box<Payment>) { Reply::Refunding(order, payment, _) => (order, payment) }
     ReportRefund(ReportRefund) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
@@ -333,5 +365,11 @@ pub enum Event {
     Due {
         #[n(0)]
         order_id: OrderId,
+    },
+    /// A creator's account cannot take payments any more, or lacks the funds for a refund. Since state version 4.
+    #[n(1)]
+    AccountProblem {
+        #[n(0)]
+        creator_id: AccountId,
     },
 }

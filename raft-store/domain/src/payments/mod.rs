@@ -29,9 +29,12 @@
 
 mod cancel;
 mod cancel_drop_orders;
+mod card;
+mod direct;
 mod dispute;
 mod expire_hold;
 mod external_refund;
+mod history;
 mod messages;
 mod pay;
 mod purchase;
@@ -43,10 +46,14 @@ mod types;
 
 pub(crate) use cancel::cancel_unpaid;
 pub(crate) use cancel_drop_orders::cancel_drop_order;
+pub use card::CARD_LIMIT_REACHED;
+pub(crate) use direct::on_account_problem;
+pub use direct::refunding_on_account;
 pub(crate) use expire_hold::expire_hold;
+pub use history::{FailedRefund, PaymentHistory, StripeModes, history};
 pub use messages::{
-    Cancel, Command, Event, ExternalRefund, Outcome, Pay, PaymentTerms, PlaceAndPay, RefundOutcome, Rejection, Reply,
-    Report, ReportDispute, ReportExternalRefunds, ReportGateway, ReportRefund, RequestRefund,
+    Cancel, CancelHold, Command, Event, ExternalRefund, Outcome, Pay, PaymentTerms, PlaceAndPay, RefundOutcome,
+    Rejection, Reply, Report, ReportDispute, ReportExternalRefunds, ReportGateway, ReportRefund, RequestRefund,
 };
 pub(crate) use pay::confirm_free;
 pub use purchase::Purchase;
@@ -54,8 +61,8 @@ pub use shop_gateway::{NodeGateway, ShopGateway, presumed_mode, shop_gateway, sh
 pub(crate) use table::all;
 pub use table::{get, list, open};
 pub use types::{
-    CancelReason, Dispute, FREE_METHOD, Gateway, GatewayMode, METHOD_MAX, Payment, REFUNDS_MAX, Refund, SettingSource,
-    Stage,
+    CancelReason, CardCheck, DECLINES_PER_ORDER, Dispute, FREE_METHOD, Gateway, GatewayMode, METHOD_MAX, Payment,
+    REFUNDS_MAX, Refund, SettingSource, Stage,
 };
 
 use crate::transaction::Tx;
@@ -66,11 +73,12 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::Pay(command) => pay::pay(tx, entry, command),
         Command::PlaceAndPay(command) => pay::place_and_pay(tx, entry, command),
         Command::Cancel(command) => cancel::cancel(tx, entry, command),
+        Command::CancelHold(command) => cancel::cancel_hold(tx, entry, command),
         Command::Report(command) => report::report(tx, entry, command),
         Command::Refund(command) => refund::refund(tx, entry, command),
         Command::ReportRefund(command) => refund::report_refund(tx, entry, command),
         Command::ReportDispute(command) => dispute::report_dispute(tx, entry, command),
         Command::ReportExternalRefunds(command) => external_refund::report_external_refunds(tx, entry, command),
-        Command::ReportGateway(command) => shop_gateway::report_gateway(tx, command),
+        Command::ReportGateway(command) => shop_gateway::report_gateway(tx, entry, command),
     }
 }

@@ -2,7 +2,8 @@
 
 use super::shop_gateway::ensure_accepted;
 use super::types::{FREE_METHOD, METHOD_MAX};
-use super::{Event, Gateway, Pay, Payment, PaymentTerms, PlaceAndPay, Rejection, Reply, Stage, report, table};
+use super::{Event, Gateway, Pay, Payment, PaymentTerms, PlaceAndPay, Rejection, Reply, Stage, card, report, table};
+use crate::connect::Settlement;
 use crate::error::ensure;
 use crate::orders::{Order, Status};
 use crate::transaction::Tx;
@@ -12,7 +13,7 @@ use crate::{ApplyError, Entry, FatalError, orders, state_version};
 /// again returns it.
 ///
 /// Rejects, in this order: `BadMethod`, `NotFound` (also for other buyers), `WrongStatus`, `HoldOver`,
-/// `AddressRequired`, `WrongGateway`. Emits `Paying`, then `Due`; for a free order `Confirmed`.
+/// `drops::TakenDown`, `AddressRequired`, `WrongGateway`. Emits `Paying`, then `Due`; for a free order `Confirmed`.
 pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay) -> Result<Reply, ApplyError> {
     let Pay { order_id, buyer_id, terms } = command;
     ensure(is_valid_method(&terms.method), Rejection::BadMethod)?;
@@ -26,10 +27,14 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay) -> Result<Reply, App
     }
     ensure(order.status == Status::Reserved, Rejection::WrongStatus { status: order.status })?;
     ensure(order.held_until() > entry.now, Rejection::HoldOver)?;
+    if let Some(drop) = crate::drops::get_cached(tx, order.drop_id)? {
+        ensure(!crate::drops::is_stopped(tx, &drop)?, crate::drops::Rejection::TakenDown)?;
+    }
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
+    let settlement = super::direct::settlement_of(tx, entry, &order)?;
     // No rejections from here on.
-    let (order, payment) = begin_payment(tx, entry, order, terms)?;
+    let (order, payment) = begin_payment(tx, entry, order, terms, settlement)?;
     Ok(Reply::Changed(order, payment.into()))
 }
 
@@ -38,7 +43,7 @@ pub(crate) fn confirm_free(tx: &mut Tx, entry: &Entry, order: Order) -> Result<O
     debug_assert_eq!(order.amount().amount, 0);
     let (gateway, method) = (Gateway::Sandbox, FREE_METHOD.to_owned());
     let terms = PaymentTerms { gateway, method, hold_ms: 0, give_up_ms: 0, hold_on_decline: None };
-    Ok(begin_payment(tx, entry, order, terms)?.0)
+    Ok(begin_payment(tx, entry, order, terms, None)?.0)
 }
 
 pub(super) fn is_valid_method(method: &str) -> bool {
@@ -53,6 +58,7 @@ pub(super) fn begin_payment(
     entry: &Entry,
     order: Order,
     terms: PaymentTerms,
+    settlement: Option<Box<Settlement>>,
 ) -> Result<(Order, Payment), FatalError> {
     let before = match order.extended_to {
         Some(_) => table::get(tx, order.id)?,
@@ -77,6 +83,9 @@ pub(super) fn begin_payment(
         version: entry.index,
         dispute: None,
         units_restocked: None,
+        card_check: card::initial_check(tx, &order)?,
+        declines: before.as_ref().and_then(|before| before.declines),
+        settlement,
         hold_on_decline: hold_on_decline.then_some(true),
     };
     let (order, payment) = match payment.amount.amount {
@@ -101,8 +110,9 @@ pub(super) fn place_and_pay(tx: &mut Tx, entry: &Entry, command: PlaceAndPay) ->
     // The rejection rolls back the hold.
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
+    let settlement = super::direct::settlement_of(tx, entry, &order)?;
     // No rejections from here on.
-    let (order, payment) = begin_payment(tx, entry, order, terms)?;
+    let (order, payment) = begin_payment(tx, entry, order, terms, settlement)?;
     Ok(Reply::Placed(order, payment.into()))
 }
 

@@ -1,6 +1,8 @@
 //! Refunds of charged payments.
 
-use super::{Event, Payment, REFUNDS_MAX, Refund, RefundOutcome, Rejection, Reply, ReportRefund, RequestRefund, table};
+use super::{
+    Event, Payment, REFUNDS_MAX, Refund, RefundOutcome, Rejection, Reply, ReportRefund, RequestRefund, history, table,
+};
 use crate::error::ensure;
 use crate::orders::{Order, Status, UnitsAfterRefund};
 use crate::transaction::Tx;
@@ -109,6 +111,7 @@ pub(super) fn next_refund(entry: &Entry, payment: &Payment, amount: u64) -> Refu
         done_at: None,
         units: None,
         was_returned: None,
+        manual_amount: None,
     }
 }
 
@@ -152,7 +155,13 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
         return Ok(Reply::Changed(order, payment.into()));
     }
     match command.result {
-        RefundOutcome::Done { refund_id } => (refund.refund_id, refund.done_at) = (Some(refund_id), Some(entry.now)),
+        RefundOutcome::Done { refund_id } => {
+            (refund.refund_id, refund.done_at, refund.manual_amount) = (Some(refund_id), Some(entry.now), None);
+        }
+        RefundOutcome::DoneManually { refund_id, amount } => {
+            (refund.refund_id, refund.done_at) = (Some(refund_id), Some(entry.now));
+            refund.manual_amount = Some(amount.min(refund.amount));
+        }
         // With the same idempotency key the gateway would return the same result.
         RefundOutcome::Failed { .. } => (refund.refund_id, refund.attempt) = (None, refund.attempt + 1),
     }
@@ -170,6 +179,10 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
             let amount = Money { amount: refund.amount, ..payment.amount };
             orders::report_partial_refund(tx, &order, amount, refund.units);
         }
+    }
+    // After a refund that waited for funds, the worker may not look at the next one for hours.
+    if payment.account().is_some() && payment.refunded() > before.refunded() && payment.needs_gateway() {
+        tx.emit(Event::Due { order_id: order.id });
     }
     let payment = table::put(tx, entry, payment, Some(&before));
     Ok(Reply::Changed(order, payment.into()))
@@ -189,6 +202,7 @@ fn retry_refund(
     }
     let mut amount = 0;
     for refund in payment.refunds.iter_mut().filter(|refund| refund.number == number) {
+        history::record_failed_refund(tx, entry, order.id, refund)?;
         (refund.refund_id, refund.done_at, refund.was_returned) = (None, None, Some(true));
         refund.attempt += 1;
         amount += refund.amount;

@@ -1,7 +1,7 @@
 //! Results of the gateway, and what follows from them.
 
 use super::cancel::{begin_cancelling, close};
-use super::{CancelReason, Outcome, Payment, Rejection, Reply, Report, Stage, refund, table};
+use super::{CancelReason, Outcome, Payment, Rejection, Reply, Report, Stage, card, history, refund, table};
 use crate::drops::Phase;
 use crate::error::ensure;
 use crate::fault_injection::Bug;
@@ -16,6 +16,7 @@ use crate::{ApplyError, Entry, FatalError, drops, fault_injection, orders};
 /// | Creating | Created | Confirming |
 /// | | Unknown | Creating again: an intent that was created anyway is never confirmed and charges nothing |
 /// | | Refused | Closed, the order failed |
+/// | | CreatedWithCard | as Created, or as Refused if the card has reached the limit |
 /// | Confirming, RequiresAction, Unknown | Succeeded | Charged, the order confirmed |
 /// | | Declined | Cancelling: the intent could still be confirmed |
 /// | | ActionRequired | RequiresAction |
@@ -32,12 +33,13 @@ use crate::{ApplyError, Entry, FatalError, drops, fault_injection, orders};
 /// Rejects, in this order: `NotFound`, `Stale`. Emits the event of the new order status; `Due` only for a refund, since
 /// the reporting leader continues with the reply.
 pub(super) fn report(tx: &mut Tx, entry: &Entry, command: Report) -> Result<Reply, ApplyError> {
-    let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
-    let before = table::get(tx, order.id)?.ok_or(Rejection::NotFound)?;
+    let mut order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
+    let mut before = table::get(tx, order.id)?.ok_or(Rejection::NotFound)?;
     ensure(before.attempt == command.attempt, Rejection::Stale { attempt: before.attempt })?;
     // No rejections from here on.
+    let result = card::check(tx, entry, &mut order, &mut before, command.result)?;
     use Outcome::*;
-    let payment = match (before.stage, command.result) {
+    let payment = match (before.stage, result) {
         (Stage::Creating, Created { intent_id }) => {
             Payment { intent_id: Some(intent_id), ..next_attempt(&before, Stage::Confirming) }
         }
@@ -115,6 +117,7 @@ pub(super) fn on_charged(
         return refund::refund_remaining(tx, entry, order, payment, false);
     }
     (payment.cancel_reason, payment.decline_code) = (None, None);
+    history::record_charge(tx, entry, &payment)?;
     let order = orders::confirm(tx, entry, order)?;
     let drop = drops::get_cached(tx, order.drop_id)?;
     match drop.is_some_and(|drop| drop.phase == Phase::Cancelled) {

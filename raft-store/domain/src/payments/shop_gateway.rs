@@ -6,12 +6,12 @@
 use minicbor::{Decode, Encode};
 
 use super::types::{GatewayMode, SettingSource};
-use super::{Gateway, Payment, Rejection, Reply, ReportGateway};
+use super::{Gateway, Payment, Rejection, Reply, ReportGateway, history};
 use crate::error::ensure;
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{ApplyError, FatalError, View, codec, members};
+use crate::{ApplyError, Entry, FatalError, View, codec, members};
 
 /// How many of the newest payments are searched for one that was not free.
 const NEWEST_PAYMENTS_MAX: usize = 1_000;
@@ -95,9 +95,10 @@ pub fn shop_gateway_after(view: &dyn View, report: ReportGateway) -> Result<Opti
 }
 
 /// Records the setting of a node. Idempotent. Rejects: `NotFound`.
-pub(super) fn report_gateway(tx: &mut Tx, report: ReportGateway) -> Result<Reply, ApplyError> {
+pub(super) fn report_gateway(tx: &mut Tx, entry: &Entry, report: ReportGateway) -> Result<Reply, ApplyError> {
     let after = shop_gateway_after(tx, report)?.ok_or(Rejection::NotFound)?;
     tx.put(row_key(), &after);
+    history::record_mode(tx, entry, &after)?;
     Ok(Reply::Gateway(after.mode))
 }
 

@@ -23,6 +23,7 @@ pub(super) fn put(tx: &mut Tx, entry: &Entry, payment: Payment, before: Option<&
     }
     let payment = Payment { version: entry.index, ..payment };
     tx.put(payment_key(payment.order_id), &payment);
+    super::direct::index(tx, &payment, before);
     match (before.is_some_and(Payment::needs_gateway), payment.needs_gateway()) {
         (false, true) => tx.put_empty(open_key(payment.order_id)),
         (true, false) => tx.delete(open_key(payment.order_id)),

@@ -7,6 +7,8 @@ use crate::{Money, OrderId, Timestamp};
 
 /// The longest name of a payment method, in bytes.
 pub const METHOD_MAX: usize = 255;
+/// The number of declined payments that ends an order.
+pub const DECLINES_PER_ORDER: u32 = 5;
 /// The payment method of free orders.
 pub const FREE_METHOD: &str = "free";
 /// The maximum number of requested refunds of a payment. Cancelling the drop adds one more, of the remainder, and so
@@ -108,6 +110,18 @@ numbered! {
     }
 }
 
+numbered! {
+    /// How the card of a payment was checked against the drop's limit.
+    CardCheck {
+        /// The card has not passed: the payment is being created, or was refused.
+        Pending = 0,
+        /// The card was within the limit.
+        Passed = 1,
+        /// The gateway has no fingerprint for the card, so it passed unchecked.
+        NoFingerprint = 2,
+    }
+}
+
 impl CancelReason {
     /// The final status of the order.
     pub fn order_status(self) -> Status {
@@ -169,6 +183,15 @@ pub struct Payment {
     /// Whether the units stay held after a decline.
     #[n(17)]
     pub hold_on_decline: Option<bool>,
+    /// The account and fee rate of its drop. Since state version 4.
+    #[n(18)]
+    pub settlement: Option<Box<crate::connect::Settlement>>,
+    /// Present if the drop has a limit per card. Since state version 4.
+    #[n(19)]
+    pub card_check: Option<CardCheck>,
+    /// How many payments of its order were declined. Since state version 4.
+    #[n(20)]
+    pub declines: Option<u32>,
 }
 
 /// A refund of a part of the charge.
@@ -200,6 +223,10 @@ pub struct Refund {
     /// Whether it was done before, and failed later. Since state version 3.
     #[n(8)]
     pub was_returned: Option<bool>,
+    /// The part that the creator has refunded in the dashboard of their own account, which returns no fee. Since state
+    /// version 4.
+    #[n(9)]
+    pub manual_amount: Option<u64>,
 }
 
 impl Refund {

@@ -64,6 +64,7 @@ impl Machine {
                 price: None,
                 tags: None,
                 pictures,
+                safety_information: None,
             }),
         };
         self.run(command).map(|reply| match reply {

@@ -1,4 +1,4 @@
-use super::{Create, Event, Product, Rejection, Reply, given_pictures, table};
+use super::{Create, Event, Product, Rejection, Reply, given_pictures, storable_safety_information, table};
 use crate::accounts::{self, Account, Role};
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -23,6 +23,7 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
         version: entry.index,
         retired: false,
         pictures: given_pictures(tx, command.pictures)?.filter(|pictures| !pictures.is_empty()),
+        safety_information: storable_safety_information(tx, command.safety_information, None)?,
     };
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;
     ensure(table::get(tx, product.id)?.is_none(), Rejection::IdTaken)?;

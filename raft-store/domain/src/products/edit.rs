@@ -1,4 +1,4 @@
-use super::{Edit, Event, Product, Rejection, Reply, for_sale_by, given_pictures, table};
+use super::{Edit, Event, Product, Rejection, Reply, for_sale_by, given_pictures, storable_safety_information, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, pictures};
@@ -9,7 +9,7 @@ use crate::{ApplyError, Entry, pictures};
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, ApplyError> {
     let before = for_sale_by(tx, command.product_id, command.creator_id)?;
     ensure(before.version == command.expected_version, Rejection::Changed { version: before.version })?;
-    let Product { name, description, image_url, price, tags, pictures, .. } = before.clone();
+    let Product { name, description, image_url, price, tags, pictures, safety_information, .. } = before.clone();
     let product = Product {
         name: command.name.unwrap_or(name),
         description: command.description.unwrap_or(description),
@@ -17,6 +17,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
         price: command.price.unwrap_or(price),
         tags: command.tags.unwrap_or(tags),
         pictures: given_pictures(tx, command.pictures)?.or(pictures).filter(|pictures| !pictures.is_empty()),
+        safety_information: storable_safety_information(tx, command.safety_information, safety_information)?,
         version: entry.index,
         ..before
     };
@@ -47,6 +48,7 @@ mod tests {
             price: None,
             tags: None,
             pictures: None,
+            safety_information: None,
         }
     }
 
@@ -118,5 +120,26 @@ mod tests {
             .expect("the version is current");
         let product = get(&machine.view, id).expect("in-memory reads do not fail").expect("it exists");
         assert_eq!(product.image_url, None);
+    }
+
+    #[test]
+    fn safety_information_is_stored_since_state_version_4() {
+        let mut machine = Machine::with_product();
+        let edit = |machine: &mut Machine, text: Option<&str>| {
+            let stored = crate::products::get(&machine.view, product(1, 1).product_id);
+            let version = stored.expect("in-memory reads do not fail").expect("it exists").version;
+            let edit = Edit { safety_information: text.map(str::to_owned), ..empty_edit(version) };
+            machine.run(Command::Edit(edit)).map(|reply| match reply {
+                crate::Reply::Products(Reply::Edited(product)) => product.safety_information,
+                other => panic!("{other:?}"),
+            })
+        };
+        assert_eq!(edit(&mut machine, Some("Hot.")), Ok(None));
+        machine.activate_latest_version();
+        assert_eq!(edit(&mut machine, Some("Hot.")), Ok(Some("Hot.".to_owned())));
+        assert_eq!(edit(&mut machine, None), Ok(Some("Hot.".to_owned())));
+        let long = "a".repeat(crate::products::SAFETY_INFORMATION_MAX + 1);
+        assert_eq!(edit(&mut machine, Some(&long)), Err(Rejection::BadField.into()));
+        assert_eq!(edit(&mut machine, Some("")), Ok(None));
     }
 }

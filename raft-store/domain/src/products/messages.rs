@@ -36,6 +36,9 @@ pub struct Create {
     /// The first one stands for the product. Since state version 3.
     #[n(7)]
     pub pictures: Option<Vec<PictureId>>,
+    /// Since state version 4.
+    #[n(8)]
+    pub safety_information: Option<String>,
 }
 
 /// Edits a product. Absent fields do not change. Drops keep the price from when they were scheduled.
@@ -62,6 +65,9 @@ pub struct Edit {
     /// Replaces all. Since state version 3.
     #[n(8)]
     pub pictures: Option<Vec<PictureId>>,
+    /// Empty: removes it. Since state version 4.
+    #[n(9)]
+    pub safety_information: Option<String>,
 }
 
 /// Retires a product. Its drops and orders do not change, but show only the first of its pictures.

@@ -15,7 +15,9 @@ pub use messages::{Command, Create, Edit, Event, Rejection, Reply, Retire};
 pub(crate) use retire::forget;
 pub(crate) use table::all;
 pub use table::{Filter, created_by, get, list};
-pub use types::{DESCRIPTION_MAX, IMAGE_URL_MAX, NAME_MAX, PICTURES_MAX, Product, TAG_MAX, TAGS_MAX, is_tag};
+pub use types::{
+    DESCRIPTION_MAX, IMAGE_URL_MAX, NAME_MAX, PICTURES_MAX, Product, SAFETY_INFORMATION_MAX, TAG_MAX, TAGS_MAX, is_tag,
+};
 
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -35,6 +37,17 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command, was_in_drop: W
 /// The pictures that a command names. Absent before state version 3: older programs do not know the field.
 fn given_pictures(tx: &Tx, pictures: Option<Vec<PictureId>>) -> Result<Option<Vec<PictureId>>, FatalError> {
     Ok(if pictures.is_some() && state_version::current(tx)? < 3 { None } else { pictures })
+}
+
+/// The safety information to store: `given`, or else `before`. An empty text removes it. Older programs do not know the
+/// field, so `given` counts only since state version 4.
+fn storable_safety_information(
+    view: &dyn View,
+    given: Option<String>,
+    before: Option<String>,
+) -> Result<Option<String>, FatalError> {
+    let given = if given.is_some() && state_version::current(view)? < 4 { None } else { given };
+    Ok(given.or(before).filter(|text| !text.is_empty()))
 }
 
 /// The product, if it is for sale and belongs to `creator`.

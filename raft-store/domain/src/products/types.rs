@@ -8,6 +8,8 @@ use crate::{AccountId, FatalError, Money, PRICE_MAX, PictureId, ProductId, Times
 pub const NAME_MAX: usize = 200;
 /// The longest description, in characters.
 pub const DESCRIPTION_MAX: usize = 20_000;
+/// The longest safety information, in characters.
+pub const SAFETY_INFORMATION_MAX: usize = 2_000;
 /// The longest image URL, in characters.
 pub const IMAGE_URL_MAX: usize = 2_000;
 /// The maximum number of tags of a product.
@@ -44,6 +46,9 @@ pub struct Product {
     /// The first one stands for it. Absent for none. Since state version 3.
     #[n(10)]
     pub pictures: Option<Vec<PictureId>>,
+    /// The manufacturer and safety warnings. Since state version 4.
+    #[n(11)]
+    pub safety_information: Option<String>,
 }
 
 impl Product {
@@ -64,6 +69,7 @@ impl Product {
         Ok(is_valid
             && length::at_most(view, NAME_MAX, &self.name)?
             && length::at_most(view, DESCRIPTION_MAX, &self.description)?
+            && length::each_at_most(view, SAFETY_INFORMATION_MAX, self.safety_information.as_deref())?
             && length::each_at_most(view, IMAGE_URL_MAX, self.image_url.as_deref())?
             && length::each_at_most(view, TAG_MAX, self.tags.iter().map(String::as_str))?)
     }

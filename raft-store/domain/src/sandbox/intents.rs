@@ -1,24 +1,30 @@
 //! Commands for intents: create, confirm, cancel, refund.
 
-use super::types::{CARD_DECLINED, CARD_INSUFFICIENT_FUNDS};
+use super::types::{CARD_DECLINED, CARD_INSUFFICIENT_FUNDS, SHARED_CARD};
 use super::{Cancel, Confirm, Create, Intent, Kind, METHODS, Refund, Rejection, Reply, RequestRefund, Status, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry};
+use crate::{ApplyError, Entry, state_version};
 
 /// Creates an intent. With the same key it returns the existing one, in any status.
 ///
-/// Rejects, in this order: `UnknownMethod`, `KeyReused`.
+/// Rejects, in this order: `UnknownMethod`, `KeyReused`, `AccountInactive`.
 pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Reply, ApplyError> {
-    let Create { id, order_id, amount, method } = command;
-    ensure(METHODS.contains(&method.as_str()), Rejection::UnknownMethod)?;
+    let Create { id, order_id, amount, method, direct } = command;
+    let is_known = METHODS.contains(&method.as_str()) || method == SHARED_CARD && state_version::current(tx)? >= 4;
+    ensure(is_known, Rejection::UnknownMethod)?;
     if let Some(existing) = table::get(tx, id)? {
         let is_same = (existing.order_id, existing.amount, &existing.method) == (order_id, amount, &method);
-        ensure(is_same, Rejection::KeyReused)?;
+        ensure(is_same && existing.direct == direct, Rejection::KeyReused)?;
         return Ok(Reply::Intent(existing));
+    }
+    if let Some(direct) = &direct {
+        let status = super::account(tx, &direct.account_id)?.status;
+        ensure(status == crate::connect::Status::Active, Rejection::AccountInactive)?;
     }
     // No rejections from here on.
     let intent = Intent {
+        direct,
         id,
         order_id,
         amount,
@@ -49,10 +55,12 @@ pub(super) fn confirm(tx: &mut Tx, entry: &Entry, command: Confirm) -> Result<Re
         _ => None,
     };
     let status = if declined.is_some() { Status::Declined } else { Status::Succeeded };
-    let intent = Intent { status, declined, changed_at: entry.now, ..intent };
+    let before = intent;
+    let intent = Intent { status, declined, changed_at: entry.now, ..before.clone() };
     table::put(tx, &intent);
     if status == Status::Succeeded {
         table::append_ledger_entry(tx, entry, &intent, Kind::Charge, intent.amount.amount);
+        super::direct::book(tx, &before, &intent)?;
     }
     Ok(Reply::Intent(intent))
 }
@@ -86,10 +94,12 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: RequestRefund) -> Resu
     let left = intent.charged() - intent.refunded();
     ensure(amount <= left, Rejection::MoreThanCharged { left })?;
     // No rejections from here on.
+    let before = intent.clone();
     intent.refunds.push(Refund { id: refund_id, amount, at: entry.now });
     intent.changed_at = entry.now;
     table::put(tx, &intent);
     table::append_ledger_entry(tx, entry, &intent, Kind::Refund, amount);
+    super::direct::book(tx, &before, &intent)?;
     Ok(Reply::Intent(intent))
 }
 

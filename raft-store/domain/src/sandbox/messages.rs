@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Intent, IntentId, RefundId, Status};
+use super::{Account, Intent, IntentId, RefundId, Status};
 use crate::typed::replies;
 use crate::{Money, OrderId};
 
@@ -16,6 +16,9 @@ pub enum Command {
     Cancel(#[n(0)] Cancel),
     #[n(3)]
     Refund(#[n(0)] RequestRefund),
+    /// Since state version 4.
+    #[n(4)]
+    SetAccountStatus(#[n(0)] SetAccountStatus),
 }
 
 /// Creates a payment intent, without confirming it.
@@ -29,6 +32,9 @@ pub struct Create {
     pub amount: Money,
     #[n(3)]
     pub method: String,
+    /// Absent for the shop's own account. Since state version 4.
+    #[n(4)]
+    pub direct: Option<Box<super::Direct>>,
 }
 
 /// Confirms an intent, which charges it at most once.
@@ -43,6 +49,15 @@ pub struct Confirm {
 pub struct Cancel {
     #[n(0)]
     pub id: IntentId,
+}
+
+/// Sets the status of a creator's account, as a real gateway's review does.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct SetAccountStatus {
+    #[n(0)]
+    pub account_id: String,
+    #[n(1)]
+    pub status: crate::connect::Status,
 }
 
 /// Refunds a part of a charge, or all of it.
@@ -62,6 +77,9 @@ pub enum Reply {
     /// The intent as it is after the command.
     #[n(0)]
     Intent(#[n(0)] Intent),
+    /// Since state version 4.
+    #[n(1)]
+    Account(#[n(0)] Account),
 }
 
 replies! {
@@ -70,6 +88,7 @@ replies! {
     Confirm(Confirm) -> Intent { Reply::Intent(intent) => intent }
     Cancel(Cancel) -> Intent { Reply::Intent(intent) => intent }
     Refund(RequestRefund) -> Intent { Reply::Intent(intent) => intent }
+    SetAccountStatus(SetAccountStatus) -> Account { Reply::Account(account) => account }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -98,4 +117,7 @@ pub enum Rejection {
         #[n(0)]
         left: u64,
     },
+    /// The creator's account is not active. Since state version 4.
+    #[n(6)]
+    AccountInactive,
 }

@@ -1,6 +1,6 @@
 //! A simulated payment gateway for tests and demos, which moves no money.
 //!
-//! It stands for an external system, so it is independent of all other modules and only stores the order id that it is
+//! It stands for an external system, so it calls no other module that has state, and only stores the order id that it is
 //! given. Its ledger is part of the replicated state, so it is durable and survives a change of the leader.
 //!
 //! ```text
@@ -13,14 +13,16 @@
 //!
 //! The id of an intent or refund is a digest of the idempotency key of its request, so keys need no rows of their own.
 
+mod direct;
 mod intents;
 mod messages;
 mod table;
 mod types;
 
-pub use messages::{Cancel, Command, Confirm, Create, Rejection, Reply, RequestRefund};
+pub use direct::{Account, Book, Direct, account};
+pub use messages::{Cancel, Command, Confirm, Create, Rejection, Reply, RequestRefund, SetAccountStatus};
 pub use table::{Position, all_intents, get, ledger};
-pub use types::{Intent, IntentId, Kind, LedgerEntry, METHODS, Refund, RefundId, Status};
+pub use types::{Intent, IntentId, Kind, LedgerEntry, METHODS, Refund, RefundId, SHARED_CARD, Status};
 
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry};
@@ -31,6 +33,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::Confirm(command) => intents::confirm(tx, entry, command),
         Command::Cancel(command) => intents::cancel(tx, entry, command),
         Command::Refund(command) => intents::refund(tx, entry, command),
+        Command::SetAccountStatus(command) => Ok(direct::set_status(tx, &command)?),
     }
 }
 

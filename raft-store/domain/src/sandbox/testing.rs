@@ -12,6 +12,7 @@ pub(super) fn create(method: &str) -> Create {
         order_id: OrderId::from_u128(1),
         amount: Money { amount: AMOUNT, currency: Currency::EUR },
         method: method.into(),
+        direct: None,
     }
 }
 

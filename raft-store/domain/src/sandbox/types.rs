@@ -11,6 +11,10 @@ use crate::{Money, OrderId, ParseIdError, Timestamp};
 /// one that times out are simulated by the caller, since nothing waits here.
 pub const METHODS: [&str; 5] = [CARD_OK, CARD_SLOW, CARD_TIMEOUT, CARD_DECLINED, CARD_INSUFFICIENT_FUNDS];
 
+/// A card that is charged like `pm_card_ok`, and is the same card for all accounts. The others count as a different card
+/// for each account. Since state version 4.
+pub const SHARED_CARD: &str = "pm_card_shared";
+
 pub(super) const CARD_OK: &str = "pm_card_ok";
 pub(super) const CARD_SLOW: &str = "pm_card_slow";
 pub(super) const CARD_TIMEOUT: &str = "pm_card_timeout";
@@ -113,6 +117,9 @@ pub struct Intent {
     pub created_at: Timestamp,
     #[n(8)]
     pub changed_at: Timestamp,
+    /// Absent for the shop's own account. Since state version 4.
+    #[n(9)]
+    pub direct: Option<Box<super::Direct>>,
 }
 
 impl Intent {

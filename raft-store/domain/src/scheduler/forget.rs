@@ -4,15 +4,24 @@ use crate::accounts::DueAccount;
 use crate::audit::{Action, Actor, AuditEvent};
 use crate::transaction::Tx;
 use crate::{
-    AccountId, Entry, FatalError, accounts, audit, follows, messaging, notifications, products, profiles, webhooks,
+    AccountId, Entry, FatalError, accounts, audit, follows, messaging, notifications, products, profiles,
+    seller_details, webhooks,
 };
 
 /// Deletes at most so many rows that belong to an account, and returns their number.
 type Forget = fn(&mut Tx, &Entry, AccountId, usize) -> Result<usize, FatalError>;
 
 /// What closed accounts leave, besides follow relationships.
-const MODULES: [Forget; 6] =
-    [accounts::forget, notifications::forget, messaging::forget, webhooks::forget, profiles::forget, products::forget];
+const MODULES: [Forget; 8] = [
+    accounts::forget,
+    notifications::forget,
+    messaging::forget,
+    webhooks::forget,
+    profiles::forget,
+    crate::orders::forget,
+    seller_details::forget,
+    products::forget,
+];
 
 /// Does at most `limit` operations for the first account that is due. Returns their number, 0 if none is due. When
 /// nothing is left of a closed account, the audit trail says so.
@@ -63,6 +72,16 @@ mod tests {
             picture: Some(PictureId::from_u128(2)),
         };
         machine.run(profiles::Command::Set(profile)).expect("the picture is stored");
+        let details = seller_details::SellerDetails {
+            is_trader: false,
+            legal_name: "Ada".into(),
+            address: None,
+            email: "ada@example.com".into(),
+            phone: None,
+            registration: None,
+        };
+        let set = seller_details::Set { creator_id: CREATOR, details };
+        machine.run(seller_details::Command::Set(set)).expect("the details are valid");
         machine.run(drops::Command::Schedule(drop(1))).expect("the creator is allowed");
         for n in 2..=6 {
             machine.run(Command::Register(account(n, Role::Creator))).expect("the address is free");
@@ -123,6 +142,13 @@ mod tests {
             machine.run(command).expect("the creator is allowed");
         }
         machine.request_mail(1, 1, messaging::Kind::ResetPassword);
+        let (order_id, drop_id) = (crate::OrderId::from_u128(1), drop(1).drop_id);
+        let place = crate::orders::PlaceOrder { order_id, buyer_id: CREATOR, drop_id, sku: None, quantity: 1 };
+        let terms = crate::state_machine::testing::payment_terms();
+        machine
+            .run(crate::payments::Command::PlaceAndPay(crate::payments::PlaceAndPay { place, terms }))
+            .expect("it is live");
+        machine.report(1, crate::payments::Outcome::Refused { code: "card_declined".into() }).expect("it is current");
         machine.now.0 += 1;
         machine
     }

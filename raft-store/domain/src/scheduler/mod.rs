@@ -1,12 +1,13 @@
 //! Everything that happens because time passes: drops open and end, draws are closed and drawn, holds and payments time
 //! out, orders of cancelled drops and unpaid ones of disabled accounts are cancelled, waitlists are served, and expired
 //! rows are deleted: idempotency keys, deliveries, notifications, mails, sessions, signing keys, what belonged to closed
-//! accounts, audit records and the event log.
+//! accounts, digests of mailboxes and cards, audit records and the event log.
 //!
 //! Time is a command. The leader proposes a [`Tick`] when [`is_due`] reports due work; a tick does a bounded amount and
 //! reports whether there is more, like `pulse` in TigerBeetle. A node's own clock decides nothing.
 
 mod backfill;
+mod claims_retention;
 mod forget;
 mod release;
 mod tick;
@@ -19,8 +20,8 @@ pub(crate) use tick::tick;
 pub use crate::event_log::Retention;
 use crate::keys::{self, key};
 use crate::{
-    FatalError, Timestamp, View, accounts, audit, draws, drops, event_log, idempotency, messaging, notifications,
-    orders, transaction, waitlist, webhooks,
+    FatalError, Timestamp, View, accounts, audit, claims, draws, drops, event_log, idempotency, messaging,
+    notifications, orders, reports, sellers, transaction, waitlist, webhooks, withdrawals,
 };
 
 /// Does at most `budget` units of due work: one drop, order, offer or deleted row each.
@@ -146,7 +147,7 @@ pub fn audit_trail_needs_trim(view: &dyn View, now: Timestamp, audit_ms: u64) ->
 
 /// Whether there may be rows that an older version did not write.
 pub fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
-    Ok(!sweep_progress(view)?.backfill.unwrap_or_default().is_done())
+    Ok(!sweep_progress(view)?.backfill.unwrap_or_default().is_done() || sellers::needs_backfill(view)?)
 }
 
 /// Whether a tick at `now` would find due work, except trimming: see [`event_log_needs_trim`] and
@@ -160,6 +161,7 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp) -> Result<bool, Fat
     let progress = sweep_progress(view)?;
     Ok(!drops::due(view, now, 1)?.is_empty()
         || drops::is_restore_unfinished(view)?
+        || sellers::has_work(view)?
         || orders::first_due_hold(view, progress.holds, now)?.is_some()
         || !drops::pending_cancellations(view, 1)?.is_empty()
         || !accounts::pending_releases(view, 1)?.is_empty()
@@ -171,6 +173,9 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp) -> Result<bool, Fat
         || !webhooks::pending_cleanups(view, 1)?.is_empty()
         || accounts::first_expired(view, progress.sessions.unwrap_or_default(), now)?.is_some()
         || accounts::any_due(view, now)?
+        || reports::first_expired(view, now)?.is_some()
+        || withdrawals::first_expired(view, now)?.is_some()
+        || claims::first_due(view, now)?.is_some()
         || accounts::any_signing_key_expired(view, now)?)
 }
 

@@ -1,10 +1,12 @@
-use super::{SweepProgress, Tick, TickReport, backfill, forget, release, sweep_progress, sweep_progress_key};
+use super::{
+    SweepProgress, Tick, TickReport, backfill, claims_retention, forget, release, sweep_progress, sweep_progress_key,
+};
 use crate::event_log::{self, Retention};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
 use crate::{
     Entry, FatalError, MailId, OrderId, SessionId, Timestamp, accounts, audit, draws, drops, idempotency, messaging,
-    notifications, orders, payments, waitlist, webhooks,
+    notifications, orders, payments, reports, sellers, waitlist, webhooks, withdrawals,
 };
 
 /// Each task first gets this fraction of the remaining budget.
@@ -19,8 +21,9 @@ const ENTRANTS_PER_TICK: usize = 250;
 type Task = fn(&mut Sweep, &Tick) -> Result<(), FatalError>;
 
 /// All tasks, the most time-critical first.
-const TASKS: [Task; 16] = [
+const TASKS: [Task; 19] = [
     |sweep, _| sweep.drops(),
+    |sweep, _| sweep.takedowns(),
     |sweep, _| sweep.waitlists(),
     |sweep, _| sweep.draws(),
     |sweep, _| sweep.holds(),
@@ -32,7 +35,9 @@ const TASKS: [Task; 16] = [
     |sweep, _| sweep.sessions().and_then(|()| sweep.signing_keys()),
     |sweep, _| sweep.expired_notifications(),
     |sweep, _| sweep.expired_mails(),
+    |sweep, _| sweep.expired_notices(),
     |sweep, _| sweep.accounts(),
+    |sweep, _| sweep.claims(),
     |sweep, tick| sweep.audit(tick.audit_retention_ms),
     |sweep, tick| sweep.event_log(tick.event_log_retention()),
     |sweep, tick| if tick.backfill == Some(true) { sweep.backfill() } else { Ok(()) },
@@ -83,6 +88,17 @@ impl Sweep<'_, '_> {
             self.spend(1);
         }
         self.offer_freed_units()
+    }
+
+    fn takedowns(&mut self) -> Result<(), FatalError> {
+        while self.budget > 0 {
+            match sellers::sweep(self.tx, self.entry, self.budget)? {
+                0 => break,
+                done => self.spend(done),
+            }
+            self.offer_freed_units()?;
+        }
+        Ok(())
     }
 
     /// Drops take turns, so that closing one long waitlist does not delay the offers of others.
@@ -277,9 +293,28 @@ impl Sweep<'_, '_> {
         Ok(())
     }
 
+    fn expired_notices(&mut self) -> Result<(), FatalError> {
+        for expire in [reports::expire, withdrawals::expire] {
+            while self.budget > 0 && expire(self.tx, self.entry.now)? {
+                self.spend(1);
+            }
+        }
+        Ok(())
+    }
+
     fn accounts(&mut self) -> Result<(), FatalError> {
         while self.budget > 0 {
             match forget::forget(self.tx, self.entry, self.budget)? {
+                0 => break,
+                done => self.spend(done),
+            }
+        }
+        Ok(())
+    }
+
+    fn claims(&mut self) -> Result<(), FatalError> {
+        while self.budget > 0 {
+            match claims_retention::advance(self.tx, self.entry, self.budget)? {
                 0 => break,
                 done => self.spend(done),
             }
@@ -325,6 +360,10 @@ impl Sweep<'_, '_> {
             (processed, progress) = backfill::advance(self.tx, self.entry, progress, self.budget)?;
             self.progress.backfill = Some(progress);
             self.spend(processed);
+        }
+        while self.budget > 0 && sellers::needs_backfill(self.tx)? {
+            let done = sellers::backfill(self.tx, self.entry, self.budget)?;
+            self.spend(done);
         }
         Ok(())
     }

@@ -10,8 +10,8 @@ use crate::accounts::{self, Right, Role};
 use crate::audit::{Action, Actor, AuditEvent};
 use crate::messages::OperatorIdentity;
 use crate::{
-    AccountId, Command, FatalError, Reply, View, drops, follows, members, messaging, payments, products, shipping,
-    state_version, webhooks,
+    AccountId, Command, FatalError, Reply, View, connect, drops, earnings, follows, members, messaging, payments,
+    products, reports, sellers, shipping, state_version, webhooks, withdrawals,
 };
 
 /// The audit event of a command, to be recorded if it changes something and [`took_effect`]. Reads nothing but the
@@ -36,6 +36,7 @@ pub(super) fn event_for(
         | Command::Notifications(_)
         | Command::Pictures(_)
         | Command::Profiles(_)
+        | Command::SellerDetails(_)
         | Command::Draws(_) => None,
         Command::Payments(command) => payment_event(view, command, operator)?,
         Command::Accounts(accounts::Command::SignOut(command)) => {
@@ -54,12 +55,27 @@ pub(super) fn event_for(
         }
         Command::Accounts(command) => account_event(command, operator),
         Command::Products(command) => Some(product_event(view, command)?),
-        Command::Drops(command) => Some(drop_event(view, command)?),
+        Command::Drops(command) => {
+            let event = drop_event(view, command)?;
+            let actor = operator.map_or(event.actor, |operator| operator_actor(Some(operator)));
+            Some(AuditEvent { actor, ..event })
+        }
+        Command::Sellers(command) => seller_event(command, operator),
         Command::Shipping(shipping::Command::Ship(command)) => {
             let count = format!("parcels={}", command.parcels.len());
             Some(event(Actor::Account(command.creator_id), Action::OrderShipped, "", count))
         }
         Command::Shipping(_) => None,
+        Command::Reports(reports::Command::Decide(command)) => Some(report_event(command, operator)),
+        Command::Withdrawals(withdrawals::Command::Revoke(it)) => {
+            Some(event(Actor::Account(it.buyer_id), Action::WithdrawalRevoked, it.order_id, ""))
+        }
+        Command::Withdrawals(withdrawals::Command::Submit(it)) => {
+            Some(event(Actor::System, Action::OrderWithdrawn, it.order_id, ""))
+        }
+        Command::Reports(reports::Command::Submit(_)) => None,
+        Command::Connect(command) => connect_event(command, operator),
+        Command::Earnings(command) => Some(payout_event(view, command, operator)?),
         Command::Webhooks(command) => webhook_event(command),
         Command::Follows(command) => Some(follow_event(command, operator)),
         Command::Members(command) => member_event(command, operator),
@@ -222,6 +238,43 @@ fn drop_event(view: &dyn View, command: &drops::Command) -> Result<AuditEvent, F
     })
 }
 
+/// Reasons are left out: they may name people, and the trail outlives accounts.
+fn seller_event(command: &sellers::Command, operator: Option<&OperatorIdentity>) -> Option<AuditEvent> {
+    use sellers::Command::*;
+    let by = operator_actor(operator);
+    let own = |id, action, detail: String| event(Actor::Account(id), action, id, detail);
+    Some(match command {
+        Register(it) => own(it.account.account_id, Action::AccountRegistered, role_detail(it.account.role)),
+        Apply(it) => own(it.account_id, Action::SellerApplied, String::new()),
+        Rename(it) => own(it.edit.account_id, Action::AccountEdited, String::new()),
+        Decide(it) if it.is_approved => event(by, Action::SellerApproved, it.applicant.account_id, ""),
+        Decide(it) => event(by, Action::SellerDeclined, it.applicant.account_id, ""),
+        TakeDown(it) => event(by, Action::TakenDown, it.subject, ground_detail(it.ground)),
+        Restore(it) => event(by, Action::TakedownLifted, it.subject, ""),
+        CancelDrop(it) => event(by, Action::DropCancelled, it.drop_id, ""),
+        IndexNames(_) => return None,
+    })
+}
+
+/// The reason is left out, like everything that the reporter wrote.
+fn report_event(command: &reports::Decide, operator: Option<&OperatorIdentity>) -> AuditEvent {
+    let by = operator_actor(operator);
+    match &command.takedown {
+        Some(it) => {
+            let detail = format!("subject={} {}", it.subject, ground_detail(it.ground));
+            event(by, Action::ReportUpheld, command.id, detail)
+        }
+        None => event(by, Action::ReportDismissed, command.id, ""),
+    }
+}
+
+fn ground_detail(ground: sellers::Ground) -> &'static str {
+    match ground {
+        sellers::Ground::Illegal => "ground=illegal",
+        sellers::Ground::Terms => "ground=terms",
+    }
+}
+
 fn follow_event(command: &follows::Command, operator: Option<&OperatorIdentity>) -> AuditEvent {
     use follows::Command::*;
     match command {
@@ -269,6 +322,10 @@ fn payment_event(
         | ReportExternalRefunds(_)
         | ReportGateway(_) => None,
         Cancel(it) => Some(event(Actor::Account(it.buyer_id), Action::OrderCancelled, it.order_id, "")),
+        CancelHold(it) => {
+            let actor = it.creator_id.map_or_else(|| operator_actor(operator), Actor::Account);
+            Some(event(actor, Action::OrderCancelled, it.order_id, ""))
+        }
         Refund(it) => {
             let what = match (it.units, it.amount) {
                 // Older programs do not know the field.
@@ -278,6 +335,40 @@ fn payment_event(
             };
             let detail = format!("{what} restock={}", it.restock);
             Some(event(operator_or_account(operator, it.requested_by), Action::OrderRefunded, it.order_id, detail))
+        }
+    })
+}
+
+fn connect_event(command: &connect::Command, operator: Option<&OperatorIdentity>) -> Option<AuditEvent> {
+    use connect::Command::*;
+    match command {
+        RecordAccount(it) => {
+            Some(event(Actor::Account(it.creator_id), Action::GatewayAccountConnected, it.creator_id, &it.account_id))
+        }
+        SetFee(it) => {
+            let rate = it.fee_basis_points.map_or("default".to_owned(), |rate| rate.to_string());
+            Some(event(operator_actor(operator), Action::FeeSet, it.creator_id, format!("basis_points={rate}")))
+        }
+        BeginOnboarding(_) | ReportStatus(_) | RemindOfRefunds(_) => None,
+    }
+}
+
+/// Without the reference, which may have a name in it.
+fn payout_event(
+    view: &dyn View,
+    command: &earnings::Command,
+    operator: Option<&OperatorIdentity>,
+) -> Result<AuditEvent, FatalError> {
+    let actor = operator_actor(operator);
+    Ok(match command {
+        earnings::Command::RecordPayout(it) => {
+            let number = earnings::summary(view, it.creator_id)?.count + 1;
+            let (amount, currency) = (it.amount.amount, it.amount.currency);
+            let detail = format!("number={number} amount={amount} currency={currency} livemode={}", it.livemode);
+            event(actor, Action::PayoutRecorded, it.creator_id, detail)
+        }
+        earnings::Command::VoidPayout(it) => {
+            event(actor, Action::PayoutVoided, it.creator_id, format!("number={}", it.number))
         }
     })
 }

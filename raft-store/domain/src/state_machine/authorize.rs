@@ -8,8 +8,8 @@ use crate::accounts::{self, Role};
 use crate::messages::{Command, OperatorIdentity};
 use crate::transaction::Tx;
 use crate::{
-    AccountId, Entry, FatalError, draws, drops, follows, messaging, notifications, orders, payments, pictures,
-    products, profiles, shipping, waitlist, webhooks,
+    AccountId, Entry, FatalError, connect, draws, drops, follows, messaging, notifications, orders, payments, pictures,
+    products, profiles, seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
 };
 
 /// Whether the requester may act: not a disabled account, and not a former operator.
@@ -46,6 +46,7 @@ fn writes_rows_of_account(command: &Command) -> bool {
             | Command::Messaging(_)
             | Command::Webhooks(_)
             | Command::Profiles(_)
+            | Command::SellerDetails(_)
     )
 }
 
@@ -70,8 +71,14 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Messaging(command) => messaging_actor(command),
         Command::Pictures(pictures::Command::Add(it)) => Some(it.creator_id),
         Command::Profiles(profiles::Command::Set(it)) => Some(it.creator_id),
+        Command::SellerDetails(seller_details::Command::Set(it)) => Some(it.creator_id),
         Command::Draws(draws::Command::Enter(it)) => Some(it.account_id),
         Command::Draws(draws::Command::Leave(it)) => Some(it.account_id),
+        Command::Sellers(sellers::Command::Apply(it)) => Some(it.account_id),
+        Command::Sellers(_) => None,
+        Command::Connect(connect::Command::BeginOnboarding(it)) => Some(it.creator_id),
+        Command::Withdrawals(withdrawals::Command::Revoke(it)) => Some(it.buyer_id),
+        Command::Withdrawals(withdrawals::Command::Submit(_)) | Command::Reports(_) => None,
         Command::Shipping(shipping::Command::Retain(_))
         | Command::Follows(follows::Command::Import(_))
         | Command::Scheduler(_)
@@ -79,6 +86,8 @@ fn actor(command: &Command) -> Option<AccountId> {
         | Command::Accounts(_)
         | Command::Sandbox(_)
         | Command::Cdn(_)
+        | Command::Earnings(_)
+        | Command::Connect(_)
         | Command::Pictures(_)
         | Command::Draws(_) => None,
     }
@@ -90,6 +99,7 @@ fn payment_actor(command: &payments::Command) -> Option<AccountId> {
         Pay(it) => Some(it.buyer_id),
         PlaceAndPay(it) => Some(it.place.buyer_id),
         Cancel(it) => Some(it.buyer_id),
+        CancelHold(it) => it.creator_id,
         Refund(it) => Some(it.requested_by),
         Report(_) | ReportRefund(_) | ReportDispute(_) | ReportExternalRefunds(_) | ReportGateway(_) => None,
     }
@@ -238,7 +248,9 @@ mod tests {
         machine.activate_latest_version();
         assert_eq!(machine.place(1, 1, 1), disabled());
         machine.now.0 += 1;
-        let first_listed = Disable { account_id: drop(1).creator_id };
+        let other = crate::state_machine::testing::account(9, Role::Buyer);
+        let first_listed = Disable { account_id: other.account_id };
+        machine.run(accounts::Command::Register(other)).expect("the address is free");
         machine.run(accounts::Command::Disable(first_listed)).expect("it exists");
         machine.now.0 += TOKEN_LIFETIME_MAX_MS - 2;
         assert_eq!(machine.place(2, 1, 1), disabled());

@@ -100,6 +100,7 @@ pub(crate) fn empty_edit() -> drops::Edit {
         time_zone: None,
         terms: None,
         offer_ms: None,
+        seller_terms: None,
     }
 }
 

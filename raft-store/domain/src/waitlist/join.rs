@@ -1,6 +1,7 @@
 //! Joining and leaving a waitlist.
 
 use super::{Join, Leave, QUANTITY_MAX, Rejection, Reply, WAITLIST_MAX, Waiter, Waitlist, WaitlistEntry, table};
+use crate::claims::{Mailbox, Place};
 use crate::drops::Phase;
 use crate::error::ensure;
 use crate::orders::{Order, Status};
@@ -13,8 +14,8 @@ use crate::{AccountId, ApplyError, DropId, Entry, FatalError, drops, orders, sta
 /// offer of the variant gets it as the reply, so that a repeated request does not join again behind its own offer.
 ///
 /// Rejects, in this order: `DropNotFound`, `NotOpen` or `Ended`, `DrawOnly`, `UnknownSku`, `BadQuantity`,
-/// `EmailNotVerified`, `AccessNeeded`, `AlreadyWaiting`, `LimitReached`, `UnitsAvailable`, `LineFull`, `IdTaken`. Emits
-/// nothing of its own.
+/// `EmailNotVerified`, `AccessNeeded`, `AlreadyWaiting`, `orders::MustWait`, `LimitReached`, `MailboxLimitReached`, `MailboxWaiting`,
+/// `UnitsAvailable`, `LineFull`, `IdTaken`. Emits nothing of its own.
 pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, ApplyError> {
     let Join { drop_id, account_id, sku, quantity, order_id } = command;
     let drop = drops::get(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
@@ -31,7 +32,7 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
     let index = stock.index_of(sku.as_deref()).ok_or(Rejection::UnknownSku)?;
     let item = index as u16;
     ensure((1..=QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
-    orders::check_access(tx, &drop, account_id)?.map_err(Rejection::from)?;
+    let email = orders::check_access(tx, &drop, account_id)?.map_err(Rejection::from)?;
     match table::account_entry(tx, drop_id, account_id)? {
         Some(WaitlistEntry { offered: Some(order_id), item: offered, .. }) => {
             if let Some(order) = orders::get(tx, order_id)?
@@ -46,11 +47,19 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
         Some(waitlist_entry) => return rejoin(tx, drop_id, waitlist_entry, item, quantity),
         None => {}
     }
+    orders::ensure_no_wait(tx, entry, &drop, account_id)?;
     let limit = drop.per_customer_limit;
-    let units = if limit == 0 { 0 } else { drops::units_of(tx, drop_id, account_id)?.saturating_add(quantity) };
+    let units =
+        if limit == 0 { 0 } else { drops::units_of(tx, drop.limit_drop_id(), account_id)?.saturating_add(quantity) };
     ensure(units <= limit, Rejection::LimitReached { limit })?;
+    let mailbox = Mailbox::read(tx, &drop, email.as_deref())?;
+    if let Some(mailbox) = &mailbox {
+        ensure(quantity <= mailbox.remaining(), Rejection::MailboxLimitReached { limit })?;
+        ensure(!is_mailbox_waiting(tx, drop_id, mailbox)?, Rejection::MailboxWaiting)?;
+    }
     let has_waiters = drop.is_waitlisted(index);
-    ensure(has_waiters || stock.0[index].available == 0, Rejection::UnitsAvailable)?;
+    let available = stock.0[index].available + drops::incoming_units(tx, &drop, &stock.0[index])?;
+    ensure(has_waiters || available == 0, Rejection::UnitsAvailable)?;
     let mut waitlist = table::get(tx, drop_id, item)?;
     ensure(waitlist.waiting < WAITLIST_MAX, Rejection::LineFull)?;
     ensure(!orders::is_taken(tx, order_id)?, Rejection::IdTaken)?;
@@ -59,6 +68,9 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
         // All units were set aside before the start, and no tick has opened the drop yet. Opening makes no offers, so
         // it comes before the first waiter.
         drops::apply_schedule(tx, entry, drop_id)?;
+    }
+    if let Some(mailbox) = mailbox {
+        mailbox.take_place(tx, entry, Place { account_id, alias: None });
     }
     let sequence = waitlist.next;
     waitlist.waiting += 1;
@@ -70,6 +82,12 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
         drops::set_waitlist_demand(tx, entry, drop_id, item, true)?;
     }
     Ok(Reply::Waiting { item, sequence, quantity })
+}
+
+/// Whether the account that took the place of a mailbox is still waiting.
+fn is_mailbox_waiting(tx: &Tx, drop: DropId, mailbox: &Mailbox) -> Result<bool, FatalError> {
+    let Some(place) = mailbox.place(tx)? else { return Ok(false) };
+    Ok(table::account_entry(tx, drop, place.account_id)?.is_some_and(|entry| entry.offered.is_none()))
 }
 
 /// Whether an offered order is the reply to joining again: while it is open, or, if it was free and so confirmed at

@@ -115,6 +115,15 @@ pub enum Rejection {
     /// The drop is only for those with its code, or who have followed its creator since a date.
     #[n(16)]
     AccessNeeded,
+    /// The limit would be exceeded by all accounts with this mailbox together. Since state version 4.
+    #[n(17)]
+    MailboxLimitReached {
+        #[n(0)]
+        limit: u32,
+    },
+    /// Another account with this mailbox is waiting. Since state version 4.
+    #[n(18)]
+    MailboxWaiting,
 }
 
 impl From<orders::AccessError> for Rejection {

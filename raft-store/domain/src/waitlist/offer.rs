@@ -53,6 +53,7 @@ fn update_due(tx: &mut Tx, id: DropId) -> Result<(), FatalError> {
 
 /// Offers the free units of all variants with waiters, while the drop is live. Returns the number of processed waiters.
 fn offer_drop_units(tx: &mut Tx, entry: &Entry, id: DropId, limit: usize) -> Result<usize, FatalError> {
+    drops::stop_if_fenced(tx, entry, id)?;
     let drop = table::existing_drop(tx, id)?;
     if drop.phase != Phase::Live || drop.ends_at <= entry.now {
         return Ok(0);
@@ -106,8 +107,8 @@ fn offer_variant_units(
 }
 
 /// Offers units to a waiter, who is removed from the waitlist; a free order that needs no address is confirmed at once.
-/// Returns the number of units: 0 if the per-customer limit is reached, the account is disabled, or the order id is
-/// taken.
+/// Returns the number of units: 0 if the per-customer limit is reached, the account is disabled or passed over, or the
+/// order id is taken.
 fn offer_to_waiter(
     tx: &mut Tx,
     entry: &Entry,
@@ -115,11 +116,12 @@ fn offer_to_waiter(
     (item, sequence): (u16, u64),
     waiter: Waiter,
 ) -> Result<u64, FatalError> {
-    let Waiter { account_id, order_id, quantity, .. } = waiter;
+    let Waiter { account_id, order_id, quantity, joined_at } = waiter;
     let expires_at = entry.now.after_ms(drop.offer_ms.unwrap_or(drop.hold_ms.max(OFFER_MIN_MS)));
     let (drop_id, creator_id) = (drop.id, drop.creator_id);
     let offer = WaitlistOffer { order_id, buyer_id: account_id, drop_id, item, max_quantity: quantity, expires_at };
-    let order = orders::reserve_offer(tx, entry, offer)?;
+    let is_passed_over = orders::is_passed_over(tx, entry, (drop_id, item), account_id, joined_at)?;
+    let order = if is_passed_over { None } else { orders::reserve_offer(tx, entry, offer)? };
     table::delete_waiter(tx, drop_id, (item, sequence));
     let Some(order) = order else {
         table::delete_entry(tx, drop_id, account_id);

@@ -44,6 +44,7 @@ pub fn rejections() -> Vec<domain::Rejection> {
         Rejection::LimitReached { limit: 2 },
         Rejection::Full,
         Rejection::IdTaken,
+        Rejection::MailboxEntered,
         Rejection::WrongRound,
     ];
     all.into_iter().map(domain::Rejection::from).collect()

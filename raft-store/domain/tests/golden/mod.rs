@@ -6,14 +6,22 @@
 
 mod accounts;
 mod cdn;
+mod claims;
+mod conduct;
+mod connect;
 mod draws;
+mod early;
+mod earnings;
 mod file;
 mod follows;
 mod members;
 mod messaging;
 mod money;
+mod notices;
 mod pictures;
 mod sandbox;
+mod seller_details;
+mod sellers;
 mod shipping;
 mod state;
 mod values;
@@ -38,7 +46,12 @@ fn commands_keep_their_bytes() {
         shipping::commands(),
         messaging::commands(),
         pictures::commands(),
+        seller_details::commands(),
         draws::commands(),
+        earnings::commands(),
+        connect::commands(),
+        sellers::commands(),
+        notices::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));
@@ -56,7 +69,12 @@ fn replies_keep_their_bytes() {
         shipping::replies(),
         messaging::replies(),
         pictures::replies(),
+        seller_details::replies(),
         draws::replies(),
+        earnings::replies(),
+        connect::replies(),
+        sellers::replies(),
+        notices::replies(),
     ];
     let all = [values::replies(), modules.concat()].concat();
     check("replies.txt", variants::replies(all));
@@ -74,7 +92,13 @@ fn rejections_keep_their_bytes() {
         shipping::rejections(),
         messaging::rejections(),
         pictures::rejections(),
+        seller_details::rejections(),
         draws::rejections(),
+        earnings::rejections(),
+        connect::rejections(),
+        sellers::rejections(),
+        notices::rejections(),
+        early::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();
     check("rejections.txt", variants::rejections(all));
@@ -82,7 +106,15 @@ fn rejections_keep_their_bytes() {
 
 #[test]
 fn events_keep_their_bytes() {
-    let modules = [webhooks::events(), follows::events(), waitlist::events(), draws::events()];
+    let modules = [
+        webhooks::events(),
+        follows::events(),
+        waitlist::events(),
+        draws::events(),
+        connect::events(),
+        sellers::events(),
+        notices::events(),
+    ];
     let all = [values::events(), modules.concat()].concat();
     check("events.txt", variants::events(all));
 }

@@ -15,6 +15,7 @@ pub fn commands() -> Vec<Command> {
         Command::Pay(pay()),
         Command::PlaceAndPay(PlaceAndPay { place: place(), terms: payment_terms() }),
         Command::Cancel(Cancel { order_id: ORDER, buyer_id: BUYER }),
+        Command::CancelHold(livedrop_domain::payments::CancelHold { order_id: ORDER, creator_id: Some(BUYER) }),
         Command::Report(Report { order_id: ORDER, attempt: 1, result }),
         Command::Refund(request_refund()),
         Command::ReportRefund(ReportRefund { order_id: ORDER, number: 1, attempt: 2, result: done() }),
@@ -76,11 +77,13 @@ pub fn outcomes() -> Vec<Outcome> {
         Outcome::Canceled,
         Outcome::NotConfirmed,
         Outcome::Refused { code: "invalid_request".into() },
+        Outcome::CreatedWithCard { intent_id: "pi_1".into(), card: livedrop_domain::claims::Digest([0xca; 16]) },
     ]
 }
 
 pub fn refund_outcomes() -> Vec<RefundOutcome> {
-    vec![done(), RefundOutcome::Failed { code: "expired_or_canceled_card".into() }]
+    let manually = RefundOutcome::DoneManually { refund_id: "re_1".into(), amount: 100 };
+    vec![done(), RefundOutcome::Failed { code: "expired_or_canceled_card".into() }, manually]
 }
 
 pub fn gateways() -> Vec<Gateway> {
@@ -162,7 +165,10 @@ pub fn payment() -> Payment {
         version: VERSION,
         dispute: None,
         units_restocked: None,
+        card_check: None,
+        declines: None,
         hold_on_decline: None,
+        settlement: None,
     }
 }
 
@@ -199,6 +205,7 @@ pub fn refunded_payment() -> Payment {
         done_at: Some(NOW.after_ms(1_000)),
         units: None,
         was_returned: None,
+        manual_amount: None,
     };
     let left = Refund {
         number: 2,
@@ -210,6 +217,7 @@ pub fn refunded_payment() -> Payment {
         done_at: None,
         units: None,
         was_returned: None,
+        manual_amount: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);
     Payment { stage: Stage::Charged, attempt: 2, intent_id, refunds, ..payment() }

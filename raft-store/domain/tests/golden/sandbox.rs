@@ -45,7 +45,7 @@ pub fn kinds() -> Vec<Kind> {
 }
 
 pub fn create() -> Create {
-    Create { id: ID, order_id: ORDER, amount: AMOUNT, method: "pm_card_ok".into() }
+    Create { id: ID, order_id: ORDER, amount: AMOUNT, method: "pm_card_ok".into(), direct: None }
 }
 
 pub fn confirm() -> Confirm {
@@ -67,6 +67,7 @@ pub fn intent() -> Intent {
         refunds: vec![Refund { id: REFUND, amount: 1_000, at: NOW }],
         created_at: NOW,
         changed_at: NOW,
+        direct: None,
     }
 }
 

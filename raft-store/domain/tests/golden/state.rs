@@ -300,8 +300,17 @@ fn entries_are_accepted_except_one_order_of_no_units() {
 fn every_prefix_has_a_row_in_the_file() {
     let covered: BTreeSet<u8> =
         (1..=entries().len()).flat_map(|applied| shop(applied).0.0.into_keys()).map(|key| key[0]).collect();
+    let covered = &covered | &golden::claims::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::conduct::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::seller_details::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::notices::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::connect::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::sellers::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::earnings::shop().0.into_keys().map(|key| key[0]).collect();
     let layout = include_str!("../../src/keys.rs");
-    let defined = layout.lines().filter_map(|line| line.split_once(": u8 = 0x")?.1.strip_suffix(';'));
+    let defined = layout
+        .lines()
+        .filter_map(|line| line.split_once(": u8 = 0x").or(line.split_once(": [u8; 2] = [0x"))?.1.get(..2));
     let defined: BTreeSet<u8> = defined.map(|hex| u8::from_str_radix(hex, 16).expect("a prefix")).collect();
     assert_eq!(covered, defined, "a new prefix needs a row in one of the entries");
 }

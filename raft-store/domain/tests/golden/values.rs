@@ -149,6 +149,8 @@ pub fn rejections() -> Vec<Rejection> {
         orders::Rejection::DrawOnly.into(),
         orders::Rejection::AccessNeeded.into(),
         orders::Rejection::WrongCode.into(),
+        orders::Rejection::MailboxLimitReached { limit: 1 }.into(),
+        orders::Rejection::MustWait { wait_ms: 600_000 }.into(),
     ];
     rejections.extend(money::rejections().into_iter().map(Rejection::from));
     rejections
@@ -210,6 +212,7 @@ pub fn requests() -> Vec<(&'static str, Request)> {
         time_zone: None,
         terms: None,
         offer_ms: None,
+        seller_terms: None,
     };
     let (place, edit) = (orders::Command::Place(place()).into(), drops::Command::Edit(edit).into());
     vec![
@@ -285,6 +288,7 @@ pub fn create() -> Create {
         price: PRICE,
         tags: vec!["home".into(), "light".into()],
         pictures: None,
+        safety_information: None,
     }
 }
 
@@ -304,6 +308,7 @@ fn edit_product() -> products::Edit {
         price: Some(PRICE),
         tags: Some(vec!["home".into()]),
         pictures: None,
+        safety_information: None,
     }
 }
 
@@ -327,6 +332,8 @@ pub fn schedule() -> Schedule {
         terms: None,
         offer_ms: None,
         draw: None,
+        seller_terms: None,
+        main_drop_id: None,
     }
 }
 
@@ -340,7 +347,16 @@ pub fn edit_in_a_time_zone() -> drops::Edit {
 
 pub fn new_terms() -> NewTerms {
     let SaleTerms { ships_to, ships_by, tax_rate, seller, verified_email, .. } = sale_terms();
-    NewTerms { ships_to: Some(ships_to), ships_by, tax_rate, seller, verified_email, code: None, followers_since: None }
+    NewTerms {
+        ships_to: Some(ships_to),
+        ships_by,
+        tax_rate,
+        seller,
+        verified_email,
+        code: None,
+        followers_since: None,
+        per_card: None,
+    }
 }
 
 fn new_terms_for_confirmed_addresses() -> NewTerms {
@@ -395,6 +411,7 @@ fn edit_drop() -> drops::Edit {
         time_zone: None,
         terms: None,
         offer_ms: None,
+        seller_terms: None,
     }
 }
 
@@ -531,6 +548,7 @@ pub fn product() -> Product {
         version: VERSION,
         retired: false,
         pictures: None,
+        safety_information: None,
     }
 }
 
@@ -564,8 +582,15 @@ pub fn drop() -> Drop {
         terms: None,
         offer_ms: None,
         has_ledger: None,
+        seller_details: None,
         set_aside: None,
+        takedown: None,
+        waits_end_at: None,
+        main_drop_id: None,
+        early_drop_id: None,
+        moved_units: None,
         draw: None,
+        settlement: None,
     }
 }
 
@@ -602,6 +627,7 @@ pub fn sale_terms() -> SaleTerms {
         verified_email: None,
         code: None,
         followers_since: None,
+        per_card: None,
     }
 }
 
@@ -643,6 +669,8 @@ pub fn order() -> Order {
         shipping: None,
         refunded_units: None,
         restocked_units: None,
+        withdrawn_at: None,
+        claims: None,
     }
 }
 

@@ -2,8 +2,9 @@
 
 use livedrop_domain::accounts::Role;
 use livedrop_domain::{
-    Command, Event, Rejection, Reply, accounts, cdn, draws, drops, follows, members, messaging, notifications, orders,
-    payments, pictures, products, profiles, sandbox, shipping, waitlist, webhooks,
+    Command, Event, Rejection, Reply, accounts, cdn, connect, draws, drops, earnings, follows, members, messaging,
+    notifications, orders, payments, pictures, products, profiles, reports, sandbox, seller_details, sellers, shipping,
+    waitlist, webhooks, withdrawals,
 };
 
 macro_rules! variants {
@@ -65,6 +66,7 @@ variants! { commands of Command:
     Command::Payments(payments::Command::Pay(_)) => "payments::Pay",
     Command::Payments(payments::Command::PlaceAndPay(_)) => "payments::PlaceAndPay",
     Command::Payments(payments::Command::Cancel(_)) => "payments::Cancel",
+    Command::Payments(payments::Command::CancelHold(_)) => "payments::CancelHold",
     Command::Payments(payments::Command::Report(_)) => "payments::Report",
     Command::Payments(payments::Command::Refund(_)) => "payments::Refund",
     Command::Payments(payments::Command::ReportRefund(_)) => "payments::ReportRefund",
@@ -114,9 +116,30 @@ variants! { commands of Command:
     Command::Pictures(pictures::Command::Confirm(_)) => "pictures::Confirm",
     Command::Pictures(pictures::Command::Clean(_)) => "pictures::Clean",
     Command::Profiles(profiles::Command::Set(_)) => "profiles::Set",
+    Command::SellerDetails(seller_details::Command::Set(_)) => "seller_details::Set",
     Command::Draws(draws::Command::Enter(_)) => "draws::Enter",
     Command::Draws(draws::Command::Leave(_)) => "draws::Leave",
     Command::Draws(draws::Command::HandIn(_)) => "draws::HandIn",
+    Command::Earnings(earnings::Command::RecordPayout(_)) => "earnings::RecordPayout",
+    Command::Earnings(earnings::Command::VoidPayout(_)) => "earnings::VoidPayout",
+    Command::Connect(connect::Command::BeginOnboarding(_)) => "connect::BeginOnboarding",
+    Command::Connect(connect::Command::RecordAccount(_)) => "connect::RecordAccount",
+    Command::Connect(connect::Command::ReportStatus(_)) => "connect::ReportStatus",
+    Command::Connect(connect::Command::SetFee(_)) => "connect::SetFee",
+    Command::Connect(connect::Command::RemindOfRefunds(_)) => "connect::RemindOfRefunds",
+    Command::Sandbox(sandbox::Command::SetAccountStatus(_)) => "sandbox::SetAccountStatus",
+    Command::Sellers(sellers::Command::Register(_)) => "sellers::Register",
+    Command::Sellers(sellers::Command::Apply(_)) => "sellers::Apply",
+    Command::Sellers(sellers::Command::Decide(_)) => "sellers::Decide",
+    Command::Sellers(sellers::Command::Rename(_)) => "sellers::Rename",
+    Command::Sellers(sellers::Command::IndexNames(_)) => "sellers::IndexNames",
+    Command::Sellers(sellers::Command::TakeDown(_)) => "sellers::TakeDown",
+    Command::Sellers(sellers::Command::Restore(_)) => "sellers::Restore",
+    Command::Sellers(sellers::Command::CancelDrop(_)) => "sellers::CancelDrop",
+    Command::Reports(reports::Command::Submit(_)) => "reports::Submit",
+    Command::Reports(reports::Command::Decide(_)) => "reports::Decide",
+    Command::Withdrawals(withdrawals::Command::Submit(_)) => "withdrawals::Submit",
+    Command::Withdrawals(withdrawals::Command::Revoke(_)) => "withdrawals::Revoke",
 }
 
 variants! { replies of Reply:
@@ -183,9 +206,23 @@ variants! { replies of Reply:
     Reply::Pictures(pictures::Reply::Confirmed(_)) => "pictures::Confirmed",
     Reply::Pictures(pictures::Reply::Cleaned(_)) => "pictures::Cleaned",
     Reply::Profiles(profiles::Reply::Set(_)) => "profiles::Set",
+    Reply::SellerDetails(seller_details::Reply::Set(_)) => "seller_details::Set",
     Reply::Draws(draws::Reply::Entered(_)) => "draws::Entered",
     Reply::Draws(draws::Reply::Left) => "draws::Left",
     Reply::Draws(draws::Reply::HandedIn(_)) => "draws::HandedIn",
+    Reply::Earnings(earnings::Reply::Payout(_)) => "earnings::Payout",
+    Reply::Connect(connect::Reply::Seller(_)) => "connect::Seller",
+    Reply::Connect(connect::Reply::Account(_)) => "connect::Account",
+    Reply::Sandbox(sandbox::Reply::Account(_)) => "sandbox::Account",
+    Reply::Sellers(sellers::Reply::Account(_)) => "sellers::Account",
+    Reply::Sellers(sellers::Reply::Application(..)) => "sellers::Application",
+    Reply::Sellers(sellers::Reply::TakenDown(_)) => "sellers::TakenDown",
+    Reply::Sellers(sellers::Reply::DropCancelled(..)) => "sellers::DropCancelled",
+    Reply::Sellers(sellers::Reply::Done) => "sellers::Done",
+    Reply::Reports(reports::Reply::Received { .. }) => "reports::Received",
+    Reply::Reports(reports::Reply::Decided) => "reports::Decided",
+    Reply::Withdrawals(withdrawals::Reply::Received { .. }) => "withdrawals::Received",
+    Reply::Withdrawals(withdrawals::Reply::Revoked) => "withdrawals::Revoked",
 }
 
 variants! { rejections of Rejection:
@@ -237,6 +274,8 @@ variants! { rejections of Rejection:
     Rejection::Orders(orders::Rejection::DrawOnly) => "orders::DrawOnly",
     Rejection::Orders(orders::Rejection::AccessNeeded) => "orders::AccessNeeded",
     Rejection::Orders(orders::Rejection::WrongCode) => "orders::WrongCode",
+    Rejection::Orders(orders::Rejection::MailboxLimitReached { .. }) => "orders::MailboxLimitReached",
+    Rejection::Orders(orders::Rejection::MustWait { .. }) => "orders::MustWait",
     Rejection::Payments(payments::Rejection::NotFound) => "payments::NotFound",
     Rejection::Payments(payments::Rejection::WrongStatus { .. }) => "payments::WrongStatus",
     Rejection::Payments(payments::Rejection::HoldOver) => "payments::HoldOver",
@@ -280,6 +319,8 @@ variants! { rejections of Rejection:
     Rejection::Waitlist(waitlist::Rejection::EmailNotVerified) => "waitlist::EmailNotVerified",
     Rejection::Waitlist(waitlist::Rejection::DrawOnly) => "waitlist::DrawOnly",
     Rejection::Waitlist(waitlist::Rejection::AccessNeeded) => "waitlist::AccessNeeded",
+    Rejection::Waitlist(waitlist::Rejection::MailboxLimitReached { .. }) => "waitlist::MailboxLimitReached",
+    Rejection::Waitlist(waitlist::Rejection::MailboxWaiting) => "waitlist::MailboxWaiting",
     Rejection::Cdn(cdn::Rejection::OtherCursor { .. }) => "cdn::OtherCursor",
     Rejection::Cdn(cdn::Rejection::BadField) => "cdn::BadField",
     Rejection::Members(members::Rejection::NotInvited) => "members::NotInvited",
@@ -310,6 +351,7 @@ variants! { rejections of Rejection:
     Rejection::Pictures(pictures::Rejection::OverQuota { .. }) => "pictures::OverQuota",
     Rejection::Profiles(profiles::Rejection::BadField) => "profiles::BadField",
     Rejection::Profiles(profiles::Rejection::PictureNotFound) => "profiles::PictureNotFound",
+    Rejection::SellerDetails(seller_details::Rejection::BadField) => "seller_details::BadField",
     Rejection::Draws(draws::Rejection::DropNotFound) => "draws::DropNotFound",
     Rejection::Draws(draws::Rejection::NoDraw) => "draws::NoDraw",
     Rejection::Draws(draws::Rejection::NotOpen { .. }) => "draws::NotOpen",
@@ -323,7 +365,40 @@ variants! { rejections of Rejection:
     Rejection::Draws(draws::Rejection::LimitReached { .. }) => "draws::LimitReached",
     Rejection::Draws(draws::Rejection::Full) => "draws::Full",
     Rejection::Draws(draws::Rejection::IdTaken) => "draws::IdTaken",
+    Rejection::Draws(draws::Rejection::MailboxEntered) => "draws::MailboxEntered",
     Rejection::Draws(draws::Rejection::WrongRound) => "draws::WrongRound",
+    Rejection::Earnings(earnings::Rejection::BadField) => "earnings::BadField",
+    Rejection::Earnings(earnings::Rejection::NoDrops) => "earnings::NoDrops",
+    Rejection::Earnings(earnings::Rejection::PayoutNotFound) => "earnings::PayoutNotFound",
+    Rejection::Earnings(earnings::Rejection::ChangedSince { .. }) => "earnings::ChangedSince",
+    Rejection::Earnings(earnings::Rejection::Duplicate { .. }) => "earnings::Duplicate",
+    Rejection::Connect(connect::Rejection::NotFound) => "connect::NotFound",
+    Rejection::Connect(connect::Rejection::BadField) => "connect::BadField",
+    Rejection::Connect(connect::Rejection::Stale) => "connect::Stale",
+    Rejection::Connect(connect::Rejection::OtherCountry { .. }) => "connect::OtherCountry",
+    Rejection::Connect(connect::Rejection::Inactive { .. }) => "connect::Inactive",
+    Rejection::Connect(connect::Rejection::SellerUnavailable) => "connect::SellerUnavailable",
+    Rejection::Sandbox(sandbox::Rejection::AccountInactive) => "sandbox::AccountInactive",
+    Rejection::Sellers(sellers::Rejection::BadField) => "sellers::BadField",
+    Rejection::Sellers(sellers::Rejection::NotFound) => "sellers::NotFound",
+    Rejection::Sellers(sellers::Rejection::NameTaken) => "sellers::NameTaken",
+    Rejection::Sellers(sellers::Rejection::NotApproved) => "sellers::NotApproved",
+    Rejection::Sellers(sellers::Rejection::CannotApply) => "sellers::CannotApply",
+    Rejection::Sellers(sellers::Rejection::AlreadyApproved) => "sellers::AlreadyApproved",
+    Rejection::Sellers(sellers::Rejection::Renamed) => "sellers::Renamed",
+    Rejection::Drops(drops::Rejection::TakenDown) => "drops::TakenDown",
+    Rejection::Reports(reports::Rejection::Unsupported) => "reports::Unsupported",
+    Rejection::Reports(reports::Rejection::BadField) => "reports::BadField",
+    Rejection::Reports(reports::Rejection::IdTaken) => "reports::IdTaken",
+    Rejection::Reports(reports::Rejection::QuotaUsed) => "reports::QuotaUsed",
+    Rejection::Reports(reports::Rejection::TooManyOpen) => "reports::TooManyOpen",
+    Rejection::Reports(reports::Rejection::NotFound) => "reports::NotFound",
+    Rejection::Reports(reports::Rejection::AlreadyTakenDown) => "reports::AlreadyTakenDown",
+    Rejection::Withdrawals(withdrawals::Rejection::Unsupported) => "withdrawals::Unsupported",
+    Rejection::Withdrawals(withdrawals::Rejection::BadField) => "withdrawals::BadField",
+    Rejection::Withdrawals(withdrawals::Rejection::NotFound) => "withdrawals::NotFound",
+    Rejection::Withdrawals(withdrawals::Rejection::TooLate) => "withdrawals::TooLate",
+    Rejection::Drops(drops::Rejection::BadEarlyAccess) => "drops::BadEarlyAccess",
 }
 
 variants! { events of Event:
@@ -367,6 +442,13 @@ variants! { events of Event:
     Event::Draws(draws::Event::Closed { .. }) => "draws::Closed",
     Event::Draws(draws::Event::Drawn { .. }) => "draws::Drawn",
     Event::Draws(draws::Event::Failed { .. }) => "draws::Failed",
+    Event::Payments(payments::Event::AccountProblem { .. }) => "payments::AccountProblem",
+    Event::Sellers(sellers::Event::VisibilityChanged { .. }) => "sellers::VisibilityChanged",
+    Event::Sellers(sellers::Event::TakenDown { .. }) => "sellers::TakenDown",
+    Event::Sellers(sellers::Event::Restored { .. }) => "sellers::Restored",
+    Event::Sellers(sellers::Event::Decided { .. }) => "sellers::Decided",
+    Event::Orders(orders::Event::Withdrawn(_)) => "orders::Withdrawn",
+    Event::Orders(orders::Event::WithdrawalRevoked(_)) => "orders::WithdrawalRevoked",
 }
 
 variants! { roles of Role:
@@ -418,11 +500,13 @@ variants! { payment_outcomes of payments::Outcome:
     payments::Outcome::Canceled => "canceled",
     payments::Outcome::NotConfirmed => "not confirmed",
     payments::Outcome::Refused { .. } => "refused",
+    payments::Outcome::CreatedWithCard { .. } => "created with card",
 }
 
 variants! { refund_outcomes of payments::RefundOutcome:
     payments::RefundOutcome::Done { .. } => "done",
     payments::RefundOutcome::Failed { .. } => "failed",
+    payments::RefundOutcome::DoneManually { .. } => "done manually",
 }
 
 variants! { payment_gateways of payments::Gateway:

@@ -10,14 +10,20 @@ use crate::tests::golden::{
     accounts, draws, follows, members, messaging, money, pictures, sandbox, shipping, values, waitlist, webhooks,
 };
 
-/// Decodes a row with a field that a newer version has added. The last known field must be present.
+/// Decodes a row with a field that a newer version has added.
 fn assert_decodes_with_newer_field<T>(row: T)
 where
     T: Encode<()> + for<'b> Decode<'b, ()> + PartialEq + Debug,
 {
-    let mut bytes = codec::encode(&row);
-    assert_eq!(bytes[0] & 0xe0, 0x80, "a row is an array of its fields");
-    bytes[0] += 1;
+    /// Beyond the known fields of every row. Absent fields before it are null.
+    const NEWER_FIELD: u64 = 100;
+    let known = codec::encode(&row);
+    let mut decoder = minicbor::Decoder::new(&known);
+    let fields = decoder.array().ok().flatten().expect("a row is an array of its fields");
+    let mut bytes = Vec::new();
+    minicbor::Encoder::new(&mut bytes).array(NEWER_FIELD + 1).expect("writing to memory cannot fail");
+    bytes.extend(&known[decoder.position()..]);
+    bytes.extend((fields..NEWER_FIELD).flat_map(|_| codec::encode(&None::<u8>)));
     bytes.extend(codec::encode(&"newer"));
     assert_eq!(codec::decode::<T>(&bytes, "a newer row").expect("unknown fields are skipped"), row);
 }
@@ -36,13 +42,13 @@ fn rows_of_a_newer_version_are_decoded() {
     assert_decodes_with_newer_field(values::head());
     assert_decodes_with_newer_field(values::product_with_pictures());
     assert_decodes_with_newer_field(values::drop_with_draw());
-    assert_decodes_with_newer_field(values::sale_terms_for_early_access());
+    assert_decodes_with_newer_field(super::claims::sale_terms());
     assert_decodes_with_newer_field(values::destination());
-    assert_decodes_with_newer_field(shipping::sent_order());
+    assert_decodes_with_newer_field(super::notices::order());
     assert_decodes_with_newer_field(shipping::sent_parcel());
     assert_decodes_with_newer_field(shipping::stored_address());
     assert_decodes_with_newer_field(shipping::shipment());
-    assert_decodes_with_newer_field(money::disputed_payment());
+    assert_decodes_with_newer_field(super::claims::payment());
     assert_decodes_with_newer_field(money::drop_stats());
     assert_decodes_with_newer_field(money::minute_bucket());
     assert_decodes_with_newer_field(members::removed());
@@ -59,7 +65,7 @@ fn rows_of_a_newer_version_are_decoded() {
     assert_decodes_with_newer_field(waitlist::waiter());
     assert_decodes_with_newer_field(waitlist::offered_entry());
     assert_decodes_with_newer_field(waitlist::waitlist());
-    assert_decodes_with_newer_field(messaging::mail());
+    assert_decodes_with_newer_field(super::notices::mail());
     assert_decodes_with_newer_field(messaging::keys());
     assert_decodes_with_newer_field(messaging::requests());
     assert_decodes_with_newer_field(messaging::channels());
@@ -71,6 +77,7 @@ fn rows_of_a_newer_version_are_decoded() {
     assert_decodes_with_newer_field(pictures::picture());
     assert_decodes_with_newer_field(pictures::file());
     assert_decodes_with_newer_field(pictures::profile());
+    assert_decodes_with_newer_field(super::seller_details::details());
     assert_decodes_with_newer_field(draws::draw());
     assert_decodes_with_newer_field(draws::tree());
     assert_decodes_with_newer_field(draws::entrant());

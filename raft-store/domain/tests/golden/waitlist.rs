@@ -37,6 +37,8 @@ pub fn rejections() -> Vec<domain::Rejection> {
         Rejection::EmailNotVerified.into(),
         Rejection::DrawOnly.into(),
         Rejection::AccessNeeded.into(),
+        Rejection::MailboxLimitReached { limit: 1 }.into(),
+        Rejection::MailboxWaiting.into(),
     ]
 }
 

@@ -5,17 +5,23 @@
 
 mod accounts;
 mod cdn;
+mod connect;
 mod draws;
+mod earnings;
 mod follows;
 mod members;
 mod messaging;
+mod notices;
 mod pictures;
 mod sandbox;
+mod seller_details;
+mod sellers;
 mod shipping;
 mod waitlist;
 mod webhooks;
 
 pub use accounts::register;
+pub use connect::{connected_creator, direct};
 pub use draws::drop_with_draw;
 use livedrop_domain::drops::{self, NewItem};
 use livedrop_domain::scheduler::Tick;
@@ -58,13 +64,18 @@ fn modules() -> Vec<(u32, BoxedStrategy<Command>)> {
         (24, waitlist::waitlist_commands()),
         (24, webhooks::webhook_commands()),
         (2, cdn::cdn_commands()),
+        (14, connect::connect_commands()),
         (12, follows::follow_commands()),
         (6, follows::notification_commands()),
         (8, members::member_commands()),
         (24, shipping::shipping_commands()),
         (24, messaging::messaging_commands()),
         (14, pictures::picture_commands()),
+        (3, seller_details::seller_details_commands()),
         (20, draws::draw_commands()),
+        (5, earnings::payout_commands()),
+        (8, notices::notice_commands()),
+        (10, sellers::seller_commands()),
     ]
 }
 
@@ -169,6 +180,8 @@ pub fn schedule(n: u128) -> BoxedStrategy<drops::Schedule> {
             terms,
             offer_ms: (numbers.2 == 2).then_some(86_400_000),
             draw: None,
+            seller_terms: None,
+            main_drop_id: None,
         })
         .boxed()
 }
@@ -189,6 +202,7 @@ fn edit_of(drop: drops::Schedule, given: u8, expected_version: Option<u64>) -> d
         time_zone: drop.time_zone.filter(|_| is_given(5)),
         terms: drop.terms.filter(|_| is_given(6)),
         offer_ms: drop.offer_ms.filter(|_| is_given(7)),
+        seller_terms: None,
     }
 }
 
@@ -204,8 +218,10 @@ fn product_commands() -> BoxedStrategy<Command> {
         2 => edit.prop_map(|((n, creator_id, expected_version), (price, tags, pictures))| {
             let (product_id, price) = (ProductId::from_u128(n), price.map(euro_cents));
             let (name, description, image_url) = (None, None, None);
+            let safety_information = price.map(|price| "!".repeat(price.amount as usize % 3));
             let edit = products::Edit {
                 product_id, creator_id, expected_version, name, description, image_url, price, tags, pictures,
+                safety_information,
             };
             products::Command::Edit(edit).into()
         }),
@@ -226,6 +242,7 @@ pub fn create(n: u128, creator: u128, price: u64, tags: Vec<String>) -> Command 
         price: euro_cents(price),
         tags,
         pictures: None,
+        safety_information: None,
     };
     products::Command::Create(create).into()
 }

@@ -52,30 +52,57 @@ pub fn history() -> impl Strategy<Value = Vec<Proposal>> {
 }
 
 /// Two creators with a product each, two buyers, two live drops of the first creator and one with a draw, a paid order,
-/// some pictures, a payment intent and a webhook endpoint, with any supported state version, mostly the latest.
+/// some pictures, a payment intent and a webhook endpoint, with any supported state version, mostly the latest. The
+/// buyers share a mailbox, and sometimes the second drop and the draw are protected. The second drop may be the early access
+/// of a third.
 fn setup_requests() -> impl Strategy<Value = Vec<TestRequest>> {
     let drops = (commands::schedule(1), commands::schedule(2), commands::drop_with_draw());
     let version = prop_oneof![2 => Just(state_version::LATEST), 1 => 1..state_version::LATEST];
-    (drops, version).prop_map(|((one, other, drawn), version)| {
+    (drops, version, prop::bool::weighted(0.3)).prop_map(|((one, mut other, mut drawn), version, is_protected)| {
+        let is_early_access = other.hold_ms % 4 == 0;
         let mut opening = vec![members::Command::ActivateVersion(members::ActivateVersion { version }).into()];
         for n in [1, 2] {
             opening.push(register(n, &format!("creator-{n}@example.com"), Role::Creator));
             opening.push(commands::create(n, n, 4_999, vec![]));
         }
         for n in [3, 4] {
-            opening.push(register(n, &format!("buyer-{n}@example.com"), Role::Buyer));
+            opening.push(register(n, &format!("buyer+{n}@example.com"), Role::Buyer));
         }
         let account_id = AccountId::from_u128(1);
         opening.push(accounts::Command::VerifyEmail(accounts::VerifyEmail { account_id }).into());
+        if is_protected {
+            for account_id in [2, 3, 4].map(AccountId::from_u128) {
+                opening.push(accounts::Command::VerifyEmail(accounts::VerifyEmail { account_id }).into());
+            }
+            let terms = drops::NewTerms { verified_email: Some(true), per_card: Some(true), ..Default::default() };
+            (other.terms, drawn.terms) = (Some(terms.clone()), Some(terms));
+        }
         let one = drops::Schedule { starts_at: None, ends_at: None, ..one };
-        let other = drops::Schedule { starts_at: None, ..other };
-        opening.extend([one, other, drawn].map(|drop| drops::Command::Schedule(drop).into()));
+        opening.extend(commands::connected_creator());
+        let other = commands::direct(drops::Schedule { starts_at: None, ..other });
+        opening.extend([one, drawn].map(|drop| drops::Command::Schedule(drop).into()));
+        match is_early_access {
+            true => opening.extend(as_early_access(other)),
+            false => opening.push(drops::Command::Schedule(other).into()),
+        }
         opening.extend(commands::paid_order());
         opening.extend(commands::stored_pictures());
         opening.push(sandbox::Command::Create(commands::intent(1)).into());
         opening.push(webhooks::Command::Create(commands::endpoint(1)).into());
         opening.into_iter().map(|command| TestRequest { idempotency: None, command }).collect()
     })
+}
+
+/// Schedules a main drop, and this drop as its early access, which all accounts unlock.
+fn as_early_access(drop: drops::Schedule) -> Vec<Command> {
+    let (drop_id, main_id, code) = (drop.drop_id, livedrop_domain::DropId::from_u128(3), [7; 16]);
+    let starts_at = Some(livedrop_domain::Timestamp(15_000));
+    let main = drops::Schedule { drop_id: main_id, starts_at, ends_at: None, ..drop.clone() };
+    let terms = Some(drops::NewTerms { code: Some(code), ..drop.terms.clone().unwrap_or_default() });
+    let early = drops::Schedule { main_drop_id: Some(main_id), ends_at: None, terms, ..drop };
+    let unlock = |n| livedrop_domain::orders::Unlock { drop_id, account_id: AccountId::from_u128(n), code };
+    let unlocks = (0..6).map(|n| livedrop_domain::orders::Command::Unlock(unlock(n)).into());
+    [main, early].map(|drop| drops::Command::Schedule(drop).into()).into_iter().chain(unlocks).collect()
 }
 
 fn proposal(command: BoxedStrategy<Command>) -> impl Strategy<Value = Proposal> {

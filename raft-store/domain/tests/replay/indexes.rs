@@ -119,7 +119,7 @@ fn customers(view: &MemView) -> CheckResult {
         let payment = payments::get(view, order.id).expect("in-memory reads do not fail");
         let counted = units_of_buyer(&order, payment.as_ref());
         if counted > 0 && drop.per_customer_limit > 0 {
-            *units.entry([drop.id.bytes(), order.buyer_id.bytes()].concat()).or_default() += counted;
+            *units.entry([drop.limit_drop_id().bytes(), order.buyer_id.bytes()].concat()).or_default() += counted;
         }
     }
     let counted = units.into_iter().map(|(customer, units)| [customer, codec::encode(&units)].concat());

@@ -1,7 +1,9 @@
 //! A log: entries with their requests, index and time.
 
 use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::{Command, Request, Timestamp, accounts, cdn, codec, drops, products, webhooks};
+use livedrop_domain::{
+    Command, Request, Timestamp, accounts, cdn, codec, drops, products, reports, webhooks, withdrawals,
+};
 
 use crate::tests::replay::commands::CURRENT_VERSION;
 use crate::tests::replay::history::{Proposal, TestRequest};
@@ -74,6 +76,13 @@ fn resolve_placeholders(replica: &Replica, now: Timestamp, command: &mut Command
         Command::Products(products::Command::Edit(edit)) if edit.expected_version == CURRENT_VERSION => {
             let product = products::get(&replica.view, edit.product_id).expect("in-memory reads do not fail");
             edit.expected_version = product.map_or(CURRENT_VERSION, |product| product.version);
+        }
+        Command::Reports(
+            reports::Command::Submit(reports::Submit { content, .. })
+            | reports::Command::Decide(reports::Decide { content, .. }),
+        )
+        | Command::Withdrawals(withdrawals::Command::Submit(withdrawals::Submit { content, .. })) => {
+            content.day += now.day();
         }
         Command::Drops(drops::Command::Schedule(schedule)) => {
             schedule.starts_at = schedule.starts_at.map(|at| now.after_ms(at.0));

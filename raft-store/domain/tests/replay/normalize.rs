@@ -28,7 +28,8 @@ use livedrop_domain::shipping::StoredAddress;
 use livedrop_domain::webhooks::Endpoint;
 use livedrop_domain::{
     AccountId, Command, Event, MemView, Outcome, Rejection, Reply, accounts, codec, draws, drops, follows,
-    idempotency_record, keys, members, notifications, orders, payments, products, profiles, shipping, webhooks,
+    idempotency_record, keys, members, notifications, orders, payments, products, profiles, sellers, shipping,
+    webhooks,
 };
 
 use crate::tests::replay::log::LogEntry;
@@ -108,7 +109,8 @@ fn row(view: &MemView, key: &[u8], value: &[u8]) -> Vec<u8> {
         keys::PAYMENT => map_row(value, payment),
         keys::ADDRESS => map_row(value, |stored: StoredAddress| StoredAddress { version: 0, ..stored }),
         // The progress is a log index and an ordinal.
-        keys::DROP_CANCELLATION => vec![],
+        keys::DROP_CANCELLATION | keys::CLAIMS_DUE => vec![],
+        _ if key.starts_with(&keys::TAKEDOWN_PAYMENTS) => vec![],
         keys::MEMBER => map_row(value, member),
         keys::WEBHOOK_ENDPOINT => map_row(value, endpoint),
         keys::AUDIT => map_row(value, |record: Record| {
@@ -227,9 +229,19 @@ fn reply(reply: Reply) -> Reply {
         Reply::Webhooks(_) => reply,
         Reply::Follows(follows::Reply::Followed(row)) => follows::Reply::Followed(edge(row)).into(),
         Reply::Follows(_) | Reply::Notifications(_) | Reply::Waitlist(_) | Reply::Cdn(_) => reply,
-        Reply::Messaging(_) | Reply::Pictures(_) => reply,
+        Reply::Messaging(_) | Reply::Pictures(_) | Reply::SellerDetails(_) => reply,
         Reply::Profiles(profiles::Reply::Set(row)) => profiles::Reply::Set(profile(row)).into(),
         Reply::Draws(draws::Reply::Entered(row)) => draws::Reply::Entered(entrant(row)).into(),
-        Reply::Draws(_) => reply,
+        Reply::Draws(_) | Reply::Earnings(_) => reply,
+        Reply::Reports(_) | Reply::Withdrawals(_) => reply,
+        Reply::Sellers(sellers::Reply::Account(row)) => sellers::Reply::Account(account(row)).into(),
+        Reply::Sellers(sellers::Reply::Application(row, state)) => {
+            sellers::Reply::Application(account(row), state).into()
+        }
+        Reply::Sellers(sellers::Reply::DropCancelled(row, stock)) => {
+            sellers::Reply::DropCancelled(drop(row), stock).into()
+        }
+        Reply::Sellers(_) => reply,
+        Reply::Connect(_) => reply,
     }
 }

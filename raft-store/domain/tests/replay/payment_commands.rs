@@ -1,6 +1,7 @@
 //! Random payment commands: any result of the gateway in any order, sometimes of a stale attempt.
 
 use livedrop_domain::OrderId;
+use livedrop_domain::claims::Digest;
 use livedrop_domain::payments::{
     Cancel, Command, Dispute, ExternalRefund, Gateway, Outcome, Pay, PaymentTerms, PlaceAndPay, RefundOutcome, Report,
     ReportDispute, ReportExternalRefunds, ReportRefund, RequestRefund,
@@ -18,6 +19,9 @@ pub fn command() -> BoxedStrategy<Command> {
         16 => (any_place_order(), payment_terms()).prop_map(|(place, terms)| Command::PlaceAndPay(PlaceAndPay { place, terms })),
         10 => (order_id(), buyer())
             .prop_map(|(order_id, buyer_id)| Command::Cancel(Cancel { order_id, buyer_id })),
+        3 => (order_id(), proptest::option::of(buyer())).prop_map(|(order_id, creator_id)| {
+            Command::CancelHold(livedrop_domain::payments::CancelHold { order_id, creator_id })
+        }),
         50 => (order_id(), attempt(), outcome())
             .prop_map(|(order_id, attempt, result)| Command::Report(Report { order_id, attempt, result })),
         9 => refund(),
@@ -65,6 +69,7 @@ fn attempt() -> impl Strategy<Value = u32> {
 fn outcome() -> impl Strategy<Value = Outcome> {
     prop_oneof![
         8 => (1..3_u8).prop_map(|n| Outcome::Created { intent_id: format!("pi_{n}") }),
+        6 => (1..3_u8).prop_map(|n| Outcome::CreatedWithCard { intent_id: format!("pi_{n}"), card: Digest([n; 16]) }),
         8 => Just(Outcome::Succeeded),
         5 => Just(Outcome::Declined { code: "card_declined".into() }),
         3 => (1..3_u8).prop_map(|n| Outcome::ActionRequired { url: format!("https://example.com/{n}") }),

@@ -25,10 +25,13 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
             let order = resolve_order(replica, &mut cancel.order_id, open);
             cancel.buyer_id = order.map_or(cancel.buyer_id, |order| order.buyer_id);
         }
+        Command::CancelHold(cancel) => {
+            resolve_order(replica, &mut cancel.order_id, |order: &Order, _: Option<&Payment>| !order.status.is_final());
+        }
         Command::Report(report) => {
             // Most results mean something either before the gateway knows the payment, or afterwards.
             let fits = |stage: Stage| match report.result {
-                Outcome::Created { .. } => stage == Stage::Creating,
+                Outcome::Created { .. } | Outcome::CreatedWithCard { .. } => stage == Stage::Creating,
                 Outcome::Unknown | Outcome::Refused { .. } => true,
                 _ => stage != Stage::Creating,
             };

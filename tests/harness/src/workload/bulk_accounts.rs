@@ -29,6 +29,8 @@ pub enum Known {
     CostlyPassword,
     /// That the addresses are right, so that they get mail.
     Verified,
+    /// Both the common password and that the addresses are right, so that they can buy from protected drops.
+    PasswordAndVerified,
 }
 
 /// An imported account.
@@ -65,7 +67,7 @@ pub async fn import_accounts(cluster: &Cluster, people: &[ImportedAccount], know
         let email = format!("{name}@example.com");
         let mut account = json!({ "id": id, "email": email, "display_name": name, "role": "buyer" });
         match known {
-            Known::Password => account["password_hash"] = json!(PASSWORD_HASH),
+            Known::Password | Known::PasswordAndVerified => account["password_hash"] = json!(PASSWORD_HASH),
             Known::CostlyPassword => account["password_hash"] = json!(COSTLY_PASSWORD_HASH),
             Known::Nothing | Known::Verified => {}
         }
@@ -73,7 +75,7 @@ pub async fn import_accounts(cluster: &Cluster, people: &[ImportedAccount], know
     }
     file.into_inner()?.sync_all()?;
     let mut import = vec!["account".to_owned(), "import".to_owned(), path.display().to_string()];
-    import.extend((known == Known::Verified).then(|| "--verified".to_owned()));
+    import.extend(matches!(known, Known::Verified | Known::PasswordAndVerified).then(|| "--verified".to_owned()));
     let brought = cluster.run_livedropctl(&import).await?;
     check_import(&brought, "taken", people.len())
 }

@@ -30,6 +30,7 @@ pub async fn prepare(context: &Context, args: &BenchPurchaseArgs, load: &Load) -
     let client = patient_client(context);
     let buyers = match &args.tokens {
         Some(file) => Tokens::read(file)?,
+        None if args.protected => Tokens::open_verified(context, &client, args.buyers).await?,
         None => Tokens::open(&client, args.buyers).await?,
     };
     buyers.check_lifetime(load.max_duration())?;
@@ -41,10 +42,12 @@ pub async fn prepare(context: &Context, args: &BenchPurchaseArgs, load: &Load) -
 }
 
 async fn make_drop(client: &Client, args: &BenchPurchaseArgs) -> Result<String, Error> {
+    let limit = if args.protected && args.per_customer_limit == 0 { u32::MAX } else { args.per_customer_limit };
     let drop = NewDrop::builder()
         .product_id("")
         .stock(args.units.unwrap_or(DEFAULT_UNITS))
-        .per_customer_limit(args.per_customer_limit)
+        .per_customer_limit(limit)
+        .maybe_protected(args.protected.then_some(true))
         .hold_seconds(HOLD_SECONDS)
         .build();
     create_drop(&create_creator(client).await?.0, drop).await

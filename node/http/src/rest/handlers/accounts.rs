@@ -101,10 +101,19 @@ pub async fn register(
     let account_id = ids::account(state.now());
     // Older nodes do not know it.
     let language = language.filter(|_| state.is_upgraded()).map(|language| language.code().to_owned());
+    // A creator whom an operator adds is approved, under any name.
+    let name_keys = match (role, &by) {
+        (Role::Creator, None) => super::sellers::required_name_keys(state, context, &display_name).await?,
+        _ => None,
+    };
     let command = Register { account_id, email, display_name, role, password_hash, language };
-    let (account, commit) = match by {
-        Some(by) => idempotency.propose_as(state, context, by, command).await?,
-        None => idempotency.propose(state, context, scope, command).await?,
+    let (account, commit) = match (by, name_keys) {
+        (Some(by), _) => idempotency.propose_as(state, context, by, command).await?,
+        (None, Some(name_keys)) => {
+            let command = livedrop_domain::sellers::Register { account: command, name_keys };
+            idempotency.propose(state, context, scope, command).await?
+        }
+        (None, None) => idempotency.propose(state, context, scope, command).await?,
     };
     if commit.replayed {
         // The password is not part of the stored fingerprint, so it is compared here.

@@ -13,6 +13,7 @@ use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, error_codes};
 use livedrop_consensus::backend::read_state;
 
+pub mod abuse_reports;
 pub mod accounts;
 pub mod audit;
 pub mod import;

@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::{AccountId, follows, profiles};
+use livedrop_domain::{AccountId, follows, profiles, sellers};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::creators::Creator;
 
@@ -13,6 +13,7 @@ use crate::rest::consistency;
 use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::{ApiResponse, JSON};
+use crate::rest::visibility::{ensure_insider, private};
 use livedrop_schema::format;
 
 /// Read a creator.
@@ -31,22 +32,32 @@ pub async fn read(
     let read = consistency::read(&state, &headers, None, Consistency::Local, |view| {
         let account = accounts::get(view, id)?.filter(|account| account.role == Role::Creator);
         let Some(account) = account else { return Ok(None) };
-        Ok(Some((account, follows::counts(view, id)?.followers, profiles::get(view, id)?)))
+        Ok(Some((
+            account,
+            follows::counts(view, id)?.followers,
+            profiles::get(view, id)?,
+            sellers::is_creator_hidden(view, id)?,
+        )))
     })
     .await?;
-    let (account, follower_count, profile) = read.value.ok_or_else(|| Problem::not_found("creator").at(read.index))?;
+    let (account, follower_count, profile, is_hidden) =
+        read.value.ok_or_else(|| Problem::not_found("creator").at(read.index))?;
+    let shape = || Creator {
+        id: account.id.to_string(),
+        display_name: account.display_name.clone(),
+        follower_count,
+        created_at: format::time(account.created_at),
+        text: Some(profile.text.clone()).filter(|text| !text.is_empty()),
+        links: profile.links.clone(),
+        picture: profile.picture.map(|id| id.to_string()),
+        sites: account.sites().to_vec(),
+    };
+    if is_hidden {
+        ensure_insider(&state, &headers, id, "creator").await.map_err(|problem| problem.at(read.index))?;
+        return Ok(private(ApiResponse::ok(&shape())).at(read.index));
+    }
     let etag = weak_etag(account.version.max(profile.version), &follower_count.to_be_bytes());
     let response = cacheable(&headers, etag.clone(), CACHE_MINUTE, &Tags::new(&[format!("creator-{id}")]), || {
-        let shape = || Creator {
-            id: account.id.to_string(),
-            display_name: account.display_name.clone(),
-            follower_count,
-            created_at: format::time(account.created_at),
-            text: Some(profile.text.clone()).filter(|text| !text.is_empty()),
-            links: profile.links.clone(),
-            picture: profile.picture.map(|id| id.to_string()),
-            sites: account.sites().to_vec(),
-        };
         ApiResponse::from_bytes(
             StatusCode::OK,
             JSON,

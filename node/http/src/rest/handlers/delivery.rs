@@ -36,7 +36,7 @@ use livedrop_schema::order_json::receipt_shape;
 /// order is paid, the creator of the drop can read it. It is deleted some time after the parcel was sent.
 #[utoipa::path(put, path = "/v1/orders/{id}/address", operation_id = "set_order_address", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`")), request_body = api::Address, responses(
-    (status = 200, description = "The changed order.", body = rest::orders::Order),
+    (status = 200, description = "The changed order.", body = rest::models::Order),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: the order is over, was sent or needs no parcel.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
@@ -220,7 +220,7 @@ fn parse_id(id: &str) -> Result<OrderId, Problem> {
 
 /// Reads an order and something of it, if the caller is its buyer, the creator of its drop or an operator. Returns both
 /// with the log index of the read.
-async fn read_order<T>(
+pub async fn read_order<T>(
     state: &AppState,
     caller: &Identity,
     id: &str,

@@ -15,10 +15,11 @@ use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View, accounts};
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::checks::DrawFile;
 use livedrop_proto::rest::draws as api;
 use livedrop_texts::text;
 
-use super::drops::parse_id;
+use super::drops::{checks, parse_id};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::consistency;
@@ -40,13 +41,13 @@ const ORDERS_SEARCHED: usize = 20;
 
 /// Enter the draw of a drop.
 ///
-/// Each account has one entry, and all have the same chance. Until entries close, the request can be repeated to change
-/// the variant or the quantity.
+/// Each account has one entry, or each mailbox if the drop has that check, and all have the same chance. Until entries
+/// close, the request can be repeated to change the variant or the quantity.
 #[utoipa::path(put, path = "/v1/drops/{id}/entry", operation_id = "enter_draw", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`")), request_body = api::EnterDraw, responses(
     (status = 200, description = "The entry, with a statement that proves it.", body = api::DrawEntry),
     (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`draw_closed`, `drop_paused`, `drop_ended`, `limit_reached`, `email_not_verified`, `access_needed`, `line_full`; `wrong_status`: nothing is drawn in this drop.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`draw_closed`, `drop_paused`, `drop_ended`, `limit_reached`, `mailbox_limit_reached`, `email_not_verified`, `access_needed`, `line_full`; `wrong_status`: nothing is drawn in this drop.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 425, description = "`drop_not_open`, with `opens_at`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -127,7 +128,7 @@ pub async fn leave(
 /// The list never changes. `livedropctl draw verify` checks the file, and so does the page of the draw.
 #[utoipa::path(get, path = "/v1/drops/{id}/draw", operation_id = "read_draw", tag = "drops",
     params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "The file.", body = api::DrawProof),
+    (status = 200, description = "The file.", body = DrawFile),
     (status = 404, description = "`not_found`: nothing is drawn there.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: the list is not fixed yet.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -140,11 +141,14 @@ pub async fn proof(
     let no_draw = || Problem::not_found("draw");
     let id: DropId = id.parse().map_err(|_| no_draw())?;
     let get = |view: &dyn View| {
-        let Some(terms) = drops::get(view, id)?.and_then(|drop| drop.draw) else { return Ok(None) };
-        Ok(Some((terms, draws::get(view, id)?, drops::stock(view, id)?)))
+        let Some(drop) = drops::get(view, id)? else { return Ok(None) };
+        // A file that was published before the checks began must not change.
+        let checks = checks::load(view, &drop)?.filter(|checks| !checks.partial);
+        let Some(terms) = drop.draw else { return Ok(None) };
+        Ok(Some((terms, draws::get(view, id)?, drops::stock(view, id)?, checks)))
     };
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
-    let (terms, draw, stock) = read.value.ok_or_else(no_draw)?;
+    let (terms, draw, stock, checks) = read.value.ok_or_else(no_draw)?;
     let Some((root, draw)) = draw.and_then(|draw| Some((format::hex(&draw.root?), draw))) else {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-draw-open")).at(read.index));
     };
@@ -161,7 +165,7 @@ pub async fn proof(
         alias: None,
         root: Some(root.clone()),
     };
-    let file = api::DrawProof {
+    let proof = api::DrawProof {
         drop_id: id.to_string(),
         closed_at: format::time(closed_at),
         public_key: format::hex(&terms.public_key),
@@ -173,6 +177,7 @@ pub async fn proof(
         statement_key: key.public().x,
         entries: Vec::new(),
     };
+    let file = DrawFile::builder().maybe_checks(checks).proof(proof).build();
     let file = serde_json::to_string(&file).expect("API types serialize to JSON");
     // The entries are last, and there may be a million.
     let start = file.strip_suffix("]}").expect("the last field is a list").to_owned();

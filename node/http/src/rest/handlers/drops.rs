@@ -2,10 +2,14 @@
 
 mod cache;
 pub mod calendar;
+pub mod checks;
+mod early;
 pub mod ledger;
 pub mod orders;
 pub mod parcels;
+pub mod refunds;
 pub mod schedule;
+pub mod shared_addresses;
 pub mod stats;
 pub mod status;
 pub mod terms;
@@ -19,6 +23,7 @@ use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View,
 use livedrop_proto::input::{format_day, format_percent};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::checks::DropChecks;
 use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::models;
 use livedrop_texts::text;
@@ -32,6 +37,7 @@ use crate::rest::openapi::Problems;
 use crate::rest::pagination::PageRequest;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
+use crate::rest::visibility::{Listing, Viewer, ensure_insider, private, visible_page};
 use cache::CachedDrop;
 pub use cache::DropCache;
 use livedrop_consensus::backend::read_state;
@@ -44,6 +50,7 @@ struct DropDetails {
     product: Product,
     /// Also absent until the first person enters.
     draw: Option<Draw>,
+    checks: Option<DropChecks>,
 }
 
 /// Read a drop with its stock.
@@ -82,9 +89,17 @@ pub async fn read_unrouted(state: &AppState, id: &str, uri: &Uri, headers: &Head
         Some(cached) => cached,
         None => {
             let read = read_state(&*state.backend, |view| {
-                drops::get(view, id)?.map(|drop| load_details(view, drop)).transpose()
+                let Some(drop) = drops::get(view, id)? else { return Ok(None) };
+                Ok(Some((drops::is_taken_down(view, &drop)?, load_details(view, drop)?)))
             })?;
-            let details = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
+            let (is_hidden, details) = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
+            if is_hidden {
+                // Boxed, so that the future of the most frequent read stays small.
+                let allowed = Box::pin(ensure_insider(state, headers, details.drop.creator_id, "drop")).await;
+                allowed.map_err(|problem| problem.at(read.index))?;
+                let response = ApiResponse::ok(&details.shape(state.now())).with(http::header::ETAG, details.etag());
+                return Ok(private(response).at(read.index));
+            }
             state.drop_cache().insert(id, CachedDrop::new(&details, &state.body_cache, read.index))
         }
     };
@@ -102,6 +117,12 @@ pub async fn list(
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
+    let viewer = Viewer::of(&state, &headers).await?;
+    list_for(state, uri, headers, viewer).await
+}
+
+/// Hidden drops are only in lists of a creator or a product, and only for those who may see them.
+pub async fn list_for(state: AppState, uri: Uri, headers: HeaderMap, viewer: Viewer) -> Result<ApiResponse, Problem> {
     let (query, api::OfProduct { product_id, .. }): (api::ListDrops, _) = split_params(&uri, "product_id")?;
     let page_request = PageRequest::<DropId>::new(query.limit, query.cursor.as_deref())?;
     let creator: Option<AccountId> = match &query.creator_id {
@@ -119,14 +140,20 @@ pub async fn list(
     });
     let is_of_all = creator.is_none() && product.is_none();
     let filter = Filter { stage: stage.or(is_of_all.then_some(Stage::Live)), creator, product };
+    let viewer = if is_of_all { Viewer::Anonymous } else { viewer };
     let get = |view: &dyn View| {
-        let drops = drops::list(view, filter, page_request.after, page_request.fetch_limit())?;
-        drops.into_iter().map(|drop| load_details(view, drop)).collect::<Result<Vec<_>, _>>()
+        let fetch =
+            |after, limit| Ok(drops::list(view, filter, after, limit)?.into_iter().map(|it| (it.id, it)).collect());
+        let listing = |drop: &Drop| Ok(Listing::new(drops::is_taken_down(view, drop)?, viewer, drop.creator_id));
+        let page = visible_page((page_request.after, page_request.limit), fetch, listing)?;
+        let found = page.items.into_iter().map(|drop| load_details(view, drop)).collect::<Result<Vec<_>, _>>()?;
+        Ok((found, page.next, page.is_private))
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
-    let now = state.now();
-    let found = read.value.iter().map(|details| (details.drop.id, details.shape(now))).collect();
-    Ok(cacheable_list(page_request.respond(&uri, found), query.consistency, "drops", creator).at(read.index))
+    let ((found, next, is_private), now) = (read.value, state.now());
+    let page = page_request.respond_until(&uri, found.iter().map(|details| details.shape(now)).collect(), next);
+    let page = if is_private { private(page) } else { cacheable_list(page, query.consistency, "drops", creator) };
+    Ok(page.at(read.index))
 }
 
 pub(super) fn parse_id(id: &str) -> Result<DropId, Problem> {
@@ -139,7 +166,7 @@ fn load_details(view: &dyn View, drop: Drop) -> Result<DropDetails, FatalError> 
     let product = product.ok_or_else(|| FatalError::new("reading a drop", format!("{} has no product", drop.id)))?;
     // Most drops have no draw, and need no lookup.
     let draw = if drop.draw.is_some() { draws::get(view, drop.id)? } else { None };
-    Ok(DropDetails { stock: drops::stock(view, drop.id)?, drop, product, draw })
+    Ok(DropDetails { stock: drops::stock(view, drop.id)?, checks: checks::load(view, &drop)?, drop, product, draw })
 }
 
 async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Problem> {
@@ -156,6 +183,7 @@ impl DropDetails {
         if let Some(draw) = &self.draw {
             codec::encode_into(draw, &mut parts);
         }
+        parts.extend(self.checks.map(|checks| u8::from(checks.partial)));
         parts.extend_from_slice(&self.product.version.to_be_bytes());
         weak_etag(self.drop.version, &parts)
     }
@@ -165,7 +193,7 @@ impl DropDetails {
     }
 
     fn shape_at(&self, server_time: String) -> models::Drop {
-        let DropDetails { drop, stock, product, draw } = self;
+        let DropDetails { drop, stock, product, draw, checks } = self;
         let terms = drop.terms.as_deref();
         models::Drop::builder()
             .id(drop.id.to_string())
@@ -185,17 +213,25 @@ impl DropDetails {
             .hold_seconds(u32::try_from(drop.hold_ms / 1_000).unwrap_or(u32::MAX))
             .low_stock_threshold(drop.low_stock_threshold)
             .maybe_time_zone(drop.time_zone.clone())
+            .maybe_stripe_account(drop.stripe_account().map(str::to_owned))
             .created_at(format::time(drop.created_at))
             .ships_to(terms.map(|terms| terms::destination_shapes(terms, drop.unit_price)).unwrap_or_default())
             .maybe_ships_by(terms.and_then(|terms| terms.ships_by).map(format_day))
             .maybe_delay_reason(terms.and_then(|terms| terms.delay_reason.clone()))
             .maybe_tax_percent(terms.and_then(|terms| terms.tax_rate).map(format_percent))
             .maybe_seller(terms.and_then(|terms| terms.seller.clone()))
+            .maybe_seller_details(drop.seller_details.as_deref().map(super::seller_details::shape))
             .maybe_offer_seconds(drop.offer_ms.map(|ms| u32::try_from(ms / 1_000).unwrap_or(u32::MAX)))
             .maybe_verified_email(drop.needs_verified_email().then_some(true))
+            .maybe_protected(drop.limits_cards().then_some(true))
+            .maybe_checks(*checks)
             .maybe_draw(draw_shape(drop, draw.as_ref()))
             .maybe_set_aside(drop.set_aside)
+            .maybe_main_drop_id(drop.main_drop_id.map(|id| id.to_string()))
+            .maybe_early_drop_id(drop.early_drop_id.map(|id| id.to_string()))
+            .maybe_moved_units(drop.moved_units)
             .maybe_access(terms.and_then(terms::access_shape))
+            .taken_down(drop.takedown.is_some())
             .server_time(server_time)
             .build()
     }

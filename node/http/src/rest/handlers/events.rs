@@ -65,7 +65,10 @@ pub async fn of_drop(
 ) -> Result<ApiResponse, Problem> {
     let drop = parse_id(&id)?;
     let after = resume_position(&state, &headers, &query).await?;
-    if consistency::read_existing(&state, |view| drops::get(view, drop)).await?.is_none() {
+    let is_hidden = |view: &dyn livedrop_domain::View| {
+        drops::get(view, drop)?.map(|it| drops::is_taken_down(view, &it)).transpose()
+    };
+    if consistency::read_existing(&state, is_hidden).await? != Some(false) {
         return Err(Problem::not_found("drop"));
     }
     // The node's own streams, which feed its live pages, do not count towards an address.

@@ -4,7 +4,7 @@ use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::follows::{self, Edge, Follow, Unfollow};
-use livedrop_domain::{AccountId, FatalError, View};
+use livedrop_domain::{AccountId, FatalError, View, sellers};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::follows as api;
@@ -14,14 +14,18 @@ use crate::rest::AppState;
 use crate::rest::body::Params;
 use crate::rest::consistency;
 use crate::rest::context::Context;
+use crate::rest::error_codes;
 use crate::rest::middleware::identity::Caller;
 use crate::rest::openapi::Problems;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
+use crate::rest::visibility::Viewer;
 use livedrop_schema::format;
 
 /// List the followers of a creator, in no particular order.
+///
+/// In a shop with private followers, only the creator and operators can; others get 403.
 #[utoipa::path(get, path = "/v1/creators/{id}/followers", operation_id = "list_followers", tag = "creators",
     params(("id" = String, Path, description = "`usr_…`"), Page), responses(
     (status = 200, description = "A page.", body = rest::List<api::Followed>),
@@ -34,8 +38,13 @@ pub async fn followers(
     paged: Paged<AccountId>,
 ) -> Result<ApiResponse, Problem> {
     let creator = parse_creator_id(&id)?;
+    let is_insider = Viewer::of(&state, &paged.headers).await?.is_insider(creator);
+    if state.sellers.hides_followers && !is_insider {
+        return Err(Problem::new(&error_codes::FORBIDDEN, livedrop_texts::text("detail-followers-private")));
+    }
     let get = |view: &dyn View| {
-        if accounts::get(view, creator)?.is_none_or(|account| account.role != Role::Creator) {
+        let is_hidden = !is_insider && sellers::is_creator_hidden(view, creator)?;
+        if is_hidden || accounts::get(view, creator)?.is_none_or(|account| account.role != Role::Creator) {
             return Ok(None);
         }
         let ids = follows::followers(view, creator, paged.request.after, paged.request.fetch_limit())?.into_iter();
@@ -61,7 +70,13 @@ pub async fn following(
     let follower = caller.account_id();
     let get = |view: &dyn View| {
         let found = follows::following(view, follower, paged.request.after, paged.request.fetch_limit())?;
-        open_accounts(view, found, paged.request.limit)
+        let (mut followed, next) = open_accounts(view, found, paged.request.limit)?;
+        for creator in &mut followed {
+            if creator.id.parse().map_or(Ok(false), |id| sellers::is_creator_hidden(view, id))? {
+                creator.display_name = None;
+            }
+        }
+        Ok((followed, next))
     };
     let read = paged.read(&state, get).await?;
     let (found, next) = read.value;

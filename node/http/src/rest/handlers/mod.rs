@@ -3,13 +3,16 @@
 //! A handler parses the request, calls the backend and builds the response. Business rules are in the domain;
 //! [`problem`](super::problem) maps its rejections to status codes.
 
+pub mod abuse_reports;
 pub mod accounts;
 pub mod admin;
 pub mod api_keys;
+pub mod connect;
 pub mod creators;
 pub mod delivery;
 pub mod draws;
 pub mod drops;
+pub mod earnings;
 pub mod events;
 pub mod follows;
 pub mod health;
@@ -26,8 +29,12 @@ pub mod products;
 pub mod profiles;
 pub mod search;
 pub mod second_factor;
+pub mod seller_details;
+pub mod sellers;
 pub mod sessions;
 pub mod statements;
 pub mod stripe;
+pub mod takedowns;
 pub mod waitlist;
 pub mod webhooks;
+pub mod withdrawals;

@@ -3,6 +3,7 @@
 //! This file has the purchase, the most latency-sensitive request: its route, the command, and the response. What is done
 //! with an order afterwards is in [`read`] and [`pay`].
 
+pub mod buyer_email;
 pub mod names;
 pub mod pay;
 pub mod read;
@@ -43,7 +44,7 @@ use livedrop_schema::text::Text;
     (status = 201, description = "The order. `Location` has its address. With `Idempotent-Replayed: true`, the first response to this key.", body = models::Order),
     (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`sold_out`, `limit_reached`, `drop_paused`, `drop_ended`, `address_required`, `email_not_verified`, `draw_only`, `access_needed`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`sold_out`, `limit_reached`, `mailbox_limit_reached`, `too_many_unpaid_holds`, `too_many_declines`, `drop_paused`, `drop_ended`, `address_required`, `email_not_verified`, `draw_only`, `access_needed`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`, `idempotency_key_reused`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 425, description = "`drop_not_open`, with `opens_at`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 503, description = "`no_quorum`, `outcome_unknown`, `overloaded`", body = rest::Problem, content_type = "application/problem+json"),
@@ -93,7 +94,7 @@ pub async fn purchase(state: &AppState, headers: &HeaderMap, context: &Context) 
         true => Some(payments::FREE_METHOD.to_owned()),
         false => body.payment_method,
     };
-    let terms = method.map(|method| pay::payment_terms(state, method)).transpose()?;
+    let terms = method.map(|method| pay::payment_terms(state, buyer_id, method)).transpose()?;
     let command = payments::Purchase { place, terms };
     let ((order, payment), commit) = propose_idempotent(state, context, idempotency, command).await?;
     // The write path may have retried this very request. Then this is the first response and not a replay.

@@ -55,8 +55,21 @@ pub async fn edit(
     let is_spoken = language.as_deref().is_none_or(|code| Language::from_code(code).is_some());
     validator.ensure(is_spoken, "/language", text("field-language"));
     validator.finish()?;
-    let command = Edit { account_id: caller.account_id(), display_name, language };
-    let (account, index) = state.propose(&context.request_id, command).await?;
+    let account_id = caller.account_id();
+    // Forms send the name although it has not changed.
+    let name_keys = match display_name.as_ref().filter(|_| caller.0.role == accounts::Role::Creator) {
+        Some(name) if super::accounts::load_account(&state, account_id).await?.display_name != *name => {
+            super::sellers::required_name_keys(&state, &context, name).await?
+        }
+        _ => None,
+    };
+    let edit = Edit { account_id, display_name, language };
+    let (account, index) = match name_keys {
+        Some(name_keys) => {
+            state.propose(&context.request_id, livedrop_domain::sellers::Rename { edit, name_keys }).await?
+        }
+        None => state.propose(&context.request_id, edit).await?,
+    };
     Ok(ApiResponse::ok(&account_shape(&account)).at(index))
 }
 
@@ -206,7 +219,7 @@ pub async fn end_session(
 #[utoipa::path(delete, path = "/v1/me", operation_id = "close_account", tag = "accounts", security(("bearer" = [])), responses(
     (status = 204, description = "The account is closed."),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: it has drops that have not ended, or parcels to send.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: it has drops that have not ended, orders to ship, or a balance of real money that is not settled.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn close(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
@@ -217,21 +230,22 @@ pub async fn close(State(state): State<AppState>, caller: Caller, context: Conte
 
 /// Closes an account; `by` is the operator who does it, if any.
 ///
-/// Rejects with `wrong_status` while buyers wait for its drops or parcels.
+/// Rejects with `wrong_status` while buyers wait for its drops or parcels and, unless an operator closes it, while its
+/// balance is not settled.
 pub async fn close_account(
     state: &AppState,
     context: &Context,
     by: Option<OperatorIdentity>,
     account_id: AccountId,
 ) -> Result<ApiResponse, Problem> {
-    ensure_no_open_business(state, account_id).await?;
+    ensure_no_open_business(state, account_id, by.is_some()).await?;
     let command = Close { account_id };
     let (_, index) = state.propose_as(&context.request_id, by, command).await?;
     state.auth.invalidate_account(account_id);
     Ok(ApiResponse::no_content().at(index))
 }
 
-async fn ensure_no_open_business(state: &AppState, creator: AccountId) -> Result<(), Problem> {
+async fn ensure_no_open_business(state: &AppState, creator: AccountId, by_operator: bool) -> Result<(), Problem> {
     state.backend.linearizable().await?;
     let (filter, mut before) = (Filter { creator: Some(creator), ..Filter::default() }, None);
     loop {
@@ -249,6 +263,9 @@ async fn ensure_no_open_business(state: &AppState, creator: AccountId) -> Result
                 return Err(Problem::new(&error_codes::WRONG_STATUS, detail));
             }
         }
+    }
+    if !by_operator {
+        super::earnings::ensure_settled(state, creator).await?;
     }
     // The search takes long where there are many orders. Meanwhile a program may have scheduled a drop.
     state.backend.linearizable().await?;

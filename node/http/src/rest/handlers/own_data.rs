@@ -4,14 +4,14 @@
 //! account may have any number of orders.
 
 use axum::body::to_bytes;
-use axum::extract::{FromRequestParts, OriginalUri, State};
+use axum::extract::{FromRequestParts, State};
 use axum::response::IntoResponse;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use http::{HeaderMap, Request, Uri};
 use livedrop_domain::accounts::Role;
 use livedrop_domain::orders::{self, Order};
-use livedrop_domain::{FatalError, OrderId, View, payments, shipping};
+use livedrop_domain::{FatalError, OrderId, View, payments, shipping, withdrawals};
 use livedrop_proto::rest;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::delivery as api;
@@ -21,7 +21,8 @@ use serde_json::value::RawValue;
 
 use super::delivery::decrypt;
 use super::{
-    accounts, api_keys, drops, follows, inbox, messaging, own_account, products, profiles, second_factor, webhooks,
+    accounts, api_keys, drops, follows, inbox, messaging, own_account, products, profiles, second_factor,
+    seller_details, webhooks,
 };
 use crate::auth::Identity;
 use crate::rest::AppState;
@@ -30,6 +31,7 @@ use crate::rest::openapi::Problems;
 use crate::rest::pagination::{Cursor, Paged};
 use crate::rest::problem::Problem;
 use crate::rest::response::{ApiResponse, JSON};
+use crate::rest::visibility::Viewer;
 use livedrop_schema::format;
 use livedrop_schema::order_json::embedded_order;
 
@@ -37,7 +39,7 @@ use livedrop_schema::order_json::embedded_order;
 type Read = fn(InternalCall) -> BoxFuture<'static, Result<ApiResponse, Problem>>;
 
 /// The parts of the document by their names.
-static PARTS: [(&str, Read); 15] = [
+static PARTS: [(&str, Read); 20] = [
     ("account", |call| accounts::me(call.state(), call.caller(), HeaderMap::new()).boxed()),
     ("sessions", |call| own_account::sessions(call.state(), call.caller(), HeaderMap::new()).boxed()),
     ("api_keys", |call| api_keys::list(call.state(), call.caller(), HeaderMap::new()).boxed()),
@@ -52,13 +54,22 @@ static PARTS: [(&str, Read); 15] = [
     ("orders", |call| own_orders(call).boxed()),
     ("sites", |call| api_keys::sites(call.state(), call.seller(), HeaderMap::new()).boxed()),
     ("profile", |call| profiles::read(call.state(), call.seller(), HeaderMap::new()).boxed()),
+    ("seller_details", |call| seller_details::read_or_null(call.state, call.identity.account_id).boxed()),
+    ("payments", |call| super::connect::read(call.state(), call.seller(), HeaderMap::new()).boxed()),
     ("products", |call| {
         async move { products::list_with_retired(&call.state, call.identity.account_id, call.page().await?).await }
             .boxed()
     }),
     ("drops", |call| {
         let uri = call.uri_of_creator();
-        async move { drops::list(call.state(), OriginalUri(uri), HeaderMap::new()).await }.boxed()
+        drops::list_for(call.state, uri, HeaderMap::new(), Viewer::Account(call.identity.account_id)).boxed()
+    }),
+    ("payouts", |call| {
+        async move { super::earnings::payouts::list_own(call.state(), call.seller(), call.page().await?).await }.boxed()
+    }),
+    ("seller_application", |call| super::sellers::own(call.state(), call.caller(), HeaderMap::new()).boxed()),
+    ("takedowns", |call| {
+        async move { super::takedowns::own(call.state(), call.caller(), call.page().await?).await }.boxed()
     }),
     ("webhook_endpoints", |call| webhooks::list(call.state(), call.seller(), call.caller(), HeaderMap::new()).boxed()),
 ];
@@ -69,8 +80,9 @@ const PARTS_OF_ALL: usize = 10;
 ///
 /// One object: `account`, `sessions`, `api_keys`, `sign_in_methods`, `channels`, `push_subscriptions`,
 /// `notification_preferences`, `following`, `notifications` and `orders`, each with its address and its parcels; for
-/// creators also `sites`, `profile`, `products`, `drops` and `webhook_endpoints`. All have the fields that they have
-/// elsewhere in this API. Places in waiting lists and draws are not in it: `GET /v1/drops/{id}/waitlist` and
+/// creators also `sites`, `profile`, `seller_details`, `payments`, `products`, `drops`, `payouts`,
+/// `seller_application`, `takedowns` and `webhook_endpoints`.
+/// All have the fields that they have elsewhere in this API. Places in waiting lists and draws are not in it: `GET /v1/drops/{id}/waitlist` and
 /// `GET /v1/drops/{id}/entry` have them.
 #[utoipa::path(get, path = "/v1/me/data", operation_id = "read_own_data", tag = "accounts", security(("bearer" = [])), responses(
     (status = 200, description = "The data, as an attachment `livedrop-data.json`.", content_type = "application/json"),
@@ -187,6 +199,8 @@ struct OwnOrder {
     #[serde(skip_serializing_if = "Option::is_none")]
     address: Option<api::Address>,
     shipments: Vec<api::Shipment>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    withdrawal_notice: Option<rest::withdrawals::WithdrawalNotice>,
 }
 
 /// A page of the caller's orders.
@@ -196,13 +210,14 @@ async fn own_orders(call: InternalCall) -> Result<ApiResponse, Problem> {
         let found = orders::of_buyer(view, buyer, paged.request.after, paged.request.fetch_limit())?.into_iter();
         let with_parcels = |order: Order| {
             let (address, shipments) = (shipping::address(view, &order)?, shipping::shipments(view, order.id)?);
-            Ok::<_, FatalError>((payments::get(view, order.id)?, address, shipments, order))
+            let notice = withdrawals::get(view, order.id)?;
+            Ok::<_, FatalError>((payments::get(view, order.id)?, address, shipments, notice, order))
         };
         found.map(with_parcels).collect::<Result<Vec<_>, FatalError>>()
     };
     let read = paged.read(&call.state, get).await?;
     let mut found = Vec::with_capacity(read.value.len());
-    for (payment, address, shipments, order) in read.value {
+    for (payment, address, shipments, notice, order) in read.value {
         let shipment = |sent: shipping::Shipment| api::Shipment {
             carrier: sent.carrier,
             number: sent.number,
@@ -213,6 +228,7 @@ async fn own_orders(call: InternalCall) -> Result<ApiResponse, Problem> {
             order: embedded_order(&order, payment.as_ref()),
             address: decrypt(&call.state, order.id, address).await?,
             shipments: shipments.into_iter().map(shipment).collect(),
+            withdrawal_notice: super::withdrawals::decrypt(&call.state, &order, notice).await?,
         };
         found.push((order.id, own));
     }

@@ -4,7 +4,7 @@ use axum::extract::{OriginalUri, State};
 use livedrop_domain::orders::Order;
 use livedrop_domain::payments::{self, Payment, Stage};
 use livedrop_domain::sandbox::{self, IntentId, Kind};
-use livedrop_domain::{FatalError, Money, OrderId, View};
+use livedrop_domain::{FatalError, Money, OrderId, View, connect};
 use livedrop_proto::rest;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::payments as api;
@@ -17,10 +17,11 @@ use crate::rest::pagination::{Cursor, PageRequest, Paged};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
-use crate::rest::{AppState, error_codes};
+use crate::rest::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 use livedrop_workers::payments::audit::{self, ListedCharge};
+use livedrop_workers::payments::gateway::GatewayError;
 use livedrop_workers::payments::worker::waits_since;
 
 /// List all payments, oldest order first.
@@ -37,6 +38,27 @@ pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<Order
             .into_iter()
             .map(|(payment, order)| payment_line(view, &payment, &order))
             .collect::<Result<Vec<_>, FatalError>>()
+    };
+    let read = paged.read(&state, get).await?;
+    Ok(paged.respond(read.value).at(read.index))
+}
+
+/// List the payments that wait for the gateway, oldest order first.
+///
+/// They include open refunds and disputes. `waits_since` tells which ones are stuck.
+#[utoipa::path(get, path = "/v1/admin/payments/open", operation_id = "list_open_payments", tag = "operations", security(("bearer" = [])), params(Page), responses(
+    (status = 200, description = "A page.", body = rest::List<api::PaymentLine>),
+    Problems,
+))]
+pub async fn open(State(state): State<AppState>, _: Operator, paged: Paged<OrderId>) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| {
+        let mut lines = Vec::new();
+        for payment in payments::open(view, paged.request.after, paged.request.fetch_limit())? {
+            if let Some(order) = livedrop_domain::orders::get(view, payment.order_id)? {
+                lines.push(payment_line(view, &payment, &order)?);
+            }
+        }
+        Ok(lines)
     };
     let read = paged.read(&state, get).await?;
     Ok(paged.respond(read.value).at(read.index))
@@ -91,6 +113,7 @@ impl Cursor for IntentCursor {
 #[utoipa::path(get, path = "/v1/admin/payments/charges", operation_id = "list_gateway_charges", tag = "operations", security(("bearer" = [])), params(api::ListCharges), responses(
     (status = 200, description = "A page.", body = rest::List<api::GatewayCharge>),
     (status = 404, description = "`not_found`: this node has no key for Stripe.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`seller_account_inactive`: Stripe denies access to the account.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 503, description = "`no_quorum`, `gateway_unavailable`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -104,29 +127,49 @@ pub async fn charges(
     let mut validator = Validator::default();
     let since = validator.time(query.since.as_deref(), "since").unwrap_or_default();
     validator.finish()?;
-    let gateway = state.stripe_gateway.as_ref().ok_or_else(|| Problem::missing("detail-no-stripe-key"))?;
+    let account_id = query.account.as_deref();
+    let gateway = match account_id {
+        None => state.stripe_gateway.clone(),
+        Some(id) => {
+            let account = consistency::read_existing(&state, |view| connect::account(view, id)).await?;
+            state.connect.stripe_for(&account.ok_or_else(|| Problem::not_found("account"))?)
+        }
+    };
+    let gateway = gateway.ok_or_else(|| Problem::missing("detail-no-stripe-key"))?;
     let after = request.after.as_ref().map(|IntentCursor(id)| id.as_str());
-    let page = gateway.charges(since, after, request.limit).await.map_err(|error| {
+    let mut page = gateway.charges(since, after, request.limit).await.map_err(|error| {
+        if error == GatewayError::AccountRefused {
+            return Problem::new(&error_codes::SELLER_ACCOUNT_INACTIVE, text("connect-detail-no-access"));
+        }
         tracing::warn!(%error, "the charges at Stripe could not be listed");
         Problem::new(&error_codes::GATEWAY_UNAVAILABLE, text("detail-charges-unread"))
     })?;
+    // A creator's other sales are not the shop's business.
+    page.charges.retain(|charge| account_id.is_none() || charge.order_id.is_some());
     // After the gateway's response, so that this node has every payment that was charged by then.
     state.backend.linearizable().await?;
     let compare = |view: &dyn View| {
-        page.charges.iter().map(|charge| gateway_charge(view, charge)).collect::<Result<Vec<_>, FatalError>>()
+        page.charges
+            .iter()
+            .map(|charge| gateway_charge(view, account_id, charge))
+            .collect::<Result<Vec<_>, FatalError>>()
     };
     let read = read_state(&*state.backend, compare)?;
     Ok(request.respond_until(&uri, read.value, page.next.map(IntentCursor)).at(read.index))
 }
 
-fn gateway_charge(view: &dyn View, charge: &ListedCharge) -> Result<api::GatewayCharge, FatalError> {
+fn gateway_charge(
+    view: &dyn View,
+    account: Option<&str>,
+    charge: &ListedCharge,
+) -> Result<api::GatewayCharge, FatalError> {
     Ok(api::GatewayCharge::new(
         charge.intent_id.clone(),
         format::time(charge.created_at),
         charge.order_id.map(|id| id.to_string()),
         format::money(charge.charged),
         format::money(Money { amount: charge.refunded, ..charge.charged }),
-        audit::compare(view, charge)?,
+        audit::compare(view, account, charge)?,
     ))
 }
 

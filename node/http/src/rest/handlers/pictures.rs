@@ -20,12 +20,14 @@ use livedrop_proto::rest::pictures::{UPLOAD_MAX, WIDTHS};
 use livedrop_texts::text;
 
 use crate::rest::body::Json;
+use crate::rest::caching::Tags;
 use crate::rest::context::{Context, RequestId};
 use crate::rest::middleware::identity::Seller;
 use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
+use crate::rest::visibility::{ensure_insider, private};
 use crate::rest::{AppState, consistency, error_codes, ids};
 use livedrop_consensus::backend::read_state;
 use livedrop_files::pictures::Size;
@@ -155,16 +157,34 @@ pub async fn complete_upload(
 pub async fn read(
     State(state): State<AppState>,
     Path((id, size)): Path<(String, String)>,
+    headers: http::HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let id = parse_id(&id)?;
     let size = Size::parse(&size).ok_or_else(|| Problem::not_found("picture"))?;
+    let get = |view: &dyn livedrop_domain::View| {
+        Ok((
+            pictures::get(view, id)?.map(|picture| picture.creator_id),
+            livedrop_domain::sellers::is_picture_hidden(view, id)?,
+        ))
+    };
+    let (creator, is_hidden) = read_state(&*state.backend, get)?.value;
+    if let Some(creator) = creator.filter(|_| is_hidden) {
+        ensure_insider(&state, &headers, creator, "picture").await?;
+    }
     let mut content = read_file(&state, id, size).await?;
     if content.is_none() && fetch(&state, id).await? {
         content = read_file(&state, id, size).await?;
     }
     let content = content.ok_or_else(|| Problem::not_found("picture"))?;
     let response = ApiResponse::from_bytes(StatusCode::OK, "image/jpeg", content);
-    Ok(response.with(header::CACHE_CONTROL, HeaderValue::from_static(CACHE_FOREVER)))
+    if is_hidden {
+        return Ok(private(response));
+    }
+    let response = response.with(header::CACHE_CONTROL, HeaderValue::from_static(CACHE_FOREVER));
+    Ok(match creator {
+        Some(id) => Tags::new(&[format!("creator-{id}"), format!("pictures-{id}")]).attach(response),
+        None => response,
+    })
 }
 
 /// The problem of a file above [`UPLOAD_MAX`].

@@ -3,9 +3,10 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::products::{
-    self, Create, DESCRIPTION_MAX, Edit, Filter, IMAGE_URL_MAX, NAME_MAX, PICTURES_MAX, Product, Retire, TAGS_MAX,
-    is_tag,
+    self, Create, DESCRIPTION_MAX, Edit, Filter, IMAGE_URL_MAX, NAME_MAX, PICTURES_MAX, Product, Retire,
+    SAFETY_INFORMATION_MAX, TAGS_MAX, is_tag,
 };
+use livedrop_domain::sellers::is_product_hidden;
 use livedrop_domain::{AccountId, PictureId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;
@@ -27,6 +28,7 @@ use crate::rest::pagination::{PageRequest, Paged};
 use crate::rest::problem::{Problem, input_detail, list_of};
 use crate::rest::response::{ApiResponse, JSON};
 use crate::rest::validation::Validator;
+use crate::rest::visibility::{Listing, Viewer, VisiblePage, ensure_insider, private, visible_page};
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 
@@ -49,6 +51,7 @@ pub async fn create(
     validate_tags(&mut validator, &body.tags);
     let price = validator.price(&body.price, "/price", &state.payments);
     let pictures = checked_pictures(&state, &mut validator, &body.pictures)?;
+    let safety_information = checked_safety_information(&state, &mut validator, body.safety_information)?;
     validator.finish()?;
     let command = Create {
         product_id: ids::product(state.now()),
@@ -59,6 +62,7 @@ pub async fn create(
         price: price.expect("invalid prices were rejected"),
         tags: body.tags,
         pictures: Some(pictures).filter(|pictures| !pictures.is_empty()),
+        safety_information,
     };
     let (product, index) = idempotency.propose(&state, &context, creator_id, command).await?;
     let response = ApiResponse::json(StatusCode::CREATED, &product_shape(&product)).at(index);
@@ -79,8 +83,18 @@ pub async fn read(
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let id = parse_id(&id)?;
-    let read = consistency::read(&state, &headers, None, Consistency::Local, |view| products::get(view, id)).await?;
-    let product = read.value.ok_or_else(|| Problem::not_found("product").at(read.index))?;
+    let get = |view: &dyn View| {
+        let Some(product) = products::get(view, id)? else { return Ok(None) };
+        Ok(Some((is_product_hidden(view, &product)?, product)))
+    };
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let (is_hidden, product) = read.value.ok_or_else(|| Problem::not_found("product").at(read.index))?;
+    if is_hidden {
+        let allowed = ensure_insider(&state, &headers, product.creator_id, "product").await;
+        allowed.map_err(|problem| problem.at(read.index))?;
+        let response = ApiResponse::ok(&product_shape(&product)).with(header::ETAG, etag(product.version));
+        return Ok(private(response).at(read.index));
+    }
     let tags = Tags::new(&[format!("product-{id}"), format!("creator-{}", product.creator_id)]);
     let response = cacheable(&headers, etag(product.version), CACHE_MINUTE, &tags, || {
         let body = state
@@ -112,17 +126,22 @@ pub async fn list(
         (None, Some(tag)) => Filter::ByTag(tag),
         (None, None) => Filter::All,
     };
-    if let (Some(_), Some(tag)) = (creator, &query.tag) {
-        consistency::wait_until_fresh(&state, &headers, query.consistency, Consistency::Local).await?;
-        let index = state.backend.applied();
-        let (found, next) = list_tagged(&state, which, tag, &page_request).await?;
-        let page = page_request.respond_until(&uri, found.iter().map(product_shape).collect(), next);
-        return Ok(cacheable_list(page, query.consistency, "products", creator).at(index));
-    }
-    let get = |view: &dyn View| products::list(view, which, page_request.after, page_request.fetch_limit());
+    let viewer = if creator.is_some() { Viewer::of(&state, &headers).await? } else { Viewer::Anonymous };
+    let get = |view: &dyn View| {
+        let fetch =
+            |after, limit| Ok(products::list(view, which, after, limit)?.into_iter().map(|it| (it.id, it)).collect());
+        let listing = |product: &Product| match query.tag.as_ref().filter(|_| creator.is_some()) {
+            // There is no index for both.
+            Some(tag) if !product.tags.contains(tag) => Ok(Listing::Omitted),
+            _ => Ok(Listing::new(is_product_hidden(view, product)?, viewer, product.creator_id)),
+        };
+        visible_page((page_request.after, page_request.limit), fetch, listing)
+    };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
-    let found = read.value.iter().map(|product| (product.id, product_shape(product))).collect();
-    Ok(cacheable_list(page_request.respond(&uri, found), query.consistency, "products", creator).at(read.index))
+    let VisiblePage { items, next, is_private } = read.value;
+    let page = page_request.respond_until(&uri, items.iter().map(product_shape).collect(), next);
+    let page = if is_private { private(page) } else { cacheable_list(page, query.consistency, "products", creator) };
+    Ok(page.at(read.index))
 }
 
 /// Edit a product.
@@ -159,6 +178,7 @@ pub async fn edit(
     validate_tags(&mut validator, body.tags.as_deref().unwrap_or_default());
     let price = body.price.as_ref().and_then(|price| validator.price(price, "/price", &state.payments));
     let pictures = body.pictures.map(|ids| checked_pictures(&state, &mut validator, &ids)).transpose()?;
+    let safety_information = checked_safety_information(&state, &mut validator, body.safety_information)?;
     validator.finish()?;
     let command = Edit {
         product_id,
@@ -170,6 +190,7 @@ pub async fn edit(
         price,
         tags: body.tags,
         pictures,
+        safety_information,
     };
     let (product, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::ok(&product_shape(&product)).at(index).with(header::ETAG, etag(product.version)))
@@ -193,37 +214,6 @@ pub async fn retire(
     let command = Retire { product_id: parse_id(&id)?, creator_id };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
-}
-
-/// A creator's products with a tag, and the position to continue after. A page ends after a thousand products, full or
-/// not, which bounds the time it takes.
-async fn list_tagged(
-    state: &AppState,
-    which: Filter<'_>,
-    tag: &str,
-    page_request: &PageRequest<ProductId>,
-) -> Result<(Vec<Product>, Option<ProductId>), Problem> {
-    const STEP: usize = 100;
-    let (mut found, mut after) = (Vec::new(), page_request.after);
-    for _ in 0..10 {
-        let products_read = read_state(&*state.backend, |view| products::list(view, which, after, STEP))?.value;
-        let more = products_read.len() == STEP;
-        for product in products_read {
-            after = Some(product.id);
-            if product.tags.iter().any(|one| one == tag) {
-                found.push(product);
-                if found.len() == page_request.limit {
-                    return Ok((found, after));
-                }
-            }
-        }
-        if !more {
-            return Ok((found, None));
-        }
-        // Lets other tasks, such as applying, run between two reads.
-        tokio::task::yield_now().await;
-    }
-    Ok((found, after))
 }
 
 /// All products of a creator, also retired ones, which no other list has.
@@ -297,6 +287,20 @@ fn parse_id(id: &str) -> Result<ProductId, Problem> {
     id.parse().map_err(|_| Problem::not_found("product"))
 }
 
+fn checked_safety_information(
+    state: &AppState,
+    validator: &mut Validator,
+    typed: Option<String>,
+) -> Result<Option<String>, Problem> {
+    let Some(trimmed) = typed.as_deref().map(input::trim_invisible) else { return Ok(None) };
+    // Forms send the field also when it is empty, which changes nothing before state version 4.
+    if !trimmed.is_empty() {
+        state.require_version(4)?;
+    }
+    validator.length(trimmed, 0..=SAFETY_INFORMATION_MAX, "/safety_information");
+    Ok(Some(trimmed.to_owned()))
+}
+
 fn product_shape(product: &Product) -> models::Product {
     models::Product::builder()
         .id(product.id.to_string())
@@ -309,5 +313,6 @@ fn product_shape(product: &Product) -> models::Product {
         .retired(product.retired)
         .created_at(format::time(product.created_at))
         .pictures(product.pictures().iter().map(ToString::to_string).collect())
+        .maybe_safety_information(product.safety_information.clone())
         .build()
 }

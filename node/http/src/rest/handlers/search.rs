@@ -115,6 +115,9 @@ pub async fn suggest(
         let mut names: Vec<api::Suggestion> = Vec::new();
         for id in found {
             let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { continue };
+            if livedrop_domain::sellers::is_product_hidden(view, &product)? {
+                continue;
+            }
             if names.len() < SUGGESTIONS && names.iter().all(|one| one.name != product.name) {
                 names.push(api::Suggestion { name: product.name, product_id: id.to_string() });
             }

@@ -3,21 +3,20 @@
 use axum::extract::State;
 use http::{HeaderMap, HeaderName};
 use livedrop_domain::payments::{self, Command, Payment, Rejection as PaymentRejection, Stage};
-use livedrop_domain::{OrderId, Rejection, Request};
+use livedrop_domain::{OrderId, Rejection, Request, connect};
 use livedrop_proto::rest;
 use livedrop_proto::rest::payments as api;
 use livedrop_texts::text;
 
-use crate::rest::AppState;
 use crate::rest::context::Context;
-use crate::rest::error_codes;
 use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::read_state;
-use livedrop_workers::payments::gateway::{GatewayError, IntentState};
-use livedrop_workers::payments::signature::StripeEvent;
-use livedrop_workers::payments::{StripeWebhooks, is_supported, steps};
+use livedrop_workers::payments::gateway::{Gateway, GatewayError, IntentState};
+use livedrop_workers::payments::signature::{SignatureError, StripeEvent};
+use livedrop_workers::payments::{is_supported, steps};
 
 const SIGNATURE: HeaderName = HeaderName::from_static("stripe-signature");
 /// How often a payment is read for one event, if it changes meanwhile.
@@ -37,34 +36,83 @@ pub async fn take(State(state): State<AppState>, headers: HeaderMap, context: Co
     let Some(stripe) = &state.stripe else {
         return Err(Problem::missing("detail-no-stripe"));
     };
-    let signature = headers.get(SIGNATURE).and_then(|header| header.to_str().ok()).unwrap_or_default();
-    let event = stripe.verify(signature, &context.body, state.now()).map_err(|why| {
-        tracing::warn!(%why, "rejected a Stripe webhook");
-        Problem::new(&error_codes::BAD_SIGNATURE, text("detail-event-rejected").with("why", why.to_string()))
-    })?;
+    let event = stripe.verify(signature(&headers), &context.body, state.now()).map_err(bad_signature)?;
     let looked = match event {
-        Some(event) => refresh_payment(&state, stripe, &context, &event).await?,
+        Some(event) => refresh_payment(&state, &*stripe.gateway, None, &context, &event).await?,
         None => false,
     };
     Ok(ApiResponse::ok(&api::WebhookTaken { looked }))
 }
 
-/// Reads a payment from the gateway and proposes what has changed. Returns `false` if the payment is not of this shop,
-/// or not known to the gateway yet.
+/// Receive a Stripe event of a creator's account.
+///
+/// It must be signed with a secret of the Connect endpoint. The account or its payment is then read at Stripe. Events of
+/// another mode, of unknown accounts, and about orders that are paid on another account are ignored.
+#[utoipa::path(post, path = "/v1/webhooks/stripe/connect", operation_id = "receive_connect_event", tag = "webhooks", request_body = String, responses(
+    (status = 200, description = "The event was handled.", body = api::WebhookTaken),
+    (status = 400, description = "`bad_signature`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 503, description = "`no_quorum`, `gateway_unavailable`: Stripe should retry.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn take_connect(
+    State(state): State<AppState>,
+    headers: HeaderMap,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    if !state.connect.takes_webhooks() {
+        return Err(Problem::missing("detail-no-stripe"));
+    }
+    let respond = |looked| Ok(ApiResponse::ok(&api::WebhookTaken { looked }));
+    let event = state.connect.verify(signature(&headers), &context.body, state.now()).map_err(bad_signature)?;
+    let Some(event) = event else { return respond(false) };
+    let account = consistency::read_existing(&state, |view| connect::account(view, &event.account_id)).await?;
+    let Some(gateway) = account.and_then(|account| state.connect.stripe_for(&account)) else { return respond(false) };
+    match event.payment {
+        Some(payment) => {
+            respond(refresh_payment(&state, &*gateway, Some(&event.account_id), &context, &payment).await?)
+        }
+        None => {
+            state.connect.refresh(&event.account_id).await?;
+            respond(true)
+        }
+    }
+}
+
+fn signature(headers: &HeaderMap) -> &str {
+    headers.get(SIGNATURE).and_then(|header| header.to_str().ok()).unwrap_or_default()
+}
+
+fn bad_signature(why: SignatureError) -> Problem {
+    tracing::warn!(%why, "rejected a Stripe webhook");
+    Problem::new(&error_codes::BAD_SIGNATURE, text("detail-event-rejected").with("why", why.to_string()))
+}
+
+/// Reads a payment from the gateway, which acts on `account`, and proposes what has changed. Returns `false` if the
+/// payment is not of this shop and account, or not known to the gateway yet.
 async fn refresh_payment(
     state: &AppState,
-    stripe: &StripeWebhooks,
+    gateway: &dyn Gateway,
+    account: Option<&str>,
     context: &Context,
     event: &StripeEvent,
 ) -> Result<bool, Problem> {
-    let Some(order_id) = find_order(stripe, event).await? else { return Ok(false) };
+    let Some(order_id) = find_order(gateway, event).await? else { return Ok(false) };
     for _ in 0..REFRESHES_MAX {
         state.backend.linearizable().await?;
         let payment = read_state(&*state.backend, |view| payments::get(view, order_id))?.value;
         let is_at_stripe =
             |payment: &Payment| payment.gateway == payments::Gateway::Stripe && payment.intent_id.is_some();
         let Some(payment) = payment.filter(is_at_stripe) else { return Ok(false) };
-        let updates = missing_updates(state, stripe, &payment, &event.kind).await;
+        // Creators can write any order id into the metadata of their own payments.
+        if payment.account() != account {
+            tracing::warn!(event = event.id, account, %order_id, "ignored an event about an order of another account");
+            return Ok(false);
+        }
+        let updates = missing_updates(state, gateway, &payment, &event.kind).await;
+        // Stripe would retry for days. The leader finds the change if access returns.
+        if updates == Err(GatewayError::AccountRefused) {
+            return Ok(false);
+        }
         let updates = updates.map_err(|error| gateway_unavailable(event, &error))?;
         // The charge is recorded first, and then what the event is about.
         let mut is_outdated = payment.stage != Stage::Charged && !updates.is_empty() && is_after_charge(&event.kind);
@@ -107,11 +155,12 @@ fn is_new_refund(kind: &str) -> bool {
 }
 
 /// The order of an event. Disputes, and refunds made in Stripe's dashboard, name only the payment.
-async fn find_order(stripe: &StripeWebhooks, event: &StripeEvent) -> Result<Option<OrderId>, Problem> {
+async fn find_order(gateway: &dyn Gateway, event: &StripeEvent) -> Result<Option<OrderId>, Problem> {
     match (event.order_id, &event.intent_id) {
-        (None, Some(intent_id)) if is_after_charge(&event.kind) => {
-            stripe.gateway.order_of(intent_id).await.map_err(|error| gateway_unavailable(event, &error))
-        }
+        (None, Some(intent_id)) if is_after_charge(&event.kind) => match gateway.order_of(intent_id).await {
+            Err(GatewayError::AccountRefused) => Ok(None),
+            found => found.map_err(|error| gateway_unavailable(event, &error)),
+        },
         (order_id, _) => Ok(order_id),
     }
 }
@@ -119,11 +168,10 @@ async fn find_order(stripe: &StripeWebhooks, event: &StripeEvent) -> Result<Opti
 /// The updates that the state machine does not have yet.
 async fn missing_updates(
     state: &AppState,
-    stripe: &StripeWebhooks,
+    gateway: &dyn Gateway,
     payment: &Payment,
     kind: &str,
 ) -> Result<Vec<Command>, GatewayError> {
-    let gateway = &*stripe.gateway;
     match (payment.stage, payment.intent_id.as_deref()) {
         (Stage::Charged, _) if is_dispute(kind) => match state.is_upgraded() {
             true => Ok(steps::dispute_update(gateway, payment).await?.into_iter().collect()),

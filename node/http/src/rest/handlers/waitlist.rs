@@ -29,7 +29,7 @@ use livedrop_schema::format;
     params(("id" = String, Path, description = "`drp_…`")), request_body = api::JoinWaitlist, responses(
     (status = 200, description = "The position or the open offer.", body = api::WaitlistPlace),
     (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`units_available`, `already_waiting`, `limit_reached`, `line_full`, `drop_ended`, `email_not_verified`, `draw_only`, `access_needed`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`units_available`, `already_waiting`, `limit_reached`, `mailbox_limit_reached`, `too_many_unpaid_holds`, `line_full`, `drop_ended`, `email_not_verified`, `draw_only`, `access_needed`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 425, description = "`drop_not_open`, with `opens_at`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,

@@ -59,6 +59,39 @@ pub struct Seller(pub AccountId);
 /// An operator: an account with that role, or a user of the node's own operator token.
 pub struct Operator(pub OperatorIdentity);
 
+/// Somebody who may manage a drop: its creator, or an operator.
+pub enum Manager {
+    Creator(AccountId),
+    Operator(OperatorIdentity),
+}
+
+impl Manager {
+    /// Rejects drops of other creators as not found.
+    pub fn ensure_manages(&self, drop: Option<livedrop_domain::drops::Drop>) -> Result<(), Problem> {
+        match (self, drop) {
+            (Manager::Operator(_), Some(_)) => Ok(()),
+            (Manager::Creator(id), Some(drop)) if drop.creator_id == *id => Ok(()),
+            _ => Err(Problem::not_found("drop")),
+        }
+    }
+}
+
+impl FromRequestParts<AppState> for Manager {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Problem> {
+        if state.is_operator_token(bearer(&parts.headers)?) {
+            return Ok(Manager::Operator(OperatorIdentity::token()));
+        }
+        let Identity { account_id, role, .. } = identify_request(state, parts).await?;
+        match role {
+            Role::Creator => Ok(Manager::Creator(account_id)),
+            Role::Operator => Ok(Manager::Operator(OperatorIdentity::account(account_id))),
+            Role::Buyer => Err(Problem::new(&error_codes::FORBIDDEN, text("detail-creators-and-operators"))),
+        }
+    }
+}
+
 impl FromRequestParts<AppState> for Caller {
     type Rejection = Problem;
 

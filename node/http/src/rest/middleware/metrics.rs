@@ -66,6 +66,7 @@ fn describe() {
         "Sign-ins rejected after too many wrong passwords."
     );
     metrics::describe_gauge!("livedrop_sign_ins_waiting", "Sign-ins that wait for their password to be checked.");
+    metrics::describe_gauge!("livedrop_abuse_reports_open", "Abuse reports that wait for a decision.");
     metrics_process::Collector::default().describe();
 }
 

@@ -82,7 +82,9 @@ async fn client_generators_accept_the_document() {
 #[tokio::test]
 async fn creating_operations_accept_an_idempotency_key() {
     /// Operations that are idempotent by themselves, or whose repetition does no harm.
-    const HARMLESS: [&str; 30] = [
+    const HARMLESS: [&str; 36] = [
+        "/v1/admin/creators/{id}/payouts/{number}/void",
+        "/v1/drops/{id}/refunds",
         "/v1/sessions",
         "/v1/sessions/by_code",
         "/v1/sessions/by_passkey",
@@ -108,6 +110,7 @@ async fn creating_operations_accept_an_idempotency_key() {
         "/v1/admin/mail/test",
         "/v1/me/notifications/read",
         "/v1/orders/{id}/cancel",
+        "/v1/withdrawal_notices",
         "/v1/orders/{id}/shipments",
         "/v1/drops/{id}/shipments",
         "/v1/drops/{id}/beacon",
@@ -116,6 +119,9 @@ async fn creating_operations_accept_an_idempotency_key() {
         "/v1/admin/nodes/{id}/lead",
         "/v1/admin/nodes/{id}/promote",
         "/v1/webhooks/stripe",
+        "/v1/webhooks/stripe/connect",
+        "/v1/me/seller/onboarding",
+        "/v1/me/seller/payments/refresh",
     ];
     let node = Node::new();
     for (method, path, operation) in operations(&document(&node).await) {

@@ -316,7 +316,22 @@ async fn the_data_of_an_account_is_one_document_without_that_of_others() {
     let answer = download(creator).await;
     assert!(!answer.text.contains("eve@example.com") && !answer.text.contains("Dresden"), "{}", answer.text);
     let data = answer.json();
-    let mut of_creators = [&of_all[..], &["sites", "profile", "products", "drops", "webhook_endpoints"]].concat();
+    let mut of_creators = [
+        &of_all[..],
+        &[
+            "sites",
+            "profile",
+            "seller_details",
+            "products",
+            "drops",
+            "webhook_endpoints",
+            "payments",
+            "payouts",
+            "seller_application",
+            "takedowns",
+        ],
+    ]
+    .concat();
     of_creators.sort();
     assert_eq!(names(&data), of_creators);
     assert_eq!(["orders", "products", "drops"].map(|list| data[list].as_array().map(Vec::len)), [0, 3, 2].map(Some));

@@ -60,6 +60,7 @@ fn callers(route: &str, operation: &Value) -> &'static str {
     let may = |status: &&str| *status != "403" && !(is_found && *status == "404");
     match roles.iter().map(may).collect::<Vec<_>>()[..] {
         [true, true, true, true] => "any account",
+        [true, true, true, false] => "buyers, creators",
         [true, false, false, false] if route.starts_with("DELETE ") => "the account that has it",
         [true, false, false, false] => "the buyer",
         [true, false, false, true] => "the buyer, operators",

@@ -15,10 +15,11 @@ use crate::rest::middleware::rights;
 use livedrop_consensus::raft::OperatorAuth;
 
 /// Routes that need a token and that no key may use, besides those of operators.
-const CLOSED: [&str; 38] = [
+const CLOSED: [&str; 45] = [
     "PATCH /v1/me",
     "DELETE /v1/me",
     "GET /v1/me/data",
+    "PUT /v1/me/seller_application",
     "PUT /v1/me/email",
     "POST /v1/me/email/verify",
     "PUT /v1/me/password",
@@ -42,6 +43,12 @@ const CLOSED: [&str; 38] = [
     "PUT /v1/me/sites",
     "GET /v1/me/profile",
     "PUT /v1/me/profile",
+    "GET /v1/me/seller/payments",
+    "POST /v1/me/seller/payments/refresh",
+    "POST /v1/me/seller/onboarding",
+    "PUT /v1/me/seller/sandbox_account",
+    "GET /v1/me/seller_details",
+    "PUT /v1/me/seller_details",
     "GET /v1/me/channels",
     "PUT /v1/me/channels",
     "GET /v1/me/push_subscriptions",

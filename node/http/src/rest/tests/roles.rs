@@ -36,6 +36,7 @@ pub struct Fixture {
     pub key: String,
     pub invitation: String,
     pub mail: String,
+    pub report: String,
     /// The last part of each link.
     pub verification: String,
     pub reset: String,
@@ -51,6 +52,7 @@ pub struct Fixture {
 impl Fixture {
     async fn new() -> Self {
         let (node, outbox) = with_mail(caller_limits());
+        node.backend.activate_version(4);
         let mut tokens = [const { None }; 5];
         let accounts = [("bo", "buyer"), ("cora", "creator"), ("oz", "creator"), ("olga", "operator")];
         for ((name, role), token) in accounts.into_iter().zip(&mut tokens[1..]) {
@@ -96,6 +98,7 @@ impl Fixture {
             key: keys["keys"][0]["id"].as_str().expect("it is text").to_owned(),
             invitation,
             mail: newest_mails(&node)[0].id.to_string(),
+            report: node.post("/v1/abuse_reports", requests::abuse_report()).send().await.expect(201).text_at("id"),
             verification: node.link(Purpose::VerifyEmail, "bo"),
             reset: node.link(Purpose::ResetPassword, "bo"),
             leave: node.link(Purpose::Unsubscribe, "bo"),

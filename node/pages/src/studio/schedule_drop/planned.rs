@@ -64,7 +64,7 @@ impl ScheduleForm {
             limit: drop.per_customer_limit.to_string(),
             hold: drop.hold_seconds.div_ceil(60).to_string(),
             offer: drop.offer_seconds.map(|seconds| seconds.div_ceil(3_600).to_string()).unwrap_or_default(),
-            verified: drop.verified_email.map(|_| "yes".to_owned()).unwrap_or_default(),
+            protection: protection_of(drop).to_owned(),
             ships_to: postage_to_type(&drop.ships_to),
             ships_by: drop.ships_by.clone().unwrap_or_default(),
             tax: drop.tax_percent.clone().unwrap_or_default(),
@@ -81,7 +81,10 @@ impl ScheduleForm {
         let (limit, hold_seconds) = (self.parse_limit()?, self.parse_hold()? * 60);
         let usual_offer = if has_mail { 86_400 } else { hold_seconds.max(600) };
         let promises = self.promises(&drop.product.price.currency, now).map_err(|(_, why)| why)?;
-        let NewDrop { ships_to, ships_by, tax_percent, seller, offer_seconds, verified_email, .. } = promises;
+        let NewDrop { ships_to, ships_by, tax_percent, seller, offer_seconds, verified_email, protected, .. } =
+            promises;
+        // Removing the limit ends the protection, too. A shop without mail offers no choice.
+        let has_new_protection = !self.protection.is_empty() && (is_new("protection") || protected != drop.protected);
         // The form does not show the tax rates of single countries.
         let with_rate = |to: Destination| {
             let known = drop.ships_to.iter().find(|known| known.country == to.country);
@@ -98,12 +101,23 @@ impl ScheduleForm {
             .maybe_per_customer_limit(is_new("limit").then_some(limit))
             .maybe_hold_seconds(is_new("hold").then_some(hold_seconds))
             .maybe_offer_seconds(is_new("offer").then(|| offer_seconds.unwrap_or(usual_offer)))
-            .maybe_verified_email(is_new("verified").then(|| verified_email.unwrap_or_default()))
+            .maybe_protected(has_new_protection.then(|| protected.unwrap_or_default()))
+            .maybe_verified_email(verified_email.filter(|_| has_new_protection))
             .maybe_ships_to(is_new("ships_to").then(|| ships_to.into_iter().flatten().map(with_rate).collect()))
             .maybe_ships_by(is_new("ships_by").then(|| ships_by.unwrap_or_default()))
             .maybe_tax_percent(is_new("tax").then(|| tax_percent.unwrap_or_else(|| "0".to_owned())))
             .maybe_seller(is_new("seller").then(|| seller.unwrap_or_default()))
             .build())
+    }
+}
+
+/// The choice that stands for a drop's protection. Without a limit it is the default, which applies once one is set.
+fn protection_of(drop: &Drop) -> &'static str {
+    match (drop.protected, drop.verified_email) {
+        (Some(true), _) => "protected",
+        (_, Some(true)) => "email",
+        _ if drop.per_customer_limit == 0 => "protected",
+        _ => "open",
     }
 }
 

@@ -56,6 +56,8 @@ fn mail(kind: Kind, account_id: AccountId, order_id: Option<OrderId>) -> Mail {
         account_id,
         order_id,
         invitation_id: None,
+        report_id: None,
+        subject: None,
         state: MailState::Sending,
         tries: 1,
         due_at: None,
@@ -714,6 +716,22 @@ fn entrants_hear_why_there_is_no_draw() {
         testing::advance_to(backend, DRAW, GAP_MS + PATIENCE_MS, Stage::NoBeacon);
     });
     assert!(silent.contains("by Ada: the public number that decides did not come. You pay nothing."), "{silent}");
+}
+
+#[test]
+fn only_a_receipt_contains_the_terms() {
+    let backend = shop();
+    let order_id = reserve(&backend, 1);
+    pay(&backend, 1);
+    let receipt = mail(Kind::Receipt, buyer(1), Some(order_id));
+    let (_, receipt) = read_state(&backend, |view| content::content(view, &receipt, NOW)).unwrap().value.unwrap();
+    let page = |title: &str| vec![(title.to_owned(), "1. We ship <fast>.\n2. You pay.".to_owned())];
+    let terms = vec![(Language::German, page("AGB")), (Language::English, page("Terms of sale"))];
+    let shop = ShopIdentity { terms, ..ShopIdentity::new("https://shop.example") };
+    let (text, html) = (receipt.to_text(&shop), receipt.to_html(&shop));
+    assert!(text.trim_end().ends_with("Terms of sale\n\n1. We ship <fast>.\n2. You pay."), "{text}");
+    assert!(html.contains("1. We ship &#60;fast&#62;.<br>2. You pay.") && !html.contains("AGB"), "{html}");
+    assert!(!MailContent::test().to_text(&shop).contains("Terms of sale"));
 }
 
 #[test]

@@ -114,7 +114,10 @@ fn payment(stage: Stage) -> Payment {
         version: 1,
         dispute: None,
         units_restocked: None,
+        card_check: None,
+        declines: None,
         hold_on_decline: None,
+        settlement: None,
     }
 }
 
@@ -129,6 +132,7 @@ fn payment_with_refund(attempt: u32) -> Payment {
         done_at: None,
         units: None,
         was_returned: None,
+        manual_amount: None,
     };
     Payment { refunds: vec![refund], ..payment(Stage::Charged) }
 }
@@ -463,4 +467,49 @@ async fn a_requested_refund_returns_what_an_overlapping_external_one_has_left() 
     let gateway = ScriptedGateway::new([refunds(), refused, refunds(), ScriptedReply::Refund(RefundState::Done)]);
     assert!(matches!(reported_refund_outcome(next_step(&gateway, &payment, false).await), RefundOutcome::Done { .. }));
     assert_eq!(*gateway.amounts.lock().unwrap(), [100, 50]);
+}
+
+/// The payment on a creator's account, with a fee of 10 %.
+fn direct(payment: Payment) -> Payment {
+    let stripe_account = Some("acct_1".to_owned());
+    let settlement = livedrop_domain::connect::Settlement { stripe_account, fee_basis_points: 1_000 };
+    Payment { settlement: Some(Box::new(settlement)), ..payment }
+}
+
+#[tokio::test]
+async fn an_account_without_access_fails_new_payments_and_delays_the_others() {
+    let step = async |stage| {
+        let gateway = ScriptedGateway::new([ScriptedReply::Error(GatewayError::AccountRefused)]);
+        next_step(&gateway, &direct(payment(stage)), true).await
+    };
+    let code = || SELLER_UNAVAILABLE.to_owned();
+    assert_eq!(reported_outcome(step(Stage::Creating).await), Outcome::Refused { code: code() });
+    assert_eq!(reported_outcome(step(Stage::Confirming).await), Outcome::Declined { code: code() });
+    for stage in [Stage::Unknown, Stage::Cancelling, Stage::Abandoned] {
+        assert!(matches!(step(stage).await, Step::AccountRefused), "{stage:?} may have been charged");
+    }
+}
+
+#[tokio::test]
+async fn what_the_creator_has_refunded_in_the_dashboard_is_reported_as_manual() {
+    let manual = GatewayRefund { number: None, ..listed(9, 1, 200, RefundState::Done) };
+    let gateway = ScriptedGateway::new([
+        ScriptedReply::Refunds(vec![manual.clone()]),
+        ScriptedReply::Error(GatewayError::Refused { code: "amount_too_large".to_owned() }),
+        ScriptedReply::Refunds(vec![manual]),
+        ScriptedReply::Refund(RefundState::Done),
+    ]);
+    let outcome = reported_refund_outcome(next_step(&gateway, &direct(payment_with_refund(1)), false).await);
+    assert_eq!(outcome, RefundOutcome::DoneManually { refund_id: "re_1_1".to_owned(), amount: 200 });
+}
+
+#[tokio::test]
+async fn a_refund_that_waited_for_funds_is_completed_by_its_event() {
+    let payment = direct(payment_with_refund(1));
+    let lists = |state| ScriptedGateway::new([ScriptedReply::Refunds(vec![listed(1, 1, 500, state)])]);
+    assert!(matches!(next_step(&lists(RefundState::Pending), &payment, false).await, Step::RefundPending));
+    assert_eq!(refund_updates(&lists(RefundState::Pending), &payment).await, Ok(vec![]));
+    let updates = refund_updates(&lists(RefundState::Done), &payment).await.unwrap();
+    let done = RefundOutcome::Done { refund_id: "re_1_1".to_owned() };
+    assert_eq!(updates, [report_refund(&payment, &payment.refunds[0], done)]);
 }

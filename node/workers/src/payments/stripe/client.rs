@@ -6,15 +6,17 @@
 //! | no connection: refused, DNS, TLS | not executed |
 //! | timeout, connection lost, unreadable response | unknown |
 //! | 401, 403, 429: rejected before idempotency keys are checked | not executed |
+//! | 403 for a creator's account | not executed; says nothing about other accounts |
 //! | 409: a call with the same key is running; 5xx, 3xx | unknown |
 //! | 5xx marked as a replay for the key | the call is over, and the key is used up |
 //! | any other 4xx | definitive rejection |
 
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use http::StatusCode;
-use http::header::{AUTHORIZATION, HeaderMap, HeaderName, HeaderValue};
+use http::header::{AUTHORIZATION, CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue};
 use reqwest::{Client, RequestBuilder, Response, Url};
 
 use super::rate_limit::{ENDPOINTS, Endpoint, RateLimiter};
@@ -28,18 +30,23 @@ use crate::payments::gateway::GatewayError;
 /// `charges` since 2022-11-15, explicit `payment_method_types` since 2023-08-16); nothing here depends on changes of
 /// later versions. Without this header the account's default version would apply, which can change in the dashboard.
 const API_VERSION: &str = "2024-06-20";
+/// Accounts are created with API v2, which the version above does not have.
+const API_V2_VERSION: &str = "2026-12-16.endive";
 /// Largest response body that is read.
 const BODY_MAX: usize = 1 << 20;
 /// Upper limit of the connect timeout; the request deadline applies as well.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// An HTTP client with API key and connection pool.
+#[derive(Clone)]
 pub(super) struct HttpClient {
     client: Client,
     origin: String,
-    rate_limiter: RateLimiter,
+    /// The creator's account that requests act on.
+    account: Option<String>,
+    rate_limiter: Arc<RateLimiter>,
     /// Whether each endpoint has refused the key last.
-    is_refused: [AtomicBool; ENDPOINTS],
+    is_refused: Arc<[AtomicBool; ENDPOINTS]>,
 }
 
 /// A definitive response.
@@ -67,9 +74,26 @@ impl HttpClient {
             .build()
             .map_err(StripeConfigError::Client)?;
         let test_mode = super::is_test_key(&settings.key);
-        let rate_limiter = RateLimiter::new(settings.calls_per_second, test_mode, settings.deadline);
+        let rate_limiter = Arc::new(RateLimiter::new(settings.calls_per_second, test_mode, settings.deadline));
         let (origin, is_refused) = (url.origin().ascii_serialization(), Default::default());
-        Ok(HttpClient { client, origin, rate_limiter, is_refused })
+        Ok(HttpClient { client, origin, account: None, rate_limiter, is_refused })
+    }
+
+    /// A client for a creator's account, which shares connections and rate limits with this one.
+    pub fn for_account(&self, account_id: &str) -> Self {
+        HttpClient { account: Some(account_id.to_owned()), ..self.clone() }
+    }
+
+    /// Sends JSON to API v2, with an idempotency key.
+    pub async fn post_v2(&self, path: &str, key: &str, body: &serde_json::Value) -> Result<ApiResponse, GatewayError> {
+        let request = self.client.post(format!("{}{path}", self.origin)).header("stripe-version", API_V2_VERSION);
+        let request = request.header("idempotency-key", key).header(CONTENT_TYPE, "application/json");
+        self.send(Endpoint::Accounts, request.body(body.to_string())).await
+    }
+
+    pub async fn get_v2(&self, path: &str) -> Result<ApiResponse, GatewayError> {
+        let request = self.client.get(format!("{}{path}", self.origin)).header("stripe-version", API_V2_VERSION);
+        self.send(Endpoint::Accounts, request).await
     }
 
     /// Sends a form with an idempotency key.
@@ -95,10 +119,20 @@ impl HttpClient {
 
     async fn send(&self, endpoint: Endpoint, request: RequestBuilder) -> Result<ApiResponse, GatewayError> {
         self.rate_limiter.acquire(endpoint).await?;
+        let request = match &self.account {
+            Some(account_id) => request.header("stripe-account", account_id),
+            None => request,
+        };
         let response = request.send().await.map_err(|error| transport_error(&error))?;
         let status = response.status();
         if status == StatusCode::TOO_MANY_REQUESTS {
             self.rate_limiter.back_off(endpoint, response.headers());
+        }
+        if status == StatusCode::FORBIDDEN && (self.account.is_some() || matches!(endpoint, Endpoint::Accounts)) {
+            // Only the response shows whether the account or a permission of the shop's key is the cause.
+            let reason = excerpt(&read_body(response).await.unwrap_or_default());
+            tracing::warn!(?endpoint, account_id = self.account, %reason, "Stripe denies access to a creator's account");
+            return Err(GatewayError::AccountRefused);
         }
         // Otherwise all payments wait, and Stripe's status page says that all is well.
         let is_refused = matches!(status, StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN);

@@ -4,7 +4,9 @@
 //! In reading order: [`client`] (one request and its errors), [`rate_limit`], [`types`] (response types), [`parse`]
 //! (verified results), [`amounts`] (units of currencies).
 
+mod accounts;
 pub mod amounts;
+mod cards;
 mod charges;
 mod client;
 mod parse;
@@ -14,6 +16,7 @@ mod types;
 #[cfg(test)]
 mod tests;
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
@@ -21,6 +24,7 @@ use livedrop_domain::{Money, OrderId, Timestamp};
 use serde::de::DeserializeOwned;
 
 use super::audit::ChargePage;
+use super::connect::AccountGateway;
 use super::gateway::{
     ChangedIntent, Charge, Dispute, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest,
 };
@@ -106,10 +110,13 @@ impl Stripe {
     async fn create(&self, key: &str, charge: &Charge) -> Result<Intent, GatewayError> {
         let amount =
             Scale::of(charge.amount.currency).to_stripe(charge.amount.amount).ok_or_else(parse::indivisible_amount)?;
+        let fee = charge.application_fee.filter(|fee| *fee > 0);
+        let fee = fee.map(|fee| Scale::of(charge.amount.currency).to_stripe(fee).ok_or_else(parse::indivisible_amount));
+        let fee = fee.transpose()?.map(|fee| ("application_fee_amount", fee.to_string()));
         // The card field's token is sent with the confirmation only.
         let method = (!is_card_token(&charge.method)).then(|| ("payment_method", charge.method.clone()));
         let form = [("amount", amount.to_string()), ("currency", charge.amount.currency.as_str().to_ascii_lowercase())];
-        let form = form.into_iter().chain(method).chain([
+        let form = form.into_iter().chain(method).chain(fee).chain([
             // Otherwise redirect-based payment methods would be enabled, and each of them requires a return URL.
             ("payment_method_types[]", "card".to_owned()),
             ("metadata[order_id]", charge.order_id.to_string()),
@@ -192,6 +199,8 @@ impl Stripe {
             ("metadata[refund_number]", ask.number.to_string()),
             ("metadata[refund_attempt]", ask.attempt.to_string()),
         ];
+        let fee = ask.returns_fee.then(|| ("refund_application_fee", "true".to_owned()));
+        let form: Vec<_> = form.into_iter().chain(fee).collect();
         match self.client.post(Endpoint::Refund, "/v1/refunds", key, &form).await? {
             ApiResponse::Success(body) => parse::parse_refund(&body, ask, scale),
             ApiResponse::Error(error) => Err(parse::to_payment_error(&error)),
@@ -268,6 +277,18 @@ impl Stripe {
 }
 
 impl Gateway for Stripe {
+    fn for_account(&self, account_id: &str) -> Option<Arc<dyn Gateway>> {
+        Some(Arc::new(Stripe { client: self.client.for_account(account_id), return_url: self.return_url.clone() }))
+    }
+
+    fn accounts(&self) -> Option<&dyn AccountGateway> {
+        Some(self)
+    }
+
+    fn card_fingerprint<'a>(&'a self, charge: &'a Charge) -> BoxFuture<'a, Result<Option<String>, GatewayError>> {
+        Box::pin(self.read_fingerprint(charge))
+    }
+
     fn create<'a>(&'a self, key: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
         Box::pin(self.create(key, charge))
     }

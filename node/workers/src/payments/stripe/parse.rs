@@ -56,7 +56,9 @@ pub(super) fn intent_in_error(
 
 fn check_intent(seen: PaymentIntent, id: Option<&str>, charge: Option<&Charge>) -> Result<Intent, GatewayError> {
     validate_id(&seen.id).map_err(|_| GatewayError::Unknown("the response has an invalid id".to_owned()))?;
-    let order_id = order_id(&seen);
+    // Creators can edit the metadata on their own accounts, so there the recorded id identifies the order.
+    let direct = charge.filter(|charge| id.is_some() && charge.application_fee.is_some());
+    let order_id = direct.map(|charge| charge.order_id).or_else(|| order_id(&seen));
     let mismatch = if id.is_some_and(|id| id != seen.id) {
         Some("another payment")
     } else if charge.is_some_and(|charge| order_id != Some(charge.order_id)) {

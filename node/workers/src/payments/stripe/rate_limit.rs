@@ -18,6 +18,7 @@ const RETRY_AFTER_MAX: Duration = Duration::from_secs(3_600);
 /// Endpoints with their own rate limits.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Endpoint {
+    Card,
     Create,
     Confirm,
     Cancel,
@@ -26,6 +27,8 @@ pub(super) enum Endpoint {
     Refund,
     Refunds,
     Disputes,
+    Accounts,
+    Domains,
     Events,
 }
 

@@ -34,7 +34,7 @@ impl StubServer {
 
 fn charge() -> Charge {
     let amount = Money { amount: 4_999, currency: Currency::EUR };
-    Charge { order_id: ORDER, amount, method: "pm_card_visa".to_owned() }
+    Charge { order_id: ORDER, amount, method: "pm_card_visa".to_owned(), application_fee: None }
 }
 
 /// A payment for [`charge`], as Stripe returns it.
@@ -58,7 +58,7 @@ fn unexpected_state(status: &str) -> Value {
 }
 
 fn refund_request() -> RefundRequest {
-    RefundRequest { order_id: ORDER, number: 2, attempt: 1, charged: charge().amount, amount: 500 }
+    RefundRequest { order_id: ORDER, number: 2, attempt: 1, charged: charge().amount, amount: 500, returns_fee: false }
 }
 
 fn declined(code: &str) -> IntentState {

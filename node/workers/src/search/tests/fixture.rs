@@ -106,6 +106,7 @@ impl TestShop {
             price: price(n),
             tags: tags.split(", ").map(str::to_owned).collect(),
             pictures: None,
+            safety_information: None,
         }))
         .await
     }
@@ -130,6 +131,7 @@ impl TestShop {
             price: None,
             tags: None,
             pictures: None,
+            safety_information: None,
         }))
         .await
     }

@@ -93,6 +93,8 @@ pub fn drop_with_draw() -> impl Strategy<Value = Schedule> {
             terms,
             offer_ms: None,
             draw: Some(Box::new(draw)),
+            seller_terms: None,
+            main_drop_id: None,
         }
     })
 }

@@ -48,7 +48,7 @@ fn mail_commands() -> BoxedStrategy<Command> {
 fn enqueue() -> BoxedStrategy<Command> {
     let from = prop_oneof![9 => Just(Some(CURRENT_VERSION)), 1 => option::of(1..9_u64)];
     let mail = (mail_id(), select(Kind::ALL[3..7].to_vec()), account(), option::of(order_id()))
-        .prop_map(|(id, kind, account_id, order_id)| NewMail { id, kind, account_id, order_id });
+        .prop_map(|(id, kind, account_id, order_id)| NewMail { id, kind, account_id, order_id, subject: None });
     let broadcast = (drop_id(), super::creator(), news(), any::<bool>())
         .prop_map(|(drop_id, creator_id, kind, by_mail)| NewBroadcast { drop_id, creator_id, kind, by_mail });
     (from, 0..4_u64, vec(mail, 0..3), vec(broadcast, 0..3))

@@ -24,7 +24,7 @@ pub fn sandbox_commands() -> BoxedStrategy<AnyCommand> {
 /// The usual parameters for this id.
 pub fn intent(n: u8) -> Create {
     let (order_id, method) = (OrderId::from_u128(n.into()), METHODS[usize::from(n) % METHODS.len()].to_owned());
-    Create { id: IntentId::from_bytes([n; 16]), order_id, amount: euro_cents(70), method }
+    Create { id: IntentId::from_bytes([n; 16]), order_id, amount: euro_cents(70), method, direct: None }
 }
 
 fn create() -> impl Strategy<Value = Create> {

@@ -71,6 +71,7 @@ pub fn terms() -> impl Strategy<Value = NewTerms> {
             verified_email,
             code,
             followers_since,
+            per_card: verified_email,
         },
     )
 }

@@ -1,18 +1,20 @@
 //! Account management for operators.
 
-use axum::extract::{Path, State};
+use axum::extract::{OriginalUri, Path, State};
+use http::HeaderMap;
 use livedrop_domain::accounts::{
     self, Account, ChangePassword, Disable, Enable, Role, SetRole, SetSecondFactor, SignOutEverywhere,
 };
-use livedrop_domain::{AccountId, TypedCommand, View};
+use livedrop_domain::{AccountId, OrderId, TypedCommand, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts as accounts_shape;
 use livedrop_proto::rest::admin as api;
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::sellers::WithEmail;
 
 use crate::auth::PASSWORD_LENGTH;
 use crate::rest::AppState;
-use crate::rest::body::Json;
+use crate::rest::body::{Json, split_params};
 use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::handlers::accounts::{NewAccount, hash_password, register};
@@ -20,11 +22,12 @@ use crate::rest::handlers::own_account::close_account;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::Operator;
 use crate::rest::openapi::Problems;
-use crate::rest::pagination::Paged;
+use crate::rest::pagination::{PageRequest, Paged};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use livedrop_schema::format;
+use livedrop_schema::order_json::embedded_order;
 
 /// Create an account with any role.
 #[utoipa::path(post, path = "/v1/admin/accounts", operation_id = "create_any_account", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::AdminCreateAccount, responses(
@@ -45,14 +48,44 @@ pub async fn create(
 }
 
 /// List all accounts, oldest first.
-#[utoipa::path(get, path = "/v1/admin/accounts", tag = "operations", security(("bearer" = [])), params(Page), responses(
+#[utoipa::path(get, path = "/v1/admin/accounts", tag = "operations", security(("bearer" = [])), params(Page, WithEmail), responses(
     (status = 200, description = "A page.", body = rest::List<api::AdminAccount>),
     Problems,
 ))]
-pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<AccountId>) -> Result<ApiResponse, Problem> {
-    let get = |view: &dyn View| accounts::list(view, paged.request.after, paged.request.fetch_limit());
-    let read = paged.read(&state, get).await?;
+pub async fn list(
+    State(state): State<AppState>,
+    _: Operator,
+    OriginalUri(uri): OriginalUri,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let (page, WithEmail { email, .. }): (Page, _) = split_params(&uri, "email")?;
+    let request = PageRequest::<AccountId>::new(page.limit, page.cursor.as_deref())?;
+    let get = |view: &dyn View| match &email {
+        Some(email) => Ok(crate::rest::handlers::accounts::find_account(view, email)?.into_iter().collect()),
+        None => accounts::list(view, request.after, request.fetch_limit()),
+    };
+    let read = consistency::read(&state, &headers, page.consistency, rest::Consistency::Local, get).await?;
     let found = read.value.iter().map(|account| (account.id, account_shape(account))).collect();
+    Ok(request.respond(&uri, found).at(read.index))
+}
+
+/// List the orders of any account, newest first.
+#[utoipa::path(get, path = "/v1/admin/accounts/{id}/orders", operation_id = "list_account_orders", tag = "operations", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`usr_…`"), Page), responses(
+    (status = 200, description = "A page.", body = rest::List<rest::models::Order>),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn orders(
+    State(state): State<AppState>,
+    _: Operator,
+    Path(id): Path<String>,
+    paged: Paged<OrderId>,
+) -> Result<ApiResponse, Problem> {
+    let buyer = find_account(&state, &id).await?.id;
+    let (after, limit) = (paged.request.after, paged.request.fetch_limit());
+    let read = paged.read(&state, |view| livedrop_domain::orders::of_buyer(view, buyer, after, limit)).await?;
+    let found = read.value.iter().map(|order| (order.id, embedded_order(order, None))).collect();
     Ok(paged.respond(found).at(read.index))
 }
 
@@ -70,7 +103,7 @@ pub async fn read(State(state): State<AppState>, _: Operator, Path(id): Path<Str
 
 /// Change the role of an account.
 ///
-/// Closes its sessions, unless it has the role already.
+/// Closes its sessions, unless it has the role already. A creator who loses the role is taken down until it gets it back.
 #[utoipa::path(put, path = "/v1/admin/accounts/{id}/role", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), request_body = api::SetRole, responses(
     (status = 200, description = "The changed account.", body = api::AdminAccount),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
@@ -156,7 +189,8 @@ pub async fn sign_out(
 
 /// Disable an account.
 ///
-/// It can no longer sign in or do anything. Its unpaid orders are cancelled; its drops and paid orders stay.
+/// It can no longer sign in or do anything. Its unpaid orders are cancelled; paid ones stay. A creator is taken down
+/// until it is enabled again.
 #[utoipa::path(post, path = "/v1/admin/accounts/{id}/disable", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
     (status = 200, description = "The changed account.", body = api::AdminAccount),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),

@@ -26,7 +26,10 @@ const LINE_BYTES: usize = 75;
 ))]
 pub async fn read(state: &AppState, id: &str) -> Result<ApiResponse, Problem> {
     let id = parse_id(id)?;
-    let get = |view: &dyn View| drops::get(view, id)?.map(|drop| load_details(view, drop)).transpose();
+    let get = |view: &dyn View| match drops::get(view, id)? {
+        Some(drop) if !drops::is_taken_down(view, &drop)? => load_details(view, drop).map(Some),
+        _ => Ok(None),
+    };
     let details = consistency::read_existing(state, get).await?;
     let DropDetails { drop, product, .. } = details.ok_or_else(|| Problem::not_found("drop"))?;
     let text = calendar(&drop, &single_line(&product.name), &state.public_url, state.now());

@@ -14,10 +14,11 @@ use livedrop_domain::orders::{self, Movement, MovementKind};
 use livedrop_domain::{DropId, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::checks::{DropChecks, LedgerFile};
 use livedrop_proto::rest::draws::{Statement, StatementKind, StockLedger};
 use livedrop_texts::text;
 
-use super::{item_shape, parse_id};
+use super::{checks, item_shape, parse_id};
 use crate::rest::consistency;
 use crate::rest::handlers::statements::{StatementKey, moment};
 use crate::rest::openapi::Problems;
@@ -35,10 +36,11 @@ const LINES: &str = "\"lines\":[";
 /// Read where each unit of a drop went.
 ///
 /// Every change of the stock has a line, with the time and an alias for the account. The units that the creator took off
-/// sale are there, too. `livedropctl draw verify` checks the file.
+/// sale are there, too. Units that move from early access are `set_aside` there and `restocked` in the main drop.
+/// `livedropctl draw verify` checks the file.
 #[utoipa::path(get, path = "/v1/drops/{id}/ledger", operation_id = "read_ledger", tag = "drops",
     params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "The file.", body = StockLedger),
+    (status = 200, description = "The file.", body = LedgerFile),
     (status = 404, description = "`not_found`: no such drop, or one from before ledgers were kept.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: the drop is not over.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -51,10 +53,10 @@ pub async fn read(
     let id = parse_id(&id)?;
     let get = |view: &dyn View| {
         let Some(drop) = drops::get(view, id)? else { return Ok(None) };
-        Ok(Some((drops::stock(view, id)?, drop)))
+        Ok(Some((drops::stock(view, id)?, checks::load(view, &drop)?, drop)))
     };
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
-    let (stock, drop) = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
+    let (stock, checks, drop) = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
     if drop.has_ledger != Some(true) {
         return Err(Problem::missing("detail-no-ledger").at(read.index));
     }
@@ -66,21 +68,22 @@ pub async fn read(
         through: read.index.into(),
         skus: stock.0.iter().map(|item| item.sku.clone()).collect(),
         items: stock.0.iter().map(item_shape).collect(),
-        set_aside: drop.set_aside.unwrap_or_default(),
+        set_aside: drop.set_aside.unwrap_or_default() + drop.moved_units.unwrap_or_default(),
         lines: Vec::new(),
         root: String::new(),
         statement: String::new(),
         statement_key: state.statement_key()?.public().x,
     };
-    let (start, _) = around_lines(&ledger);
+    let (start, _) = around_lines(ledger.clone(), checks);
     let (reader, first) = (state.clone(), Progress { text: start, after: 0, tree: Tree::default() });
     let next = move |progress| ready(read_lines(&reader, id, &ledger, progress));
     Ok(state.public_file(&format!("{id}-ledger.json"), first, next).at(read.index))
 }
 
-/// The file before and after its lines.
-fn around_lines(ledger: &StockLedger) -> (String, String) {
-    let file = serde_json::to_string(ledger).expect("API types serialize to JSON");
+/// The file before and after its lines. The checks are in the first part.
+fn around_lines(ledger: StockLedger, checks: Option<DropChecks>) -> (String, String) {
+    let file = LedgerFile::builder().maybe_checks(checks).ledger(ledger).build();
+    let file = serde_json::to_string(&file).expect("API types serialize to JSON");
     let (start, end) = file.split_once(LINES).expect("a ledger has lines");
     (format!("{start}{LINES}"), end.to_owned())
 }
@@ -126,7 +129,7 @@ fn read_lines(
         alias: None,
         root: Some(root.clone()),
     };
-    let (_, end) = around_lines(&StockLedger { root, statement: key.sign(&statement), ..ledger.clone() });
+    let (_, end) = around_lines(StockLedger { root, statement: key.sign(&statement), ..ledger.clone() }, None);
     Ok((text + &end, None))
 }
 

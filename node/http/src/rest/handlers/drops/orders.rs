@@ -5,7 +5,7 @@ use std::future::ready;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, header};
-use livedrop_domain::orders::{self, Order, Position, Status};
+use livedrop_domain::orders::{Order, Position, Status};
 use livedrop_domain::payments::{self, Payment};
 use livedrop_domain::{DropId, FatalError, View, accounts, drops};
 use livedrop_proto::input::file::quoted_cell;
@@ -13,24 +13,25 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models;
-use livedrop_proto::rest::orders as api;
 
+use super::early::all_orders;
 use super::parse_id;
-use super::status::ensure_owner;
 use crate::rest::AppState;
 use crate::rest::consistency;
-use crate::rest::middleware::identity::Seller;
+use crate::rest::handlers::orders::buyer_email;
+use crate::rest::middleware::identity::{Caller, Manager};
 use crate::rest::openapi::Problems;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format::{self, Rfc3339};
-use livedrop_schema::order_json::embedded_order;
+use livedrop_schema::order_json::order_for_creator;
 
 /// List the orders of a drop, newest first.
 ///
-/// The drop must be the caller's own. With `Accept: text/csv`, the response is that of `GET /v1/drops/{id}/orders.csv`.
+/// For its creator and for operators. It includes the orders of the drop's early access. With `Accept: text/csv`, the
+/// response is that of `GET /v1/drops/{id}/orders.csv`.
 #[utoipa::path(get, path = "/v1/drops/{id}/orders", operation_id = "list_drop_orders", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), Page), responses(
     (status = 200, description = "A page.", body = rest::List<models::Order>),
@@ -39,34 +40,34 @@ use livedrop_schema::order_json::embedded_order;
 ))]
 pub async fn list(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    manager: Manager,
+    caller: Result<Caller, Problem>,
     Path(id): Path<String>,
     paged: Paged<Position>,
 ) -> Result<ApiResponse, Problem> {
     let id = parse_id(&id)?;
+    let shows_emails = caller.is_ok_and(|caller| buyer_email::is_visible_to(&caller.0));
     let get = |view: &dyn View| {
         let drop = drops::get(view, id)?;
-        let found = orders::of_drop(view, id, paged.request.after, paged.request.fetch_limit())?.into_iter();
-        let with_payment =
-            |(place, order): (Position, Order)| Ok::<_, FatalError>((place, payment(view, &order)?, order));
-        Ok((drop, found.map(with_payment).collect::<Result<Vec<_>, FatalError>>()?))
+        let found = all_orders(view, id, paged.request.after, paged.request.fetch_limit())?.into_iter();
+        let to_json = |(position, order): (Position, Order)| {
+            let email = if shows_emails { buyer_email::of(view, &order)? } else { None };
+            Ok((position, order_for_creator(&order, payment(view, &order)?.as_ref(), email.as_deref())))
+        };
+        Ok((drop, found.map(to_json).collect::<Result<Vec<_>, FatalError>>()?))
     };
     let read = paged.read(&state, get).await?;
     let (drop, found) = read.value;
-    ensure_owner(drop, creator_id)?;
+    manager.ensure_manages(drop)?;
     if wants_csv(&paged.headers) {
-        return Ok(csv(&state, id).at(read.index));
+        return Ok(csv(&state, id, shows_emails).at(read.index));
     }
-    let json = |(place, payment, order): &(Position, Option<Payment>, Order)| {
-        (*place, embedded_order(order, payment.as_ref()))
-    };
-    let found = found.iter().map(json).collect();
     Ok(paged.respond(found).at(read.index))
 }
 
 /// Download all orders of a drop as CSV, newest first.
 ///
-/// The drop must be the caller's own.
+/// For its creator and for operators.
 #[utoipa::path(get, path = "/v1/drops/{id}/orders.csv", operation_id = "export_drop_orders", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`")), responses(
     (status = 200, description = "A header row, and a row for each order.", body = String, content_type = "text/csv"),
@@ -75,15 +76,17 @@ pub async fn list(
 ))]
 pub async fn export(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    manager: Manager,
+    caller: Result<Caller, Problem>,
     Path(id): Path<String>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let id = parse_id(&id)?;
+    let shows_emails = caller.is_ok_and(|caller| buyer_email::is_visible_to(&caller.0));
     let read =
         consistency::read(&state, &headers, None, Consistency::Linearizable, |view| drops::get(view, id)).await?;
-    ensure_owner(read.value, creator_id)?;
-    Ok(csv(&state, id).at(read.index))
+    manager.ensure_manages(read.value)?;
+    Ok(csv(&state, id, shows_emails).at(read.index))
 }
 
 /// The payment of an order, if the creator sees it. Most orders need no lookup.
@@ -108,14 +111,14 @@ pub fn wants_csv(headers: &HeaderMap) -> bool {
 /// `amount` is in minor units, `total` is the same as a decimal number. Clients rely on the position of columns, so new
 /// ones are appended.
 const HEADER: &str = "id,buyer_id,product_id,sku,quantity,amount,currency,status,created_at,hold_expires_at,log_index,\
-                      total,buyer_name\r\n";
+                      total,buyer_name,withdrawn_at,buyer_email\r\n";
 /// Orders read at once.
 pub const CHUNK_ORDERS: usize = 500;
 
 /// Newest first. Orders placed during the export are not included; changes during the export may be.
-fn csv(state: &AppState, drop: DropId) -> ApiResponse {
+fn csv(state: &AppState, drop: DropId, shows_emails: bool) -> ApiResponse {
     let state = state.clone();
-    csv_response(format!("{drop}-orders.csv"), move |after| ready(read_chunk(&state, drop, after)))
+    csv_response(format!("{drop}-orders.csv"), move |after| ready(read_chunk(&state, drop, after, shows_emails)))
 }
 
 /// A table that is read and sent in chunks. `chunk` returns the rows after a position and, if there may be more, the
@@ -130,27 +133,34 @@ where
     })
 }
 
-fn read_chunk(state: &AppState, drop: DropId, after: Option<Position>) -> Result<(String, Option<Position>), Problem> {
+fn read_chunk(
+    state: &AppState,
+    drop: DropId,
+    after: Option<Position>,
+    shows_emails: bool,
+) -> Result<(String, Option<Position>), Problem> {
     let found = read_state(&*state.backend, |view| {
-        let orders = orders::of_drop(view, drop, after, CHUNK_ORDERS)?.into_iter();
+        let orders = all_orders(view, drop, after, CHUNK_ORDERS)?.into_iter();
         let named = orders.map(|(position, order)| {
             let buyer = accounts::get(view, order.buyer_id)?;
-            Ok((position, order, buyer.map(|buyer| buyer.display_name).unwrap_or_default()))
+            let email = if shows_emails { buyer_email::of(view, &order)? } else { None };
+            Ok((position, order, buyer.map(|buyer| buyer.display_name).unwrap_or_default(), email))
         });
         named.collect::<Result<Vec<_>, FatalError>>()
     })?;
     let (found, mut lines) = (found.value, if after.is_none() { HEADER.to_owned() } else { String::new() });
-    for (_, order, buyer) in &found {
-        write_row(&mut lines, order, buyer).expect("writing to memory cannot fail");
+    for (_, order, buyer, email) in &found {
+        write_row(&mut lines, order, buyer, email.as_deref()).expect("writing to memory cannot fail");
     }
     Ok((lines, found.last().filter(|_| found.len() == CHUNK_ORDERS).map(|(position, ..)| *position)))
 }
 
-fn write_row(lines: &mut String, order: &Order, buyer: &str) -> std::fmt::Result {
+fn write_row(lines: &mut String, order: &Order, buyer: &str, email: Option<&str>) -> std::fmt::Result {
     let Order { id, buyer_id, product_id, sku, quantity, created_at, placed_index, .. } = order;
     let (amount, sku, status) = (order.amount(), quoted_cell(sku), format::order_status(order.status));
     write!(lines, "{id},{buyer_id},{product_id},{sku},{quantity},{},{},{status},", amount.amount, amount.currency)?;
     let total = format::money(amount).decimal();
     write!(lines, "{},{},{placed_index},", Rfc3339(*created_at), Rfc3339(order.held_until()))?;
-    write!(lines, "{total},{}\r\n", quoted_cell(buyer))
+    let withdrawn_at = order.withdrawn_at.map(format::time).unwrap_or_default();
+    write!(lines, "{total},{},{withdrawn_at},{}\r\n", quoted_cell(buyer), email.map(quoted_cell).unwrap_or_default())
 }

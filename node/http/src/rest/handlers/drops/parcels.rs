@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::drops::Drop;
-use livedrop_domain::orders::{self, Order, Position, Status};
+use livedrop_domain::orders::{Order, Position, Status};
 use livedrop_domain::shipping::{self, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
 use livedrop_domain::{AccountId, DropId, FatalError, View, drops, names};
 use livedrop_proto::input::InputError;
@@ -14,6 +14,7 @@ use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models;
 
+use super::early::all_orders;
 use super::orders::{CHUNK_ORDERS, csv_response, wants_csv};
 use super::parse_id;
 use super::status::ensure_owner;
@@ -107,7 +108,7 @@ fn to_send(
     limit: usize,
 ) -> Result<(Vec<OrderToSend>, Option<Position>), FatalError> {
     let (mut found, mut last) = (Vec::new(), None);
-    let orders = orders::of_drop(view, drop, after, CHUNK_ORDERS)?;
+    let orders = all_orders(view, drop, after, CHUNK_ORDERS)?;
     let is_all = orders.len() < CHUNK_ORDERS;
     for (position, order) in orders {
         if found.len() == limit {
@@ -153,6 +154,7 @@ async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec
                 .order_id(order.id.to_string())
                 .quantity(order.units_left())
                 .ordered_at(format::time(order.created_at))
+                .maybe_withdrawn_at(order.withdrawn_at.map(format::time))
                 .maybe_address(decrypt(state, order.id, address).await?)
                 .sku(order.sku)
                 .build(),

@@ -16,12 +16,13 @@ use livedrop_texts::text;
 
 use super::status::ensure_owner;
 use super::terms::RequestedTerms;
-use super::{DropDetails, load_product, parse_id};
+use super::{DropDetails, checks, load_product, parse_id};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::caching::{Precondition, if_match};
 use crate::rest::consistency;
 use crate::rest::context::Context;
+use crate::rest::handlers::connect;
 use crate::rest::ids;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::Seller;
@@ -77,7 +78,13 @@ pub async fn create(
     let offer_ms = body.offer_seconds.map(|seconds| checked_offer(&mut validator, seconds));
     let offer_ms = offer_ms.or(state.mailer.is_some().then_some(OFFER_MS));
     check_threshold(&mut validator, body.low_stock_threshold);
+    let main_drop_id: Option<DropId> =
+        body.main_drop_id.and_then(|id| validator.require(id.parse().ok(), "/main_drop_id", text("field-main-drop")));
     validator.finish()?;
+    if main_drop_id.is_some() {
+        state.require_version(4)?;
+    }
+    checks::ensure_limit(body.protected, body.per_customer_limit)?;
     if draw.is_some() {
         state.require_version(3)?;
     }
@@ -93,10 +100,12 @@ pub async fn create(
         tax_percent: body.tax_percent,
         seller: body.seller,
         verified_email: body.verified_email,
+        protected: body.protected,
         access_code: body.access_code,
         followers_since: body.followers_since,
     };
     let terms = terms.checked(&state, product.price)?;
+    let seller_terms = connect::seller_terms(&state, creator_id).await?;
     let command = Schedule {
         drop_id: ids::drop(state.now()),
         creator_id,
@@ -111,9 +120,12 @@ pub async fn create(
         terms,
         offer_ms: since_upgrade(&state, offer_ms),
         draw,
+        seller_terms,
+        main_drop_id,
     };
     let ((drop, stock), index) = idempotency.propose(&state, &context, creator_id, command).await?;
-    let details = DropDetails { drop, stock, product, draw: None };
+    let checks = read_state(&*state.backend, |view| checks::load(view, &drop))?.value;
+    let details = DropDetails { drop, stock, product, draw: None, checks };
     let response = ApiResponse::json(StatusCode::CREATED, &details.shape(state.now())).at(index);
     let response = response.with(header::ETAG, details.etag());
     Ok(response.with_text(header::LOCATION, format!("/v1/drops/{}", details.drop.id)))
@@ -160,6 +172,7 @@ pub async fn edit(
         tax_percent: body.tax_percent,
         seller: body.seller,
         verified_email: body.verified_email,
+        protected: body.protected,
         access_code: body.access_code,
         followers_since: body.followers_since,
     };
@@ -167,10 +180,16 @@ pub async fn edit(
         true => None,
         false => {
             let drop = consistency::read_existing(&state, |view| drops::get(view, drop_id)).await?;
-            terms.checked(&state, ensure_owner(drop, creator_id)?.unit_price)?
+            let drop = ensure_owner(drop, creator_id)?;
+            checks::ensure_limit(body.protected, body.per_customer_limit.unwrap_or(drop.per_customer_limit))?;
+            terms.checked(&state, drop.unit_price)?
         }
     };
     let is_other_offer = starts_at.is_some() || items.is_some() || terms.is_some();
+    let seller_terms = match terms {
+        Some(_) => connect::seller_terms(&state, creator_id).await?,
+        None => None,
+    };
     let command = Edit {
         drop_id,
         creator_id,
@@ -184,6 +203,7 @@ pub async fn edit(
         time_zone,
         terms,
         offer_ms: since_upgrade(&state, offer_ms),
+        seller_terms,
     };
     let changed = super::status::propose_change(&state, &context.request_id, command).await;
     changed.map_err(|problem| match problem.code().name {

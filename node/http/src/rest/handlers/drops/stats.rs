@@ -9,12 +9,11 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops as api;
 
-use super::status::ensure_owner;
 use super::{item_shape, parse_id};
 use crate::rest::AppState;
 use crate::rest::body::Params;
 use crate::rest::consistency;
-use crate::rest::middleware::identity::Seller;
+use crate::rest::middleware::identity::Manager;
 use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -26,7 +25,7 @@ const MINUTE_MS: u64 = 60_000;
 
 /// Read the sales statistics of a drop.
 ///
-/// Units sold, revenue, and the share of holds that were paid. The drop must be the caller's own.
+/// Units sold, revenue, and the share of holds that were paid. For its creator and for operators.
 #[utoipa::path(get, path = "/v1/drops/{id}/stats", operation_id = "read_drop_stats", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), api::ReadDrop), responses(
     (status = 200, description = "The statistics.", body = api::DropStats),
@@ -35,7 +34,7 @@ const MINUTE_MS: u64 = 60_000;
 ))]
 pub async fn read(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    manager: Manager,
     Path(id): Path<String>,
     Params(query): Params<api::ReadDrop>,
     headers: HeaderMap,
@@ -54,7 +53,7 @@ pub async fn read(
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
     let (drop, stock, waiting, totals, minutes) = read.value;
     let currency = drop.as_ref().map(|drop| drop.unit_price.currency);
-    ensure_owner(drop, creator_id)?;
+    manager.ensure_manages(drop)?;
     let (Some(stock), Some(currency)) = (stock, currency) else { return Err(Problem::not_found("drop")) };
     let money = |amount| format::money(Money { amount, currency });
     let minute = |(minute, sold): (u64, MinuteBucket)| api::SalesMinute {

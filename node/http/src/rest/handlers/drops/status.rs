@@ -16,7 +16,7 @@ use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::context::{Context, RequestId};
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
-use crate::rest::middleware::identity::Seller;
+use crate::rest::middleware::identity::{Manager, Seller};
 use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::{ApiResponse, CommitInfo};
@@ -99,6 +99,8 @@ pub async fn delay(
 }
 
 /// Pause sales.
+///
+/// Operators can pause, resume, end and cancel any drop. Its creator can resume it, unless it is taken down.
 #[utoipa::path(post, path = "/v1/drops/{id}/pause", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
     (status = 200, description = "The changed drop.", body = models::Drop),
@@ -107,12 +109,12 @@ pub async fn delay(
 ))]
 pub async fn pause(
     state: State<AppState>,
-    seller: Seller,
+    manager: Manager,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(state, seller, id, (idempotency, context), drops::Pause).await
+    change_status(state, manager, id, (idempotency, context), drops::Pause).await
 }
 
 /// Resume sales.
@@ -124,12 +126,21 @@ pub async fn pause(
 ))]
 pub async fn resume(
     state: State<AppState>,
-    seller: Seller,
+    manager: Manager,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(state, seller, id, (idempotency, context), drops::Resume).await
+    if let Ok(drop_id) = parse_id(&id) {
+        let account = read_state(&*state.backend, |view| {
+            let drop = drops::get(view, drop_id)?.filter(|drop| drop.phase == drops::Phase::Paused);
+            drop.as_ref()
+                .and_then(Drop::stripe_account)
+                .map_or(Ok(None), |id| livedrop_domain::connect::account(view, id))
+        })?;
+        crate::rest::handlers::connect::refresh_before_opening(&state, account.value).await;
+    }
+    change_status(state, manager, id, (idempotency, context), drops::Resume).await
 }
 
 /// End sales for good.
@@ -141,18 +152,18 @@ pub async fn resume(
 ))]
 pub async fn end(
     state: State<AppState>,
-    seller: Seller,
+    manager: Manager,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(state, seller, id, (idempotency, context), drops::End).await
+    change_status(state, manager, id, (idempotency, context), drops::End).await
 }
 
 /// Cancel a drop.
 ///
 /// Held units are released, payments in progress are cancelled, and confirmed orders are refunded one after the other.
-/// Each order shows its progress.
+/// Each order shows its progress. Operators can also cancel a drop that has ended.
 #[utoipa::path(post, path = "/v1/drops/{id}/cancel", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
     (status = 200, description = "The changed drop.", body = models::Drop),
@@ -161,23 +172,40 @@ pub async fn end(
 ))]
 pub async fn cancel(
     state: State<AppState>,
-    seller: Seller,
+    manager: Manager,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    change_status(state, seller, id, (idempotency, context), drops::Cancel).await
+    let Manager::Operator(by) = manager else {
+        return change_status(state, manager, id, (idempotency, context), drops::Cancel).await;
+    };
+    state.require_version(4)?;
+    let command = livedrop_domain::sellers::CancelDrop { drop_id: parse_id(&id)? };
+    drop_response(&state, idempotency.propose_as(&state, &context, by, command).await?).await
 }
 
 async fn change_status<C: TypedCommand<Reply = (Drop, Stock)>>(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    manager: Manager,
     Path(id): Path<String>,
     (once, context): (OptionalIdempotencyKey, Context),
     command: fn(ChangeStatus) -> C,
 ) -> Result<ApiResponse, Problem> {
-    let command = command(ChangeStatus { drop_id: parse_id(&id)?, creator_id });
-    drop_response(&state, once.propose(&state, &context, creator_id, command).await?).await
+    let drop_id = parse_id(&id)?;
+    let changed = match manager {
+        Manager::Creator(creator_id) => {
+            once.propose(&state, &context, creator_id, command(ChangeStatus { drop_id, creator_id })).await?
+        }
+        Manager::Operator(by) => {
+            // Older nodes would name the creator in the audit trail.
+            state.require_version(4)?;
+            let drop = crate::rest::consistency::read_existing(&state, |view| drops::get(view, drop_id)).await?;
+            let creator_id = drop.ok_or_else(|| Problem::not_found("drop"))?.creator_id;
+            once.propose_as(&state, &context, by, command(ChangeStatus { drop_id, creator_id })).await?
+        }
+    };
+    drop_response(&state, changed).await
 }
 
 /// Proposes a command and responds with the drop as it is afterwards.
@@ -204,7 +232,8 @@ async fn drop_response(
         }
         None => None,
     };
-    let details = DropDetails { drop, stock, product, draw };
+    let checks = read_state(&*state.backend, |view| super::checks::load(view, &drop))?.value;
+    let details = DropDetails { drop, stock, product, draw, checks };
     Ok(ApiResponse::ok(&details.shape(state.now())).at(at).with(header::ETAG, details.etag()))
 }
 

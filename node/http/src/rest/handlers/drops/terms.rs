@@ -36,16 +36,25 @@ pub struct RequestedTerms {
     pub tax_percent: Option<String>,
     pub seller: Option<String>,
     pub verified_email: Option<bool>,
+    pub protected: Option<bool>,
     pub access_code: Option<String>,
     pub followers_since: Option<String>,
 }
 
 impl RequestedTerms {
     pub fn is_empty(&self) -> bool {
-        let RequestedTerms { ships_to, ships_by, tax_percent, seller, verified_email, access_code, followers_since } =
-            self;
+        let RequestedTerms {
+            ships_to,
+            ships_by,
+            tax_percent,
+            seller,
+            verified_email,
+            protected,
+            access_code,
+            followers_since,
+        } = self;
         let texts = [ships_by, tax_percent, seller, access_code, followers_since];
-        ships_to.is_none() && verified_email.is_none() && texts.into_iter().all(Option::is_none)
+        ships_to.is_none() && verified_email.or(*protected).is_none() && texts.into_iter().all(Option::is_none)
     }
 
     /// Checks the terms of a drop with this unit price. `None` if there are none.
@@ -54,7 +63,12 @@ impl RequestedTerms {
             return Ok(None);
         }
         state.require_version(3)?;
+        if self.protected == Some(true) {
+            state.require_version(4)?;
+        }
         let mut validator = Validator::default();
+        let is_contradictory = (self.protected, self.verified_email) == (Some(true), Some(false));
+        validator.ensure(!is_contradictory, "/verified_email", text("field-protected-needs-email"));
         let ships_to = self.ships_to.map(|destinations| {
             let fits = destinations.len() <= DESTINATIONS_MAX;
             validator.ensure(fits, "/ships_to", text("field-destinations").with("most", DESTINATIONS_MAX));
@@ -88,8 +102,10 @@ impl RequestedTerms {
             false => validator.time(Some(&text), "/followers_since"),
         });
         validator.finish()?;
-        let verified_email = self.verified_email;
-        Ok(Some(NewTerms { ships_to, ships_by, tax_rate, seller, verified_email, code, followers_since }))
+        let verified_email = self.verified_email.or(self.protected);
+        // Giving up confirmed addresses ends the protection. Nodes of state version 3 ignore the field.
+        let per_card = self.protected.or(verified_email.filter(|is_needed| !is_needed));
+        Ok(Some(NewTerms { ships_to, ships_by, tax_rate, seller, verified_email, code, followers_since, per_card }))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::{FatalError, OrderId, View, drops, names, orders};
+use livedrop_domain::{FatalError, OrderId, View, drops, names, orders, seller_details};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery::{OrderNames, ReadOrderNames};
@@ -51,5 +51,7 @@ fn load(view: &dyn View, caller: &Identity, id: OrderId) -> Result<Option<OrderN
     let Some(order) = orders::get(view, id)? else { return Ok(None) };
     let is_allowed = |drop: &drops::Drop| may_see(caller, &order) || drop.creator_id == caller.account_id;
     let Some(drop) = drops::get(view, order.drop_id)?.filter(is_allowed) else { return Ok(None) };
-    Ok(Some(OrderNames::new(id.to_string(), names::product(view, &order)?, names::seller(view, &order, &drop)?)))
+    let mut found = OrderNames::new(id.to_string(), names::product(view, &order)?, names::seller(view, &order, &drop)?);
+    found.seller_email = seller_details::get(view, drop.creator_id)?.map(|details| details.email);
+    Ok(Some(found))
 }

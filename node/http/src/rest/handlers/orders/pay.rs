@@ -2,7 +2,6 @@
 
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
-use livedrop_domain::accounts::Role;
 use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
 use livedrop_domain::{AccountId, Money, OrderId, Rejection, drops, orders};
 use livedrop_proto::rest;
@@ -13,19 +12,23 @@ use livedrop_texts::text;
 use super::order_response;
 use crate::rest::AppState;
 use crate::rest::body;
+use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::error_codes;
-use crate::rest::middleware::idempotency::{propose_idempotent, required_key};
-use crate::rest::middleware::identity::Caller;
+use crate::rest::middleware::idempotency::{propose_idempotent, propose_idempotent_as, required_key};
+use crate::rest::middleware::identity::{Caller, Manager};
+use crate::rest::middleware::rights;
 use crate::rest::openapi::Problems;
-use crate::rest::problem::Problem;
+use crate::rest::problem::{Problem, must_wait};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::amount_detail;
 use livedrop_consensus::backend::read_state;
+use livedrop_domain::OperatorIdentity;
+use livedrop_domain::accounts::{Right, Role};
 use livedrop_workers::payments::stripe::{amounts, is_card_token};
 
-/// The terms of a payment with this method. Rejects malformed methods.
-pub fn payment_terms(state: &AppState, method: String) -> Result<PaymentTerms, Problem> {
+/// The terms of a payment with this method. Rejects malformed methods, and buyers with too many declines.
+pub fn payment_terms(state: &AppState, buyer_id: AccountId, method: String) -> Result<PaymentTerms, Problem> {
     let allowed = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
     if !(1..=METHOD_MAX).contains(&method.len()) || !method.bytes().all(allowed) {
         return Err(invalid_method());
@@ -36,7 +39,22 @@ pub fn payment_terms(state: &AppState, method: String) -> Result<PaymentTerms, P
     if method != payments::FREE_METHOD && lacks_shop_settings(state)? {
         return Err(Rejection::from(payments::Rejection::WrongGateway).into());
     }
+    if method != payments::FREE_METHOD {
+        ensure_few_declines(state, buyer_id)?;
+    }
     Ok(state.payments.terms(method))
+}
+
+/// Like the other rate limits, this is checked by the node and is off without `limits.enabled`.
+fn ensure_few_declines(state: &AppState, buyer_id: AccountId) -> Result<(), Problem> {
+    if state.limits.is_none() {
+        return Ok(());
+    }
+    let now = state.now();
+    match read_state(&*state.backend, |view| orders::wait_after_declines(view, buyer_id, now))?.value {
+        Some(wait_ms) => Err(must_wait(&error_codes::TOO_MANY_DECLINES, text("detail-declines"), wait_ms)),
+        None => Ok(()),
+    }
 }
 
 /// Whether this node uses the sandbox only by default, in a shop that seems to use Stripe. Once the shop's gateway is
@@ -64,7 +82,7 @@ pub fn invalid_method() -> Problem {
     (status = 202, description = "The payment was started. The response is the changed order.", body = models::Order),
     (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`, `hold_ended`, `address_required`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`, `hold_ended`, `too_many_declines`, `address_required`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`, `idempotency_key_reused`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -85,7 +103,7 @@ pub async fn pay(
     let body: api::PayOrder = body::parse(&headers, &context.body)?;
     // Older nodes do not know the option, so it is ignored until all are upgraded: a decline then ends the order.
     let hold_on_decline = (hold_on_decline_requested && state.is_upgraded()).then_some(true);
-    let terms = PaymentTerms { hold_on_decline, ..payment_terms(&state, body.payment_method)? };
+    let terms = PaymentTerms { hold_on_decline, ..payment_terms(&state, buyer_id, body.payment_method)? };
     let command = payments::Pay { order_id, buyer_id, terms };
     let ((order, payment), commit) = propose_idempotent(&state, &context, idempotency, command).await?;
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
@@ -100,6 +118,8 @@ fn how_to_pay(uri: &Uri) -> Result<api::HowToPay, Problem> {
 }
 
 /// Cancel an order before it is confirmed.
+///
+/// For its buyer, the creator of the drop and operators. A creator's API key also needs the scope `sell`.
 ///
 /// If a payment has started, it is cancelled first: the order stays `paying` until the gateway has responded, and
 /// becomes `confirmed` if it was charged already.
@@ -116,9 +136,27 @@ pub async fn cancel(
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
-    let command = payments::Cancel { order_id, buyer_id: caller.account_id() };
-    let ((order, payment), index) = state.propose(&context.request_id, command).await?;
+    let account_id = caller.account_id();
+    let ((order, payment), index) = if is_managed_order(&state, &caller, order_id).await? {
+        state.require_version(4)?;
+        let operator = (caller.0.role == Role::Operator).then(|| OperatorIdentity::account(account_id));
+        let command = payments::CancelHold { order_id, creator_id: operator.is_none().then_some(account_id) };
+        state.propose_as(&context.request_id, operator, command).await?
+    } else {
+        state.propose(&context.request_id, payments::Cancel { order_id, buyer_id: account_id }).await?
+    };
     Ok(order_response(StatusCode::OK, &order, payment.as_deref()).at(index))
+}
+
+/// Whether the order is somebody else's, and the caller may manage its drop.
+async fn is_managed_order(state: &AppState, caller: &Caller, id: OrderId) -> Result<bool, Problem> {
+    if caller.0.role == Role::Buyer || !rights::holds(&caller.0, Right::Sell) {
+        return Ok(false);
+    }
+    let Some(order) = consistency::read_existing(state, |view| orders::get(view, id)).await? else { return Ok(false) };
+    let drop = read_state(&*state.backend, |view| drops::get(view, order.drop_id))?.value;
+    let is_manager = caller.0.role == Role::Operator || drop.is_some_and(|drop| drop.creator_id == caller.account_id());
+    Ok(is_manager && order.buyer_id != caller.account_id())
 }
 
 /// Refund a confirmed order, in full or in part.
@@ -138,22 +176,20 @@ pub async fn cancel(
 ))]
 pub async fn refund(
     State(state): State<AppState>,
-    caller: Caller,
+    manager: Manager,
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    let requested_by = caller.account_id();
+    let (requested_by, operator) = match manager {
+        Manager::Creator(id) => (id, None),
+        // All users of a node's operator token count as one.
+        Manager::Operator(by) => (by.account.unwrap_or(AccountId::from_u128(0)), Some(by)),
+    };
     let idempotency = required_key(&headers, requested_by, "POST", &format!("/v1/orders/{id}/refund"), &context.body)?;
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let body: api::RefundRequest = body::parse(&headers, &context.body)?;
-    let is_operator = match caller.0.role {
-        Role::Operator => true,
-        Role::Creator => false,
-        Role::Buyer => {
-            return Err(Problem::new(&error_codes::FORBIDDEN, text("detail-refund-forbidden")));
-        }
-    };
+    let is_operator = operator.is_some();
     let api::RefundRequest { amount, restock, units } = body;
     if units.is_some() {
         state.require_version(3)?;
@@ -165,7 +201,7 @@ pub async fn refund(
         ensure_refundable(&state, order_id, (requested_by, is_operator), part)?;
     }
     let refund = payments::RequestRefund { order_id, requested_by, is_operator, amount, restock, units };
-    let ((order, payment), commit) = propose_idempotent(&state, &context, idempotency, refund).await?;
+    let ((order, payment), commit) = propose_idempotent_as(&state, &context, operator, idempotency, refund).await?;
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
 

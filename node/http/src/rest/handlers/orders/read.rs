@@ -16,7 +16,7 @@ use livedrop_proto::rest::orders as api;
 use livedrop_texts::text;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
-use super::order_response;
+use super::{buyer_email, order_response};
 use crate::auth::Identity;
 use crate::rest::AppState;
 use crate::rest::body::Params;
@@ -31,7 +31,7 @@ use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::order_json::embedded_order;
+use livedrop_schema::order_json::{embedded_order, order_for_creator};
 
 /// Maximum wait, in seconds.
 const WAIT_SECONDS_MAX: u64 = 30;
@@ -85,7 +85,12 @@ pub async fn read(
         false => {
             let (order, payment) = found;
             let payment = payment.filter(|payment| sees_all || is_for_creator(&order, payment));
-            response_for(&caller.0, &order, payment)
+            if !sees_all && buyer_email::is_visible_to(&caller.0) {
+                let email = read_state(&*state.backend, |view| buyer_email::of(view, &order))?.value;
+                ApiResponse::ok(&order_for_creator(&order, payment.as_ref(), email.as_deref()))
+            } else {
+                response_for(&caller.0, &order, payment)
+            }
         }
     };
     let no_store = HeaderValue::from_static(caching::NO_STORE);

@@ -45,6 +45,9 @@ pub fn join(
 
 fn load_details(view: &dyn View, id: ProductId) -> Result<Option<ProductDetails>, FatalError> {
     let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { return Ok(None) };
+    if livedrop_domain::sellers::is_product_hidden(view, &product)? {
+        return Ok(None);
+    }
     let creator = accounts::get(view, product.creator_id)?;
     let drop = match current_drop(view, id)? {
         Some(drop) => Some((drops::stock(view, drop.id)?, drop)).map(|(stock, drop)| (drop, stock)),

@@ -1,7 +1,7 @@
 //! A request for each route that succeeds if the caller is authorized.
 
 use livedrop_domain::{
-    AccountId, ApiKeyId, DropId, InvitationId, MailId, OrderId, PictureId, ProductId, SessionId, WebhookId,
+    AccountId, ApiKeyId, DropId, InvitationId, MailId, OrderId, PictureId, ProductId, ReportId, SessionId, WebhookId,
 };
 use serde_json::{Value, json};
 
@@ -37,6 +37,8 @@ pub fn request_for_existing(route: &str, world: &Fixture) -> Request {
         "2"
     } else if route.contains("/admin/mail/") {
         &world.mail
+    } else if route.contains("/abuse_reports/") {
+        &world.report
     } else if route.contains("/v1/invitations/") {
         &world.invitation
     } else if route.contains("/email_verifications/") {
@@ -80,6 +82,8 @@ pub fn request_for_missing(route: &str, world: &Fixture) -> Request {
         "AAAAAAAAAAAA".to_owned()
     } else if route.contains("/admin/mail/") {
         MailId::from_u128(NEVER).to_string()
+    } else if route.contains("/abuse_reports/") {
+        ReportId::from_u128(NEVER).to_string()
     } else if route.contains("/v1/invitations/") {
         InvitationId::from_u128(NEVER).to_string()
     } else if route.contains("/sessions/{id}") {
@@ -96,7 +100,7 @@ fn request(route: &str, thing: &str, world: &Fixture) -> Request {
     let (method, path) = route.split_once(' ').expect("a method and a path");
     let path =
         ["{id}", "{creator_id}", "{token}"].into_iter().fold(path.to_owned(), |path, name| path.replace(name, thing));
-    let path = path.replace("{delivery}", "7-0").replace("{size}", "160");
+    let path = path.replace("{delivery}", "7-0").replace("{size}", "160").replace("{number}", "1");
     let path = match route {
         "GET /v1/orders" => format!("{path}?idempotency_key=first-order"),
         "GET /v1/order_names" => format!("{path}?ids={}", world.order),
@@ -106,11 +110,16 @@ fn request(route: &str, thing: &str, world: &Fixture) -> Request {
     };
     let versioned = ["PATCH /v1/products/{id}", "DELETE /v1/products/{id}"].contains(&route);
     let if_match = versioned.then(|| world.product_version.clone());
+    let if_match = if_match.or((route == "POST /v1/admin/creators/{id}/payouts").then(|| "\"0\"".to_owned()));
     Request { method: method.to_owned(), path, body: body(route, world), if_match }
 }
 
 pub fn address() -> Value {
     json!({"name": "Bo", "line1": "Hauptstraße 5", "city": "Dresden", "country": "DE"})
+}
+
+pub fn abuse_report() -> Value {
+    json!({"url": "https://shop.example/", "category": "child_abuse", "explanation": "A picture.", "good_faith": true})
 }
 
 fn body(route: &str, world: &Fixture) -> Value {
@@ -143,7 +152,11 @@ fn body(route: &str, world: &Fixture) -> Value {
         "POST /v1/products" => json!({"name": "Poster", "price": {"amount": 4_999, "currency": "EUR"}}),
         "PATCH /v1/products/{id}" => json!({"name": "Print"}),
         "POST /v1/picture_uploads" => json!({"bytes": 5_000}),
+        "PUT /v1/me/seller_application" => json!({"message": "Lamps from bottles."}),
+        "PUT /v1/admin/seller_applications/{id}/decision" => json!({"approved": true}),
+        "PUT /v1/admin/takedowns/{id}" => json!({"ground": "terms", "reason": "A copy."}),
         "PUT /v1/me/profile" => json!({"text": "Lamps from bottles."}),
+        "PUT /v1/me/seller_details" => json!({"kind": "private", "legal_name": "Ada", "email": "ada@example.com"}),
         "POST /v1/drops" => json!({"product_id": world.product, "stock": 5}),
         "PATCH /v1/drops/{id}" => json!({"hold_seconds": 60}),
         "POST /v1/drops/{id}/withdraw" => json!({"sku": "default", "quantity": 1}),
@@ -174,8 +187,18 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PUT /v1/me/push_subscriptions" => subscription("https://push.example/1"),
         "POST /v1/me/invitations" => json!({"people": ["another@example.com"]}),
         "PUT /v1/invitations/{id}" => json!({"accept": false}),
+        "POST /v1/abuse_reports" => abuse_report(),
+        "PUT /v1/admin/abuse_reports/{id}/decision" => json!({"action": "dismiss", "reason": "There is none."}),
+        "POST /v1/withdrawal_notices" => json!({"name": "Bo", "order_id": world.order, "email": "bo@example.com"}),
+        "POST /v1/admin/creators/{id}/payouts" => {
+            json!({"amount": {"amount": 1, "currency": "EUR"}, "reference": "TX-1", "allow_overpayment": true})
+        }
+        "POST /v1/drops/{id}/refunds" => json!({"order_ids": [world.order], "dry_run": true}),
         "POST /v1/admin/mail/test" => json!({"to": "olga@example.com"}),
-        "POST /v1/webhooks/stripe" => json!({"id": "evt_1"}),
+        "POST /v1/webhooks/stripe" | "POST /v1/webhooks/stripe/connect" => json!({"id": "evt_1"}),
+        "POST /v1/me/seller/onboarding" => json!({"country": "DE"}),
+        "PUT /v1/me/seller/sandbox_account" => json!({"status": "active"}),
+        "PUT /v1/admin/creators/{id}/fee" => json!({"fee_basis_points": 250}),
         _ => Value::Null,
     }
 }
