@@ -19,7 +19,7 @@ pub enum Command {
         #[arg(long)]
         message: Option<String>,
     },
-    /// Show your application, or that of any account (operators)
+    /// Show your application; operators can name another account
     Status {
         /// The account [default: your own]
         id: Option<String>,

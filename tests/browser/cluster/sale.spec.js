@@ -56,7 +56,7 @@ test("a new buyer pays by card and tracks the shipment", async ({ newVisitor }) 
   await payByCard(buyer, "4000 0025 0000 3155");
   await buyer.frameLocator("iframe[title='Your bank']").locator("button[name=success][value=true]").click();
   await expect(paidOrder(buyer)).toBeVisible();
-  expect(sentToShop.join("\n"), "the shop receives no card number").not.toMatch(/0000.{0,3}(0002|3155)/);
+  expect(sentToShop.join("\n"), "the shop receives no card number").not.toMatch(/4000.{0,3}00(00|25).{0,3}0000/);
 
   const seller = await newVisitor({ baseURL });
   await signIn(seller, CREATOR, PASSWORD, "/studio");

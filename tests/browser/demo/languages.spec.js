@@ -111,6 +111,10 @@ async function buy(page, audit, drop, soldOutDrop) {
   await page.locator("section.box", { hasNotText: email }).evaluateAll((others) => {
     for (const other of others) other.remove();
   });
+  // The receipt includes the operator's terms, which exist only in English here.
+  await page.locator("bdi", { hasText: /^Terms$|A sale is|Parcels leave|Questions are/ }).evaluateAll((lines) => {
+    for (const line of lines) line.remove();
+  });
   // An email is plain text, so users' text is not marked in it.
   await audit("mail", "script, style");
 }

@@ -29,7 +29,7 @@ use period::Period;
 
 /// Read the caller's earnings of a month, and what the operator owes.
 ///
-/// With `Accept: text/csv`, the response is that of `GET /v1/me/earnings.csv`.
+/// With `Accept: text/csv`, the response is the same as for `GET /v1/me/earnings.csv`.
 #[utoipa::path(get, path = "/v1/me/earnings", operation_id = "read_own_earnings", tag = "earnings", security(("bearer" = [])), params(api::OfMonth), responses(
     (status = 200, description = "The earnings.", body = api::Earnings),
     Problems,
@@ -96,7 +96,7 @@ pub async fn export(
 /// List the earnings of all creators in a quarter.
 ///
 /// One entry for each account that has ever had a drop, oldest account first. Linearizable, unless `consistency` is
-/// `local`. With `Accept: text/csv`, the response is that of `GET /v1/admin/earnings.csv`.
+/// `local`. With `Accept: text/csv`, the response is the same as for `GET /v1/admin/earnings.csv`.
 #[utoipa::path(get, path = "/v1/admin/earnings", operation_id = "list_earnings", tag = "earnings", security(("bearer" = [])), params(Page, api::OfQuarter), responses(
     (status = 200, description = "A page.", body = rest::List<api::Earnings>),
     Problems,

@@ -31,7 +31,7 @@ use livedrop_schema::order_json::order_for_creator;
 /// List the orders of a drop, newest first.
 ///
 /// For its creator and for operators. It includes the orders of the drop's early access. With `Accept: text/csv`, the
-/// response is that of `GET /v1/drops/{id}/orders.csv`.
+/// response is the same as for `GET /v1/drops/{id}/orders.csv`.
 #[utoipa::path(get, path = "/v1/drops/{id}/orders", operation_id = "list_drop_orders", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), Page), responses(
     (status = 200, description = "A page.", body = rest::List<models::Order>),
