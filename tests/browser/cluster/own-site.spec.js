@@ -45,7 +45,10 @@ async function downloadExample(studio, origin) {
 
 /** Clicks the buy button and returns the shop's popup. */
 async function openPopup(page) {
-  const [popup] = await Promise.all([page.waitForEvent("popup"), page.getByRole("button", { name: /^Reserve/ }).click()]);
+  const [popup] = await Promise.all([
+    page.waitForEvent("popup"),
+    page.getByRole("button", { name: /^Reserve/ }).click(),
+  ]);
   return popup;
 }
 
