@@ -30,9 +30,9 @@ test("a seller creates a drop and watches it sell", async ({ page, ben }) => {
   await expect(orders).toHaveCount(2);
   await expect(orders.locator("details[open] button"), "a new order leaves an open form open").toHaveCount(1);
 
-  // The table shows the ten newest orders, and keeps an older one whose form is open.
+  // The table shows the five newest orders, and keeps an older one whose form is open.
   for (let count = 0; count < 10; count += 1) await placeOrder(ben, dropId);
   await expect(sold).toHaveText("12");
-  await expect(orders).toHaveCount(11);
+  await expect(orders).toHaveCount(6);
   await expect(orders.last().locator("details[open] button")).toHaveCount(1);
 });

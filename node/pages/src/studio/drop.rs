@@ -46,6 +46,9 @@ use crate::request_context::{RequestContext, random_token};
 /// second.
 const BUYERS_INTERVAL: Duration = Duration::from_secs(1);
 
+/// A row with its refund form has up to 1.2 KB, and the page must keep its budget whatever was ordered.
+const BUYERS_PER_PAGE: usize = 5;
+
 #[derive(Template)]
 #[template(path = "studio/drop.html")]
 struct StudioDropPage {
@@ -246,7 +249,7 @@ impl Buyers {
         let ListPage { items, more } = match wanted.is_empty() {
             true => {
                 let list = |page| op::ListDropOrders::new(drop_id).with_query(page);
-                from.fetch(context, list, 10, &format!("/studio/drops/{drop_id}")).await?
+                from.fetch(context, list, BUYERS_PER_PAGE, &format!("/studio/drops/{drop_id}")).await?
             }
             false => ListPage { items: find_order(context, drop, &wanted).await?, more: None },
         };
