@@ -11,7 +11,7 @@ struct Colour([u8; 3]);
 
 const WHITE: Colour = Colour([255; 3]);
 const BLACK: Colour = Colour([0; 3]);
-// As in `shop.css`.
+// As in `components.css`.
 const LIGHT_PAPER: Colour = Colour([0xf7, 0xf5, 0xf1]);
 const DARK_CARD: Colour = Colour([0x1e, 0x1c, 0x1a]);
 /// The text on a ground of the accent, in dark mode. In light mode it is white.

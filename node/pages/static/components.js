@@ -1,7 +1,7 @@
 // Improves the components of templates/components.html, which also work without it. Served as a part of shop.js.
 (() => {
   /** @returns {NodeListOf<HTMLDetailsElement>} */
-  const openMenus = () => document.querySelectorAll("details:is(.menu, .me)[open]");
+  const openMenus = () => document.querySelectorAll("details.menu[open]");
 
   document.addEventListener("keydown", (event) => {
     if (event.key !== "Escape") return;
