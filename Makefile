@@ -82,9 +82,10 @@ lint: set-up ## the rules for dependencies, scripts, stylesheets, and files for 
 test: ## everything that a change must pass
 	@scripts/test
 
-countries: ## the tables of countries from CLDR, after an update of scripts/countries/package.json
+countries: ## the tables of countries and address formats, after an update of scripts/countries or tests/tools/addresses
 	@scripts/set-up countries
 	@node scripts/countries/generate.mjs
+	@node scripts/countries/addresses.mjs
 
 proto: ## the Rust code of the peer protocol from proto/proto/*.proto, after a change there
 	@cp Cargo.lock proto/generate/Cargo.lock

@@ -2,10 +2,10 @@
 
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::delivery::{
-    Address, NewShipment, OrderNames, ParcelsShipped, ReadOrderNames, Receipt, ShipParcels, Shipment,
+    Address, NewShipment, OrderNames, ParcelsShipped, ReadAddress, ReadOrderNames, Receipt, ShipParcels, Shipment,
 };
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::models::{Order, Parcel};
+use livedrop_proto::rest::models::{Order, Parcel, ShippingAddress};
 use livedrop_proto::rest::operations as op;
 
 use crate::draws::{FILE_MAX, FILE_TIMEOUT};
@@ -18,6 +18,11 @@ impl Sales<'_> {
     /// Refused with `wrong_status` once it was sent, and with `invalid_request` for a country that the drop does not
     /// ship to.
     pub async fn set_address(self, order: &str, address: &Address) -> Result<Order, Error> {
+        self.set_shipping_address(order, &address.clone().into()).await
+    }
+
+    /// Like [`set_address`](Self::set_address), with an optional phone number.
+    pub async fn set_shipping_address(self, order: &str, address: &ShippingAddress) -> Result<Order, Error> {
         Ok(self.client.execute(Call::new(op::SetOrderAddress::new(order, address.clone()))).await?.body)
     }
 
@@ -33,7 +38,13 @@ impl Client {
     /// the buyer, the drop's creator and operators, as shipments and receipts. Refused with `wrong_status` for the
     /// creator before the order is paid.
     pub async fn address(&self, order: &str) -> Result<Option<Address>, Error> {
-        Ok(self.find(Call::new(op::ReadOrderAddress::new(order))).await?.map(|answer| answer.body))
+        Ok(self.find(Call::new(op::ReadOrderAddress::new(order))).await?.map(|answer| answer.body.into()))
+    }
+
+    /// Like [`address`](Self::address), with the phone number.
+    pub async fn shipping_address(&self, order: &str) -> Result<Option<ShippingAddress>, Error> {
+        let read = op::ReadOrderAddress::new(order).with_query(ReadAddress::with_phone());
+        Ok(self.find(Call::new(read)).await?.map(|response| response.body))
     }
 
     /// Records that a parcel was sent, and notifies the buyer. The same carrier and number are recorded once; a new link

@@ -15,9 +15,11 @@ const { territoryAlias } = readJson("cldr-core/supplemental/aliases.json").suppl
 
 // The officially assigned codes of ISO 3166-1. Reserved codes have no number, user-assigned codes have one from 900,
 // and withdrawn codes are aliases.
-const codes = Object.keys(codeMappings).filter(
+const assigned = Object.keys(codeMappings).filter(
   (code) => /^[A-Z]{2}$/.test(code) && Number(codeMappings[code]._numeric) < 900 && !territoryAlias[code],
 );
+// Kosovo has no official code. CLDR and carriers use XK.
+const codes = [...assigned, "XK"];
 
 /** Their short names are initials or incomplete ("Bosnia"), which will not do in a shipping address. */
 const FULL_NAME_ONLY = ["BA", "CC", "GB", "PN", "US"];

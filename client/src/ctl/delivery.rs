@@ -3,15 +3,16 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use livedrop_proto::input::file::{Entry, PARCEL_COLUMNS, excel_rows};
+use livedrop_proto::input::file::{Defaults, Entry, ListKind, excel_rows};
 use livedrop_proto::input::{format_timestamp, parse_timestamp};
 use livedrop_proto::rest::delivery::{Address, NewShipment, ParcelError, ParcelsShipped, ShipParcels, Shipment};
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::models::Parcel;
+use livedrop_proto::rest::models::{Parcel, ShippingAddress};
 
-use super::batches::{self, EncodingArgs, place_in_file};
+use super::batches::place_in_file;
 use super::context::Context;
 use super::error::{CommandError, Exit};
+use super::list_file::{self, ListArgs};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
 use super::{catalog, money, order};
@@ -28,7 +29,7 @@ pub struct AddressArgs {
 
 /// An address. Its flags are only required if one of them is there.
 #[derive(Debug, Args)]
-struct NewAddressArgs {
+pub struct NewAddressArgs {
     /// Who receives the parcel
     #[arg(long, required = false)]
     name: String,
@@ -47,6 +48,19 @@ struct NewAddressArgs {
     /// The country's two letters, as DE
     #[arg(long, required = false, value_name = "CODE")]
     country: String,
+    /// The recipient's phone number, for the carrier
+    #[arg(long)]
+    phone: Option<String>,
+}
+
+impl NewAddressArgs {
+    pub fn into_address(self) -> ShippingAddress {
+        let NewAddressArgs { name, line1, line2, postal_code, city, region, country, phone } = self;
+        let postal_code = postal_code.unwrap_or_default();
+        let mut address = ShippingAddress::from(Address { name, line1, line2, postal_code, city, region, country });
+        address.phone = phone;
+        address
+    }
 }
 
 #[derive(Debug, Args)]
@@ -76,17 +90,16 @@ pub struct ParcelsArgs {
     #[arg(long, value_name = "FILE", conflicts_with_all = ["limit", "cursor"])]
     import: Option<PathBuf>,
     #[command(flatten)]
-    encoding: EncodingArgs,
+    reading: ListArgs,
     #[command(flatten)]
     page: PageFlags,
 }
 
 pub async fn address(context: &Context, AddressArgs { id, new }: AddressArgs) -> Result<Exit, CommandError> {
-    if let Some(NewAddressArgs { name, line1, line2, postal_code, city, region, country }) = new {
-        let postal_code = postal_code.unwrap_or_default();
-        let address = Address { name, line1, line2, postal_code, city, region, country };
+    if let Some(address) = new.map(NewAddressArgs::into_address) {
         let what = format!("the address of {id} cannot be set");
-        let order = context.signed_in(&what, async |client| client.sales().set_address(&id, &address).await).await?;
+        let order =
+            context.signed_in(&what, async |client| client.sales().set_shipping_address(&id, &address).await).await?;
         order::show(context, &order)?;
         return Ok(Exit::Ok);
     }
@@ -96,9 +109,9 @@ pub async fn address(context: &Context, AddressArgs { id, new }: AddressArgs) ->
         let advice = "check the id; `livedropctl order address --help` shows how to set one";
         CommandError::new(Exit::NotFound, &what, why, advice)
     };
-    let found = context.signed_in(&what, async |client| client.address(&id).await).await?;
+    let found = context.signed_in(&what, async |client| client.shipping_address(&id).await).await?;
     let address = found.ok_or_else(nothing)?;
-    let fields = vec![
+    let mut fields = vec![
         ("name", address.name.clone()),
         ("line 1", address.line1.clone()),
         ("line 2", address.line2.clone().unwrap_or_default()),
@@ -107,6 +120,7 @@ pub async fn address(context: &Context, AddressArgs { id, new }: AddressArgs) ->
         ("region", address.region.clone().unwrap_or_default()),
         ("country", address.country.clone()),
     ];
+    fields.extend(address.phone.clone().map(|phone| ("phone", phone)));
     context.output.record(&address, fields)?;
     Ok(Exit::Ok)
 }
@@ -153,10 +167,10 @@ pub async fn receipt(context: &Context, id: &str) -> Result<Exit, CommandError> 
 
 /// `drop parcels`
 pub async fn parcels(context: &Context, args: ParcelsArgs) -> Result<Exit, CommandError> {
-    let ParcelsArgs { id, csv, import, encoding, page } = args;
+    let ParcelsArgs { id, csv, import, reading, page } = args;
     match (csv, import) {
         (Some(file), _) => export(context, &id, &file).await,
-        (None, Some(file)) => self::import(context, &id, &file, &encoding).await,
+        (None, Some(file)) => self::import(context, Some(&id), &file, &reading).await,
         (None, None) => list(context, &id, page).await,
     }
 }
@@ -197,9 +211,18 @@ async fn export(context: &Context, drop: &str, file: &Path) -> Result<Exit, Comm
     Ok(Exit::Ok)
 }
 
-async fn import(context: &Context, drop: &str, file: &Path, encoding: &EncodingArgs) -> Result<Exit, CommandError> {
-    let what = format!("the parcels of {drop} cannot be recorded");
-    let list = batches::open(file, encoding, PARCEL_COLUMNS)?;
+/// Records the shipments in a file. Without `drop`, for any of the creator's drops.
+pub async fn import(
+    context: &Context,
+    drop: Option<&str>,
+    file: &Path,
+    reading: &ListArgs,
+) -> Result<Exit, CommandError> {
+    let what = format!("the parcels of {} cannot be recorded", drop.unwrap_or("your drops"));
+    let list = list_file::open(file, reading, ListKind::Shipments)?;
+    if reading.dry_run {
+        return list_file::dry_run(context, &list, ListKind::Shipments, Defaults::default());
+    }
     let (mut sum, mut rows) = (ParcelsShipped::default(), list.parcels().peekable());
     while rows.peek().is_some() {
         let (mut places, mut parcels) = (Vec::new(), Vec::new());
@@ -220,7 +243,11 @@ async fn import(context: &Context, drop: &str, file: &Path, encoding: &EncodingA
             continue;
         }
         let body = ShipParcels { parcels };
-        let done = context.signed_in(&what, async |client| client.ship_parcels(drop, &body).await).await?;
+        let ship = async |client: crate::Client| match drop {
+            Some(drop) => client.ship_parcels(drop, &body).await,
+            None => client.ship_orders(&body).await,
+        };
+        let done = context.signed_in(&what, ship).await?;
         sum.shipped += done.shipped;
         sum.known += done.known;
         let in_file = |error: ParcelError| ParcelError { place: place_in_file(error.place, &places), ..error };

@@ -36,6 +36,22 @@ pub struct Address {
     pub country: String,
 }
 
+/// `GET /v1/orders/{id}/address` and `GET /v1/me/address`.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[non_exhaustive]
+pub struct ReadAddress {
+    /// Includes `phone`. It is left out by default, because earlier clients reject addresses with unknown fields.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with_phone: Option<bool>,
+}
+
+impl ReadAddress {
+    pub fn with_phone() -> Self {
+        ReadAddress { with_phone: Some(true) }
+    }
+}
+
 /// A country that a drop ships to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

@@ -2,7 +2,7 @@
 //!
 //! From Unicode CLDR 48.2.0, © Unicode, Inc., under the license in `proto/LICENSE-UNICODE`.
 
-pub(super) static ENGLISH: [(&str, &str); 249] = [
+pub(super) static ENGLISH: [(&str, &str); 250] = [
     ("AF", "Afghanistan"),
     ("AX", "Åland Islands"),
     ("AL", "Albania"),
@@ -121,6 +121,7 @@ pub(super) static ENGLISH: [(&str, &str); 249] = [
     ("KZ", "Kazakhstan"),
     ("KE", "Kenya"),
     ("KI", "Kiribati"),
+    ("XK", "Kosovo"),
     ("KW", "Kuwait"),
     ("KG", "Kyrgyzstan"),
     ("LA", "Laos"),

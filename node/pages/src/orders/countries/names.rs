@@ -2,7 +2,7 @@
 //!
 //! From Unicode CLDR 48.2.0, © Unicode, Inc., under the license in `proto/LICENSE-UNICODE`.
 
-pub(super) static GERMAN: [(&str, &str); 249] = [
+pub(super) static GERMAN: [(&str, &str); 250] = [
     ("AF", "Afghanistan"),
     ("EG", "Ägypten"),
     ("AX", "Ålandinseln"),
@@ -117,6 +117,7 @@ pub(super) static GERMAN: [(&str, &str); 249] = [
     ("KM", "Komoren"),
     ("CG", "Kongo-Brazzaville"),
     ("CD", "Kongo-Kinshasa"),
+    ("XK", "Kosovo"),
     ("HR", "Kroatien"),
     ("CU", "Kuba"),
     ("KW", "Kuwait"),
@@ -254,7 +255,7 @@ pub(super) static GERMAN: [(&str, &str); 249] = [
     ("CY", "Zypern"),
 ];
 
-pub(super) static FRENCH: [(&str, &str); 249] = [
+pub(super) static FRENCH: [(&str, &str); 250] = [
     ("AF", "Afghanistan"),
     ("ZA", "Afrique du Sud"),
     ("AL", "Albanie"),
@@ -381,6 +382,7 @@ pub(super) static FRENCH: [(&str, &str); 249] = [
     ("KE", "Kenya"),
     ("KG", "Kirghizstan"),
     ("KI", "Kiribati"),
+    ("XK", "Kosovo"),
     ("KW", "Koweït"),
     ("RE", "La Réunion"),
     ("LA", "Laos"),
@@ -506,7 +508,7 @@ pub(super) static FRENCH: [(&str, &str); 249] = [
     ("ZW", "Zimbabwe"),
 ];
 
-pub(super) static SPANISH: [(&str, &str); 249] = [
+pub(super) static SPANISH: [(&str, &str); 250] = [
     ("AF", "Afganistán"),
     ("AL", "Albania"),
     ("DE", "Alemania"),
@@ -638,6 +640,7 @@ pub(super) static SPANISH: [(&str, &str); 249] = [
     ("KE", "Kenia"),
     ("KG", "Kirguistán"),
     ("KI", "Kiribati"),
+    ("XK", "Kosovo"),
     ("KW", "Kuwait"),
     ("LA", "Laos"),
     ("LS", "Lesoto"),

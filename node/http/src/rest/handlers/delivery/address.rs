@@ -1,0 +1,203 @@
+//! Shipping addresses.
+//!
+//! An address is encrypted before it is proposed, so the log and the state never have its text. The state machine knows
+//! the country, from which the shipping cost follows.
+
+use axum::extract::{Path, State};
+use http::{HeaderMap, StatusCode};
+use livedrop_domain::orders::Order;
+use livedrop_domain::shipping::{self, SealedAddress, SetAddress, StoredAddress};
+use livedrop_domain::{AccountId, Country, FatalError, OrderId, Outcome, Rejection, Request, View, payments};
+use livedrop_proto::input::address::parse_phone;
+use livedrop_proto::input::{country, trim_invisible};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::delivery as api;
+use livedrop_proto::rest::models::ShippingAddress;
+use livedrop_texts::text;
+
+use super::{is_paid, parse_id, read_order};
+use crate::rest::body::{Json, Params};
+use crate::rest::context::Context;
+use crate::rest::handlers::orders::order_response;
+use crate::rest::handlers::orders::read::may_see;
+use crate::rest::middleware::identity::Caller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use crate::rest::{AppState, consistency, error_codes, into_reply};
+
+/// Set the address of an order.
+///
+/// It is needed before an order that needs a parcel can be paid, and decides the postage. It can be replaced until the
+/// first parcel is sent, after the payment was started only within the country. Only the buyer, operators and, once the
+/// order is paid, the creator of the drop can read it. It is deleted some time after the parcel was sent.
+#[utoipa::path(put, path = "/v1/orders/{id}/address", operation_id = "set_order_address", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`")), request_body = ShippingAddress, responses(
+    (status = 200, description = "The changed order.", body = rest::models::Order),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the order is over, was sent or needs no parcel.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn set_address(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    context: Context,
+    Json(body): Json<ShippingAddress>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
+    let (address, country) = checked_address(&state, body)?;
+    let mut outcome = propose_address(&state, &context, (order_id, buyer_id), country, &address).await?;
+    if outcome.result == Err(Rejection::Shipping(shipping::Rejection::KeyDestroyed)) {
+        outcome = propose_address(&state, &context, (order_id, buyer_id), country, &address).await?;
+    }
+    let (order, index) = into_reply::<SetAddress>(Ok(outcome))?;
+    let payment = consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
+    Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
+}
+
+/// Read the address of an order.
+///
+/// Only for the buyer, operators and, once the order is paid, the creator of the drop.
+#[utoipa::path(get, path = "/v1/orders/{id}/address", operation_id = "read_order_address", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`"), api::ReadAddress), responses(
+    (status = 200, description = "The address.", body = ShippingAddress),
+    (status = 404, description = "`not_found`: there is none, or it was deleted.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: it is not paid, and the caller is the creator.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn address(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path(id): Path<String>,
+    Params(query): Params<api::ReadAddress>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View, order: &Order| shipping::address(view, order);
+    let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
+    // Creators need no addresses of orders that are given up.
+    if !is_paid(&order) && !may_see(&caller.0, &order) {
+        return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-address-later")).at(index));
+    }
+    let address =
+        decrypt_with_phone(&state, order.id, stored).await?.ok_or_else(|| Problem::not_found("address").at(index))?;
+    Ok(address_response(address, &query).at(index))
+}
+
+/// Read the address that the caller has given last, for the next order.
+#[utoipa::path(get, path = "/v1/me/address", operation_id = "read_latest_address", tag = "orders", security(("bearer" = [])),
+    params(api::ReadAddress), responses(
+    (status = 200, description = "The address.", body = ShippingAddress),
+    (status = 404, description = "`not_found`: there is none, or it was deleted.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn latest_address(
+    State(state): State<AppState>,
+    caller: Caller,
+    Params(query): Params<api::ReadAddress>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
+    let get = |view: &dyn View| shipping::latest_address(view, caller.account_id());
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let address = match read.value {
+        Some((order, stored)) => decrypt_with_phone(&state, order, Some(stored)).await?,
+        None => None,
+    };
+    let address = address.ok_or_else(|| Problem::not_found("address").at(read.index))?;
+    Ok(address_response(address, &query).at(read.index))
+}
+
+fn address_response(mut address: ShippingAddress, query: &api::ReadAddress) -> ApiResponse {
+    if query.with_phone != Some(true) {
+        address.phone = None;
+    }
+    ApiResponse::ok(&address)
+}
+
+async fn propose_address(
+    state: &AppState,
+    context: &Context,
+    (order_id, buyer_id): (OrderId, AccountId),
+    country: Country,
+    address: &ShippingAddress,
+) -> Result<Outcome, Problem> {
+    let address = seal_address(state, order_id, address).await?;
+    let command = SetAddress { order_id, buyer_id, country, address };
+    let request = Request::new(context.request_id.as_str(), command);
+    Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
+}
+
+/// Encrypts an address with a key that exists until the order may have been shipped for long enough.
+pub async fn seal_address(
+    state: &AppState,
+    order_id: OrderId,
+    address: &ShippingAddress,
+) -> Result<SealedAddress, Problem> {
+    let plain = serde_json::to_vec(address).expect("API types serialize to JSON");
+    let day = state.now().day() + state.address_keys.keep_days();
+    Ok(state.address_keys.seal(order_id.bytes(), day, &plain).await?)
+}
+
+/// Decrypts an address. `None` if there is none, or if its key was destroyed.
+pub async fn decrypt_with_phone(
+    state: &AppState,
+    order: OrderId,
+    stored: Option<StoredAddress>,
+) -> Result<Option<ShippingAddress>, Problem> {
+    let Some(stored) = stored else { return Ok(None) };
+    let Some(plain) = state.address_keys.unseal(order.bytes(), &stored.address).await? else { return Ok(None) };
+    let address = serde_json::from_slice(&plain).map_err(|error| FatalError::new("reading an address", error))?;
+    Ok(Some(address))
+}
+
+/// Like [`decrypt_with_phone`], without the phone number.
+pub async fn decrypt(
+    state: &AppState,
+    order: OrderId,
+    stored: Option<StoredAddress>,
+) -> Result<Option<api::Address>, Problem> {
+    Ok(decrypt_with_phone(state, order, stored).await?.map(api::Address::from))
+}
+
+/// Trims and checks an address.
+pub fn checked_address(state: &AppState, body: ShippingAddress) -> Result<(ShippingAddress, Country), Problem> {
+    let trimmed = |text: String| trim_invisible(&text).to_owned();
+    let optional = |text: Option<String>| text.map(trimmed).filter(|text| !text.is_empty());
+    let mut validator = Validator::default();
+    let phone =
+        optional(body.phone).and_then(|typed| validator.require(parse_phone(&typed), "/phone", text("field-phone")));
+    if phone.is_some() {
+        // Older nodes cannot read an address that has one.
+        state.require_version(4)?;
+    }
+    let address = ShippingAddress::builder()
+        .name(trimmed(body.name))
+        .line1(trimmed(body.line1))
+        .maybe_line2(optional(body.line2))
+        .postal_code(trimmed(body.postal_code))
+        .city(trimmed(body.city))
+        .maybe_region(optional(body.region))
+        .country(body.country)
+        .maybe_phone(phone)
+        .build();
+    let (line2, region) = (address.line2.as_deref(), address.region.as_deref());
+    for (pointer, typed, characters) in [
+        ("/name", address.name.as_str(), 1..=100),
+        ("/line1", address.line1.as_str(), 1..=200),
+        ("/line2", line2.unwrap_or_default(), 0..=200),
+        ("/postal_code", address.postal_code.as_str(), 0..=20),
+        ("/city", address.city.as_str(), 1..=100),
+        ("/region", region.unwrap_or_default(), 0..=100),
+    ] {
+        validator.line(typed, characters, pointer);
+    }
+    let country: Option<Country> = address.country.parse().ok().filter(|_| country::name(&address.country).is_some());
+    let country = validator.require(country, "/country", text("field-country"));
+    validator.finish()?;
+    Ok((address, country.expect("unknown countries were rejected")))
+}

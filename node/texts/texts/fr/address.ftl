@@ -1,0 +1,56 @@
+### Shipping addresses.
+
+## Labels. The kinds are those of Google's address metadata.
+
+address-title = Adresse de livraison
+address-country = Pays
+address-name = Prénom et nom
+address-street = Numéro et rue
+address-line2 = Complément d'adresse ou société
+address-line2-district = Complément d'adresse et quartier
+address-city =
+    { $kind ->
+        [district] District
+        [post_town] Ville
+        [suburb] Localité
+       *[city] Ville
+    }
+address-region =
+    { $kind ->
+        [area] Région
+        [county] Comté
+        [department] Département
+        [district] District
+        [emirate] Émirat
+        [island] Île
+        [oblast] Oblast
+        [parish] Paroisse
+        [prefecture] Préfecture
+        [state] État
+       *[province] Province
+    }
+address-postal-code =
+    { $kind ->
+        [eircode] Eircode
+        [pin] Code PIN
+        [zip] Code ZIP
+       *[postal] Code postal
+    }
+address-phone = Téléphone, pour le transporteur
+address-optional = { $label } (facultatif)
+
+## Buttons
+
+address-change = Modifier l'adresse
+address-save = Enregistrer l'adresse
+address-update-country = Actualiser pour ce pays
+
+## Errors
+
+address-missing = Le champ « { $label } » est obligatoire.
+address-country-error = Choisissez un pays dans la liste.
+address-postal-code-error = Saisissez un code valide, par exemple { $example }.
+address-region-error = Saisissez le nom complet ou l'abréviation, par exemple { $example }.
+address-phone-error = Saisissez un numéro valide ou laissez ce champ vide.
+address-too-long = Utilisez au plus { $most } caractères.
+address-invalid = Vérifiez cette saisie.
