@@ -3,14 +3,17 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use livedrop_proto::input::file::{Entry, FOLLOWER_COLUMNS, PEOPLE_COLUMNS};
+use livedrop_proto::input::file::{Defaults, Entry, ListKind};
+use livedrop_proto::rest::List;
 use livedrop_proto::rest::follows::{Followed, IMPORT_MAX, ImportFollowers, ImportedFollowers};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::messaging::{InvitationError, InvitePeople, PeopleInvited};
+use livedrop_proto::rest::studio::FollowerDay;
 
-use super::batches::{self, EncodingArgs, Progress, place_in_file};
+use super::batches::{self, Progress, place_in_file};
 use super::context::Context;
 use super::error::{CommandError, Exit};
+use super::list_file::{self, ListArgs};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
 
@@ -38,6 +41,14 @@ pub enum Command {
     /// Ask people by mail whether they want to follow you, each once; without a file, show how many have answered
     /// (creators)
     Invite(InviteArgs),
+    /// List your own followers, newest first (creators)
+    Followers(PageFlags),
+    /// Show the number of your followers by day (creators)
+    History {
+        /// How many days, up to today (UTC)
+        #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u32).range(1..=366))]
+        days: u32,
+    },
 }
 
 #[derive(Debug, Args)]
@@ -54,10 +65,11 @@ pub struct ImportFollowersArgs {
     /// The creator
     #[arg(long, value_name = "ID")]
     creator: String,
-    /// Accounts by id or e-mail address: one per line, or CSV or JSON as exported by mail tools; - is standard input
+    /// Accounts by id or e-mail address: one per line, or CSV or JSON as exported by mail tools, whose unsubscribed
+    /// people are left out; - is standard input
     file: PathBuf,
     #[command(flatten)]
-    encoding: EncodingArgs,
+    reading: ListArgs,
 }
 
 #[derive(Debug, Args)]
@@ -66,7 +78,7 @@ pub struct InviteArgs {
     /// left out; - is standard input
     file: Option<PathBuf>,
     #[command(flatten)]
-    encoding: EncodingArgs,
+    reading: ListArgs,
 }
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
@@ -82,8 +94,18 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             print_note(&format!("you do not follow {creator}"));
         }
         Command::List(args) => list(context, args).await?,
+        Command::Followers(PageFlags { limit, cursor }) => {
+            let page = Page { cursor, ..Page::first(limit) };
+            let what = "your followers cannot be listed";
+            print_list(
+                context,
+                &context.signed_in(what, async |client| client.own_followers(&page).await).await?,
+                "FOLLOWER",
+            )?;
+        }
+        Command::History { days } => history(context, days).await?,
         Command::Import(args) => return import(context, args).await,
-        Command::Invite(InviteArgs { file: Some(file), encoding }) => return invite(context, &file, &encoding).await,
+        Command::Invite(InviteArgs { file: Some(file), reading }) => return invite(context, &file, &reading).await,
         Command::Invite(InviteArgs { file: None, .. }) => {
             let what = "the invitations cannot be counted";
             let counts = context.signed_in(what, async |client| client.invitation_counts().await).await?;
@@ -110,17 +132,34 @@ async fn list(context: &Context, ListFollowsArgs { of, page }: ListFollowsArgs) 
             (context.signed_in(what, async |client| client.following(&page).await).await?, "CREATOR")
         }
     };
+    print_list(context, &list, header)
+}
+
+async fn history(context: &Context, days: u32) -> Result<(), CommandError> {
+    let what = "the history of your followers cannot be read";
+    let history = context.signed_in(what, async |client| client.follower_history(days).await).await?;
+    let row = |day: &FollowerDay| {
+        vec![day.day.clone(), day.followers.to_string(), day.gained.to_string(), day.lost.to_string()]
+    };
+    Ok(context.output.list(
+        &history,
+        &["DAY", "FOLLOWERS", "GAINED", "LOST"],
+        history.days.iter().map(row).collect(),
+    )?)
+}
+
+fn print_list(context: &Context, list: &List<Followed>, header: &str) -> Result<(), CommandError> {
     let row = |one: &Followed| {
         vec![one.id.clone(), one.followed_at.clone(), one.display_name.clone().unwrap_or_else(|| "-".to_owned())]
     };
-    context.output.list(&list, &[header, "SINCE", "NAME"], list.items.iter().map(row).collect())?;
+    context.output.list(list, &[header, "SINCE", "NAME"], list.items.iter().map(row).collect())?;
     print_next_cursor(list.next_cursor.as_deref());
     Ok(())
 }
 
 async fn import(
     context: &Context,
-    ImportFollowersArgs { creator, file, encoding }: ImportFollowersArgs,
+    ImportFollowersArgs { creator, file, reading }: ImportFollowersArgs,
 ) -> Result<Exit, CommandError> {
     let what = format!("followers of {creator} cannot be imported");
     let send = async |followers: Vec<String>| {
@@ -135,7 +174,10 @@ async fn import(
         sum.refused += part.refused;
         format!("{} added, {} already, {} unknown", sum.added, sum.already, sum.unknown)
     };
-    let list = batches::open(&file, &encoding, FOLLOWER_COLUMNS)?;
+    let list = list_file::open(&file, &reading, ListKind::Followers)?;
+    if reading.dry_run {
+        return list_file::dry_run(context, &list, ListKind::Followers, Defaults::default());
+    }
     let progress = Progress::new(list.total_length());
     batches::send(list.followers(), &progress, IMPORT_MAX, send, add).await?;
     let exit = progress.finish();
@@ -149,18 +191,24 @@ async fn import(
     Ok(exit)
 }
 
-async fn invite(context: &Context, file: &Path, encoding: &EncodingArgs) -> Result<Exit, CommandError> {
-    let list = batches::open(file, encoding, PEOPLE_COLUMNS)?;
-    let (mut sum, mut rows) = (PeopleInvited::default(), list.people().peekable());
+async fn invite(context: &Context, file: &Path, reading: &ListArgs) -> Result<Exit, CommandError> {
+    let list = list_file::open(file, reading, ListKind::People)?;
+    if reading.dry_run {
+        return list_file::dry_run(context, &list, ListKind::People, Defaults::default());
+    }
+    let (mut sum, mut rows) = (PeopleInvited::default(), list.subscribers().peekable());
     while rows.peek().is_some() {
         let (mut places, mut people) = (Vec::new(), Vec::new());
         for Entry { location, result, .. } in rows.by_ref().take(PEOPLE_MAX) {
             match result {
-                Ok(Some(email)) => {
+                Ok(email) => {
                     places.push(location.to_string());
                     people.push(email);
                 }
-                Ok(None) => sum.skipped += 1,
+                Err(why) if why.is_deliberate_skip() => {
+                    print_note(&format!("{location}: skipped: {why}"));
+                    sum.skipped += 1;
+                }
                 Err(why) => {
                     sum.failed.push(InvitationError { place: location.to_string(), detail: why.to_string() });
                 }

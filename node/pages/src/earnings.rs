@@ -10,7 +10,7 @@ use crate::format;
 use crate::pagination::{ListPage, PageParams};
 
 /// Payouts on one page.
-pub const PAYOUTS: usize = 20;
+pub const PAYOUTS: usize = 8;
 
 #[derive(Default, Deserialize)]
 pub struct MonthParams {
@@ -75,6 +75,7 @@ impl Report {
             line("earnings-fee", |totals| totals.fee.saturating_neg()),
             Line { is_sum: true, ..line("earnings-net", |totals| totals.net) },
             line("earnings-tax", |totals| totals.tax),
+            line("earnings-revenue", |totals| totals.revenue),
         ];
         if self.has_direct_payments() {
             lines.push(line("earnings-paid-directly", |totals| totals.paid_directly));

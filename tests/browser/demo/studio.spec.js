@@ -1,38 +1,41 @@
 // What sellers do.
 import { placeOrder } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
-import { idInUrl, signInAs } from "../support/steps.js";
+import { idInUrl, publishDrop, signInAs } from "../support/steps.js";
 
-test("a seller creates a drop and watches it sell", async ({ page, ben }) => {
+test("a seller creates a drop and watches it sell", async ({ page, ben, nora }) => {
   await signInAs(page, "seller");
-  await page.getByRole("link", { name: "New product" }).click();
+  await page.goto("/studio/products/new");
   await page.getByLabel("Name", { exact: true }).fill("Bottle Lamp");
   await page.getByLabel("Price").fill("24.50");
-  await page.getByRole("button", { name: "Save and schedule a drop" }).click();
-  await page.getByLabel("How many are there?").fill("20");
-  await page.getByLabel("Limit per person").fill("20");
-  await page.getByRole("radio", { name: /^Open/ }).check();
-  await page.getByRole("button", { name: "Next" }).click();
-  await page.getByRole("button", { name: "Start the drop" }).click();
-  await page.waitForURL(/studio\/drops\/drp_/);
+  await page.getByRole("button", { name: "Continue to drop" }).click();
+  await publishDrop(page, { quantity: 20, limit: 20 });
   const dropId = idInUrl(page);
 
-  const sold = page.locator("#numbers p").filter({ hasText: "Sold" }).locator("b");
+  const sold = page.locator("#numbers b");
   await expect(sold).toHaveText("0");
   await placeOrder(ben, dropId);
   await expect(sold).toHaveText("1");
-  await expect(page.getByRole("button", { name: "Pause" })).toBeVisible();
-  await expect(page.getByText("Reschedule").first()).toBeHidden();
+  await expect(page.getByRole("img", { name: /^Chart of sales: 1 / })).toBeVisible();
+  await page.getByText("More actions").click();
 
-  const orders = page.locator("#orders tbody tr");
-  await orders.locator("summary").click();
-  await placeOrder(ben, dropId);
-  await expect(orders).toHaveCount(2);
-  await expect(orders.locator("details[open] button"), "a new order leaves an open form open").toHaveCount(1);
+  const orders = page.locator("#orders li");
+  await expect(orders).toHaveCount(1);
+  for (let count = 0; count < 5; count += 1) await placeOrder(ben, dropId);
+  await expect(sold).toHaveText("6");
+  await expect(orders, "only the newest orders are listed").toHaveCount(5);
 
-  // The table shows the five newest orders, and keeps an older one whose form is open.
-  for (let count = 0; count < 10; count += 1) await placeOrder(ben, dropId);
-  await expect(sold).toHaveText("12");
-  await expect(orders).toHaveCount(6);
-  await expect(orders.last().locator("details[open] button")).toHaveCount(1);
+  // Sales have left the menu open.
+  await page.getByRole("button", { name: "Pause" }).click();
+  await expect(page.getByRole("button", { name: "Resume" })).toBeVisible();
+  await nora("POST", `/v1/drops/${dropId}/resume`);
+  await page.getByRole("link", { name: "Share", exact: true }).click();
+  const [download] = await Promise.all([page.waitForEvent("download"), page.getByText("Download PNG").click()]);
+  expect(download.suggestedFilename()).toBe("qr.png");
+
+  await page.goto(`/studio/drops/${dropId}`);
+  await page.getByText("More actions").click();
+  await page.getByRole("link", { name: "Cancel drop" }).click();
+  await page.getByRole("button", { name: "Cancel drop and refund €147.00" }).click();
+  await expect(page.locator("#heading .badge")).toHaveText("Cancelled");
 });

@@ -1,88 +1,150 @@
-//! Bar charts of sales, rendered as SVG on the server, with a text alternative for screen readers.
+//! Charts with axes, rendered as SVG on the server, with a summary for screen readers.
 
-use std::fmt::Write;
+use askama::Template;
 
-use jiff::Timestamp;
-use livedrop_proto::rest::drops::SalesMinute;
-use livedrop_texts::text;
+/// The height of the plot in its own coordinates. Each value is `COLUMN` wide.
+const HEIGHT: i128 = 200;
+const COLUMN: usize = 10;
+/// The most intervals of each axis. More labels would not fit on a phone.
+const INTERVALS: usize = 3;
 
-use crate::format;
+/// What a chart shows.
+pub struct Series<'a> {
+    pub values: &'a [i64],
+    /// The smallest interval of the vertical axis.
+    pub unit: i64,
+    pub value_label: &'a dyn Fn(i64) -> String,
+    /// By the index of a value.
+    pub column_label: &'a dyn Fn(usize) -> String,
+    /// For screen readers.
+    pub summary: String,
+}
 
-const WIDTH: f64 = 600.0;
-const HEIGHT: f64 = 150.0;
+#[derive(Template)]
+#[template(path = "studio/chart.html")]
+pub struct Chart {
+    summary: String,
+    /// From the top.
+    value_labels: Vec<String>,
+    /// Each with its position, in percent of the width.
+    column_labels: Vec<(String, String)>,
+    width: usize,
+    /// SVG paths.
+    rules: String,
+    marks: String,
+    /// The CSS class of the marks.
+    kind: &'static str,
+}
 
-/// Units sold in each of the last minutes, the current one last.
-pub struct SalesChart(Vec<u64>);
+impl askama::filters::HtmlSafe for Chart {}
 
-impl SalesChart {
-    pub fn new(minutes: usize) -> Self {
-        SalesChart(vec![0; minutes.max(2)])
+impl Chart {
+    pub fn bars(series: Series) -> Self {
+        let axis = Axis::covering(series.values.iter().copied().chain([0]), series.unit);
+        let zero = axis.y(0);
+        let bar = |(index, value): (usize, &i64)| {
+            // The smallest sale stays visible next to a large one.
+            let end = if *value > 0 { axis.y(*value).min(zero - 2) } else { axis.y(*value).max(zero + 2) };
+            format!("M{} {zero}V{end}", center(index))
+        };
+        let marks = series.values.iter().enumerate().filter(|(_, value)| **value != 0).map(bar).collect();
+        Chart::new(series, &axis, "bars", marks)
     }
 
-    /// Adds the statistics of a drop, in which minutes without sales are missing.
-    pub fn add(&mut self, per_minute: &[SalesMinute], now: Timestamp) {
-        let newest = self.0.len() - 1;
-        for sold in per_minute {
-            let Some(at) = format::parse_time(&sold.minute) else { continue };
-            let ago = (now.as_second() / 60 - at.as_second() / 60).max(0) as usize;
-            if let Some(place) = newest.checked_sub(ago) {
-                self.0[place] += sold.units;
+    /// Unlike bars, a line need not begin at zero.
+    pub fn line(series: Series) -> Self {
+        let axis = Axis::covering(series.values.iter().copied(), series.unit);
+        let point = |(index, value): (usize, &i64)| format!("{} {}", center(index), axis.y(*value));
+        let points: Vec<String> = series.values.iter().enumerate().map(point).collect();
+        Chart::new(series, &axis, "line", format!("M{}", points.join(" ")))
+    }
+
+    fn new(series: Series, axis: &Axis, kind: &'static str, marks: String) -> Self {
+        let (columns, width) = (series.values.len(), series.values.len().max(1) * COLUMN);
+        let label =
+            |index| (format!("{:.1}", (100 * center(index)) as f64 / width as f64), (series.column_label)(index));
+        let step = (columns.saturating_sub(1) / INTERVALS).max(1);
+        let mut column_labels: Vec<_> = (0..columns).rev().step_by(step).take(INTERVALS + 1).map(label).collect();
+        column_labels.reverse();
+        Chart {
+            value_labels: axis.ticks().map(series.value_label).collect(),
+            rules: axis.ticks().map(|tick| format!("M0 {}H{width}", axis.y(tick))).collect(),
+            summary: series.summary,
+            column_labels,
+            width,
+            marks,
+            kind,
+        }
+    }
+}
+
+fn center(index: usize) -> usize {
+    index * COLUMN + COLUMN / 2
+}
+
+/// A vertical axis whose ticks are round numbers.
+struct Axis {
+    bottom: i128,
+    step: i128,
+    intervals: i128,
+}
+
+impl Axis {
+    fn covering(values: impl Iterator<Item = i64> + Clone, unit: i64) -> Self {
+        let least = i128::from(values.clone().min().unwrap_or_default());
+        let most = i128::from(values.max().unwrap_or_default());
+        let mut magnitude = i128::from(unit.max(1));
+        loop {
+            for step in [1, 2, 5].map(|factor| factor * magnitude) {
+                let bottom = least.div_euclid(step) * step;
+                let intervals = ((most - bottom + step - 1) / step).max(1);
+                if intervals <= INTERVALS as i128 + 1 {
+                    return Axis { bottom, step, intervals };
+                }
             }
+            magnitude *= 10;
         }
     }
 
-    pub fn total(&self) -> u64 {
-        self.0.iter().sum()
+    /// From the top.
+    fn ticks(&self) -> impl Iterator<Item = i64> {
+        let tick = |index: i128| (self.bottom + index * self.step).clamp(i64::MIN.into(), i64::MAX.into()) as i64;
+        (0..=self.intervals).rev().map(tick)
     }
 
-    /// Renders one bar per minute, scaled to the highest.
-    pub fn to_svg(&self) -> String {
-        let (most, wide) = (self.0.iter().copied().max().unwrap_or_default().max(1), WIDTH / self.0.len() as f64);
-        let label = text("studio-chart")
-            .with("sold", self.total().to_string())
-            .with("minutes", self.0.len().to_string())
-            .with("most", most.to_string());
-        let mut svg = format!(
-            "<svg class=\"chart\" viewBox=\"0 0 {WIDTH} {HEIGHT}\" preserveAspectRatio=\"none\" role=\"img\" aria-label=\"{label}\"><path d=\""
-        );
-        for (place, units) in self.0.iter().enumerate().filter(|(_, units)| **units > 0) {
-            let high = (*units as f64 / most as f64 * (HEIGHT - 4.0)).max(3.0);
-            let (x, y, wide) = (place as f64 * wide, HEIGHT - high, (wide - 1.2).max(0.8));
-            let _ = write!(svg, "M{x:.1} {HEIGHT}V{y:.1}h{wide:.1}V{HEIGHT}z");
-        }
-        svg + "\"/></svg>"
+    fn y(&self, value: i64) -> i128 {
+        HEIGHT - (i128::from(value) - self.bottom) * HEIGHT / (self.intervals * self.step)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use livedrop_proto::rest::Money;
-
     use super::*;
 
-    fn sold(minute: &str, units: u64) -> SalesMinute {
-        let revenue = Money { amount: units * 100, currency: "EUR".into() };
-        SalesMinute { minute: minute.into(), orders: units, units, revenue }
+    fn series(values: &[i64]) -> Series<'_> {
+        let summary = String::new();
+        Series { values, unit: 1, value_label: &|value| value.to_string(), column_label: &|at| at.to_string(), summary }
     }
 
     #[test]
-    fn sales_are_placed_by_minute_and_older_ones_are_dropped() {
-        let now = format::parse_time("2026-11-23T13:18:30.000Z").expect("a time");
-        let mut sales = SalesChart::new(3);
-        sales.add(
-            &[
-                sold("2026-11-23T13:10:00.000Z", 9),
-                sold("2026-11-23T13:16:00.000Z", 2),
-                sold("2026-11-23T13:18:00.000Z", 4),
-            ],
-            now,
-        );
-        assert_eq!(sales.0, [2, 0, 4]);
-        assert!(sales.to_svg().contains("6 sold in the last 3 minutes, at most 4 in one"));
+    fn the_axis_has_round_ticks_around_all_values() {
+        for (values, ticks) in [
+            (&[0, 0][..], &["1", "0"][..]),
+            (&[3, 17], &["20", "15", "10", "5", "0"]),
+            (&[2_100, 40], &["3000", "2000", "1000", "0"]),
+            (&[-49, 98], &["100", "50", "0", "-50"]),
+        ] {
+            assert_eq!(Chart::bars(series(values)).value_labels, ticks, "{values:?}");
+        }
+        assert_eq!(Chart::line(series(&[1_002, 1_009])).value_labels, ["1010", "1008", "1006", "1004", "1002"]);
+        assert!(Chart::bars(series(&[i64::MIN, i64::MAX])).value_labels.len() <= 5);
     }
 
     #[test]
-    fn an_hour_without_sales_has_a_chart_too() {
-        assert!(SalesChart::new(60).to_svg().ends_with("<path d=\"\"/></svg>"));
+    fn bars_stand_on_zero_and_their_labels_below_them() {
+        let chart = Chart::bars(series(&[100, 0, -50, 0, 0, 0, 1]));
+        assert_eq!(chart.marks, "M5 134V0M25 134V200M65 134V132");
+        let labels: Vec<_> = chart.column_labels.iter().map(|(x, label)| format!("{label} at {x}")).collect();
+        assert_eq!(labels, ["0 at 7.1", "2 at 35.7", "4 at 64.3", "6 at 92.9"]);
     }
 }

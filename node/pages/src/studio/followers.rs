@@ -1,117 +1,90 @@
-//! Bringing followers: people on a creator's list are asked once by mail, and decide themselves.
+//! A creator's followers: their number over time, who they are, and what became of invitations.
 
 use askama::Template;
-use http::StatusCode;
-use livedrop_proto::input::InputError;
-use livedrop_proto::input::file::{EncodingHint, EntryLocation, ImportFile, PEOPLE_COLUMNS};
-use livedrop_proto::rest::follows::IMPORT_MAX;
-use livedrop_proto::rest::messaging::{InvitationCounts, InvitationError, InvitePeople, PeopleInvited};
+use axum::extract::Query;
+use livedrop_proto::rest::bounces::InvitationDelivery;
+use livedrop_proto::rest::follows::Followed;
+use livedrop_proto::rest::messaging::InvitationCounts;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::problem::code;
+use livedrop_proto::rest::studio::{FollowerHistory, LastDays};
 use livedrop_texts::text;
 use serde::Deserialize;
 
-use super::wording::translated;
+use super::chart::{Chart, Series};
+use super::navigation::Tab;
+use super::period::Period;
 use crate::error_page::PageError;
-use crate::form::{Form, refusal};
+use crate::format;
 use crate::layout::{Frame, Page};
+use crate::pagination::{ListPage, PageParams};
 use crate::request_context::RequestContext;
 
-/// The most rows that are named, so that another kind of table makes no endless page.
-const FAILED_MAX: usize = 100;
+const FOLLOWERS_PER_PAGE: usize = 20;
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct FollowersParams {
+    period: String,
+    cursor: String,
+}
 
 #[derive(Template)]
 #[template(path = "studio/followers.html")]
 struct FollowersPage {
     frame: Frame,
-    counts: InvitationCounts,
-    /// What became of the table that was submitted.
-    invited: Option<PeopleInvited>,
-    /// The table, as long as some of it is wrong.
-    table: String,
-    wrong: String,
+    periods: Vec<Tab>,
+    history: FollowerHistory,
+    /// In the period.
+    gained: u64,
+    lost: u64,
+    chart: Chart,
+    list: ListPage<Followed>,
+    invitations: InvitationCounts,
+    delivery: InvitationDelivery,
 }
 
-pub async fn show(context: RequestContext) -> Result<Page, PageError> {
-    render_page(&context, None, String::new(), String::new()).await
+impl FollowersPage {
+    fn unanswered(&self) -> u64 {
+        self.invitations.asked.saturating_sub(self.invitations.accepted + self.invitations.declined)
+    }
 }
 
-async fn render_page(
-    context: &RequestContext,
-    invited: Option<PeopleInvited>,
-    table: String,
-    wrong: String,
-) -> Result<Page, PageError> {
+pub async fn show(context: RequestContext, Query(params): Query<FollowersParams>) -> Result<Page, PageError> {
     context.require_creator()?;
-    let counts = context.api().get(op::CountInvitations::new()).await?;
-    let status = if wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    Page::render_with_status(status, &FollowersPage { frame: context.frame(), counts, invited, table, wrong })
+    let period = Period::named(&params.period, context.now());
+    let (from, url) = (PageParams { cursor: params.cursor }, format!("/studio/followers?period={}", period.name));
+    let (history, list, invitations, delivery) = tokio::try_join!(
+        context.api().get(op::ReadFollowerHistory::new().with_query(LastDays::new(period.days()))),
+        from.fetch(&context, |page| op::ListOwnFollowers::new().with_query(page), FOLLOWERS_PER_PAGE, &url),
+        context.api().get(op::CountInvitations::new()),
+        context.api().get(op::ReadInvitationDelivery::new()),
+    )?;
+    Page::render(&FollowersPage {
+        frame: context.frame(),
+        periods: period.tabs("/studio/followers?"),
+        gained: history.days.iter().map(|day| day.gained).sum(),
+        lost: history.days.iter().map(|day| day.lost).sum(),
+        chart: chart(&history, &period),
+        history,
+        list,
+        invitations,
+        delivery,
+    })
 }
 
-#[derive(Deserialize)]
-pub struct InviteForm {
-    table: String,
-}
-
-/// Asks all people on the list, in as many requests as the API needs. If one fails, the same list can be sent again: no
-/// person is asked twice.
-pub async fn invite(context: RequestContext, Form(InviteForm { table }): Form<InviteForm>) -> Result<Page, PageError> {
-    context.require_creator()?;
-    let (mut invited, people) = match read_people(&table) {
-        Ok(read) => read,
-        Err(why) => {
-            let wrong = text("studio-bring-unreadable").with("why", translated(why).to_string()).to_string();
-            return render_page(&context, None, table, wrong).await;
-        }
-    };
-    let mut wrong = String::new();
-    for people in people.chunks(IMPORT_MAX) {
-        let call = context.api().request(op::InvitePeople::new(InvitePeople { people: people.to_vec() }));
-        match call.send().await {
-            Ok(more) => {
-                invited.invited += more.invited;
-                invited.known += more.known;
-                invited.skipped += more.skipped;
-                invited.failed.extend(more.failed);
-            }
-            Err(error) => {
-                wrong = match error.code() {
-                    Some(code::EMAIL_NOT_VERIFIED) => error.message(),
-                    _ => refusal(error, &[("people", "studio-the-list")])?,
-                };
-                break;
-            }
+fn chart(history: &FollowerHistory, period: &Period) -> Chart {
+    let mut values = vec![0; period.columns()];
+    for day in &history.days {
+        if let Some(column) = period.column_of(&day.day) {
+            values[column] = i64::try_from(day.followers).unwrap_or(i64::MAX);
         }
     }
-    invited.failed.truncate(FAILED_MAX);
-    let table = if wrong.is_empty() && invited.failed.is_empty() { String::new() } else { table };
-    render_page(&context, Some(invited), table, wrong).await
-}
-
-/// The addresses on a list, and what is known before they are asked.
-fn read_people(table: &str) -> Result<(PeopleInvited, Vec<String>), InputError> {
-    let file = ImportFile::read_upload(table.as_bytes().to_vec(), EncodingHint::default(), PEOPLE_COLUMNS)?;
-    let mut invited = PeopleInvited::default();
-    let mut people = Vec::new();
-    for entry in file.people() {
-        match entry.result {
-            Ok(Some(address)) => people.push(address),
-            Ok(None) => invited.skipped += 1,
-            Err(_) if invited.failed.len() == FAILED_MAX => {}
-            Err(why) => {
-                let detail = translated(why).to_string();
-                invited.failed.push(InvitationError { place: place(entry.location), detail });
-            }
-        }
-    }
-    Ok((invited, people))
-}
-
-/// `line 3`
-fn place(location: EntryLocation) -> String {
-    let (id, number) = match location {
-        EntryLocation::Line(number) => ("input-line", number),
-        EntryLocation::Entry(number) => ("input-entry", number),
-    };
-    text(id).with("number", number.to_string()).to_string()
+    let summary = text("chart-followers").with("first", values[0].unsigned_abs()).with("last", history.followers);
+    Chart::line(Series {
+        values: &values,
+        unit: 1,
+        value_label: &|followers| format::number(followers.unsigned_abs()),
+        column_label: &|column| period.column_label(column),
+        summary: summary.to_string(),
+    })
 }

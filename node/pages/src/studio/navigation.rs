@@ -1,6 +1,7 @@
 //! The studio's navigation.
 
 use livedrop_texts::t;
+use serde::Deserialize;
 
 /// The path of each section, and the id of its label.
 const SECTIONS: [(&str, &str); 8] = [
@@ -14,13 +15,15 @@ const SECTIONS: [(&str, &str); 8] = [
     (FIRST_SETTING, "studio-nav-settings"),
 ];
 
-const SETTINGS: [(&str, &str); 6] = [
+const SETTINGS: [(&str, &str); 8] = [
     (FIRST_SETTING, "studio-nav-profile"),
     ("/studio/seller-details", "studio-nav-seller-details"),
     ("/studio/payments", "studio-nav-payouts"),
     ("/studio/defaults", "studio-nav-defaults"),
+    ("/studio/notifications", "alerts-title"),
     ("/studio/site", "studio-nav-site"),
     ("/studio/webhooks", "studio-nav-webhooks"),
+    ("/studio/takedowns", "takedown-list-title"),
 ];
 
 const OVERVIEW: &str = "/studio";
@@ -30,6 +33,25 @@ pub struct Link {
     pub path: &'static str,
     pub label: &'static str,
     pub is_current: bool,
+}
+
+/// A link to one view of a page, such as a period.
+pub struct Tab {
+    pub url: String,
+    pub label: String,
+    pub is_current: bool,
+}
+
+impl Tab {
+    pub fn new(url: String, label: impl Into<String>, is_current: bool) -> Self {
+        Tab { url, label: label.into(), is_current }
+    }
+}
+
+/// Has `saved` when a form of the settings has redirected to its page.
+#[derive(Deserialize)]
+pub struct SavedParams {
+    pub saved: Option<String>,
 }
 
 /// The sections, as the page at `url` shows them.

@@ -4,14 +4,15 @@ use askama::Template;
 use http::StatusCode;
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::connect::{
-    ConnectedAccount, ConnectedStatus, PaymentRoute, SandboxReview, SellerPayments, StartOnboarding,
+    ConnectedAccount, ConnectedStatus, PaymentRoute, SandboxBook, SandboxReview, SellerPayments, StartOnboarding,
 };
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
+use super::field_errors::FieldErrors;
 use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form, refusal};
+use crate::form::{EmptyForm, Form};
 use crate::format;
 use crate::layout::{Frame, Page};
 use crate::orders::countries;
@@ -36,7 +37,9 @@ pub struct SandboxForm {
 struct PaymentsPage {
     frame: Frame,
     payments: SellerPayments,
-    error: Option<String>,
+    /// The country of a form that was refused.
+    typed_country: String,
+    errors: FieldErrors,
 }
 
 /// The content security policy lets forms redirect only within the shop, so a page leads on to Stripe.
@@ -54,15 +57,15 @@ struct SandboxPage {
 }
 
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
-    render(&context, StatusCode::OK, None).await
+    render(&context, StatusCode::OK, "", FieldErrors::default()).await
 }
 
 pub async fn onboard(context: RequestContext, Form(form): Form<OnboardingForm>) -> Result<Page, PageError> {
     context.require_creator()?;
-    match context.api().request(op::StartOnboarding::new(StartOnboarding::new(form.country))).send().await {
+    match context.api().request(op::StartOnboarding::new(StartOnboarding::new(form.country.clone()))).send().await {
         Ok(link) if link.url.ends_with(SANDBOX_PAGE) => Ok(Page::redirect(SANDBOX_PAGE)),
         Ok(link) => Page::render(&LeavePage { frame: context.frame(), url: link.url }),
-        Err(error) => render_error(&context, error).await,
+        Err(error) => render_error(&context, &form.country, error).await,
     }
 }
 
@@ -71,7 +74,7 @@ pub async fn returned(context: RequestContext) -> Result<Page, PageError> {
     context.require_creator()?;
     match context.api().request(op::RefreshSellerPayments::new()).send().await {
         Ok(_) => Ok(Page::redirect(PAGE)),
-        Err(error) => render_error(&context, error).await,
+        Err(error) => render_error(&context, "", error).await,
     }
 }
 
@@ -81,7 +84,9 @@ pub async fn check(context: RequestContext, _: Form<EmptyForm>) -> Result<Page, 
 
 /// Stripe sends the creator here when a link has expired or was used.
 pub async fn link_expired(context: RequestContext) -> Result<Page, PageError> {
-    render(&context, StatusCode::OK, Some(livedrop_texts::t("connect-link-expired").to_owned())).await
+    let mut errors = FieldErrors::default();
+    errors.add_general(livedrop_texts::t("connect-link-expired"));
+    render(&context, StatusCode::OK, "", errors).await
 }
 
 pub async fn show_sandbox(context: RequestContext) -> Result<Page, PageError> {
@@ -118,20 +123,30 @@ fn texts(status: Option<ConnectedStatus>) -> (&'static str, &'static str) {
     }
 }
 
-async fn render_error(context: &RequestContext, error: PageError) -> Result<Page, PageError> {
-    let (status, message) = match error {
+async fn render_error(context: &RequestContext, country: &str, error: PageError) -> Result<Page, PageError> {
+    let (status, errors) = match error {
         PageError::Refused(problem) if problem.code == code::GATEWAY_UNAVAILABLE => {
-            (StatusCode::SERVICE_UNAVAILABLE, problem.detail)
+            let mut errors = FieldErrors::default();
+            errors.add_general(problem.detail);
+            (StatusCode::SERVICE_UNAVAILABLE, errors)
         }
-        error => (StatusCode::UNPROCESSABLE_ENTITY, refusal(error, &[("country", "connect-the-country")])?),
+        error => (StatusCode::UNPROCESSABLE_ENTITY, FieldErrors::of_refusal(error, &["country"])?),
     };
-    render(context, status, Some(message)).await
+    render(context, status, country, errors).await
 }
 
-async fn render(context: &RequestContext, status: StatusCode, error: Option<String>) -> Result<Page, PageError> {
+async fn render(
+    context: &RequestContext,
+    status: StatusCode,
+    country: &str,
+    errors: FieldErrors,
+) -> Result<Page, PageError> {
     context.require_creator()?;
     let payments = context.api().get(op::ReadSellerPayments::new()).await?;
-    Page::render_with_status(status, &PaymentsPage { frame: context.frame(), payments, error })
+    Page::render_with_status(
+        status,
+        &PaymentsPage { frame: context.frame(), payments, typed_country: country.to_owned(), errors },
+    )
 }
 
 impl PaymentsPage {
@@ -163,15 +178,20 @@ impl PaymentsPage {
     /// Code, name and whether it is selected, ordered by name.
     fn countries(&self) -> Vec<(&'static str, &'static str, bool)> {
         let own = self.payments.account.as_ref().map(|account| account.country.as_str());
+        let chosen = Some(self.typed_country.as_str()).filter(|typed| !typed.is_empty()).or(own);
         let offered = &self.payments.countries;
         let all = countries::all().into_iter();
         all.filter(|(code, _)| own == Some(*code) || offered.iter().any(|offered| offered == code))
-            .map(|(code, name)| (code, name, own == Some(code) || own.is_none() && offered.len() == 1))
+            .map(|(code, name)| (code, name, chosen.map_or(offered.len() == 1, |chosen| chosen == code)))
             .collect()
     }
 
     fn country_of<'a>(&self, account: &'a ConnectedAccount) -> &'a str {
         countries::name(&account.country).unwrap_or(&account.country)
+    }
+
+    fn sandbox_books(&self) -> &[SandboxBook] {
+        self.payments.account.as_ref().and_then(|account| account.sandbox_books.as_deref()).unwrap_or_default()
     }
 
     fn fee_percent(&self) -> String {

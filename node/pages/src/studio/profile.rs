@@ -1,82 +1,118 @@
-//! What a creator's page says: text, links and portrait.
+//! What a creator's public page says (text, links and portrait), and the handle in its link.
 
 use askama::Template;
-use http::StatusCode;
+use axum::extract::Query;
 use livedrop_proto::input;
+use livedrop_proto::rest::links::NewHandle;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pictures::Profile;
 use livedrop_texts::text;
 use serde::Deserialize;
 
+use super::field_errors::FieldErrors;
+use super::navigation::SavedParams;
 use super::pictures::{self, PictureField};
 use super::wording::translated;
 use crate::error_page::PageError;
-use crate::form::{UploadForm, refusal};
+use crate::form::{Form, UploadForm};
 use crate::layout::{Frame, Page};
+use crate::links;
 use crate::request_context::RequestContext;
 
-/// The form's input.
+const SAVED: &str = "/studio/profile?saved=1";
+
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct ProfileForm {
     text: String,
-    /// One a line.
+    /// One per line.
     links: String,
     /// The id of the portrait.
     keep: String,
+}
+
+#[derive(Deserialize)]
+pub struct HandleForm {
+    handle: String,
 }
 
 #[derive(Template)]
 #[template(path = "studio/profile.html")]
 struct ProfilePage {
     frame: Frame,
-    fields: ProfileForm,
+    typed: ProfileForm,
     portrait: PictureField,
-    wrong: Option<String>,
+    /// With the number of changes that are left. Absent while the creator cannot have one.
+    handle: Option<(String, u32)>,
+    public_url: String,
+    was_saved: bool,
+    errors: FieldErrors,
 }
 
-/// What the form calls the API's fields.
-const LABELS: [(&str, &str); 3] =
-    [("text", "studio-the-text"), ("links", "studio-the-links"), ("picture", "studio-the-picture")];
+impl ProfilePage {
+    async fn load(context: &RequestContext, typed: Option<ProfileForm>) -> Result<Self, PageError> {
+        let account = context.require_creator()?;
+        let typed = match typed {
+            Some(typed) => typed,
+            None => ProfileForm::of(context.api().get(op::ReadProfile::new()).await?),
+        };
+        let handle = context.api().get(op::ReadHandle::new()).await?;
+        Ok(ProfilePage {
+            frame: context.frame(),
+            portrait: PictureField::for_portrait(context, &typed.keep),
+            typed,
+            handle: handle.handle.map(|name| (name, handle.changes_left)),
+            public_url: links::url(context, &account.id).await,
+            was_saved: false,
+            errors: FieldErrors::default(),
+        })
+    }
+}
 
-pub async fn show(context: RequestContext) -> Result<Page, PageError> {
-    context.require_creator()?;
-    let Profile { text, links, picture } = context.api().get(op::ReadProfile::new()).await?;
-    let fields = ProfileForm { text, links: links.join("\n"), keep: picture.unwrap_or_default() };
-    render_page(&context, fields, None)
+pub async fn show(context: RequestContext, Query(params): Query<SavedParams>) -> Result<Page, PageError> {
+    Page::render(&ProfilePage { was_saved: params.saved.is_some(), ..ProfilePage::load(&context, None).await? })
 }
 
 pub async fn save(context: RequestContext, form: UploadForm) -> Result<Page, PageError> {
-    let account = context.require_creator()?;
-    let mut fields: ProfileForm = form.parse()?;
+    context.require_creator()?;
+    let mut typed: ProfileForm = form.parse()?;
     let (mut uploaded, refused) = pictures::store(&context, form.files).await?;
     if let Some(portrait) = uploaded.pop() {
-        fields.keep = portrait;
+        typed.keep = portrait;
     }
-    let wrong = match refused.map_or_else(|| fields.profile(), Err) {
-        Ok(profile) => {
-            let call = context.api().request(op::SetProfile::new(profile));
-            match call.send().await {
-                Ok(_) => return Ok(Page::redirect(&format!("/creators/{}", account.id))),
-                Err(error) => refusal(error, &LABELS)?,
-            }
-        }
-        Err(wrong) => wrong,
+    let errors = match refused.map_or_else(|| typed.profile(), |why| Err(FieldErrors::at("picture", why))) {
+        Ok(profile) => match context.api().request(op::SetProfile::new(profile)).send().await {
+            Ok(_) => return Ok(Page::redirect(SAVED)),
+            Err(error) => FieldErrors::of_refusal(error, &["text", "links", "picture"])?,
+        },
+        Err(errors) => errors,
     };
-    render_page(&context, fields, Some(wrong))
+    let page = ProfilePage { errors, ..ProfilePage::load(&context, Some(typed)).await? };
+    Page::render_with_status(page.errors.status(), &page)
 }
 
-fn render_page(context: &RequestContext, fields: ProfileForm, wrong: Option<String>) -> Result<Page, PageError> {
-    let status = if wrong.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-    let portrait = PictureField::for_portrait(context, &fields.keep);
-    Page::render_with_status(status, &ProfilePage { frame: context.frame(), fields, portrait, wrong })
+pub async fn save_handle(context: RequestContext, Form(form): Form<HandleForm>) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let errors = match context.api().request(op::SetHandle::new(NewHandle::new(&form.handle))).execute().await {
+        Ok(()) => return Ok(Page::redirect(SAVED)),
+        Err(error) => FieldErrors::of_refusal(error, &["handle"])?,
+    };
+    let mut page = ProfilePage { errors, ..ProfilePage::load(&context, None).await? };
+    page.handle = page.handle.map(|(_, changes_left)| (form.handle, changes_left));
+    Page::render_with_status(page.errors.status(), &page)
 }
 
 impl ProfileForm {
-    fn profile(&self) -> Result<Profile, String> {
+    fn of(Profile { text, links, picture }: Profile) -> Self {
+        ProfileForm { text, links: links.join("\n"), keep: picture.unwrap_or_default() }
+    }
+
+    fn profile(&self) -> Result<Profile, FieldErrors> {
         let typed = self.links.lines().map(str::trim).filter(|line| !line.is_empty());
         let refused = |link: &str, why| {
-            text("studio-profile-link-refused").with("link", link).with("why", translated(why).to_string()).to_string()
+            let message =
+                text("studio-profile-link-refused").with("link", link).with("why", translated(why).to_string());
+            FieldErrors::at("links", message.to_string())
         };
         let links = typed.map(|link| input::parse_link(link).map_err(|why| refused(link, why)));
         Ok(Profile {

@@ -2,17 +2,18 @@
 
 use askama::Template;
 use axum::extract::Query;
-use http::StatusCode;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::problem::FieldError;
 use livedrop_proto::rest::seller_details::{NewSellerDetails, SellerDetails, SellerKind};
 use serde::Deserialize;
 
+use super::field_errors::FieldErrors;
 use crate::error_page::PageError;
-use crate::form::{Form, refusal};
+use crate::form::Form;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::t;
+
+const FIELDS: [&str; 5] = ["legal_name", "address", "email", "phone", "registration"];
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -36,20 +37,7 @@ struct SellerDetailsPage {
     frame: Frame,
     form: SellerForm,
     was_saved: bool,
-    /// An error that belongs to no text field.
-    wrong: Option<String>,
-    errors: Vec<FieldError>,
-}
-
-impl SellerDetailsPage {
-    fn new(context: &RequestContext, form: SellerForm) -> Self {
-        SellerDetailsPage { frame: context.frame(), form, was_saved: false, wrong: None, errors: Vec::new() }
-    }
-
-    fn error_of(&self, field: &str) -> Option<String> {
-        let error = self.errors.iter().find(|error| error.pointer.strip_prefix('/') == Some(field))?;
-        Some(format!("{} {}.", t("seller-form-this-field"), error.detail))
-    }
+    errors: FieldErrors,
 }
 
 pub async fn show(context: RequestContext, Query(params): Query<Params>) -> Result<Page, PageError> {
@@ -57,28 +45,33 @@ pub async fn show(context: RequestContext, Query(params): Query<Params>) -> Resu
     let details = context.api().get_optional(op::ReadSellerDetails::new()).await?;
     let was_saved = params.saved.is_some() && details.is_some();
     let form = details.map(SellerForm::of).unwrap_or_default();
-    Page::render(&SellerDetailsPage { was_saved, ..SellerDetailsPage::new(&context, form) })
+    Page::render(&SellerDetailsPage { frame: context.frame(), form, was_saved, errors: FieldErrors::default() })
 }
 
 pub async fn save(context: RequestContext, Form(form): Form<SellerForm>) -> Result<Page, PageError> {
     context.require_creator()?;
-    let request = form.request();
-    let mut page = SellerDetailsPage::new(&context, form);
-    match request {
-        None => page.wrong = Some(t("seller-form-choose-kind").to_owned()),
+    let errors = match form.request() {
+        None => FieldErrors::at("kind", t("seller-form-choose-kind")),
         Some(details) => match context.api().request(op::SetSellerDetails::new(details)).send().await {
             Ok(_) => return Ok(Page::redirect("/studio/seller-details?saved=yes")),
-            Err(PageError::Refused(problem)) if !problem.errors.is_empty() => {
-                page.wrong = Some(t("seller-form-not-saved").to_owned());
-                page.errors = problem.errors;
-            }
-            Err(error) => page.wrong = Some(refusal(error, &[])?),
+            Err(error) => FieldErrors::of_refusal(error, &FIELDS)?,
         },
-    }
-    Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
+    };
+    Page::render_with_status(
+        errors.status(),
+        &SellerDetailsPage { frame: context.frame(), form, was_saved: false, errors },
+    )
 }
 
 impl SellerForm {
+    fn is_trader(&self) -> bool {
+        self.kind == Some(SellerKind::Trader)
+    }
+
+    fn is_private(&self) -> bool {
+        self.kind == Some(SellerKind::Private)
+    }
+
     fn of(details: SellerDetails) -> Self {
         SellerForm {
             kind: Some(details.kind),

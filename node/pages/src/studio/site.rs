@@ -1,30 +1,36 @@
 //! Selling on a creator's own site: which pages may, and what to copy into them.
 
 use askama::Template;
-use axum::extract::Path;
+use axum::extract::{Path, Query};
 use axum::response::{IntoResponse, Response};
+use http::HeaderValue;
 use http::header::CONTENT_DISPOSITION;
-use http::{HeaderValue, StatusCode};
 use livedrop_proto::rest::api_keys::Sites;
-use livedrop_proto::rest::drops::{DropStage, ListDrops};
+use livedrop_proto::rest::drops::DropStage;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::studio::OwnDrops;
 
+use super::field_errors::FieldErrors;
+use super::navigation::SavedParams;
 use crate::error_page::PageError;
-use crate::form::{Form, refusal};
+use crate::form::Form;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 
 /// As many sites as a creator can have.
 const SITES: usize = 5;
+/// How many live drops are shown with their code, and how many scheduled ones. Each drop's own page has it too.
+const DROPS_PER_STAGE: u32 = 4;
 
 #[derive(Template)]
 #[template(path = "studio/site.html")]
 struct SitePage {
     frame: Frame,
     origins: Vec<String>,
-    wrong: Option<String>,
-    /// Those that sell or are planned.
+    was_saved: bool,
+    errors: FieldErrors,
+    /// The newest that are live or scheduled.
     drops: Vec<Drop>,
 }
 
@@ -37,45 +43,51 @@ struct ExamplePage<'a> {
     drop: Drop,
 }
 
-pub async fn show(context: RequestContext) -> Result<Page, PageError> {
-    context.require_creator()?;
-    let sites = context.api().get(op::ReadSites::new()).await?;
-    render_page(&context, sites.origins, None).await
+impl SitePage {
+    /// Each origin with the id of its field and its error. An error of the whole list stands at the first.
+    fn fields(&self) -> Vec<(&str, String, Option<&str>)> {
+        let of_list = self.errors.of("origins");
+        let error = |index: usize| self.errors.of(&format!("origins/{index}")).or(of_list.filter(|_| index == 0));
+        let origins = self.origins.iter().enumerate();
+        origins.map(|(index, origin)| (origin.as_str(), format!("origin-{index}"), error(index))).collect()
+    }
 }
 
-async fn render_page(
+pub async fn show(context: RequestContext, Query(params): Query<SavedParams>) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let sites = context.api().get(op::ReadSites::new()).await?;
+    render(&context, sites.origins, params.saved.is_some(), FieldErrors::default()).await
+}
+
+async fn render(
     context: &RequestContext,
     mut origins: Vec<String>,
-    wrong: Option<String>,
+    was_saved: bool,
+    errors: FieldErrors,
 ) -> Result<Page, PageError> {
-    let (api, creator) = (context.api(), &context.require_creator()?.id);
     let list = |stage| {
-        let query = ListDrops {
-            status: Some(stage),
-            creator_id: Some(creator.clone()),
-            limit: Some(100),
-            ..ListDrops::default()
-        };
-        api.get(op::ListDrops::new().with_query(query))
+        let query = OwnDrops::builder().status(stage).limit(DROPS_PER_STAGE).build();
+        context.api().get(op::ListOwnDrops::new().with_query(query))
     };
-    let (planned, on_sale) = tokio::try_join!(list(DropStage::Upcoming), list(DropStage::Live))?;
+    let (scheduled, live) = tokio::try_join!(list(DropStage::Upcoming), list(DropStage::Live))?;
     if origins.len() < SITES {
         origins.push(String::new());
     }
-    let status = if wrong.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-    let drops = [planned.items, on_sale.items].concat();
-    Page::render_with_status(status, &SitePage { frame: context.frame(), origins, wrong, drops })
+    let drops = [scheduled.items, live.items].concat();
+    Page::render_with_status(errors.status(), &SitePage { frame: context.frame(), origins, was_saved, errors, drops })
 }
 
 pub async fn save(context: RequestContext, Form(fields): Form<Vec<(String, String)>>) -> Result<Page, PageError> {
     context.require_creator()?;
-    let typed = fields.iter().filter(|(name, address)| name == "origin" && !address.trim().is_empty());
-    let sites = Sites { origins: typed.map(|(_, address)| origin_of(address)).collect() };
-    match context.api().request(op::SetSites::new(sites.clone())).execute().await {
-        Ok(()) => Ok(Page::redirect("/studio/site")),
+    let typed = fields.into_iter().filter(|(name, address)| name == "origin" && !address.trim().is_empty());
+    let typed: Vec<String> = typed.map(|(_, address)| address).collect();
+    let sites = Sites { origins: typed.iter().map(|address| origin_of(address)).collect() };
+    match context.api().request(op::SetSites::new(sites)).execute().await {
+        Ok(()) => Ok(Page::redirect("/studio/site?saved=1")),
         Err(error) => {
-            let wrong = refusal(error, &[("origins", "studio-each-address")])?;
-            render_page(&context, sites.origins, Some(wrong)).await
+            let mut errors = FieldErrors::default();
+            errors.add_refusal(error, |pointer| Some(pointer.join("/")))?;
+            render(&context, typed, false, errors).await
         }
     }
 }

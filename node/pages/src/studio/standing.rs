@@ -14,6 +14,8 @@ use crate::request_context::RequestContext;
 
 /// How many takedowns the overview names.
 const NOTICES_MAX: u32 = 3;
+/// A statement of reasons can be long.
+const TAKEDOWNS_PER_PAGE: usize = 3;
 /// How long the overview announces an approval, in seconds.
 const APPROVAL_SHOWN_S: i64 = 3 * 86_400;
 
@@ -59,6 +61,7 @@ struct TakedownsPage {
 pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     context.require_account()?;
     let list = |page| op::ListOwnTakedowns::new().with_query(page);
-    let ListPage { items: takedowns, more } = from.fetch(&context, list, 10, "/studio/takedowns").await?;
+    let ListPage { items: takedowns, more } =
+        from.fetch(&context, list, TAKEDOWNS_PER_PAGE, "/studio/takedowns").await?;
     Page::render(&TakedownsPage { frame: context.frame(), takedowns, more })
 }

@@ -1,10 +1,7 @@
-//! Webhook endpoints and their recent deliveries.
+//! Webhook endpoints, and the deliveries of each.
 
 use askama::Template;
-use axum::extract::Path;
-use futures_util::future::join_all;
-use http::StatusCode;
-use livedrop_proto::rest::list;
+use axum::extract::{Path, Query};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::webhooks::{
@@ -14,49 +11,59 @@ use livedrop_proto::rest::webhooks::{
 use livedrop_texts::{t, text};
 use serde::Deserialize;
 
+use super::field_errors::FieldErrors;
 use crate::error_page::PageError;
 use crate::form::{EmptyForm, Form};
 use crate::format;
 use crate::layout::{Frame, Page};
+use crate::pagination::{ListPage, PageParams};
 use crate::request_context::RequestContext;
+
+const PATH: &str = "/studio/webhooks";
+const DELIVERIES_PER_PAGE: usize = 8;
+/// The longest URL or error in a list, in bytes.
+const SHOWN_MAX: usize = 100;
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct NewEndpointForm {
+    url: String,
+    /// `discord`, or nothing for a server of the creator.
+    format: String,
+}
 
 #[derive(Template)]
 #[template(path = "studio/webhooks.html")]
 struct WebhooksPage {
     frame: Frame,
-    endpoints: Vec<EndpointView>,
-    /// A new endpoint, with its secret, which is shown only once.
-    fresh: Option<WebhookEndpoint>,
-    refused: Option<RefusedEndpoint>,
+    endpoints: Vec<WebhookEndpoint>,
+    typed: NewEndpointForm,
+    errors: FieldErrors,
 }
 
-/// A new endpoint that was refused, as it was typed.
-struct RefusedEndpoint {
-    url: String,
-    is_discord: bool,
-}
-
-struct EndpointView {
+#[derive(Template)]
+#[template(path = "studio/webhook.html")]
+struct EndpointPage {
+    frame: Frame,
+    /// Has its secret only right after that was made.
     endpoint: WebhookEndpoint,
+    is_new: bool,
     deliveries: Vec<DeliveryRow>,
-}
-
-impl EndpointView {
-    /// The available actions.
-    fn buttons(&self) -> [(&'static str, &'static str); 3] {
-        let switch = match self.endpoint.enabled {
-            true => ("disable", t("studio-webhooks-disable")),
-            false => ("enable", t("studio-webhooks-enable")),
-        };
-        [switch, ("rotate", t("studio-webhooks-rotate")), ("delete", t("studio-webhooks-delete"))]
-    }
+    more: Option<String>,
 }
 
 struct DeliveryRow {
     delivery: Delivery,
     state: &'static str,
+    tone: &'static str,
     ago: String,
-    answer: String,
+    response: String,
+}
+
+impl WebhooksPage {
+    fn short_url(&self, endpoint: &WebhookEndpoint) -> String {
+        format::shorten(&endpoint.url, SHOWN_MAX)
+    }
 }
 
 impl DeliveryRow {
@@ -66,68 +73,75 @@ impl DeliveryRow {
     }
 }
 
-pub async fn show(context: RequestContext) -> Result<Page, PageError> {
-    render_page(&context, StatusCode::OK, None, None).await
+fn endpoint_url(id: &str) -> String {
+    format!("{PATH}/{id}")
 }
 
-async fn render_page(
-    context: &RequestContext,
-    status: StatusCode,
-    fresh: Option<WebhookEndpoint>,
-    refused: Option<RefusedEndpoint>,
+pub async fn show(context: RequestContext) -> Result<Page, PageError> {
+    render_list(&context, NewEndpointForm::default(), FieldErrors::default()).await
+}
+
+async fn render_list(context: &RequestContext, typed: NewEndpointForm, errors: FieldErrors) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let endpoints = context.api().get(op::ListWebhookEndpoints::new()).await?.items;
+    Page::render_with_status(errors.status(), &WebhooksPage { frame: context.frame(), endpoints, typed, errors })
+}
+
+pub async fn show_endpoint(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(from): Query<PageParams>,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    let endpoints = context.api().get(op::ListWebhookEndpoints::new()).await?;
-    let listed = async |endpoint: WebhookEndpoint| {
-        let latest = op::ListDeliveries::new(&endpoint.id).with_query(list::Page::first(8));
-        let deliveries = context.api().get(latest).await.map(|page| page.items).unwrap_or_default();
-        EndpointView {
-            endpoint,
-            deliveries: deliveries.into_iter().map(|delivery| delivery_row(context, delivery)).collect(),
-        }
-    };
-    let endpoints = join_all(endpoints.items.into_iter().map(listed)).await;
-    Page::render_with_status(status, &WebhooksPage { frame: context.frame(), endpoints, fresh, refused })
+    match context.api().get_optional(op::ReadWebhookEndpoint::new(&id)).await? {
+        Some(endpoint) => render_endpoint(&context, endpoint, false, &from).await,
+        // The back button leads here after it was deleted.
+        None => Ok(Page::redirect(PATH)),
+    }
+}
+
+async fn render_endpoint(
+    context: &RequestContext,
+    endpoint: WebhookEndpoint,
+    is_new: bool,
+    from: &PageParams,
+) -> Result<Page, PageError> {
+    let list = |page| op::ListDeliveries::new(&endpoint.id).with_query(page);
+    let ListPage { items, more } =
+        match from.fetch(context, list, DELIVERIES_PER_PAGE, &endpoint_url(&endpoint.id)).await {
+            // A new secret is shown only once, so the page must not fail.
+            Err(_) if is_new => ListPage { items: Vec::new(), more: None },
+            deliveries => deliveries?,
+        };
+    let deliveries = items.into_iter().map(|delivery| delivery_row(context, delivery)).collect();
+    Page::render(&EndpointPage { frame: context.frame(), endpoint, is_new, deliveries, more })
 }
 
 fn delivery_row(context: &RequestContext, delivery: Delivery) -> DeliveryRow {
-    let state = match delivery.state {
-        DeliveryState::Pending => t("studio-webhooks-pending"),
-        DeliveryState::Delivered => t("studio-webhooks-delivered"),
-        DeliveryState::Failed => t("studio-webhooks-failed"),
+    let (state, tone) = match delivery.state {
+        DeliveryState::Pending => (t("studio-webhooks-pending"), "warning"),
+        DeliveryState::Delivered => (t("studio-webhooks-delivered"), "good"),
+        DeliveryState::Failed => (t("studio-webhooks-failed"), "bad"),
     };
-    let answer = delivery.tries.last().map(|last| match (&last.status, &last.error) {
+    let response = delivery.tries.last().map(|last| match (&last.status, &last.error) {
         (Some(status), _) => text("studio-webhooks-answer")
             .with("status", status.to_string())
             .with("duration", last.duration_ms.to_string())
             .to_string(),
-        (None, Some(error)) => error.clone(),
+        (None, Some(error)) => format::shorten(error, SHOWN_MAX),
         (None, None) => t("studio-webhooks-no-answer").to_owned(),
     });
     let ago = format::ago(context.now(), &delivery.created_at);
-    DeliveryRow { state, ago, answer: answer.unwrap_or_default(), delivery }
-}
-
-#[derive(Deserialize)]
-pub struct NewEndpointForm {
-    url: String,
-    /// `discord`, or nothing for a server of the creator.
-    #[serde(default)]
-    format: String,
+    DeliveryRow { state, tone, ago, response: response.unwrap_or_default(), delivery }
 }
 
 pub async fn create(context: RequestContext, Form(form): Form<NewEndpointForm>) -> Result<Page, PageError> {
     context.require_creator()?;
-    let is_discord = form.format == "discord";
-    let format = is_discord.then_some(WebhookFormat::Discord);
+    let format = (form.format == "discord").then_some(WebhookFormat::Discord);
     let endpoint = NewWebhookEndpoint { url: form.url.trim().to_owned(), events: Vec::new(), format };
-    match context.api().request(op::CreateWebhookEndpoint::new(endpoint.clone())).idempotent().send().await {
-        Ok(fresh) => render_page(&context, StatusCode::OK, Some(fresh), None).await,
-        Err(PageError::Refused(problem)) if problem.code == code::INVALID_REQUEST => {
-            let refused = RefusedEndpoint { url: endpoint.url, is_discord };
-            render_page(&context, StatusCode::UNPROCESSABLE_ENTITY, None, Some(refused)).await
-        }
-        Err(error) => Err(error),
+    match context.api().request(op::CreateWebhookEndpoint::new(endpoint)).idempotent().send().await {
+        Ok(created) => render_endpoint(&context, created, true, &PageParams::default()).await,
+        Err(error) => render_list(&context, form, FieldErrors::of_refusal(error, &["url"])?).await,
     }
 }
 
@@ -139,19 +153,23 @@ pub async fn change(
 ) -> Result<Page, PageError> {
     context.require_creator()?;
     let api = context.api();
-    let switched = |enabled| EditWebhookEndpoint { enabled: Some(enabled), ..EditWebhookEndpoint::default() };
     match what.as_str() {
         "rotate" => {
             let call = api.request(op::RotateWebhookSecret::new(&id, RotateWebhookSecret::default())).idempotent();
-            let fresh = call.send().await?;
-            return render_page(&context, StatusCode::OK, Some(fresh), None).await;
+            render_endpoint(&context, call.send().await?, true, &PageParams::default()).await
         }
-        "enable" => api.request(op::EditWebhookEndpoint::new(&id, switched(true))).execute().await?,
-        "disable" => api.request(op::EditWebhookEndpoint::new(&id, switched(false))).execute().await?,
-        "delete" => api.request(op::DeleteWebhookEndpoint::new(&id)).execute().await?,
-        _ => return Err(PageError::not_found()),
+        "enable" | "disable" => {
+            let edit = EditWebhookEndpoint { enabled: Some(what == "enable"), ..EditWebhookEndpoint::default() };
+            api.request(op::EditWebhookEndpoint::new(&id, edit)).execute().await?;
+            Ok(Page::redirect(&endpoint_url(&id)))
+        }
+        "delete" => match api.request(op::DeleteWebhookEndpoint::new(&id)).execute().await {
+            // It is gone already if the form was submitted twice.
+            Err(error) if error.code() != Some(code::NOT_FOUND) => Err(error),
+            _ => Ok(Page::redirect(PATH)),
+        },
+        _ => Err(PageError::not_found()),
     }
-    Ok(Page::redirect("/studio/webhooks"))
 }
 
 pub async fn resend(
@@ -161,5 +179,5 @@ pub async fn resend(
 ) -> Result<Page, PageError> {
     context.require_creator()?;
     context.api().request(op::ResendDelivery::new(&id, &delivery)).idempotent().execute().await?;
-    Ok(Page::redirect("/studio/webhooks"))
+    Ok(Page::redirect(&endpoint_url(&id)))
 }

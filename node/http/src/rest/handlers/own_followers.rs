@@ -1,0 +1,110 @@
+//! A creator's own followers: who they are, and their number over time.
+
+use axum::extract::State;
+use http::HeaderMap;
+use livedrop_domain::follows::{self, FollowerDay};
+use livedrop_domain::{AccountId, Timestamp, View, accounts};
+use livedrop_proto::input::format_day;
+use livedrop_proto::rest::follows::Followed;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::studio::{self as api, HISTORY_DAYS_MAX};
+use livedrop_proto::rest::{self, Consistency};
+use livedrop_schema::format;
+
+use crate::rest::body::Params;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::{Cursor, Paged};
+use crate::rest::problem::{Problem, from_to};
+use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, consistency};
+
+const HISTORY_DAYS_DEFAULT: u32 = 30;
+
+/// The last follower of a page, and since when it follows.
+#[derive(Clone, Copy)]
+pub struct FollowerCursor(Timestamp, AccountId);
+
+impl Cursor for FollowerCursor {
+    const KIND: u8 = b'F';
+
+    fn to_bytes(&self) -> Vec<u8> {
+        [&self.0.0.to_be_bytes()[..], &self.1.bytes()].concat()
+    }
+
+    fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        let (at, id) = bytes.split_first_chunk()?;
+        Some(FollowerCursor(Timestamp(u64::from_be_bytes(*at)), AccountId::from_bytes(id.try_into().ok()?)))
+    }
+}
+
+/// List the caller's followers, newest first.
+///
+/// While the cluster is being upgraded to state version 4, they are in no particular order.
+#[utoipa::path(get, path = "/v1/me/followers", operation_id = "list_own_followers", tag = "creators", security(("bearer" = [])), params(Page), responses(
+    (status = 200, description = "A page.", body = rest::List<Followed>),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    Seller(creator): Seller,
+    paged: Paged<FollowerCursor>,
+) -> Result<ApiResponse, Problem> {
+    let (after, limit) = (paged.request.after.map(|FollowerCursor(at, id)| (at, id)), paged.request.limit);
+    let get = |view: &dyn View| {
+        let found = follows::newest_followers(view, creator, after, limit + 1)?;
+        let next = (found.len() > limit).then(|| found[limit - 1]).map(|(at, id)| FollowerCursor(at, id));
+        let mut items = Vec::new();
+        for (at, id) in found.into_iter().take(limit) {
+            // What a closed account follows is deleted some time later.
+            if let Some(account) = accounts::get(view, id)?.filter(|account| account.closed_at.is_none()) {
+                let display_name = Some(account.display_name);
+                items.push(Followed { id: id.to_string(), display_name, followed_at: format::time(at) });
+            }
+        }
+        Ok((items, next))
+    };
+    let read = paged.read(&state, get).await?;
+    let (items, next) = read.value;
+    Ok(paged.respond_until(items, next).at(read.index))
+}
+
+/// Read the number of the caller's followers by day.
+#[utoipa::path(get, path = "/v1/me/followers/history", operation_id = "read_follower_history", tag = "creators", security(("bearer" = [])), params(api::LastDays), responses(
+    (status = 200, description = "The history.", body = api::FollowerHistory),
+    Problems,
+))]
+pub async fn history(
+    State(state): State<AppState>,
+    Seller(creator): Seller,
+    Params(query): Params<api::LastDays>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let length = query.days.unwrap_or(HISTORY_DAYS_DEFAULT);
+    if !(1..=HISTORY_DAYS_MAX).contains(&length) {
+        return Err(Problem::field("days", from_to(1, HISTORY_DAYS_MAX)));
+    }
+    let today = state.now().day();
+    let first = today.saturating_sub(length - 1);
+    let get = |view: &dyn View| {
+        Ok((follows::counts(view, creator)?.followers, follows::days(view, creator, first, length as usize)?))
+    };
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let (now, changes) = read.value;
+    // The number before the first change; it stays on days without one.
+    let mut followers = changes.first().map_or(now, |(_, day)| (day.followers + day.lost).saturating_sub(day.gained));
+    let mut changes = changes.into_iter().peekable();
+    let shape = |day: u32| {
+        let unchanged = FollowerDay { followers, gained: 0, lost: 0 };
+        let counts = changes.next_if(|(changed, _)| *changed == day).map_or(unchanged, |(_, counts)| counts);
+        followers = counts.followers;
+        api::FollowerDay::builder()
+            .day(format_day(day))
+            .followers(followers)
+            .gained(counts.gained)
+            .lost(counts.lost)
+            .build()
+    };
+    let history = api::FollowerHistory::builder().followers(now).names_are_public(!state.sellers.hides_followers);
+    Ok(ApiResponse::ok(&history.days((first..=today).map(shape).collect()).build()).at(read.index))
+}

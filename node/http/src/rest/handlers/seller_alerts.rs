@@ -1,0 +1,76 @@
+//! Which alerts about their own drops creators get by email and as push notifications.
+
+use axum::extract::State;
+use http::HeaderMap;
+use livedrop_domain::View;
+use livedrop_domain::messaging::{self, Channel, Channels, Kind, SetCreatorChannels};
+use livedrop_proto::rest::studio::SellerAlerts;
+use livedrop_proto::rest::{self, Consistency};
+use livedrop_texts::text;
+
+use crate::rest::body::Json;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use crate::rest::{AppState, consistency};
+
+/// Read which alerts about their own drops the caller gets.
+#[utoipa::path(get, path = "/v1/me/seller/alerts", operation_id = "read_seller_alerts", tag = "notifications", security(("bearer" = [])), responses(
+    (status = 200, description = "The alerts that are switched on; at first, all.", body = SellerAlerts),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    Seller(creator): Seller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| messaging::channels(view, creator);
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    Ok(ApiResponse::ok(&shape(&read.value)).at(read.index))
+}
+
+/// Choose which alerts about their own drops the caller gets.
+///
+/// What is not listed is switched off. `PUT /v1/me/channels` does not change these.
+#[utoipa::path(put, path = "/v1/me/seller/alerts", operation_id = "set_seller_alerts", tag = "notifications", security(("bearer" = [])), request_body = SellerAlerts, responses(
+    (status = 200, description = "The alerts that are switched on.", body = SellerAlerts),
+    (status = 409, description = "`wrong_status`: the cluster is not at state version 4 yet.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn set(
+    State(state): State<AppState>,
+    Seller(account_id): Seller,
+    context: Context,
+    Json(body): Json<SellerAlerts>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(4)?;
+    let mut validator = Validator::default();
+    let mail_off = switched_off(&mut validator, &body.mail, "/mail");
+    let push_off = switched_off(&mut validator, &body.push, "/push");
+    validator.finish()?;
+    let command = SetCreatorChannels { account_id, mail_off, push_off };
+    let (channels, index) = state.propose(&context.request_id, command).await?;
+    Ok(ApiResponse::ok(&shape(&channels)).at(index))
+}
+
+fn shape(channels: &Channels) -> SellerAlerts {
+    let wanted = |channel| {
+        let kinds = Kind::FOR_CREATORS.into_iter().filter(|kind| channels.wants(channel, *kind));
+        kinds.map(|kind| kind.name().to_owned()).collect()
+    };
+    SellerAlerts::new(wanted(Channel::Mail), wanted(Channel::Push))
+}
+
+/// The kinds that are missing in a list of wanted ones, as the bits of [`Channels`].
+fn switched_off(validator: &mut Validator, wanted: &[String], pointer: &str) -> u32 {
+    let names = Kind::FOR_CREATORS.map(Kind::name);
+    if let Some(index) = wanted.iter().position(|name| !names.contains(&name.as_str())) {
+        validator.ensure(false, &format!("{pointer}/{index}"), text("field-one-of").with("names", names.join(", ")));
+    }
+    let missing = Kind::FOR_CREATORS.into_iter().filter(|kind| !wanted.iter().any(|name| name == kind.name()));
+    missing.map(|kind| 1 << kind as u32).sum()
+}

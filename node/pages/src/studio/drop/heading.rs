@@ -1,0 +1,131 @@
+//! The top of a drop's page: its state, the one action that the state calls for, and a menu with the others.
+
+use askama::Template;
+use livedrop_proto::rest::drops::DropStatus;
+use livedrop_proto::rest::models::Drop;
+use livedrop_texts::t;
+
+use super::page_url;
+use crate::drop_view::DropView;
+use crate::layout::Frame;
+use crate::request_context::RequestContext;
+use crate::studio::drop_row::DropState;
+use crate::studio::wording::drop_name;
+
+#[derive(Template)]
+#[template(path = "studio/drop/heading.html")]
+pub struct Heading {
+    frame: Frame,
+    name: String,
+    drop: DropView,
+    state: DropState,
+    /// Whether the creator's Stripe account may be why it is paused.
+    may_be_suspended: bool,
+    primary: Link,
+    others: Vec<Link>,
+    /// Changes when state or actions do.
+    pub version: String,
+}
+
+impl askama::filters::HtmlSafe for Heading {}
+
+struct Link {
+    label: &'static str,
+    url: String,
+    /// Whether it acts at once, as the button of a form.
+    is_form: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Action {
+    ReadTakedown,
+    Share,
+    Ship,
+    Preview,
+    Edit,
+    Duplicate,
+    Restock,
+    SetAside,
+    Delay,
+    Export,
+    Pause,
+    Resume,
+    End,
+    Cancel,
+}
+
+impl Heading {
+    pub fn new(context: &RequestContext, drop: &Drop, to_ship: u64) -> Self {
+        let view = DropView::new(drop, context.now());
+        let primary = primary_action(drop, to_ship);
+        let others = possible_actions(drop).filter(|action| *action != primary);
+        Heading {
+            frame: context.frame(),
+            name: drop_name(drop),
+            state: DropState::of(&view),
+            may_be_suspended: drop.stripe_account.is_some() && drop.status == DropStatus::Paused && !drop.taken_down,
+            primary: primary.link(&drop.id),
+            others: others.map(|action| action.link(&drop.id)).collect(),
+            version: format!("{}-{}", view.class(), primary as u8),
+            drop: view,
+        }
+    }
+}
+
+fn primary_action(drop: &Drop, to_ship: u64) -> Action {
+    match drop.status {
+        _ if drop.taken_down => Action::ReadTakedown,
+        DropStatus::Upcoming | DropStatus::Live => Action::Share,
+        DropStatus::Paused => Action::Resume,
+        DropStatus::SoldOut | DropStatus::Ended if to_ship > 0 => Action::Ship,
+        DropStatus::SoldOut => Action::Restock,
+        DropStatus::Ended | DropStatus::Cancelled => Action::Duplicate,
+    }
+}
+
+fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
+    let is_open = !matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
+    let is_public = is_open && !drop.taken_down;
+    let has_opened = drop.status != DropStatus::Upcoming;
+    let ships = !drop.ships_to.is_empty() && drop.status != DropStatus::Cancelled;
+    // Early access sells before its main drop opens.
+    let may_have_orders = has_opened || drop.early_drop_id.is_some();
+    let actions = [
+        (Action::Share, is_public),
+        (Action::Preview, true),
+        (Action::Edit, is_public),
+        (Action::Duplicate, !drop.taken_down),
+        (Action::Restock, is_public),
+        (Action::SetAside, is_open),
+        (Action::Ship, ships && may_have_orders),
+        (Action::Delay, ships && may_have_orders),
+        (Action::Export, may_have_orders),
+        (Action::Pause, matches!(drop.status, DropStatus::Live | DropStatus::SoldOut)),
+        (Action::End, is_open && has_opened),
+        (Action::Cancel, is_open),
+    ];
+    actions.into_iter().filter_map(|(action, is_possible)| is_possible.then_some(action))
+}
+
+impl Action {
+    fn link(self, drop_id: &str) -> Link {
+        let below = |page: &str| format!("{}/{page}", page_url(drop_id));
+        let (id, url) = match self {
+            Action::ReadTakedown => ("watch-read-takedown", "/studio/takedowns".to_owned()),
+            Action::Share => ("share-title", below("share")),
+            Action::Ship => ("watch-ship", format!("/studio/shipping?drop={drop_id}")),
+            Action::Preview => ("watch-preview", format!("/drops/{drop_id}")),
+            Action::Edit => ("watch-edit", below("edit")),
+            Action::Duplicate => ("watch-duplicate", format!("/studio/drops/new?from={drop_id}")),
+            Action::Restock => ("stock-add", below("restock")),
+            Action::SetAside => ("stock-set-aside", below("withdraw")),
+            Action::Delay => ("delay-title", below("delay")),
+            Action::Export => ("watch-export", below("buyers.csv")),
+            Action::Pause => ("watch-pause", below("pause")),
+            Action::Resume => ("watch-resume", below("resume")),
+            Action::End => ("end-drop", below("end")),
+            Action::Cancel => ("cancel-drop", below("cancel")),
+        };
+        Link { label: t(id), url, is_form: matches!(self, Action::Pause | Action::Resume) }
+    }
+}

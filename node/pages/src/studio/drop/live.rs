@@ -1,0 +1,99 @@
+//! Updates of an open page of a drop: its figures, its newest orders, and its actions when its state changes.
+
+use std::time::Duration;
+
+use askama::Template;
+use bytes::Bytes;
+use futures_util::stream::{self, BoxStream, StreamExt};
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::drops::{DropStats, ReadDrop};
+use livedrop_proto::rest::operations as op;
+use tokio::sync::watch;
+use tokio::time::Instant;
+
+use super::heading::Heading;
+use super::numbers::Numbers;
+use crate::live::sse_message;
+use crate::request_context::RequestContext;
+use crate::studio::orders::recent::RecentOrders;
+
+/// The least time between two reads of the newest orders for one page. While a drop sells, it changes five times a
+/// second.
+const ORDERS_INTERVAL: Duration = Duration::from_secs(1);
+
+/// A part is `None` if the page has it, or gets it later.
+#[derive(Template)]
+#[template(path = "studio/drop/update.html")]
+struct Update {
+    numbers: Numbers,
+    heading: Option<Heading>,
+    orders: Option<RecentOrders>,
+}
+
+struct OpenPage {
+    context: RequestContext,
+    drop_id: String,
+    changes: watch::Receiver<Bytes>,
+    /// The version of the heading that the page shows. Replacing a heading closes its menu.
+    heading: String,
+    /// When the newest orders were read last, and the figures at that time.
+    last_read: Option<(Instant, DropStats)>,
+    /// When they are read again, if an order has changed since.
+    next_read: Option<Instant>,
+}
+
+/// An update whenever the drop changes. Ends when the API does not respond: the page reconnects, and names the version
+/// of its heading as the id of the last event.
+pub fn follow(
+    context: RequestContext,
+    drop_id: String,
+    heading: String,
+    mut changes: watch::Receiver<Bytes>,
+) -> BoxStream<'static, Option<Bytes>> {
+    // The page may have missed a change before it connected. Without any fragments yet, the first ones are a change.
+    if !changes.borrow().is_empty() {
+        changes.mark_changed();
+    }
+    let page = OpenPage { context, drop_id, changes, heading, last_read: None, next_read: None };
+    stream::unfold(Some(page), |page| async move {
+        let mut page = page?;
+        match page.next().await {
+            Some(update) => Some((Some(update), Some(page))),
+            None => Some((None, None)),
+        }
+    })
+    .boxed()
+}
+
+impl OpenPage {
+    async fn next(&mut self) -> Option<Bytes> {
+        let next_read = self.next_read.unwrap_or_else(Instant::now);
+        tokio::select! {
+            changed = self.changes.changed() => changed.ok()?,
+            () = tokio::time::sleep_until(next_read), if self.next_read.is_some() => {}
+        }
+        let read = op::ReadDrop::new(&self.drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
+        let drop = self.context.api().get(read).await.ok()?;
+        let numbers = Numbers::load(&self.context, &drop).await.ok()?;
+        // Read before the orders, so one that changes in between is noticed next time.
+        let figures = DropStats { waiting: 0, per_minute: Vec::new(), ..numbers.stats.clone() };
+        let now = Instant::now();
+        self.next_read = match &self.last_read {
+            Some((_, shown)) if *shown == figures => None,
+            Some((at, _)) => Some(*at + ORDERS_INTERVAL),
+            None => Some(now),
+        };
+        let mut orders = None;
+        if self.next_read.take_if(|at| *at <= now).is_some() {
+            orders = Some(RecentOrders::load(&self.context, &drop).await.ok()?);
+            self.last_read = Some((now, figures));
+        }
+        let heading =
+            Some(Heading::new(&self.context, &drop, numbers.to_ship)).filter(|new| new.version != self.heading);
+        if let Some(new) = &heading {
+            self.heading.clone_from(&new.version);
+        }
+        let message = sse_message(&Update { numbers, heading, orders });
+        Some([format!("id: {}\n", self.heading).as_bytes(), &message].concat().into())
+    }
+}

@@ -1,0 +1,51 @@
+//! The ways to share a drop: its link, a QR code, and the code that embeds it.
+
+use askama::Template;
+use axum::extract::Path;
+use axum::response::{IntoResponse, Response};
+use http::header::CONTENT_TYPE;
+
+use super::{BackLink, load_own};
+use crate::error_page::PageError;
+use crate::layout::{Frame, Page};
+use crate::links;
+use crate::qr_code::QrImage;
+use crate::request_context::RequestContext;
+
+#[derive(Template)]
+#[template(path = "studio/drop/share.html")]
+struct SharePage {
+    frame: Frame,
+    back: BackLink,
+    drop_id: String,
+    link: String,
+    /// The link of its early access, if it has one.
+    early_link: Option<String>,
+}
+
+pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
+    let drop = load_own(&context, &id).await?;
+    let early_link = match &drop.early_drop_id {
+        Some(early_id) => Some(links::url(&context, early_id).await),
+        None => None,
+    };
+    let (back, link) = (BackLink::to(&drop), links::url(&context, &id).await);
+    Page::render(&SharePage { frame: context.frame(), back, drop_id: drop.id, link, early_link })
+}
+
+pub async fn qr_svg(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {
+    let svg = qr_code(&context, &id).await?.to_svg(livedrop_texts::t("share-qr"));
+    Ok(([(CONTENT_TYPE, "image/svg+xml")], svg).into_response())
+}
+
+pub async fn qr_png(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {
+    let png = qr_code(&context, &id).await?.to_png();
+    let png = png.ok_or_else(|| PageError::Internal("the QR code could not be encoded".to_owned()))?;
+    Ok(([(CONTENT_TYPE, "image/png")], png).into_response())
+}
+
+async fn qr_code(context: &RequestContext, id: &str) -> Result<QrImage, PageError> {
+    load_own(context, id).await?;
+    let code = QrImage::new(&links::url(context, id).await);
+    code.ok_or_else(|| PageError::Internal("the link is too long for a QR code".to_owned()))
+}

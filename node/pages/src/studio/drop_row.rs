@@ -1,0 +1,94 @@
+//! A drop as the studio's lists show it.
+
+use futures_util::future::try_join_all;
+use jiff::tz::TimeZone;
+use livedrop_proto::input::find_time_zone;
+use livedrop_proto::rest::models::Drop;
+use livedrop_texts::{t, text};
+
+use super::revenue;
+use super::wording::drop_name;
+use crate::drop_view::DropView;
+use crate::error_page::PageError;
+use crate::product_image::ProductImage;
+use crate::request_context::RequestContext;
+use crate::{early_access, format};
+
+/// The longest name in a list, and the longest URL of a thumbnail, in bytes. They bound the size of a page.
+const NAME_MAX: usize = 80;
+const THUMBNAIL_URL_MAX: usize = 200;
+
+pub struct DropRow {
+    pub id: String,
+    pub name: String,
+    pub thumbnail: String,
+    pub state: DropState,
+    /// `Opens 3 March`, or the day on which it opened.
+    pub when: String,
+    pub sold: u64,
+    pub stock: u64,
+    /// Absent while the cluster is being upgraded.
+    pub revenue: Option<String>,
+}
+
+/// The status of a drop, for a badge.
+pub struct DropState {
+    pub label: &'static str,
+    pub tone: &'static str,
+}
+
+impl DropState {
+    pub fn of(drop: &DropView) -> Self {
+        let (id, tone) = match drop.class() {
+            _ if drop.is_taken_down => ("takedown-badge", "bad"),
+            "upcoming" => ("state-scheduled", ""),
+            "live" => ("state-live", "good"),
+            "entering" => ("state-entries-open", "good"),
+            "drawing" => ("state-entries-closed", "warning"),
+            "paused" => ("state-paused", "warning"),
+            "sold-out" => ("state-sold-out", "good"),
+            "cancelled" => ("state-cancelled", "bad"),
+            _ => ("state-ended", ""),
+        };
+        DropState { label: t(id), tone }
+    }
+}
+
+impl DropRow {
+    /// Linked early access has no row: it counts in the row of its main drop.
+    pub async fn load_all(context: &RequestContext, drops: &[Drop]) -> Result<Vec<Self>, PageError> {
+        let listed = drops.iter().filter(|drop| drop.main_drop_id.is_none());
+        try_join_all(listed.map(|drop| DropRow::load(context, drop))).await
+    }
+
+    async fn load(context: &RequestContext, drop: &Drop) -> Result<Self, PageError> {
+        let stats = match drop.early_drop_id {
+            Some(_) => Some(early_access::load_stats(context, drop, None).await?),
+            None => None,
+        };
+        let view = early_access::view(drop, stats.as_ref(), context.now());
+        let summary = revenue::of_drop(context, &drop.id).await?;
+        let day = format::day(context.now(), &date_of(drop));
+        Ok(DropRow {
+            id: drop.id.clone(),
+            name: format::shorten(&drop_name(drop), NAME_MAX),
+            thumbnail: thumbnail(drop),
+            state: DropState::of(&view),
+            when: if view.class() == "upcoming" { text("drops-opens").with("day", day).to_string() } else { day },
+            sold: view.sold(),
+            stock: view.stock(),
+            revenue: summary.map(|summary| revenue::total_of_drop(&summary, &drop.product.price.currency)),
+        })
+    }
+}
+
+/// The day of the opening, in the time zone that it was scheduled in.
+fn date_of(drop: &Drop) -> String {
+    let zone = drop.time_zone.as_deref().and_then(find_time_zone).unwrap_or(TimeZone::UTC);
+    format::parse_time(&drop.starts_at).map(|at| at.to_zoned(zone).date().to_string()).unwrap_or_default()
+}
+
+fn thumbnail(drop: &Drop) -> String {
+    let image = ProductImage::of_drop(drop);
+    ProductImage { image_url: image.image_url.filter(|url| url.len() <= THUMBNAIL_URL_MAX), ..image }.url(160)
+}

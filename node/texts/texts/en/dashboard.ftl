@@ -1,0 +1,312 @@
+### The studio: overview, drops, followers, settings, and alerts for creators.
+
+## Forms and figures on many pages
+
+form-save = Save
+form-saved = Changes saved
+figure-revenue = Revenue
+figure-revenue-note = Revenue is after refunds, without shipping and tax.
+period-label = Period
+period-7-days = 7 days
+period-30-days = 30 days
+period-90-days = 90 days
+period-12-months = 12 months
+period-utc = Days are in UTC.
+chart-revenue = Chart of revenue. Highest: { $most } ({ $when }).
+chart-units = Chart of sales: { $sold } in the last hour, at most { $most } in one minute.
+chart-followers = Chart of followers: from { $first } to { $last }.
+chart-now = Now
+chart-minutes-ago = −{ $count } min
+
+## Overview
+
+overview-add-product = Add product
+overview-currency = Currency
+overview-change = { $change }% vs. previous period
+overview-chart = Revenue over time
+overview-no-sales = No sales or refunds in this period.
+overview-drops = Live and scheduled drops
+overview-no-drops = No drop is live or scheduled.
+checklist-title = Get ready to sell
+checklist-progress = { $done } of { $steps } steps completed
+checklist-done = Done
+checklist-profile = Set up your profile
+checklist-profile-note = Add a photo and a few words about yourself.
+checklist-seller = Add your seller details
+checklist-seller-note = Buyers see who sells and how to reach you.
+checklist-payouts = Set up payouts
+checklist-product = Add your first product
+checklist-product-note = Give it a name, a price and photos.
+checklist-drop = Create your first drop
+checklist-drop-note = A drop sells a limited quantity of a product, starting when you choose.
+checklist-share = Share your drop
+checklist-share-note = Post its link or QR code. This step is done with your first follower or order.
+task-title = To do
+task-to-ship =
+    { $count ->
+        [one] { $count } order to ship
+       *[other] { $count } orders to ship
+    }
+task-disputes =
+    { $count ->
+        [one] { $count } open dispute
+       *[other] { $count } open disputes
+    }
+task-withdrawals =
+    { $count ->
+        [one] { $count } withdrawal to refund
+       *[other] { $count } withdrawals to refund
+    }
+task-payouts = Check your Stripe account
+task-second-factor = Turn on two-factor authentication
+
+## The list of drops
+
+drops-create = Create drop
+drops-search = Search by product name
+drops-status = Status
+drops-all = All
+drops-live = Live
+drops-scheduled = Scheduled
+drops-ended = Ended
+drops-empty = No drops yet
+drops-none-found = No drops found
+drops-view-all = View all drops
+drops-opens = Opens { $day }
+drops-sold-of = { $sold } of { $stock } sold
+state-scheduled = Scheduled
+state-live = Live
+state-entries-open = Entries open
+state-entries-closed = Entries closed
+state-paused = Paused
+state-sold-out = Sold out
+state-ended = Ended
+state-cancelled = Cancelled
+
+## Watching a drop
+
+watch-created = Your drop is ready. Share its link.
+watch-more = More actions
+watch-preview = View in shop
+watch-edit = Edit
+watch-duplicate = Duplicate
+watch-ship = Ship orders
+watch-export = Export orders
+watch-pause = Pause
+watch-resume = Resume
+watch-read-takedown = See why
+watch-opens-in = Opens in { $time }
+watch-ends-in = Ends in { $time }
+watch-sold = Sold
+watch-of-stock = of { $count }
+watch-revenue-note = excl. shipping and tax
+watch-charged = Total sales
+watch-charged-note = incl. shipping and tax
+watch-unpaid = Reserved, unpaid
+watch-conversion = { $share }% paid so far
+watch-entries = Entries
+watch-waitlist = Waitlist
+watch-to-ship = To ship
+watch-units-chart = Units sold per minute
+watch-revenue-chart = Revenue per day
+watch-variants = Variants
+watch-more-variants = { $count } more
+watch-details = Details
+watch-price = Price
+watch-opens = Opens
+watch-opened = Opened
+watch-entries-close = Entries close
+watch-ends = Ends
+watch-limit = Limit per person
+watch-no-limit = None
+watch-hold = Time to pay
+watch-ships-by = Ships by
+watch-set-aside = Set aside
+watch-notified = Notified
+watch-devices =
+    { $count ->
+        [one] { $count } device
+       *[other] { $count } devices
+    }
+watch-emails =
+    { $count ->
+        [one] { $count } email
+       *[other] { $count } emails
+    }
+watch-early-access = Early access
+watch-with-early = Figures and orders include <a href="/studio/drops/{ $drop }">early access</a>. It ends when the main sale starts, and its unsold units move here. The limit counts both parts. Cancelling this drop also cancels early access.
+watch-of-main = This is the early access of <a href="/studio/drops/{ $drop }">the main drop</a>, which lists all orders and sets the limit and the end. Unsold units move there when its sale starts.
+watch-unlinked = <a href="/studio/drops/{ $drop }" dir="auto">{ $name }</a> is a separate drop. It continues if you cancel or reschedule this one.
+unchecked-title = Unchecked cards
+unchecked-notice =
+    { $count ->
+        [one] { $count } recent order was paid with a card that could not be checked against the limit
+       *[other] { $count } recent orders were paid with cards that could not be checked against the limit
+    }
+unchecked-note = Some cards cannot be recognized, so the limit per card does not apply to them. The limits per account and per mailbox still do.
+unchecked-found = Orders searched: { $examined }. Found: { $found }.
+
+## Sharing a drop
+
+share-title = Share
+share-link = Link
+share-copy = Copy link
+share-qr = QR code
+share-qr-alt = QR code of the link
+share-png = Download PNG
+share-svg = Download SVG
+embed-title = Embed on your website
+embed-note = <a href="/studio/site">Add your website</a> once, then paste this code into a page.
+embed-example = Download an example page
+embed-example-note = Edit this page as you like. The drop appears where the script is.
+
+## Changing a running drop
+
+stock-add = Add stock
+stock-add-note = New units are offered to the waitlist first, if there is one.
+stock-set-aside = Set stock aside
+stock-set-aside-note = Take unsold units off sale, for example for friends or replacements. Buyers see how many you set aside. To sell them later, add stock.
+stock-variant = Variant
+stock-quantity = Quantity
+stock-available = { $count } available
+delay-title = Delay shipping
+delay-promised = You promised to ship by { $day }.
+delay-note = Buyers who are waiting for a shipment are notified of the new date and your reason.
+delay-date = New shipping date
+delay-reason = Reason
+delay-submit = Save and notify buyers
+confirm-final = This cannot be undone.
+confirm-keep = Go back
+confirm-waitlist =
+    { $count ->
+        [one] The waitlist closes with { $count } person on it.
+       *[other] The waitlist closes with { $count } people on it.
+    }
+confirm-draw-fails = The draw does not take place.
+end-drop = End drop
+end-drop-question = End this drop?
+end-drop-stops = Sales stop now. Paid orders are not affected, and nobody is refunded.
+end-drop-unsold =
+    { $count ->
+        [one] { $count } unit stays unsold.
+       *[other] { $count } units stay unsold.
+    }
+end-drop-held =
+    { $count ->
+        [one] { $count } reserved unit can still be paid for.
+       *[other] { $count } reserved units can still be paid for.
+    }
+cancel-drop = Cancel drop
+cancel-drop-question = Cancel this drop?
+cancel-drop-stops = The drop is taken off sale and shown as cancelled.
+cancel-drop-early = Its early access is cancelled too.
+cancel-drop-refunds =
+    { $count ->
+        [one] { $count } order is refunded in full: { $amount }, including shipping.
+       *[other] { $count } orders are refunded in full: { $amount } in total, including shipping.
+    }
+cancel-drop-shipped =
+    { $count ->
+        [one] This also applies to { $count } order that you have already shipped.
+       *[other] This also applies to { $count } orders that you have already shipped.
+    }
+cancel-drop-disputed = Disputed payments are left to the buyer’s bank, so the total may be lower.
+cancel-drop-held =
+    { $count ->
+        [one] { $count } reserved unit is released.
+       *[other] { $count } reserved units are released.
+    }
+cancel-drop-still-selling = Orders that are paid before you confirm are refunded too.
+cancel-drop-submit = Cancel drop and refund { $amount }
+
+## Followers
+
+followers-gained = New
+followers-lost = Unfollowed
+followers-chart = Followers over time
+followers-list = Who follows you
+followers-public = These names are public. Email addresses stay private.
+followers-private = Only you and the shop see these names. Email addresses stay private.
+followers-empty = No followers yet
+followers-empty-note = Followers are notified when your drops open. Share a drop to get your first.
+invite-title = Invite followers
+invite-results = Invitations
+invite-note = Have a mailing list, or customers from another shop? We email each person once and ask if they want to follow you here.
+invite-asked = Invited
+invite-accepted = Accepted
+invite-bounced = Bounced
+invite-complaints = Marked as spam
+invite-declined = Declined
+invite-unanswered = No response
+invite-confirm-first = Confirm your own email address before you invite people.
+invite-resend-link = Resend confirmation email
+invite-list-hint = One per line, or an exported table with its header row.
+invite-submit = Send invitations
+invite-sent = Invitations on their way: { $count }.
+invite-known = Already invited or following: { $count }.
+invite-skipped = Unsubscribed from your list: { $count }.
+invite-failed = These rows were skipped. Correct them below and send the list again. Nobody is invited twice.
+
+## Settings
+
+profile-title = Public profile
+profile-links-hint = Up to 6, one per line.
+profile-link = Your link
+profile-change-link = Change link
+payouts-all-refunds = View all refunds
+takedowns-note = If the shop takes down a drop or a product of yours, its reasons appear here.
+site-title = Sell on your website
+site-note = Visitors see your drop on your website and pay here. Add each website that may show your drops. To remove one, clear its field.
+site-url = Website URL
+site-code = Embed code
+site-no-drops = The code appears here once a drop is live or scheduled.
+site-code-note = Paste the code where the drop should appear. These are your newest drops; each drop has its code under Share.
+site-try = To try an example page on your computer, add <code>http://localhost:8000</code> above, run <code>python3 -m http.server 8000</code> in its folder, and open that URL.
+webhooks-note = Your server receives a signed request for every order and every change of a drop, with retries. A Discord channel gets messages about drops only.
+webhooks-endpoints = Endpoints
+webhooks-endpoint = Endpoint
+webhooks-url = Endpoint URL
+webhooks-destination = Destination
+webhooks-active = Active
+webhooks-disabled = Disabled
+webhooks-failing = Failing
+webhooks-discord-added = Your next drop will be posted in this channel.
+webhooks-rotate-question = Rotate the signing secret?
+webhooks-rotate-note = You get a new secret. The current one stops working after 24 hours.
+webhooks-delete-question = Delete this endpoint?
+webhooks-delete-note = It receives no more events, and pending deliveries are discarded.
+webhooks-deliveries = Deliveries
+webhooks-no-deliveries = No deliveries yet.
+earnings-revenue = Revenue excl. shipping and tax
+
+## Alerts for creators: settings, inbox, email and push notifications
+
+alerts-title = Notifications
+alerts-note = These also appear in your inbox. For push notifications, turn them on for each device in your <a href="/settings">account settings</a>.
+alerts-by-email = Email
+alerts-by-push = Push notification
+alerts-first-sale = First sale
+alerts-first-sale-note = When a drop gets its first paid order.
+alerts-all-sold = Sold out
+alerts-all-sold-note = When all units of a drop are paid for, at most once a day.
+alerts-shipments-due = Orders due to ship
+alerts-shipments-due-note = Two days before the shipping date you promised, or else three days after an order. Then weekly while orders are waiting.
+inbox-seller-first-sale = <b dir="auto">{ $product }</b> has its first sale
+inbox-seller-all-sold = You sold out of <b dir="auto">{ $product }</b>
+inbox-seller-shipments-due = Orders of <b dir="auto">{ $product }</b> are due to ship
+alert-first-sale-subject = First sale: { $product }
+alert-first-sale-text = Your drop has its first order.
+alert-all-sold-subject = Sold out: { $product }
+alert-all-sold-text =
+    { $count ->
+        [one] You sold the only unit.
+       *[other] You sold all { $count } units.
+    }
+alert-shipments-due-subject = Time to ship: { $product }
+alert-shipments-due-text =
+    { $count ->
+        [one] { $count } order is not marked as shipped yet.
+       *[other] { $count } orders are not marked as shipped yet.
+    }
+alert-view-drop = View drop
+alert-reason = You are receiving this email because you sell in this shop. Choose your notifications in the studio, under Settings.

@@ -1,0 +1,313 @@
+### El estudio: resumen, drops, seguidores, ajustes y avisos para creadores.
+
+## Formularios y cifras de muchas páginas
+
+form-save = Guardar
+form-saved = Cambios guardados
+figure-revenue = Ingresos
+figure-revenue-note = Ingresos tras reembolsos, sin envío ni impuestos.
+period-label = Periodo
+period-7-days = 7 días
+period-30-days = 30 días
+period-90-days = 90 días
+period-12-months = 12 meses
+period-utc = Días en UTC.
+chart-revenue = Gráfico de ingresos. Máximo: { $most } ({ $when }).
+chart-units = Gráfico de ventas: { $sold } en la última hora, como máximo { $most } en un minuto.
+chart-followers = Gráfico de seguidores: de { $first } a { $last }.
+chart-now = Ahora
+# As in English
+chart-minutes-ago = −{ $count } min
+
+## Resumen
+
+overview-add-product = Añadir producto
+overview-currency = Moneda
+overview-change = { $change } % frente al periodo anterior
+overview-chart = Evolución de los ingresos
+overview-no-sales = No hay ventas ni reembolsos en este periodo.
+overview-drops = Drops a la venta y programados
+overview-no-drops = No hay ningún drop a la venta ni programado.
+checklist-title = Prepárate para vender
+checklist-progress = { $done } de { $steps } pasos completados
+checklist-done = Hecho
+checklist-profile = Configura tu perfil
+checklist-profile-note = Añade una foto y unas palabras sobre ti.
+checklist-seller = Añade tus datos de vendedor
+checklist-seller-note = Los compradores ven quién vende y cómo contactarte.
+checklist-payouts = Configura tus cobros
+checklist-product = Añade tu primer producto
+checklist-product-note = Ponle un nombre, un precio y fotos.
+checklist-drop = Crea tu primer drop
+checklist-drop-note = Un drop vende una cantidad limitada de un producto a partir del momento que elijas.
+checklist-share = Comparte tu drop
+checklist-share-note = Publica su enlace o código QR. Este paso se completa con tu primer seguidor o pedido.
+task-title = Pendiente
+task-to-ship =
+    { $count ->
+        [one] { $count } pedido por enviar
+       *[other] { $count } pedidos por enviar
+    }
+task-disputes =
+    { $count ->
+        [one] { $count } reclamación abierta
+       *[other] { $count } reclamaciones abiertas
+    }
+task-withdrawals =
+    { $count ->
+        [one] { $count } desistimiento por reembolsar
+       *[other] { $count } desistimientos por reembolsar
+    }
+task-payouts = Revisa tu cuenta de Stripe
+task-second-factor = Activar la autenticación en dos pasos
+
+## La lista de drops
+
+drops-create = Crear drop
+drops-search = Buscar por nombre de producto
+drops-status = Estado
+drops-all = Todos
+drops-live = A la venta
+drops-scheduled = Programados
+drops-ended = Terminados
+drops-empty = Aún no hay drops
+drops-none-found = No se han encontrado drops
+drops-view-all = Ver todos los drops
+drops-opens = Empieza el { $day }
+drops-sold-of = Vendido: { $sold } de { $stock }
+state-scheduled = Programado
+state-live = A la venta
+state-entries-open = Participación abierta
+state-entries-closed = Participación cerrada
+state-paused = En pausa
+state-sold-out = Agotado
+state-ended = Terminado
+state-cancelled = Cancelado
+
+## Seguimiento de un drop
+
+watch-created = Tu drop está listo. Comparte su enlace.
+watch-more = Más acciones
+watch-preview = Ver en la tienda
+watch-edit = Editar
+watch-duplicate = Duplicar
+watch-ship = Enviar pedidos
+watch-export = Exportar pedidos
+watch-pause = Pausar
+watch-resume = Reanudar
+watch-read-takedown = Ver el motivo
+watch-opens-in = Empieza en { $time }
+watch-ends-in = Termina en { $time }
+watch-sold = Vendido
+watch-of-stock = de { $count }
+watch-revenue-note = sin envío ni impuestos
+watch-charged = Ventas totales
+watch-charged-note = con envío e impuestos
+watch-unpaid = Reservado, sin pagar
+watch-conversion = { $share } % pagado hasta ahora
+watch-entries = Participaciones
+watch-waitlist = Lista de espera
+watch-to-ship = Por enviar
+watch-units-chart = Unidades vendidas por minuto
+watch-revenue-chart = Ingresos por día
+watch-variants = Variantes
+watch-more-variants = { $count } más
+watch-details = Detalles
+watch-price = Precio
+watch-opens = Empieza
+watch-opened = Empezó
+watch-entries-close = Cierre de participación
+watch-ends = Termina
+watch-limit = Límite por persona
+watch-no-limit = Ninguno
+watch-hold = Tiempo para pagar
+watch-ships-by = Envío antes del
+watch-set-aside = Apartado
+watch-notified = Avisados
+watch-devices =
+    { $count ->
+        [one] { $count } dispositivo
+       *[other] { $count } dispositivos
+    }
+watch-emails =
+    { $count ->
+        [one] { $count } correo
+       *[other] { $count } correos
+    }
+watch-early-access = Acceso anticipado
+watch-with-early = Las cifras y los pedidos incluyen el <a href="/studio/drops/{ $drop }">acceso anticipado</a>. Termina cuando empieza la venta principal, y sus unidades sin vender pasan aquí. El límite cuenta ambas partes. Cancelar este drop cancela también el acceso anticipado.
+watch-of-main = Es el acceso anticipado del <a href="/studio/drops/{ $drop }">drop principal</a>, que muestra todos los pedidos y fija el límite y el fin. Las unidades sin vender pasan allí cuando empieza su venta.
+watch-unlinked = <a href="/studio/drops/{ $drop }" dir="auto">{ $name }</a> es un drop aparte. Continúa aunque canceles o reprogrames este.
+unchecked-title = Tarjetas sin comprobar
+unchecked-notice =
+    { $count ->
+        [one] No se pudo comprobar el límite por tarjeta en { $count } pedido reciente
+       *[other] No se pudo comprobar el límite por tarjeta en { $count } pedidos recientes
+    }
+unchecked-note = Algunas tarjetas no se pueden reconocer, así que no se les aplica el límite por tarjeta. Los límites por cuenta y por buzón siguen aplicándose.
+unchecked-found = Pedidos revisados: { $examined }. Encontrados: { $found }.
+
+## Compartir un drop
+
+share-title = Compartir
+share-link = Enlace
+share-copy = Copiar enlace
+share-qr = Código QR
+share-qr-alt = Código QR del enlace
+share-png = Descargar PNG
+share-svg = Descargar SVG
+embed-title = Insertar en tu sitio web
+embed-note = <a href="/studio/site">Añade tu sitio web</a> una vez y pega este código en una página.
+embed-example = Descargar una página de ejemplo
+embed-example-note = Edita esta página como quieras. El drop aparece donde está el script.
+
+## Cambiar un drop en curso
+
+stock-add = Añadir existencias
+stock-add-note = Las nuevas unidades se ofrecen primero a la lista de espera, si la hay.
+stock-set-aside = Apartar existencias
+stock-set-aside-note = Retira de la venta unidades sin vender, por ejemplo para amigos o reposiciones. Los compradores ven cuántas apartas. Para venderlas más tarde, añade existencias.
+stock-variant = Variante
+stock-quantity = Cantidad
+stock-available = Disponible: { $count }
+delay-title = Retrasar el envío
+delay-promised = Prometiste enviar antes del { $day }.
+delay-note = Los compradores que esperan un envío reciben un aviso con la nueva fecha y tu motivo.
+delay-date = Nueva fecha de envío
+delay-reason = Motivo
+delay-submit = Guardar y avisar a los compradores
+confirm-final = Esto no se puede deshacer.
+confirm-keep = Volver
+confirm-waitlist =
+    { $count ->
+        [one] Se cierra la lista de espera, con { $count } persona.
+       *[other] Se cierra la lista de espera, con { $count } personas.
+    }
+confirm-draw-fails = El sorteo no se celebra.
+end-drop = Terminar drop
+end-drop-question = ¿Terminar este drop?
+end-drop-stops = La venta termina ahora. Los pedidos pagados no cambian y no se reembolsa nada.
+end-drop-unsold =
+    { $count ->
+        [one] Queda { $count } unidad sin vender.
+       *[other] Quedan { $count } unidades sin vender.
+    }
+end-drop-held =
+    { $count ->
+        [one] Aún se puede pagar { $count } unidad reservada.
+       *[other] Aún se pueden pagar { $count } unidades reservadas.
+    }
+cancel-drop = Cancelar drop
+cancel-drop-question = ¿Cancelar este drop?
+cancel-drop-stops = El drop se retira de la venta y aparece como cancelado.
+cancel-drop-early = También se cancela su acceso anticipado.
+cancel-drop-refunds =
+    { $count ->
+        [one] Se reembolsa por completo { $count } pedido: { $amount }, envío incluido.
+       *[other] Se reembolsan por completo { $count } pedidos: { $amount } en total, envío incluido.
+    }
+cancel-drop-shipped =
+    { $count ->
+        [one] Esto también se aplica a { $count } pedido que ya has enviado.
+       *[other] Esto también se aplica a { $count } pedidos que ya has enviado.
+    }
+cancel-drop-disputed = Los pagos reclamados quedan en manos del banco, así que el total puede ser menor.
+cancel-drop-held =
+    { $count ->
+        [one] Se libera { $count } unidad reservada.
+       *[other] Se liberan { $count } unidades reservadas.
+    }
+cancel-drop-still-selling = También se reembolsan los pedidos que se paguen antes de que confirmes.
+cancel-drop-submit = Cancelar drop y reembolsar { $amount }
+
+## Seguidores
+
+followers-gained = Nuevos
+followers-lost = Bajas
+followers-chart = Evolución de los seguidores
+followers-list = Quién te sigue
+followers-public = Estos nombres son públicos. Las direcciones de correo son privadas.
+followers-private = Solo tú y la tienda podéis ver estos nombres. Las direcciones de correo son privadas.
+followers-empty = Aún no tienes seguidores
+followers-empty-note = Tus seguidores reciben un aviso cuando empiezan tus drops. Comparte uno para conseguir los primeros.
+invite-title = Invitar a seguidores
+invite-results = Invitaciones
+invite-note = ¿Tienes una lista de correo o clientes de otra tienda? Escribimos una vez a cada persona para preguntarle si quiere seguirte aquí.
+invite-asked = Invitados
+invite-accepted = Aceptadas
+invite-bounced = Rebotadas
+invite-complaints = Marcadas como spam
+invite-declined = Rechazadas
+invite-unanswered = Sin respuesta
+invite-confirm-first = Confirma tu propia dirección de correo antes de invitar.
+invite-resend-link = Reenviar el correo de confirmación
+invite-list-hint = Una por línea, o una tabla exportada con su encabezado.
+invite-submit = Enviar invitaciones
+invite-sent = Invitaciones en camino: { $count }.
+invite-known = Ya invitados o seguidores: { $count }.
+invite-skipped = De baja en tu lista: { $count }.
+invite-failed = Se han omitido estas filas. Corrígelas abajo y vuelve a enviar la lista. No se invita a nadie dos veces.
+
+## Ajustes
+
+profile-title = Perfil público
+profile-links-hint = Hasta 6, uno por línea.
+profile-link = Tu enlace
+profile-change-link = Cambiar enlace
+payouts-all-refunds = Ver todos los reembolsos
+takedowns-note = Si la tienda retira un drop o un producto tuyo, los motivos aparecen aquí.
+site-title = Vende en tu sitio web
+site-note = Los visitantes ven tu drop en tu sitio web y pagan aquí. Añade cada sitio que pueda mostrar tus drops. Para quitar uno, vacía su campo.
+site-url = URL del sitio web
+site-code = Código para insertar
+site-no-drops = El código aparece aquí cuando hay un drop a la venta o programado.
+site-code-note = Pega el código donde deba aparecer el drop. Estos son tus drops más recientes; cada drop tiene su código en Compartir.
+site-try = Para probar una página de ejemplo en tu ordenador, añade <code>http://localhost:8000</code> arriba, ejecuta <code>python3 -m http.server 8000</code> en su carpeta y abre esa URL.
+webhooks-note = Tu servidor recibe una solicitud firmada por cada pedido y cada cambio de un drop, con reintentos. Un canal de Discord solo recibe mensajes sobre drops.
+webhooks-endpoints = Destinos
+webhooks-endpoint = Destino
+webhooks-url = URL del destino
+webhooks-destination = Tipo de destino
+webhooks-active = Activo
+webhooks-disabled = Desactivado
+webhooks-failing = Con errores
+webhooks-discord-added = Tu próximo drop se publicará en este canal.
+webhooks-rotate-question = ¿Renovar la clave de firma?
+webhooks-rotate-note = Recibirás una clave nueva. La actual deja de funcionar a las 24 horas.
+webhooks-delete-question = ¿Eliminar este destino?
+webhooks-delete-note = Dejará de recibir eventos y se descartarán las entregas pendientes.
+webhooks-deliveries = Entregas
+webhooks-no-deliveries = Aún no hay entregas.
+earnings-revenue = Ingresos sin envío ni impuestos
+
+## Avisos para creadores: ajustes, bandeja, correo y notificaciones
+
+alerts-title = Notificaciones
+alerts-note = También aparecen en tus avisos. Activa las notificaciones push en cada dispositivo desde los <a href="/settings">ajustes de tu cuenta</a>.
+alerts-by-email = Correo
+alerts-by-push = Notificación push
+alerts-first-sale = Primera venta
+alerts-first-sale-note = Cuando un drop recibe su primer pedido pagado.
+alerts-all-sold = Agotado
+alerts-all-sold-note = Cuando se han pagado todas las unidades de un drop, como máximo una vez al día.
+alerts-shipments-due = Envíos pendientes
+alerts-shipments-due-note = Dos días antes de la fecha de envío prometida o, si no hay, tres días después de un pedido. Luego, cada semana mientras haya pedidos pendientes.
+inbox-seller-first-sale = <b dir="auto">{ $product }</b> tiene su primera venta
+inbox-seller-all-sold = Has agotado <b dir="auto">{ $product }</b>
+inbox-seller-shipments-due = Hay pedidos de <b dir="auto">{ $product }</b> por enviar
+alert-first-sale-subject = Primera venta: { $product }
+alert-first-sale-text = Tu drop tiene su primer pedido.
+alert-all-sold-subject = Agotado: { $product }
+alert-all-sold-text =
+    { $count ->
+        [one] Has vendido la única unidad.
+       *[other] Has vendido las { $count } unidades.
+    }
+alert-shipments-due-subject = Toca enviar: { $product }
+alert-shipments-due-text =
+    { $count ->
+        [one] { $count } pedido aún no está marcado como enviado.
+       *[other] { $count } pedidos aún no están marcados como enviados.
+    }
+alert-view-drop = Ver drop
+alert-reason = Recibes este correo porque vendes en esta tienda. Elige tus notificaciones en los ajustes del estudio.

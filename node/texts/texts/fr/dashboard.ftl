@@ -1,0 +1,316 @@
+### Le studio : aperçu, drops, abonnés, paramètres et alertes des créateurs.
+
+## Formulaires et chiffres de plusieurs pages
+
+form-save = Enregistrer
+form-saved = Modifications enregistrées
+figure-revenue = Chiffre d’affaires
+figure-revenue-note = Chiffre d’affaires après remboursements, hors livraison et taxes.
+period-label = Période
+period-7-days = 7 jours
+period-30-days = 30 jours
+period-90-days = 90 jours
+period-12-months = 12 mois
+period-utc = Jours en UTC.
+chart-revenue = Graphique du chiffre d’affaires. Maximum : { $most } ({ $when }).
+chart-units = Graphique des ventes : { $sold } au cours de la dernière heure, au plus { $most } en une minute.
+chart-followers = Graphique des abonnés : de { $first } à { $last }.
+chart-now = 0 min
+# As in English
+chart-minutes-ago = −{ $count } min
+
+## Aperçu
+
+overview-add-product = Ajouter un produit
+overview-currency = Devise
+overview-change = { $change } % par rapport à la période précédente
+overview-chart = Évolution du chiffre d’affaires
+overview-no-sales = Aucune vente ni aucun remboursement sur cette période.
+overview-drops = Drops en vente et programmés
+overview-no-drops = Aucun drop n’est en vente ni programmé.
+checklist-title = Préparez-vous à vendre
+checklist-progress = Étapes terminées : { $done } sur { $steps }
+checklist-done = Terminé
+checklist-profile = Complétez votre profil
+checklist-profile-note = Ajoutez une photo et quelques mots sur vous.
+checklist-seller = Ajoutez vos informations vendeur
+checklist-seller-note = Les acheteurs voient qui vend et comment vous joindre.
+checklist-payouts = Configurez vos versements
+checklist-product = Ajoutez votre premier produit
+checklist-product-note = Donnez-lui un nom, un prix et des photos.
+checklist-drop = Créez votre premier drop
+checklist-drop-note = Un drop met en vente une quantité limitée d’un produit, à partir du moment que vous choisissez.
+checklist-share = Partagez votre drop
+checklist-share-note = Publiez son lien ou son code QR. Cette étape se termine avec votre premier abonné ou votre première commande.
+task-title = À faire
+task-to-ship =
+    { $count ->
+        [one] { $count } commande à expédier
+       *[other] { $count } commandes à expédier
+    }
+task-disputes =
+    { $count ->
+        [one] { $count } litige en cours
+       *[other] { $count } litiges en cours
+    }
+task-withdrawals =
+    { $count ->
+        [one] { $count } rétractation à rembourser
+       *[other] { $count } rétractations à rembourser
+    }
+task-payouts = Vérifiez votre compte Stripe
+task-second-factor = Activer l’authentification à deux facteurs
+
+## La liste des drops
+
+drops-create = Créer un drop
+drops-search = Rechercher par nom de produit
+drops-status = Statut
+drops-all = Tous
+drops-live = En vente
+drops-scheduled = Programmés
+drops-ended = Terminés
+drops-empty = Pas encore de drop
+drops-none-found = Aucun drop trouvé
+drops-view-all = Voir tous les drops
+drops-opens = Ouvre le { $day }
+drops-sold-of = Vendu : { $sold } sur { $stock }
+state-scheduled = Programmé
+state-live = En vente
+state-entries-open = Participations ouvertes
+state-entries-closed = Participations closes
+state-paused = En pause
+state-sold-out = Épuisé
+state-ended = Terminé
+state-cancelled = Annulé
+
+## Suivi d’un drop
+
+watch-created = Votre drop est prêt. Partagez son lien.
+watch-more = Autres actions
+watch-preview = Voir dans la boutique
+watch-edit = Modifier
+watch-duplicate = Dupliquer
+watch-ship = Expédier les commandes
+watch-export = Exporter les commandes
+watch-pause = Mettre en pause
+watch-resume = Reprendre
+watch-read-takedown = Voir le motif
+watch-opens-in = Ouvre dans { $time }
+watch-ends-in = Se termine dans { $time }
+watch-sold = Vendu
+watch-of-stock = sur { $count }
+watch-revenue-note = hors livraison et taxes
+watch-charged = Ventes totales
+watch-charged-note = livraison et taxes comprises
+watch-unpaid = Réservé, non payé
+watch-conversion = { $share } % payés jusqu’ici
+watch-entries = Participations
+watch-waitlist = Liste d’attente
+watch-to-ship = À expédier
+watch-units-chart = Exemplaires vendus par minute
+watch-revenue-chart = Chiffre d’affaires par jour
+watch-variants = Variantes
+watch-more-variants = { $count } de plus
+watch-details = Détails
+watch-price = Prix
+watch-opens = Ouverture
+watch-opened = Ouvert
+watch-entries-close = Clôture
+watch-ends = Fin
+watch-limit = Limite par personne
+watch-no-limit = Aucune
+watch-hold = Délai de paiement
+watch-ships-by = Expédié d’ici au
+watch-set-aside = Mis de côté
+watch-notified = Notifiés
+watch-devices =
+    { $count ->
+        [one] { $count } appareil
+       *[other] { $count } appareils
+    }
+watch-emails =
+    { $count ->
+        [one] { $count } e-mail
+       *[other] { $count } e-mails
+    }
+watch-early-access = Accès anticipé
+watch-with-early = Les chiffres et les commandes incluent l’<a href="/studio/drops/{ $drop }">accès anticipé</a>. Il se termine à l’ouverture de la vente principale, qui reprend ses invendus. La limite vaut pour les deux. Annuler ce drop annule aussi l’accès anticipé.
+watch-of-main = C’est l’accès anticipé du <a href="/studio/drops/{ $drop }">drop principal</a>, qui liste toutes les commandes et fixe la limite et la fin. Il reprend les invendus à son ouverture.
+watch-unlinked = <a href="/studio/drops/{ $drop }" dir="auto">{ $name }</a> est un drop distinct. Il continue si vous annulez ou reportez celui-ci.
+unchecked-title = Cartes non vérifiées
+unchecked-notice =
+    { $count ->
+        [one] La limite par carte n’a pas pu être vérifiée pour { $count } commande récente
+       *[other] La limite par carte n’a pas pu être vérifiée pour { $count } commandes récentes
+    }
+unchecked-note = Certaines cartes ne peuvent pas être reconnues, et la limite par carte ne s’y applique pas. Les limites par compte et par boîte mail restent appliquées.
+unchecked-found = Commandes examinées : { $examined }. Trouvées : { $found }.
+
+## Partager un drop
+
+share-title = Partager
+share-link = Lien
+share-copy = Copier le lien
+share-qr = Code QR
+share-qr-alt = Code QR du lien
+share-png = Télécharger en PNG
+share-svg = Télécharger en SVG
+embed-title = Intégrer à votre site
+embed-note = <a href="/studio/site">Ajoutez votre site</a> une fois, puis collez ce code dans une page.
+embed-example = Télécharger une page d’exemple
+embed-example-note = Modifiez cette page à votre guise. Le drop s’affiche à l’emplacement du script.
+
+## Modifier un drop en cours
+
+stock-add = Ajouter du stock
+stock-add-note = Les nouveaux exemplaires sont d’abord proposés à la liste d’attente, s’il y en a une.
+stock-set-aside = Mettre du stock de côté
+stock-set-aside-note = Retirez des invendus de la vente, par exemple pour des proches ou des remplacements. Les acheteurs voient combien vous en mettez de côté. Pour les vendre plus tard, ajoutez du stock.
+stock-variant = Variante
+stock-quantity = Quantité
+stock-available = Disponible : { $count }
+delay-title = Reporter l’expédition
+delay-promised = Vous avez promis d’expédier d’ici au { $day }.
+delay-note = Les acheteurs qui attendent un envoi sont informés de la nouvelle date et de votre motif.
+delay-date = Nouvelle date d’expédition
+delay-reason = Motif
+delay-submit = Enregistrer et prévenir les acheteurs
+confirm-final = Cette action est irréversible.
+confirm-keep = Retour
+confirm-waitlist =
+    { $count ->
+        [one] La liste d’attente, qui compte { $count } personne, est fermée.
+       *[other] La liste d’attente, qui compte { $count } personnes, est fermée.
+    }
+confirm-draw-fails = Le tirage au sort n’a pas lieu.
+end-drop = Terminer le drop
+end-drop-question = Terminer ce drop ?
+end-drop-stops = La vente s’arrête maintenant. Les commandes payées restent valables, et rien n’est remboursé.
+end-drop-unsold =
+    { $count ->
+        [one] { $count } exemplaire reste invendu.
+       *[other] { $count } exemplaires restent invendus.
+    }
+end-drop-held =
+    { $count ->
+        [one] { $count } exemplaire réservé peut encore être payé.
+       *[other] { $count } exemplaires réservés peuvent encore être payés.
+    }
+cancel-drop = Annuler le drop
+cancel-drop-question = Annuler ce drop ?
+cancel-drop-stops = Le drop est retiré de la vente et affiché comme annulé.
+cancel-drop-early = Son accès anticipé est annulé lui aussi.
+cancel-drop-refunds =
+    { $count ->
+        [one] { $count } commande est intégralement remboursée : { $amount }, livraison comprise.
+       *[other] { $count } commandes sont intégralement remboursées : { $amount } au total, livraison comprise.
+    }
+cancel-drop-shipped =
+    { $count ->
+        [one] Cela vaut aussi pour { $count } commande déjà expédiée.
+       *[other] Cela vaut aussi pour { $count } commandes déjà expédiées.
+    }
+cancel-drop-disputed = Les paiements contestés relèvent de la banque, et le total peut donc être inférieur.
+cancel-drop-held =
+    { $count ->
+        [one] { $count } exemplaire réservé est libéré.
+       *[other] { $count } exemplaires réservés sont libérés.
+    }
+cancel-drop-still-selling = Les commandes payées avant votre confirmation sont remboursées elles aussi.
+cancel-drop-submit = Annuler le drop et rembourser { $amount }
+
+## Abonnés
+
+followers-gained = Nouveaux
+followers-lost = Désabonnements
+followers-chart = Évolution des abonnés
+followers-list = Qui vous suit
+followers-public = Ces noms sont publics. Les adresses e-mail restent privées.
+followers-private = Seuls vous et la boutique voyez ces noms. Les adresses e-mail restent privées.
+followers-empty = Pas encore d’abonnés
+followers-empty-note = Vos abonnés sont prévenus à l’ouverture de vos drops. Partagez-en un pour trouver les premiers.
+invite-title = Inviter des abonnés
+# As in English
+invite-results = Invitations
+invite-note = Vous avez une liste de diffusion ou des clients d’une autre boutique ? Nous écrivons une fois à chaque personne pour lui proposer de vous suivre ici.
+invite-asked = Invités
+invite-accepted = Acceptées
+invite-bounced = Non distribuées
+invite-complaints = Signalées comme spam
+invite-declined = Refusées
+invite-unanswered = Sans réponse
+invite-confirm-first = Confirmez votre propre adresse e-mail avant d’inviter.
+invite-resend-link = Renvoyer l’e-mail de confirmation
+invite-list-hint = Une par ligne, ou un tableau exporté avec son en-tête.
+invite-submit = Envoyer les invitations
+invite-sent = Invitations en cours d’envoi : { $count }.
+invite-known = Déjà invités ou abonnés : { $count }.
+invite-skipped = Désinscrits de votre liste : { $count }.
+invite-failed = Ces lignes ont été ignorées. Corrigez-les ci-dessous et renvoyez la liste. Personne n’est invité deux fois.
+
+## Paramètres
+
+profile-title = Profil public
+profile-links-hint = Jusqu’à 6, un par ligne.
+profile-link = Votre lien
+profile-change-link = Modifier le lien
+payouts-all-refunds = Voir tous les remboursements
+takedowns-note = Si la boutique retire l’un de vos drops ou produits, les motifs s’affichent ici.
+site-title = Vendre sur votre site
+site-note = Les visiteurs voient votre drop sur votre site et paient ici. Ajoutez chaque site autorisé à afficher vos drops. Pour en retirer un, videz son champ.
+site-url = URL du site
+site-code = Code d’intégration
+site-no-drops = Le code s’affiche ici dès qu’un drop est en vente ou programmé.
+site-code-note = Collez le code là où le drop doit s’afficher. Voici vos derniers drops ; chacun a son code sous Partager.
+site-try = Pour essayer une page d’exemple sur votre ordinateur, ajoutez <code>http://localhost:8000</code> ci-dessus, lancez <code>python3 -m http.server 8000</code> dans son dossier et ouvrez cette URL.
+webhooks-note = Votre serveur reçoit une requête signée pour chaque commande et chaque changement d’un drop, avec de nouvelles tentatives. Un salon Discord ne reçoit que les messages sur les drops.
+webhooks-endpoints = Points de terminaison
+webhooks-endpoint = Point de terminaison
+webhooks-url = URL du point de terminaison
+# As in English
+webhooks-destination = Destination
+webhooks-active = Actif
+webhooks-disabled = Désactivé
+webhooks-failing = En échec
+webhooks-discord-added = Votre prochain drop sera publié dans ce salon.
+webhooks-rotate-question = Renouveler le secret de signature ?
+webhooks-rotate-note = Vous recevez un nouveau secret. L’actuel cesse de fonctionner après 24 heures.
+webhooks-delete-question = Supprimer ce point de terminaison ?
+webhooks-delete-note = Il ne recevra plus d’événements, et les envois en attente seront abandonnés.
+webhooks-deliveries = Envois
+webhooks-no-deliveries = Aucun envoi pour le moment.
+earnings-revenue = Chiffre d’affaires hors livraison et taxes
+
+## Alertes des créateurs : paramètres, boîte de réception, e-mail et push
+
+# As in English
+alerts-title = Notifications
+alerts-note = Elles s’affichent aussi dans votre boîte de réception. Activez les notifications push sur chaque appareil dans les <a href="/settings">paramètres du compte</a>.
+alerts-by-email = E-mail
+alerts-by-push = Notification push
+alerts-first-sale = Première vente
+alerts-first-sale-note = Quand un drop reçoit sa première commande payée.
+alerts-all-sold = Épuisé
+alerts-all-sold-note = Quand tous les exemplaires d’un drop sont payés, au plus une fois par jour.
+alerts-shipments-due = Commandes à expédier
+alerts-shipments-due-note = Deux jours avant la date d’expédition promise, sinon trois jours après une commande. Puis chaque semaine tant que des commandes attendent.
+inbox-seller-first-sale = Première vente pour <b dir="auto">{ $product }</b>
+inbox-seller-all-sold = Vous avez tout vendu : <b dir="auto">{ $product }</b>
+inbox-seller-shipments-due = Des commandes de <b dir="auto">{ $product }</b> sont à expédier
+alert-first-sale-subject = Première vente : { $product }
+alert-first-sale-text = Votre drop a reçu sa première commande.
+alert-all-sold-subject = Épuisé : { $product }
+alert-all-sold-text =
+    { $count ->
+        [one] Vous avez vendu l’unique exemplaire.
+       *[other] Vous avez vendu les { $count } exemplaires.
+    }
+alert-shipments-due-subject = À expédier : { $product }
+alert-shipments-due-text =
+    { $count ->
+        [one] { $count } commande n’est pas encore marquée comme expédiée.
+       *[other] { $count } commandes ne sont pas encore marquées comme expédiées.
+    }
+alert-view-drop = Voir le drop
+alert-reason = Vous recevez cet e-mail parce que vous vendez dans cette boutique. Choisissez vos notifications dans les paramètres du studio.

@@ -1,0 +1,27 @@
+//! Emails to creators about the sales and shipments of their drops.
+
+use livedrop_domain::messaging::Mail;
+use livedrop_domain::sellers::Subject;
+use livedrop_domain::{FatalError, View, drops, notifications};
+use livedrop_texts::t;
+
+use super::{MailContent, name};
+use crate::creator_alerts::{self, AlertText};
+
+/// `None` if the alert is not true any more, or is switched off in the inbox.
+pub(super) fn content(view: &dyn View, mail: &Mail) -> Result<Option<MailContent>, FatalError> {
+    let (Some(Subject::Drop(id)), Some(kind)) = (mail.subject, mail.kind.creator_notification()) else {
+        return Ok(None);
+    };
+    let Some(drop) = drops::get(view, id)? else { return Ok(None) };
+    if !notifications::wants(view, mail.account_id, None, kind)? {
+        return Ok(None);
+    }
+    Ok(creator_alerts::write(view, &drop, mail.kind, name)?.map(|AlertText { title, body, link }| MailContent {
+        subject: title,
+        paragraphs: vec![body],
+        button: Some(link),
+        reason: t("alert-reason").to_owned(),
+        ..MailContent::default()
+    }))
+}
