@@ -9,7 +9,7 @@ use crate::draws::{FILE_MAX, FILE_TIMEOUT};
 use crate::request::Call;
 use crate::{Client, Error, IdempotencyKey};
 
-/// Nodes sum earnings from all orders of a creator, so these requests get the timeout of files.
+/// Right after an upgrade, nodes sum earnings from all orders of a creator, so these requests get the timeout of files.
 impl Client {
     /// This account's earnings of a month such as `2026-11`, by default the current one, and what the operator owes.
     pub async fn earnings(&self, month: Option<&str>) -> Result<Earnings, Error> {
@@ -19,7 +19,7 @@ impl Client {
 
     /// The totals of [`Client::earnings`] as CSV.
     pub async fn earnings_csv(&self, month: Option<&str>) -> Result<Vec<u8>, Error> {
-        self.download_earnings(Call::new(op::ExportOwnEarnings::new().with_query(OfMonth::new(month)))).await
+        self.download(Call::new(op::ExportOwnEarnings::new().with_query(OfMonth::new(month)))).await
     }
 
     /// One page of the payouts to this account, newest first.
@@ -36,7 +36,7 @@ impl Client {
     /// The totals of [`Client::creator_earnings`] as CSV.
     pub async fn creator_earnings_csv(&self, creator: &str, month: Option<&str>) -> Result<Vec<u8>, Error> {
         let operation = op::ExportCreatorEarnings::new(creator).with_query(OfMonth::new(month));
-        self.download_earnings(Call::new(operation)).await
+        self.download(Call::new(operation)).await
     }
 
     /// One page of the earnings of all creators in a quarter such as `2026-Q4`, by default the current one.
@@ -47,7 +47,7 @@ impl Client {
 
     /// The totals of all creators in a quarter as CSV.
     pub async fn all_earnings_csv(&self, quarter: Option<&str>) -> Result<Vec<u8>, Error> {
-        self.download_earnings(Call::new(op::ExportEarnings::new().with_query(OfQuarter::new(quarter)))).await
+        self.download(Call::new(op::ExportEarnings::new().with_query(OfQuarter::new(quarter)))).await
     }
 
     /// One page of the payouts to a creator, newest first.
@@ -77,7 +77,7 @@ impl Client {
         Ok(self.execute(Call::new(op::VoidPayout::new(creator, &number.to_string())).idempotent()).await?.body)
     }
 
-    async fn download_earnings(&self, mut call: Call<'_, Raw>) -> Result<Vec<u8>, Error> {
+    pub(crate) async fn download(&self, mut call: Call<'_, Raw>) -> Result<Vec<u8>, Error> {
         call.request.answer_max = FILE_MAX;
         Ok(self.with_longer_timeout(FILE_TIMEOUT).send(call.request).await?.0.body)
     }

@@ -17,6 +17,7 @@ mod purchases;
 mod recovery;
 mod reseller;
 mod stripe;
+mod studio;
 mod takedown;
 mod telemetry;
 

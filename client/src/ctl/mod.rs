@@ -15,17 +15,21 @@ mod cert;
 mod checks;
 mod connect;
 mod context;
+mod defaults;
 mod delivery;
 mod drain;
 mod draw;
 mod drop;
+mod duplicate;
 mod earnings;
 mod error;
 mod events;
 mod follow;
+mod handle;
 mod hash;
 mod inbox;
 mod key;
+mod list_file;
 mod login;
 mod mail;
 mod member;
@@ -39,12 +43,14 @@ mod product;
 mod prompt;
 mod push;
 mod report;
+mod sales;
 mod search;
 mod seller;
 mod seller_details;
 mod session;
 mod shared_addresses;
 mod shell;
+mod shipping_rates;
 mod snapshot;
 mod status;
 mod takedown;
@@ -111,6 +117,8 @@ async fn run(cli: Cli) -> Result<Exit, CommandError> {
         Command::Account(command) => account::run(&context, command).await,
         Command::ApiKey(command) => api_key::run(&context, command).await,
         Command::Product(command) => product::run(&context, command).await,
+        Command::Handle(command) => handle::run(&context, command).await,
+        Command::Defaults(command) => defaults::run(&context, command).await,
         Command::SellerDetails(command) => seller_details::run(&context, command).await,
         Command::Search(args) => search::run(&context, *args).await,
         Command::Drop(command) => drop::run(&context, command).await,
@@ -128,6 +136,7 @@ async fn run(cli: Cli) -> Result<Exit, CommandError> {
         Command::Push(command) => push::run(&context, command).await,
         Command::Payments(command) => payments::run(&context, command).await,
         Command::Connect(command) => connect::run(&context, command).await,
+        Command::Sales(command) => sales::run(&context, command).await,
         Command::Earnings(command) => earnings::run(&context, command).await,
         Command::Key(command) => key::run(&context, command).await,
         Command::Cert(command) => cert::run(&context, command),

@@ -6,9 +6,9 @@ use std::time::Duration;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 
 use super::{
-    account, api_key, audit, backup, bench, buy, cert, connect, drain, draw, drop, earnings, events, follow, hash,
-    inbox, key, login, mail, member, order, payments, product, push, report, search, seller, seller_details, snapshot,
-    takedown, trace, waitlist,
+    account, api_key, audit, backup, bench, buy, cert, connect, drain, draw, drop, earnings, events, follow, handle,
+    hash, inbox, key, login, mail, member, order, payments, product, push, report, search, seller, seller_details,
+    snapshot, takedown, trace, waitlist,
 };
 use crate::Endpoints;
 
@@ -124,6 +124,12 @@ pub enum Command {
     /// Show or set the legal name, address and contact that your buyers see (creators)
     #[command(subcommand)]
     SellerDetails(seller_details::Command),
+    /// Show or change the handle in your links, as in /@nora (creators)
+    #[command(subcommand)]
+    Handle(handle::Command),
+    /// Show or set the shipping rates, tax and seller text that your new drops start from (creators)
+    #[command(subcommand)]
+    Defaults(super::defaults::Command),
     /// Search products
     #[command(alias = "se")]
     Search(Box<search::SearchArgs>),
@@ -136,6 +142,9 @@ pub enum Command {
     /// Manage orders
     #[command(subcommand)]
     Order(order::Command),
+    /// Find, ship, correct, refund and export the paid orders of all your drops
+    #[command(subcommand)]
+    Sales(super::sales::Command),
     /// Buy units of a drop
     Buy(buy::BuyArgs),
     /// Print events as they happen, one per line, with failover between the nodes

@@ -6,6 +6,7 @@ use clap::{ArgGroup, Args, Subcommand};
 use livedrop_proto::rest::checks::CARD_LIMIT_REACHED;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus, PayOrder, Payment, PaymentStatus, RefundRequest};
 use livedrop_proto::rest::problem::code;
 
@@ -87,6 +88,9 @@ pub struct ListOrdersArgs {
     /// The orders of this account (operators)
     #[arg(long, conflicts_with = "drop")]
     account: Option<String>,
+    /// The orders with this reference, as K7M2-9QXD (operators)
+    #[arg(long, conflicts_with_all = ["drop", "account", "cursor"])]
+    reference: Option<String>,
     /// List the orders of this drop (its creator)
     #[arg(long, value_name = "ID")]
     drop: Option<String>,
@@ -222,9 +226,12 @@ async fn list(context: &Context, args: ListOrdersArgs) -> Result<Exit, CommandEr
     let what = "the orders cannot be listed";
     let list = match args.drop {
         Some(drop) => context.signed_in(what, async |client| client.sales().drop_orders(&drop, &page).await).await?,
-        None => match args.account {
-            Some(id) => context.signed_in(what, async |client| client.account_orders(&id, &page).await).await?,
-            None => context.signed_in(what, async |client| client.sales().my_orders(&page).await).await?,
+        None => match (args.account, args.reference) {
+            (_, Some(typed)) => {
+                context.signed_in(what, async |client| client.orders_by_reference(&typed).await).await?
+            }
+            (Some(id), _) => context.signed_in(what, async |client| client.account_orders(&id, &page).await).await?,
+            _ => context.signed_in(what, async |client| client.sales().my_orders(&page).await).await?,
         },
     };
     let row = |order: &Order| {
@@ -247,6 +254,7 @@ async fn list(context: &Context, args: ListOrdersArgs) -> Result<Exit, CommandEr
 pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
     let mut fields = vec![
         ("id", order.id.clone()),
+        ("reference", order_reference(&order.id)),
         ("drop", order.drop_id.clone()),
         ("sku", order.sku.clone()),
         ("units", order.quantity.to_string()),

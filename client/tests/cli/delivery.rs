@@ -7,7 +7,7 @@ use crate::support::Cluster;
 use crate::support::ctl::Shell;
 
 /// A shop whose drop is sent to Germany.
-async fn shipping_shop() -> (Cluster, Shell) {
+pub async fn shipping_shop() -> (Cluster, Shell) {
     let terms = json!({
         "stock": 9,
         "per_customer_limit": 3,
@@ -23,7 +23,7 @@ async fn shipping_shop() -> (Cluster, Shell) {
 }
 
 /// Ben orders to an address in Germany, and pays.
-async fn buy_parcel(cluster: &Cluster, order: &str, quantity: u32) {
+pub async fn buy_parcel(cluster: &Cluster, order: &str, quantity: u32) {
     cluster.reserve("ben", order, "drp_1", quantity).await;
     let address =
         json!({"name": "Ben", "line1": "Hauptstr. 5", "postal_code": "01067", "city": "Dresden", "country": "DE"});

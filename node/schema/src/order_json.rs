@@ -3,8 +3,10 @@
 use bytes::Bytes;
 use livedrop_domain::orders::Order;
 use livedrop_domain::payments::{CardCheck, Dispute, Payment, Refund, Stage};
+use livedrop_domain::shipping::Shipment;
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
 use livedrop_proto::input::format_percent;
+use livedrop_proto::rest::carriers;
 use livedrop_proto::rest::delivery::Receipt;
 use livedrop_proto::rest::orders as api;
 use serde_json::value::RawValue;
@@ -91,13 +93,22 @@ fn payment_shape(payment: &Payment) -> api::Payment {
         redirect_url,
         refunded: money(payment.refunded()),
         refunds: payment.refunds.iter().map(refund).collect(),
-        dispute: payment.dispute.map(|dispute| match dispute {
-            Dispute::Open => api::Dispute::Open,
-            Dispute::Won => api::Dispute::Won,
-            Dispute::Lost => api::Dispute::Lost,
-        }),
+        dispute: payment.dispute.map(dispute_shape),
         client_secret,
     }
+}
+
+pub fn dispute_shape(dispute: Dispute) -> api::Dispute {
+    match dispute {
+        Dispute::Open => api::Dispute::Open,
+        Dispute::Won => api::Dispute::Won,
+        Dispute::Lost => api::Dispute::Lost,
+    }
+}
+
+/// Where a shipment can be tracked: the seller's link, or else the page of a known carrier.
+pub fn tracking_link(shipment: &Shipment) -> Option<String> {
+    shipment.link.clone().or_else(|| carriers::tracking_link(&shipment.carrier, shipment.number.as_deref()?))
 }
 
 /// The payment status as shown to the buyer.

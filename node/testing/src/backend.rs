@@ -127,7 +127,12 @@ impl FakeBackend {
 
     /// Activates a state version by writing its row.
     pub fn activate_version(&self, rules: u8) {
-        self.state().view.0.insert(keys::key(keys::META, &[&[3]]), vec![0x81, rules]);
+        let rows = &mut self.state().view.0;
+        rows.insert(keys::key(keys::META, &[&[3]]), vec![0x81, rules]);
+        // As the command does: a shop without payments has no orders to backfill.
+        if rules >= 4 && rows.range(vec![keys::PAYMENT]..vec![keys::PAYMENT + 1]).next().is_none() {
+            rows.insert(vec![keys::SALE_BACKFILL], vec![0x82, 0xf6, 0xf5]);
+        }
     }
 
     /// Another backend with the same state.

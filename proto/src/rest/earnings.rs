@@ -74,6 +74,10 @@ pub struct EarningsTotals {
     pub tax: i64,
     /// The part of `net` that went to the creator's own Stripe account.
     pub paid_directly: i64,
+    /// Sales without shipping and tax, less refunds and disputes. Refunds of the shipping cost do not reduce it.
+    #[serde(default)]
+    #[builder(default)]
+    pub revenue: i64,
 }
 
 /// What the operator owes a creator in one currency, over all time. Sales that went to the creator's own Stripe account

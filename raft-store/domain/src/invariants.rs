@@ -3,6 +3,7 @@
 mod accounts;
 mod claims;
 mod connect;
+mod creator_indexes;
 mod draws;
 mod early;
 mod earnings;
@@ -12,6 +13,8 @@ mod money;
 mod notices;
 mod notifications;
 mod pictures;
+mod products;
+mod sales;
 mod sandbox;
 mod sellers;
 mod shipping;
@@ -59,6 +62,8 @@ pub enum Violation {
     Endpoints { creator: AccountId, endpoints: usize, secrets: usize },
     #[error("{endpoint}: the delivery of event {index}.{ordinal} {what}")]
     Delivery { endpoint: WebhookId, index: u64, ordinal: u32, what: &'static str },
+    #[error("{product} {what}")]
+    Product { product: crate::ProductId, what: &'static str },
     #[error("{account} {what}")]
     Account { account: AccountId, what: &'static str },
     #[error("{follower} follows {creator} in only one of two rows")]
@@ -99,6 +104,10 @@ pub enum Violation {
     Takedown { subject: String, what: &'static str },
     #[error("{what}")]
     Notices { what: &'static str },
+    #[error("the index row {key:02x?} {what}")]
+    CreatorIndex { key: Vec<u8>, what: &'static str },
+    #[error("the row {key:02x?} of paid orders is missing or wrong")]
+    Sales { key: Vec<u8> },
     #[error(transparent)]
     Fatal(#[from] FatalError),
 }
@@ -115,12 +124,18 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
     shipping::check(view)?;
     messaging::check(view)?;
     pictures::check(view)?;
+    products::check(view)?;
     notices::check(view)?;
     claims::check(view)?;
     draws::check(view)?;
     early::check(view)?;
     earnings::check(view)?;
+    sales::check(view)?;
     sellers::check(view)?;
+    if let Some((account, what)) = crate::handles::check(view)? {
+        return Err(Violation::Account { account, what });
+    }
+    creator_indexes::check(view)?;
     waitlist::check(view)
 }
 

@@ -277,8 +277,66 @@ pub const PAYMENT_HISTORY: u8 = 0xb2;
 /// `time` → the mode in which the shop has used Stripe since then.
 pub const STRIPE_MODE: u8 = 0xb3;
 
+/// `creator, day (8 bytes)` → how its followers changed on that day.
+pub const FOLLOWER_DAY: u8 = 0xec;
+/// `creator, time, follower`: since when it follows.
+pub const FOLLOWER_BY_TIME: u8 = 0xed;
+/// `creator, stage (1 byte), drop`.
+pub const DROP_BY_CREATOR_STAGE: u8 = 0xee;
+/// How far the rows from before state version 4 are in the last two indexes: one row.
+pub const CREATOR_INDEX_BACKFILL: u8 = 0xef;
+
+/// `creator` → the terms that its new drops start from.
+pub const DROP_DEFAULTS: u8 = 0xe8;
+/// `creator, product` that is a draft. Drafts have no rows in `PRODUCT_BY_CREATOR` and `PRODUCT_BY_TAG`.
+pub const DRAFT_BY_CREATOR: u8 = 0xe9;
+/// `creator, word, 0x00, inverted product` → all words of the product, and whether it is a draft.
+pub const PRODUCT_BY_WORD: u8 = 0xea;
+/// How far the products from before state version 4 are indexed by word: one row.
+pub const PRODUCT_WORD_BACKFILL: u8 = 0xeb;
+
+/// `digest of a handle` → its creator; empty once the account is closed.
+pub const HANDLE: u8 = 0xdc;
+/// `creator` → its current and former handles.
+pub const HANDLES_OF_CREATOR: u8 = 0xdd;
+/// `creator, slug` → the product that has or had it.
+pub const SLUG: u8 = 0xde;
+/// `creator, product` → its current slug.
+pub const SLUG_OF_PRODUCT: [u8; 2] = [0xdf, 0];
+/// How far the products from before state version 4 have slugs: one row.
+pub const SLUG_BACKFILL: [u8; 2] = [0xdf, 1];
+
+/// `time, account` of a guest that is closed then, unless it is confirmed or has bought something.
+pub const GUEST_EXPIRY: u8 = 0xd0;
+
+/// `order`, with its last 5 bytes first → where the paid order is listed, and what it adds to the sums.
+pub const SALE: u8 = 0xe0;
+/// `scope (1 byte and the id of a creator or a drop), list (1 byte), time, order`.
+pub const SALE_LIST: u8 = 0xe1;
+/// `creator, index, order` that was last changed by that entry.
+pub const SALE_CHANGE: u8 = 0xe2;
+/// `scope` → the lengths of its lists.
+pub const SALE_COUNTS: u8 = 0xe3;
+/// `scope, day (4 bytes), currency (3 bytes), mode (1 byte)` → the money of that day.
+pub const SALE_DAY: u8 = 0xe4;
+/// How far the orders from before state version 4 have these rows: one row.
+pub const SALE_BACKFILL: u8 = 0xe5;
+/// `account` whose older orders are being marked as changed → the progress.
+pub const CHANGED_BUYER: u8 = 0xe6;
+/// `order` → the corrections of its shipments and its address.
+pub const SHIPPING_CORRECTIONS: u8 = 0xe7;
+
+/// The mails that the relay has accepted in each recent hour: one row.
+pub const MAIL_USAGE: u8 = 0xf0;
+/// `creator` → how many of their invitations were sent, bounced and were reported as spam.
+pub const INVITATION_DELIVERY: u8 = 0xf1;
+/// `keyed hash of an email address` → the creator whose invitation it got last.
+pub const LAST_INVITER: u8 = 0xf2;
+
 /// Rows that end with their account: their keys begin with its id.
-pub const OF_ACCOUNT: [u8; 13] = [
+pub const OF_ACCOUNT: [u8; 17] = [
+    INVITATION_DELIVERY,
+    DROP_DEFAULTS,
     FOLLOWER,
     FOLLOWING,
     FOLLOW_COUNTS,
@@ -292,6 +350,8 @@ pub const OF_ACCOUNT: [u8; 13] = [
     API_KEYS,
     SIGN_IN_METHODS,
     CONDUCT,
+    FOLLOWER_DAY,
+    FOLLOWER_BY_TIME,
 ];
 
 /// Rows that are only read by their full key, except by invariant checks: a store need not keep recent ones sorted.

@@ -14,9 +14,9 @@ use crate::transaction::Tx;
 use crate::view::View;
 use crate::write_buffer::WriteBuffer;
 use crate::{
-    Timestamp, accounts, audit, batch, cdn, codec, connect, draws, drops, earnings, follows, members, messaging, names,
-    notifications, orders, payments, pictures, products, profiles, reports, sandbox, scheduler, seller_details,
-    sellers, shipping, state_version, waitlist, webhooks, withdrawals,
+    Timestamp, accounts, audit, batch, cdn, codec, connect, draws, drops, earnings, follows, handles, members,
+    messaging, names, notifications, orders, payments, pictures, products, profiles, reports, sales, sandbox,
+    scheduler, seller_details, sellers, shipping, state_version, waitlist, webhooks, withdrawals,
 };
 
 /// The context of a command handler, besides the state.
@@ -59,11 +59,13 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     tx.add_to_hash(&index.to_be_bytes());
     let active = state_version::read(&tx)?;
     (tx.may_share_writes, tx.may_have_fences) = (active.version >= 3, active.has_fences());
+    tx.indexes_creator_stages = active.version >= 4;
     let mut outcomes = Vec::with_capacity(batch.requests.len());
     for request in batch.requests {
         outcomes.push(apply_request(&mut tx, &entry, codec::decode(request, "a request")?)?);
     }
     tx.share_writes(None)?;
+    sales::update(&mut tx, &entry)?;
     notifications::record(&mut tx, &entry)?;
     let newest_order = tx.newest_order_ids.applied;
     let (entry_record, events) = tx.finish();
@@ -151,11 +153,15 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Members(command) => members::apply(tx, entry, command)?.into(),
         Command::Accounts(command) => {
             names::keep_creator_name(tx, entry, &command)?;
-            sellers::apply_to_account(tx, entry, command)?.into()
+            messaging::apply_to_account(tx, entry, command)?.into()
         }
         Command::Products(command) => {
             names::keep_product_name(tx, entry, &command)?;
-            products::apply(tx, entry, command, drops::was_in_drop)?.into()
+            let reply = products::apply(tx, entry, command, drops::was_in_drop)?;
+            if let products::Reply::Created(product) | products::Reply::Edited(product) = &reply {
+                handles::follow_product(tx, product)?;
+            }
+            reply.into()
         }
         Command::Drops(command) => drops::apply(tx, entry, command)?.into(),
         Command::Orders(command) => orders::apply(tx, entry, command)?.into(),
@@ -172,6 +178,8 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Pictures(command) => pictures::apply(tx, entry, command)?.into(),
         Command::Profiles(command) => profiles::apply(tx, entry, command)?.into(),
         Command::SellerDetails(command) => seller_details::apply(tx, command)?.into(),
+        Command::DropDefaults(command) => crate::drop_defaults::apply(tx, command)?.into(),
+        Command::Handles(command) => handles::apply(tx, command)?.into(),
         Command::Reports(command) => reports::apply(tx, entry, command)?.into(),
         Command::Withdrawals(command) => withdrawals::apply(tx, entry, command)?.into(),
         Command::Earnings(command) => earnings::apply(tx, entry, command)?.into(),

@@ -44,12 +44,20 @@ use crate::{FatalError, View};
 ///   names of the day of purchase. Closing an account releases the units that are offered to it.
 ///   Creators have their own accounts at the gateway, and drops and payments an account and a fee rate.
 ///   Creators have seller details, which their drops copy. Products have safety information.
+///   Products can be drafts, and are indexed by the words of their names and tags. Creators have defaults for drops.
 ///   The limit of a drop that needs a confirmed email address also applies per mailbox, and on request per card.
 ///   Creators may need approval. Drops, products and creators can be taken down, and operators cancel ended drops.
-///   There are abuse reports and withdrawal notices.
+///   There are abuse reports and withdrawal notices. Creators have handles, and products slugs.
 ///   Payouts are recorded, and so are Stripe's mode and the days on which charges arrive and refunds fail.
 ///   Accounts wait after repeated unpaid holds, five declines end an order, and creators and operators cancel unpaid
 ///   orders.
+///   Creators are alerted to sales and due shipments. Their followers are counted by day and listed by time, and their
+///   drops are listed by stage.
+///   A payment can name the amount that the buyer expects. Sealed addresses may have a phone number.
+///   Entrants who did not win a draw are notified.
+///   Guests have an account without a password, and unconfirmed email addresses can be corrected.
+///   Paid orders are listed and summed by creator and by drop. Sellers correct and undo shipments, correct addresses, and
+///   refund the shipping cost.
 pub const LATEST: u32 = 4;
 
 /// The version of a new cluster.
@@ -103,6 +111,10 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
     if version > before {
         let row = StateVersion { version, ..read(tx)? };
         tx.put(state_version_key(), &row);
+        tx.indexes_creator_stages = version >= 4;
+    }
+    if before < 4 && version >= 4 {
+        crate::sales::skip_backfill_if_empty(tx)?;
     }
     Ok(version.max(before))
 }

@@ -8,9 +8,10 @@ use minicbor::{Decode, Encode};
 use crate::codec;
 use crate::fault_injection::{self, Bug};
 use crate::messages::Event;
+use crate::sales::Changed;
 use crate::view::{Row, ScanOrder, View};
 use crate::write_buffer::{RowKey, WriteBuffer};
-use crate::{DropId, FatalError, Timestamp, accounts, drops, keys, orders};
+use crate::{AccountId, DropId, FatalError, OrderId, Timestamp, accounts, drops, keys, orders};
 
 /// The view of one entry: stored rows, overlaid by the pending writes of its batch, overlaid by those of the current
 /// command.
@@ -38,6 +39,12 @@ pub struct Tx<'a> {
     pub(crate) may_share_writes: bool,
     /// Whether takedowns may stop drops that are not marked yet: see `drops::Fence`.
     pub(crate) may_have_fences: bool,
+    /// Whether drops are indexed by creator and stage: since state version 4.
+    pub(crate) indexes_creator_stages: bool,
+    /// What `sales::update` has to index at the end of the entry.
+    sale_changes: Vec<Changed>,
+    /// How many of them are committed.
+    committed_sale_changes: usize,
     /// The drop whose purchases share writes now.
     sharing: Option<DropId>,
     /// What these purchases appended to rows: keys and bytes.
@@ -81,6 +88,9 @@ impl<'a> Tx<'a> {
             savepoint: (start, 0),
             may_share_writes: false,
             may_have_fences: true,
+            indexes_creator_stages: false,
+            sale_changes: Vec::new(),
+            committed_sale_changes: 0,
             sharing: None,
             shared_appends: Vec::new(),
         }
@@ -195,6 +205,21 @@ impl<'a> Tx<'a> {
         self.pending_writes.iter().any(|write| write.key == key) || self.writes.get(&key).is_some()
     }
 
+    /// Notes that a paid order, its payment, its address or its shipments have changed.
+    pub(crate) fn sale_changed(&mut self, order: OrderId) {
+        self.sale_changes.push(Changed::Order(order));
+    }
+
+    /// Notes that the name or the email address of an existing account has changed.
+    pub(crate) fn buyer_changed(&mut self, account: AccountId) {
+        self.sale_changes.push(Changed::Buyer(account));
+    }
+
+    pub(crate) fn take_sale_changes(&mut self) -> Vec<Changed> {
+        self.committed_sale_changes = 0;
+        std::mem::take(&mut self.sale_changes)
+    }
+
     /// Emits an event.
     pub(crate) fn emit(&mut self, event: impl Into<Event>) {
         self.events.push(event.into());
@@ -215,6 +240,7 @@ impl<'a> Tx<'a> {
         self.waitlists_to_serve.clear();
         self.writes.arena_mut().truncate(self.savepoint.0);
         self.events.truncate(self.savepoint.1);
+        self.sale_changes.truncate(self.committed_sale_changes);
     }
 
     /// Commits the command with its outcome.
@@ -235,6 +261,7 @@ impl<'a> Tx<'a> {
             }
         }
         self.savepoint = (self.writes.arena_mut().len(), self.events.len());
+        self.committed_sale_changes = self.sale_changes.len();
     }
 
     /// Calls `visit` for each event of the entry with its ordinal, after all of its commands. The writes of `visit`

@@ -102,6 +102,18 @@ enum Scenario {
         #[arg(long, default_value_t = 2_000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
         calls_per_second: u32,
     },
+    /// Times each page and search of the studio for a large creator and for one with a tenth of the data.
+    LargeStudio {
+        #[arg(long, default_value_t = 5_000)]
+        products: usize,
+        #[arg(long, default_value_t = 1_000)]
+        drops: usize,
+        #[arg(long, default_value_t = 100_000)]
+        orders: usize,
+        /// How often each page is timed.
+        #[arg(long, default_value_t = 31)]
+        rounds: usize,
+    },
     /// Many creators sell in three currencies, with refunds, disputes and leader crashes; their earnings must agree with
     /// the gateway's books.
     Earnings {
@@ -148,6 +160,11 @@ enum Scenario {
         receipts: usize,
         #[arg(long, default_value_t = 24, value_parser = clap::value_parser!(u32).range(1..))]
         kills: u32,
+    },
+    /// Codes and receipts by OpenSMTPD behind a daily quota and a refused account, while invitations exceed the quota.
+    MailQuota {
+        #[arg(long, default_value_t = 100_000, value_parser = clap::value_parser!(u32).range(2_000..=100_000))]
+        invitations: u32,
     },
     /// A drop opens, and the devices of all followers hear of it, with the leader killed meanwhile; then purchases
     /// during openings.
@@ -416,6 +433,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::RestoreMidSale { units: 3_000 },
         Scenario::Closing { followers: 100_000, buyers: 200 },
         Scenario::Mail { receipts: 10_000, kills: 24 },
+        Scenario::MailQuota { invitations: 100_000 },
         Scenario::Push { devices: 100_000, rounds: 5 },
         Scenario::Reach { followers: 1_000_000 },
         Scenario::HttpCache { edits: 40, sell_outs: 40 },

@@ -15,10 +15,10 @@ use livedrop_scenarios::load_balancer::Balancer;
 use livedrop_scenarios::membership_change::Victim;
 use livedrop_scenarios::{
     Report, addresses, blackout, catch_up, closing, come_back, cpu_starvation, crash_matrix, disk_corruption, draw,
-    draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, load_balancer, lost_entries, mail,
-    many_followers, membership, memory_plateau, payments, pictures, push, quorum, race, rate_limits, reach,
-    rejected_refunds, reseller, restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load,
-    sell_out, sign_in_load, sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
+    draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, large_studio, load_balancer,
+    lost_entries, mail, mail_quota, many_followers, membership, memory_plateau, payments, pictures, push, quorum, race,
+    rate_limits, reach, rejected_refunds, reseller, restore_mid_sale, retention_limits, rolling_restart, sale, search,
+    search_load, sell_out, sign_in_load, sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
 };
 
 use super::Scenario;
@@ -109,6 +109,10 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let run = async |cluster: &mut Cluster| earnings::run(cluster, &gateway, seed, size).await;
             reports.push(Cluster::with(options, run).await?);
         }
+        Scenario::LargeStudio { products, drops, orders, rounds } => {
+            reports
+                .push(large_studio::run(options, large_studio::Parameters { products, drops, orders, rounds }).await?);
+        }
         Scenario::RestoreMidSale { units } => {
             let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
             let options = restore_mid_sale::options(options, &gateway, folder.path())?;
@@ -139,6 +143,18 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let relay = Relay::start(Upstream::Store)?;
             let run = async |cluster: &mut Cluster| mail::run_with_failing_relay(cluster, &relay, seed).await;
             reports.push(Cluster::with(mail::options(options, &relay), run).await?);
+        }
+        Scenario::MailQuota { invitations } => {
+            if let Err(why) = OpenSmtpd::require() {
+                external::skip("a quota in front of a real relay", &format!("{why:#}"))?;
+            } else {
+                let (smtpd, invitations) = (OpenSmtpd::start().await?, invitations as usize);
+                let (relay, mailbox) = (Relay::start(Upstream::At(smtpd.address()))?, || smtpd.messages());
+                let options = mail_quota::options(options.with_own_clocks(), &relay, invitations);
+                let run =
+                    async |cluster: &mut Cluster| mail_quota::run(cluster, &relay, &mailbox, seed, invitations).await;
+                reports.push(Cluster::with(options, run).await?);
+            }
         }
         Scenario::Push { devices, rounds } => {
             let service = PushService::start()?;

@@ -93,6 +93,7 @@ struct Inner {
     /// Held while a part of a public file is made. Anybody can ask for these files, so they get one processor at most.
     file_part: Mutex<()>,
     long_reads: long_reads::LongReads,
+    buyer_indexes: handlers::sales::BuyerIndexes,
 }
 
 /// The dependencies of the API.
@@ -172,6 +173,7 @@ impl AppState {
             places: draws::Places::default(),
             file_part: Mutex::default(),
             long_reads: long_reads::LongReads::default(),
+            buyer_indexes: handlers::sales::BuyerIndexes::default(),
         }))
     }
 

@@ -343,11 +343,13 @@ impl From<Rejection> for Problem {
             Rejection::Follows(rejection) => follow(rejection),
             Rejection::Messaging(rejection) => message(rejection),
             Rejection::Pictures(rejection) => picture(rejection),
+            Rejection::Handles(rejection) => super::handlers::links::problem(&rejection),
             Rejection::Reports(rejection) => super::handlers::abuse_reports::problem(rejection),
             Rejection::Withdrawals(rejection) => super::handlers::withdrawals::problem(rejection),
             Rejection::Profiles(profiles::Rejection::BadField) => out_of_range(),
             Rejection::Profiles(profiles::Rejection::PictureNotFound) => picture_not_found("/picture"),
             Rejection::SellerDetails(seller_details::Rejection::BadField) => out_of_range(),
+            Rejection::DropDefaults(livedrop_domain::drop_defaults::Rejection::BadField) => out_of_range(),
             Rejection::Notifications(notifications::Rejection::BadField) => {
                 Problem::field("/muted_creators", list_of(notifications::MUTED_MAX))
             }
@@ -390,6 +392,9 @@ fn account(rejection: accounts::Rejection) -> Problem {
         }
         SecondFactorNeeded => Problem::new(&error_codes::SECOND_FACTOR_REQUIRED, text("detail-second-factor")),
         ProofUsed => Problem::new(&error_codes::BAD_CREDENTIALS, text("detail-proof-used")),
+        Guest => Problem::new(&error_codes::SIGN_IN_AGAIN, text("detail-guest")),
+        EmailConfirmed => Problem::new(&error_codes::WRONG_STATUS, text("detail-email-confirmed")),
+        TooManyCorrections => Problem::new(&error_codes::WRONG_STATUS, text("detail-too-many-corrections")),
     }
 }
 
@@ -416,6 +421,7 @@ fn product(rejection: products::Rejection) -> Problem {
         BadField => bad_field(""),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-product-unknown")),
         PictureNotFound => picture_not_found("/pictures"),
+        InDrop => Problem::field("/draft", text("field-draft-in-drop")),
     }
 }
 
@@ -573,9 +579,13 @@ fn payment(rejection: payments::Rejection) -> Problem {
         HoldOver => Problem::new(&error_codes::HOLD_ENDED, text("detail-hold-ended")),
         BadMethod => super::handlers::orders::pay::invalid_method(),
         BadAmount { left } => Problem::field("/amount", text("field-refund-left").with("left", left)),
+        NoShippingLeft => Problem::field("/shipping", text("field-no-shipping-left")),
+        RefundableChanged => Problem::new(&error_codes::WRONG_STATUS, text("detail-refundable-changed")),
+        RestockShipped => Problem::field("/restock", text("field-restock-shipped")),
         RestockNeedsAll => Problem::field("/restock", text("field-restock")),
         WrongGateway => Problem::new(&error_codes::GATEWAY_UNAVAILABLE, text("detail-wrong-gateway")),
         Disputed => Problem::new(&error_codes::WRONG_STATUS, text("detail-disputed")),
+        AmountChanged => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-amount-changed")),
         AddressRequired => Problem::new(&error_codes::ADDRESS_REQUIRED, text("detail-address-required")),
         BadUnits { left } => Problem::field("/units", text("field-units-left").with("left", left)),
         TooManyRefunds => {
@@ -594,6 +604,13 @@ fn parcel(rejection: shipping::Rejection) -> Problem {
         NotFound => Problem::not_found("order"),
         WrongStatus { status } => order_is(status),
         NeedsNoParcel => Problem::new(&error_codes::WRONG_STATUS, text("detail-order-no-parcel")),
+        ShipmentNotFound => Problem::missing("detail-no-shipment"),
+        DuplicateShipment => Problem::field("/number", text("field-shipment-exists")),
+        TooManyCorrections => {
+            let detail = text("detail-corrections-full").with("most", shipping::CORRECTIONS_MAX);
+            Problem::new(&error_codes::WRONG_STATUS, detail)
+        }
+        AddressChanged => Problem::new(&error_codes::WRONG_STATUS, text("detail-address-changed")),
         AlreadySent => Problem::new(&error_codes::WRONG_STATUS, text("detail-order-sent")),
         NotServed => Problem::field("/country", text("field-not-served")),
         OtherCountry { country } => {
@@ -641,6 +658,7 @@ fn message(rejection: messaging::Rejection) -> Problem {
         NotFound => Problem::not_found("mail or invitation"),
         WrongState => Problem::new(&error_codes::WRONG_STATUS, text("detail-mail-state")),
         NotVerified => email_not_verified(),
+        InvitationsStopped => Problem::new(&error_codes::WRONG_STATUS, text("invitations-stopped")),
         TooMany { left } => {
             let detail = text("field-invitations").with("left", left).with("most", messaging::INVITATIONS_MAX);
             Problem::field("/people", detail)

@@ -20,10 +20,10 @@ pub use policy::{BodyLimit, Policy, Wait};
 pub use table::{Route, RouteTable};
 
 use super::handlers::{
-    abuse_reports, accounts, admin, api_keys, connect, creators, delivery, draws, drops, earnings, events, follows,
-    health, inbox, invitations, messaging, orders, own_account, own_data, passkeys, payments, pictures, products,
-    profiles, search, second_factor, seller_details, sellers, sessions, statements, stripe, takedowns, waitlist,
-    webhooks, withdrawals,
+    abuse_reports, accounts, admin, api_keys, catalog, connect, creators, delivery, draws, drops, earnings,
+    email_status, events, follows, guests, health, inbox, invitations, links, messaging, orders, own_account, own_data,
+    own_followers, passkeys, payments, pictures, product_batches, products, profiles, sales, search, second_factor,
+    seller_alerts, seller_details, sellers, sessions, statements, stripe, takedowns, waitlist, webhooks, withdrawals,
 };
 use super::middleware::rights;
 use super::openapi;
@@ -51,6 +51,8 @@ pub static ROUTES: LazyLock<Routes> = LazyLock::new(|| {
 
 fn account_routes(routes: &mut Registry) {
     routes.add(routes!(accounts::create)).wait(Wait::PasswordQueue);
+    routes.add(routes!(guests::create));
+    routes.add(routes!(guests::correct_email));
     routes.add(routes!(accounts::me)).scope(Right::Read);
     routes.add(routes!(own_account::edit));
     routes.add(routes!(own_account::close));
@@ -99,8 +101,11 @@ fn messaging_routes(routes: &mut Registry) {
     routes.add(routes!(messaging::reset_password));
     routes.add(routes!(messaging::request_sign_in_code));
     routes.add(routes!(messaging::sign_in_by_code)).wait(Wait::SessionQueue);
+    routes.add(routes!(email_status::read));
     routes.add(routes!(messaging::channels));
     routes.add(routes!(messaging::set_channels));
+    routes.add(routes!(seller_alerts::read));
+    routes.add(routes!(seller_alerts::set));
     routes.add(routes!(messaging::unsubscribe));
     routes.add(routes!(messaging::push_key));
     routes.add(routes!(messaging::devices));
@@ -110,6 +115,7 @@ fn messaging_routes(routes: &mut Registry) {
     routes.add(routes!(messaging::alerts)).scope(Right::Read).cors_any_origin();
     routes.add(routes!(messaging::outbox));
     routes.add(routes!(invitations::counts)).scope(Right::Read);
+    routes.add(routes!(invitations::delivery)).scope(Right::Read);
     routes.add(routes!(invitations::invite)).body_limit(BodyLimit::Table);
     routes.add(routes!(invitations::read));
     routes.add(routes!(invitations::answer));
@@ -117,6 +123,11 @@ fn messaging_routes(routes: &mut Registry) {
 
 fn creator_routes(routes: &mut Registry) {
     routes.add(routes!(creators::read)).cors_any_origin();
+    routes.add(routes!(links::list)).cors_any_origin();
+    routes.add(routes!(links::find_creator)).cors_any_origin();
+    routes.add(routes!(links::find_product)).cors_any_origin();
+    routes.add(routes!(links::read_handle));
+    routes.add(routes!(links::set_handle));
     routes.add(routes!(profiles::read));
     routes.add(routes!(profiles::set));
     routes.add(routes!(connect::read));
@@ -126,8 +137,11 @@ fn creator_routes(routes: &mut Registry) {
     routes.add(routes!(seller_details::read));
     routes.add(routes!(seller_details::set));
     routes.add(routes!(follows::followers)).cors_any_origin();
+    routes.add(routes!(own_followers::list)).scope(Right::Read);
+    routes.add(routes!(own_followers::history)).scope(Right::Read);
     routes.add(routes!(follows::following)).scope(Right::Read);
     routes.add(routes!(follows::follows)).scope(Right::Read);
+    routes.add(routes!(search::followed::followed)).scope(Right::Read);
     routes.add(routes!(follows::follow));
     routes.add(routes!(follows::unfollow));
     routes.add(routes!(inbox::list)).scope(Right::Read);
@@ -151,10 +165,12 @@ fn seller_routes(routes: &mut Registry) {
 
 fn product_routes(routes: &mut Registry) {
     routes.add(routes!(products::create)).scope(Right::Sell).body_limit(BodyLimit::Product);
+    routes.add(routes!(product_batches::apply)).scope(Right::Sell).body_limit(BodyLimit::Table);
     routes.add(routes!(products::list)).cors_any_origin();
     routes.add(routes!(products::read)).cors_any_origin();
     routes.add(routes!(products::edit)).scope(Right::Sell).body_limit(BodyLimit::Product);
     routes.add(routes!(products::retire)).scope(Right::Sell);
+    routes.add(routes!(catalog::list)).scope(Right::Read);
     routes.add(routes!(pictures::upload)).scope(Right::Sell).body_limit(BodyLimit::Pictures);
     routes.add(routes!(pictures::begin_upload)).scope(Right::Sell);
     routes.add(routes!(pictures::complete_upload)).scope(Right::Sell);
@@ -166,9 +182,13 @@ fn product_routes(routes: &mut Registry) {
 
 fn drop_routes(routes: &mut Registry) {
     routes.add(routes!(drops::schedule::create)).scope(Right::Sell);
+    routes.add(routes!(drops::own::list)).scope(Right::Read);
     routes.add(routes!(drops::list)).cors_any_origin();
     routes.add(routes!(drops::read)).cors_any_origin();
     routes.add(routes!(drops::schedule::edit)).scope(Right::Sell);
+    routes.add(routes!(drops::duplicate::create)).scope(Right::Sell);
+    routes.add(routes!(drops::defaults::read)).scope(Right::Read);
+    routes.add(routes!(drops::defaults::set)).scope(Right::Sell);
     routes.add(routes!(drops::status::restock)).scope(Right::Sell);
     routes.add(routes!(drops::status::withdraw)).scope(Right::Sell);
     routes.add(routes!(drops::status::delay)).scope(Right::Sell);
@@ -206,16 +226,28 @@ fn order_routes(routes: &mut Registry) {
     routes.add(routes!(orders::pay::pay)).scope(Right::Buy);
     routes.add(routes!(orders::pay::cancel)).scope(Right::Buy);
     routes.add(routes!(orders::pay::refund)).scope(Right::Sell);
+    routes.add(routes!(orders::refunds::quote)).scope(Right::Sell);
+    routes.add(routes!(orders::refunds::create)).scope(Right::Sell);
     routes.add(routes!(orders::read::mine)).scope(Right::Read);
     routes.add(routes!(orders::names::read)).scope(Right::Read);
     routes.add(routes!(statements::sold_out)).scope(Right::Buy);
     routes.add(routes!(statements::public_key));
-    routes.add(routes!(delivery::set_address)).scope(Right::Buy);
-    routes.add(routes!(delivery::address)).scope(Right::Fulfil);
-    routes.add(routes!(delivery::latest_address)).scope(Right::Buy);
+    routes.add(routes!(delivery::address::set_address)).scope(Right::Buy);
+    routes.add(routes!(delivery::address::address)).scope(Right::Fulfil);
+    routes.add(routes!(delivery::address::latest_address)).scope(Right::Buy);
     routes.add(routes!(delivery::ship)).scope(Right::Fulfil).body_limit(BodyLimit::Table);
     routes.add(routes!(delivery::shipments)).scope(Right::Read);
     routes.add(routes!(delivery::receipt)).scope(Right::Read);
+    routes.add(routes!(sales::list)).scope(Right::Read);
+    routes.add(routes!(sales::changes)).scope(Right::Read);
+    routes.add(routes!(sales::read)).scope(Right::Read);
+    routes.add(routes!(sales::summary::read)).scope(Right::Read);
+    routes.add(routes!(sales::csv::export)).scope(Right::Read);
+    routes.add(routes!(sales::csv::export_to_ship)).scope(Right::Fulfil);
+    routes.add(routes!(sales::corrections::correct_address)).scope(Right::Fulfil);
+    routes.add(routes!(sales::corrections::correct_shipment)).scope(Right::Fulfil);
+    routes.add(routes!(sales::corrections::undo_shipment)).scope(Right::Fulfil);
+    routes.add(routes!(drops::parcels::ship_any)).scope(Right::Fulfil).body_limit(BodyLimit::Table);
     routes.add(routes!(stripe::take));
     routes.add(routes!(stripe::take_connect));
 }
@@ -270,6 +302,7 @@ fn operator_routes(routes: &mut Registry) {
     routes.add(routes!(admin::accounts::list));
     routes.add(routes!(admin::accounts::read));
     routes.add(routes!(admin::accounts::orders));
+    routes.add(routes!(orders::by_reference::find));
     routes.add(routes!(admin::accounts::close));
     routes.add(routes!(admin::accounts::set_role));
     routes.add(routes!(admin::accounts::set_password));
@@ -284,6 +317,8 @@ fn operator_routes(routes: &mut Registry) {
     routes.add(routes!(admin::mail::list));
     routes.add(routes!(admin::mail::resend));
     routes.add(routes!(admin::mail::test));
+    routes.add(routes!(admin::bounces::report));
+    routes.add(routes!(admin::bounces::resume_invitations));
     routes.add(routes!(admin::import::accounts)).body_limit(BodyLimit::Table);
     routes.add(routes!(admin::import::followers)).body_limit(BodyLimit::Table);
     routes.add(routes!(payments::list));
@@ -310,9 +345,12 @@ fn page_policies(routes: &mut Registry) {
     routes.page(Method::POST, "/studio/products/new").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/products/{id}").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/products/{id}/retire").body_limit(BodyLimit::Pictures);
+    routes.page(Method::POST, "/studio/products/import").body_limit(BodyLimit::Followers);
+    routes.page(Method::POST, "/studio/tables/products").body_limit(BodyLimit::Followers);
     routes.page(Method::POST, "/studio/followers").body_limit(BodyLimit::Followers);
     routes.page(Method::POST, "/studio/tables/followers").body_limit(BodyLimit::Followers);
     routes.page(Method::POST, "/studio/drops/{id}/parcels").body_limit(BodyLimit::Table);
+    routes.page(Method::POST, "/studio/shipping/import").body_limit(BodyLimit::Table);
     routes.page(Method::POST, "/studio/tables/parcels").body_limit(BodyLimit::Table);
     routes.page(Method::GET, "/live").event_stream();
 }

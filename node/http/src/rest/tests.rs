@@ -15,6 +15,7 @@ mod drops;
 mod earnings;
 mod events;
 mod follows;
+mod guests;
 mod idempotency;
 mod inbox;
 mod invitations;
@@ -29,6 +30,7 @@ mod pages;
 mod passkeys;
 mod payments;
 mod pictures;
+mod planning;
 mod products;
 mod profiles;
 mod protected;
@@ -39,6 +41,7 @@ mod refresh;
 mod rights;
 mod roles;
 mod route_policies;
+mod sales;
 mod search;
 mod second_factor;
 mod seller_details;
@@ -119,7 +122,7 @@ static PICTURE_FILES: LazyLock<PictureFiles> = LazyLock::new(|| {
 /// Limits that no test reaches by accident.
 fn caller_limits() -> CallerOptions {
     let rate = Rate { per_minute: 60_000, burst: 100_000 };
-    CallerOptions { account: rate, address: rate, free_failures: 3, failures_per_address: rate }
+    CallerOptions { account: rate, address: rate, guests: rate, free_failures: 3, failures_per_address: rate }
 }
 
 /// A cluster without other nodes.

@@ -12,7 +12,7 @@ pub use data::{add_refund, data, fields};
 pub use id::{id, parse_id};
 
 /// The types of all public events.
-pub const KINDS: [&str; 25] = [
+pub const KINDS: [&str; 28] = [
     "drop.scheduled",
     "drop.live",
     "drop.low_stock",
@@ -32,6 +32,9 @@ pub const KINDS: [&str; 25] = [
     "order.refunded",
     "order.partially_refunded",
     "order.shipped",
+    "order.shipment_corrected",
+    "order.shipment_undone",
+    "order.address_corrected",
     "order.withdrawn",
     "order.withdrawal_revoked",
     "waitlist.offered",
@@ -128,6 +131,9 @@ pub fn order_event_parts(event: &orders::Event) -> (&OrderSummary, &'static str)
         Refunded(order) => (order, "order.refunded"),
         PartiallyRefunded { order, .. } => (order, "order.partially_refunded"),
         Shipped(order) => (order, "order.shipped"),
+        ShipmentCorrected(order) => (order, "order.shipment_corrected"),
+        ShipmentUndone(order) => (order, "order.shipment_undone"),
+        AddressCorrected(order) => (order, "order.address_corrected"),
         Withdrawn(order) => (order, "order.withdrawn"),
         WithdrawalRevoked(order) => (order, "order.withdrawal_revoked"),
     }

@@ -1,19 +1,20 @@
 //! Turns events into mails and broadcasts: reads the event log from the cursor on.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use livedrop_domain::messaging::{self, AddKeys, BATCH_MAX, Enqueue, Kind, NewBroadcast, NewMail};
 use livedrop_domain::{
-    AccountId, DropId, Event, FatalError, MailId, OrderId, Timestamp, View, accounts, draws, drops, event_log, orders,
-    sellers, waitlist,
+    AccountId, DropId, Event, FatalError, MailId, OrderId, Timestamp, View, accounts, draws, drops, event_log,
+    notifications, orders, sellers, waitlist,
 };
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
-use super::metrics;
 use super::worker::MailWorker;
+use super::{delays, metrics};
 use crate::payments::is_version_active;
-use crate::{CURSOR_INTERVAL_ENTRIES, ENTRIES_PER_READ, push};
+use crate::{CURSOR_INTERVAL_ENTRIES, ENTRIES_PER_READ, creator_alerts, push};
 use livedrop_consensus::backend::{Backend, EventLogPage, read_event_log, read_state};
 use livedrop_consensus::clock;
 
@@ -47,10 +48,12 @@ impl MailWorker {
             interval.tick().await;
         }
         let (mut seen, mut idle_since, mut remind_at) = (0, None, Instant::now());
+        let mut searched_for_shipments = None;
         loop {
             interval.tick().await;
             if remind_at <= Instant::now() {
                 self.enqueue_reminders().await;
+                searched_for_shipments = self.enqueue_due_shipments(searched_for_shipments).await;
                 remind_at = Instant::now() + REMINDER_INTERVAL;
             }
             let applied = self.backend.applied();
@@ -109,6 +112,23 @@ impl MailWorker {
         true
     }
 
+    /// Searches the drops that are older than `before`, and returns where to continue next time.
+    async fn enqueue_due_shipments(&self, before: Option<DropId>) -> Option<DropId> {
+        let now = self.backend.now();
+        let read = |view: &dyn View| Ok((messaging::cursor(view)?, creator_alerts::due_shipments(view, before, now)?));
+        match read_state(&*self.backend, read).map(|seen| seen.value) {
+            Ok((Some(cursor), (broadcasts, next))) if !broadcasts.is_empty() => {
+                let command = Enqueue { from: Some(cursor), through: cursor, mails: vec![], broadcasts };
+                if self.enqueue(vec![command]).await { next } else { before }
+            }
+            Ok((_, (_, next))) => next,
+            Err(fault) => {
+                tracing::error!(%fault, "drops could not be read for due shipments");
+                None
+            }
+        }
+    }
+
     async fn enqueue_reminders(&self) {
         let (now, by_mail) = (self.backend.now(), self.mailer.is_some());
         let read = |view: &dyn View| Ok((messaging::cursor(view)?, due_reminders(view, now, by_mail)?));
@@ -136,10 +156,24 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
     let start = seen.max(from);
     let EventLogPage { floor, records, .. } = read_event_log(backend, start, ENTRIES_PER_READ)?.value;
     let (mut mails, mut broadcasts, mut sells_again) = (Vec::<NewMail>::new(), Vec::new(), false);
+    let mut sold = BTreeMap::new();
     for (index, entry) in &records {
         for (ordinal, event) in (0..).zip(&entry.events) {
             if let Some((drop_id, creator_id, kind)) = broadcast_of(backend, event)? {
-                broadcasts.push(NewBroadcast { drop_id, creator_id, kind, by_mail });
+                let new = NewBroadcast { drop_id, creator_id, kind, by_mail };
+                // The result of a draw is an event for each entrant, but one broadcast.
+                if broadcasts.last() != Some(&new) {
+                    broadcasts.push(new);
+                }
+            }
+            if let Event::Orders(orders::Event::Confirmed(order)) = event {
+                sold.entry(order.drop_id).or_insert(entry.at);
+            }
+            if let Event::Drops(drops::Event::Delayed { drop_id, .. }) = event
+                && by_mail
+                && is_version_active(backend, 4)
+            {
+                mails.extend(delays::mails(backend, *drop_id, entry.at, (*index, ordinal))?);
             }
             sells_again |= matches!(event, Event::Drops(drops::Event::Restocked { .. }));
             let Some((kind, account_id, order_id)) = mail_of(event).filter(|_| by_mail) else { continue };
@@ -160,6 +194,10 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
     let through = records.last().map_or(start, |(index, _)| *index);
     // The end of a pause is announced like an opening.
     let has_news = sells_again || !broadcasts.is_empty();
+    if !sold.is_empty() && is_version_active(backend, 4) {
+        let now = backend.now();
+        broadcasts.extend(read_state(backend, |view| creator_alerts::after_sales(view, &sold, now))?.value);
+    }
     Ok(MessageBatch {
         commands: commands(from, through, mails, broadcasts),
         through,
@@ -211,11 +249,17 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         Event::Sellers(sellers::Event::Restored { creator_id, .. }) => {
             return Some((Kind::Restored, *creator_id, None));
         }
+        Event::Notifications(notifications::Event::ForCreator { kind, creator_id, .. }) => {
+            let kind = Kind::FOR_CREATORS.into_iter().find(|mail| mail.creator_notification() == Some(*kind))?;
+            return Some((kind, *creator_id, None));
+        }
         Event::Sellers(sellers::Event::Decided { account_id }) => {
             return Some((Kind::SellerDecision, *account_id, None));
         }
         Event::Orders(Order::Confirmed(order)) => (Kind::Receipt, order),
         Event::Orders(Order::Shipped(order)) => (Kind::Shipped, order),
+        Event::Orders(Order::ShipmentCorrected(order) | Order::ShipmentUndone(order)) => (Kind::ShipmentChanged, order),
+        Event::Orders(Order::AddressCorrected(order)) => (Kind::AddressCorrected, order),
         Event::Orders(Order::Refunded(order) | Order::PartiallyRefunded { order, .. }) => (Kind::Refunded, order),
         _ => return None,
     };
@@ -227,6 +271,9 @@ fn subject_of(event: &Event) -> Option<sellers::Subject> {
         Event::Sellers(sellers::Event::TakenDown { subject, .. } | sellers::Event::Restored { subject, .. }) => {
             Some(*subject)
         }
+        Event::Notifications(notifications::Event::ForCreator { drop_id, .. }) => {
+            Some(sellers::Subject::Drop(*drop_id))
+        }
         _ => None,
     }
 }
@@ -237,7 +284,8 @@ fn broadcast_of(backend: &dyn Backend, event: &Event) -> Result<Option<(DropId, 
     let (drop_id, creator_id, kind) = match event {
         Event::Drops(Drop::Live { drop_id, creator_id }) => (drop_id, creator_id, Kind::Opening),
         Event::Drops(Drop::SoldOut { drop_id, creator_id }) => (drop_id, creator_id, Kind::SoldOut),
-        Event::Draws(draws::Event::Closed { drop_id, creator_id, .. }) => (drop_id, creator_id, Kind::Draw),
+        Event::Draws(draws::Event::Closed { drop_id, creator_id, .. })
+        | Event::Waitlist(waitlist::Event::NotDrawn { drop_id, creator_id, .. }) => (drop_id, creator_id, Kind::Draw),
         Event::Drops(Drop::Ended { drop_id, creator_id } | Drop::Cancelled { drop_id, creator_id })
             if read_state(backend, |view| has_failed_draw(view, *drop_id))?.value =>
         {

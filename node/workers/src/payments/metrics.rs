@@ -56,9 +56,11 @@ pub fn count_report(command: &Command) {
         Command::ReportExternalRefunds(_) => "refunded_at_gateway",
         Command::ReportGateway(_)
         | Command::Pay(_)
+        | Command::PayAmount(_)
         | Command::PlaceAndPay(_)
         | Command::Cancel(_)
         | Command::CancelHold(_)
+        | Command::ItemizedRefund(_)
         | Command::Refund(_) => return,
     };
     metrics::counter!("livedrop_payment_results_total", "result" => result).increment(1);

@@ -21,6 +21,7 @@ mod indexer;
 mod metrics;
 mod normalize;
 mod parser;
+pub mod people;
 mod query;
 mod queue;
 mod schema;

@@ -24,14 +24,18 @@ mod creators;
 mod drops;
 mod earnings;
 mod events;
+mod links;
 mod notices;
 mod notifications;
 mod orders;
+mod planning;
 mod products;
 mod request;
+mod sales;
 mod sellers;
 mod sessions;
 mod shared_addresses;
+mod studio;
 mod webhooks;
 
 pub use accounts::*;
@@ -44,14 +48,18 @@ pub use define::Signature;
 pub use drops::*;
 pub use earnings::*;
 pub use events::*;
+pub use links::*;
 pub use notices::*;
 pub use notifications::*;
 pub use orders::*;
+pub use planning::*;
 pub use products::*;
 pub use request::{Body, Request};
+pub use sales::*;
 pub use sellers::*;
 pub use sessions::*;
 pub use shared_addresses::*;
+pub use studio::*;
 pub use webhooks::*;
 
 use http::Method;
@@ -99,13 +107,17 @@ pub fn signatures() -> impl Iterator<Item = &'static Signature> {
         drops::SIGNATURES,
         earnings::SIGNATURES,
         events::SIGNATURES,
+        links::SIGNATURES,
         notices::SIGNATURES,
         notifications::SIGNATURES,
         orders::SIGNATURES,
+        planning::SIGNATURES,
         products::SIGNATURES,
+        sales::SIGNATURES,
         sellers::SIGNATURES,
         sessions::SIGNATURES,
         shared_addresses::SIGNATURES,
+        studio::SIGNATURES,
         webhooks::SIGNATURES,
     ];
     areas.into_iter().flatten()

@@ -24,6 +24,7 @@ pub(super) fn change_email(tx: &mut Tx, entry: &Entry, command: ChangeEmail) -> 
     if account.email == email {
         return Ok(Reply::Changed(account));
     }
+    tx.buyer_changed(account_id);
     if account.has_address(&email) {
         let account = Account { email, version: entry.index, ..account };
         tx.put(table::account_key(account_id), &account);
@@ -66,6 +67,7 @@ pub(super) fn restore_email(tx: &mut Tx, entry: &Entry, command: RestoreEmail) -
     // No rejections from here on.
     tx.delete(table::email_key(&account.email));
     table::delete_due(tx, former.until, account_id);
+    tx.buyer_changed(account_id);
     revoke_all(tx, account_id)?;
     table::put_sign_in_methods(tx, account_id, &SignInMethods::default());
     let account = Account {

@@ -26,6 +26,7 @@ pub(super) fn close(tx: &mut Tx, entry: &Entry, command: Close) -> Result<Reply,
     table::put_sites(tx, account.id, account.sites(), &[]);
     revoke_all(tx, account.id)?;
     table::put_sign_in_methods(tx, account.id, &SignInMethods::default());
+    tx.buyer_changed(account.id);
     record_disabled(tx, entry, account.id)?;
     table::put_due(tx, DueAccount { at: entry.now, id: account.id, after: None });
     let account = Account {
@@ -41,6 +42,8 @@ pub(super) fn close(tx: &mut Tx, entry: &Entry, command: Close) -> Result<Reply,
         sites: None,
         second_factor: None,
         password_mailed_at: None,
+        guest: None,
+        email_corrections: None,
         language: None,
         ..account
     };

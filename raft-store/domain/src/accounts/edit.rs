@@ -23,6 +23,9 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     // No rejections from here on.
     let account = Account { display_name, language, version: entry.index, ..account };
     tx.put(table::account_key(account.id), &account);
+    if is_renamed {
+        tx.buyer_changed(account.id);
+    }
     if is_renamed && account.role == Role::Creator {
         tx.emit(Event::Renamed { account_id: account.id });
     }

@@ -127,6 +127,11 @@ actions! {
     86 ReportUpheld "abuse_report.taken_down",
     87 OrderWithdrawn "order.withdrawn",
     88 WithdrawalRevoked "order.withdrawal_revoked",
+    100 ShipmentCorrected "order.shipment_corrected",
+    101 ShipmentUndone "order.shipment_undone",
+    102 AddressCorrected "order.address_corrected",
+    110 BouncesReported "mail.bounces_reported",
+    111 InvitationsResumed "creator.invitations_resumed",
 }
 
 /// An audit record to be written if the command takes effect.

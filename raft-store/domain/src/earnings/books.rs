@@ -1,13 +1,13 @@
-//! The earnings of a creator, summed from all of the creator's orders.
+//! The earnings of a creator, from the sums of each day or from all of the creator's orders.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use super::totals::{Sale, signed};
-use super::{Funds, PayoutSummary, Totals};
+use super::totals::signed;
+use super::{DayFigures, Funds, PayoutSummary, Totals, figures_by_day};
 use crate::drops::{self, Drop, Filter};
-use crate::orders::{self, Order, Position, Status};
-use crate::payments::{self, Dispute, Refund, StripeModes};
+use crate::orders::{self, Order, Position};
+use crate::payments::{self, StripeModes};
 use crate::{AccountId, FatalError, View};
 
 /// The earnings of a creator by UTC day. Its size does not depend on the number of orders.
@@ -77,6 +77,26 @@ impl Books {
         balances
     }
 
+    /// The totals of each day and funds with a movement, oldest first.
+    pub fn by_day(&self) -> impl Iterator<Item = (u32, Funds, Totals)> {
+        self.days.iter().map(|((day, funds), totals)| (*day, *funds, *totals))
+    }
+
+    /// `is_assumed`: whether it is only assumed that the money was real, or that it was not.
+    pub(crate) fn add(&mut self, day: u32, funds: Funds, is_assumed: bool, figures: &DayFigures) {
+        *self.days.entry((day, funds)).or_default() += figures.totals;
+        self.orders_of_assumed_mode += if is_assumed { figures.totals.orders } else { 0 };
+        let earned = figures.totals.net().saturating_sub(figures.totals.paid_directly);
+        if figures.collected_orders > 0 || earned != 0 {
+            let balance = self.balances.entry(funds).or_default();
+            let add = |sum: &mut i64, more| *sum = sum.saturating_add(more);
+            add(&mut balance.earned, earned);
+            add(&mut balance.pending_refunds, figures.pending_refunds);
+            add(&mut balance.open_disputes, figures.open_disputes);
+            add(&mut balance.at_risk, figures.at_risk);
+        }
+    }
+
     fn add_order(
         &mut self,
         view: &dyn View,
@@ -84,36 +104,11 @@ impl Books {
         drop: &Drop,
         order: &Order,
     ) -> Result<(), FatalError> {
-        if !matches!(order.status, Status::Confirmed | Status::Refunding | Status::Refunded) {
-            return Ok(());
-        }
-        // A late charge is no sale: the buyer got no units, and gets all of the money back.
-        let payment = payments::get(view, order.id)?;
-        let Some(payment) = payment.filter(|payment| payment.charged() > 0 && payment.cancel_reason.is_none()) else {
-            return Ok(());
-        };
-        let country = order.shipping.as_ref().and_then(|shipping| shipping.country);
-        let tax_rate = drop.terms.as_ref().and_then(|terms| terms.tax_rate(country)).unwrap_or_default();
-        let sale = Sale { order, payment: &payment, history: &payments::history(view, order.id)?, tax_rate };
+        let payment = if order.status.is_paid() { payments::get(view, order.id)? } else { None };
+        let Some(payment) = payment else { return Ok(()) };
         let funds = Funds { currency: payment.amount.currency, livemode: modes.is_live(&payment) };
-        self.orders_of_assumed_mode += u64::from(modes.is_assumed(&payment));
-        let mut net = 0;
-        for (day, totals) in sale.totals_by_day() {
-            *self.days.entry((day, funds)).or_default() += totals;
-            net += totals.net();
-        }
-        if payment.account().is_none() {
-            let is_disputed = payment.dispute == Some(Dispute::Open);
-            let disputed = if is_disputed { signed(payment.charged() - payment.refund_requested()) } else { 0 };
-            let complete = |refund: &Refund| Refund { done_at: Some(refund.requested_at), ..refund.clone() };
-            let completed: Vec<Refund> = payment.refunds.iter().map(complete).collect();
-            let worst_net = sale.totals_with(completed.iter()).net() - disputed;
-            let balance = self.balances.entry(funds).or_default();
-            let add = |sum: &mut i64, more| *sum = sum.saturating_add(more);
-            add(&mut balance.earned, net);
-            add(&mut balance.pending_refunds, signed(payment.refund_requested() - payment.refunded()));
-            add(&mut balance.open_disputes, disputed);
-            add(&mut balance.at_risk, net - worst_net);
+        for (day, figures) in figures_by_day(drop, order, &payment, &payments::history(view, order.id)?) {
+            self.add(day, funds, modes.is_assumed(&payment), &figures);
         }
         Ok(())
     }

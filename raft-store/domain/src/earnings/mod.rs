@@ -1,8 +1,10 @@
 //! What creators have earned, and the payouts that operators have recorded. Since state version 4.
 //!
-//! Earnings are not stored: [`Books`] sums them from orders and payments when they are read. Only payouts have rows.
+//! The `sales` module stores the sums of each day, from which it makes [`Books`]. Until it has those of older orders,
+//! [`OrderScan`] sums the orders themselves.
 
 mod books;
+mod figures;
 mod messages;
 mod payouts;
 mod table;
@@ -12,6 +14,7 @@ mod totals;
 mod types;
 
 pub use books::{Balance, Books, OrderScan};
+pub use figures::{DayFigures, figures_by_day, tax_rate};
 pub use messages::{Command, RecordPayout, Rejection, Reply, VoidPayout};
 pub(crate) use table::{all_payouts, all_summaries};
 pub use table::{creators_with_drops, has_drops, payouts, summary};

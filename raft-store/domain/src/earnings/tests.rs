@@ -19,7 +19,10 @@ fn shop() -> Machine {
 }
 
 fn books(machine: &Machine) -> Books {
-    Books::of_creator(&machine.view, CREATOR).expect("in-memory reads do not fail")
+    let summed = Books::of_creator(&machine.view, CREATOR).expect("in-memory reads do not fail");
+    let stored = crate::sales::books(&machine.view, crate::sales::Scope::Creator(CREATOR), 0..u32::MAX);
+    assert_eq!(stored.expect("in-memory reads do not fail"), summed);
+    summed
 }
 
 fn day(machine: &Machine, day: u32) -> Totals {
@@ -73,8 +76,17 @@ fn payout(amount: u64, reference: &str, expected_version: u64) -> RecordPayout {
     RecordPayout { creator_id: CREATOR, amount, livemode: false, reference, expected_version }
 }
 
-const SALE: Totals =
-    Totals { orders: 1, sales: 4_999, shipping: 490, refunds: 0, disputes: 0, fee: 548, tax: 876, paid_directly: 0 };
+const SALE: Totals = Totals {
+    orders: 1,
+    sales: 4_999,
+    shipping: 490,
+    refunds: 0,
+    disputes: 0,
+    fee: 548,
+    tax: 876,
+    paid_directly: 0,
+    revenue: 4_201,
+};
 
 #[test]
 fn refunds_count_on_their_own_days_and_return_all_of_fee_and_tax() {
@@ -87,13 +99,16 @@ fn refunds_count_on_their_own_days_and_return_all_of_fee_and_tax() {
     assert_eq!((pending.owed(), pending.pending_refunds, pending.available()), (4_941, 1_000, 4_040));
     next_day(&mut machine);
     report_refund(&mut machine, 1, true);
-    assert_eq!(day(&machine, 1), Totals { refunds: 1_000, fee: -99, tax: -159, ..Totals::default() });
+    assert_eq!(day(&machine, 1), Totals { refunds: 1_000, fee: -99, tax: -159, revenue: -840, ..Totals::default() });
     assert_eq!((balance(&machine).owed(), balance(&machine).available()), (4_040, 4_040));
     next_day(&mut machine);
     request_refund(&mut machine, 1, None);
     report_refund(&mut machine, 1, true);
     assert_eq!(day(&machine, 0), SALE);
-    assert_eq!(books(&machine).totals(0..3)[&TEST_EUROS], Totals { refunds: 5_489, fee: 0, tax: 0, ..SALE });
+    assert_eq!(
+        books(&machine).totals(0..3)[&TEST_EUROS],
+        Totals { refunds: 5_489, fee: 0, tax: 0, revenue: 0, ..SALE }
+    );
 }
 
 #[test]
@@ -105,7 +120,7 @@ fn a_refund_that_fails_later_is_added_back_on_that_day() {
     let first_day = day(&machine, 0);
     next_day(&mut machine);
     report_refund(&mut machine, 1, false);
-    assert_eq!(day(&machine, 1), Totals { refunds: -5_489, fee: 548, tax: 876, ..Totals::default() });
+    assert_eq!(day(&machine, 1), Totals { refunds: -5_489, fee: 548, tax: 876, revenue: 4_201, ..Totals::default() });
     assert_eq!((balance(&machine).owed(), balance(&machine).available()), (4_941, 0));
     next_day(&mut machine);
     for is_done in [true, false, true] {
@@ -126,7 +141,7 @@ fn a_dispute_counts_when_it_is_lost_and_returns_no_fee() {
     next_day(&mut machine);
     report_dispute(&mut machine, 1, Dispute::Won);
     report_dispute(&mut machine, 2, Dispute::Lost);
-    assert_eq!(day(&machine, 1), Totals { disputes: 5_489, tax: -876, ..Totals::default() });
+    assert_eq!(day(&machine, 1), Totals { disputes: 5_489, tax: -876, revenue: -4_201, ..Totals::default() });
     let closed = balance(&machine);
     assert_eq!((closed.owed(), closed.open_disputes, closed.available()), (4_393, 0, 4_393));
 }

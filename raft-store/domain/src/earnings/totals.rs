@@ -2,28 +2,41 @@
 
 use std::ops::AddAssign;
 
+use minicbor::{Decode, Encode};
+
 use crate::orders::Order;
 use crate::payments::{Payment, PaymentHistory, Refund};
 use crate::{Money, Timestamp};
 
 /// Sums of a period, in minor units. Those that a failed refund or a returned fee reduces can be negative.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
 pub struct Totals {
     /// The number of orders that were paid.
+    #[n(0)]
     pub orders: u64,
     /// Without shipping.
+    #[n(1)]
     pub sales: i64,
+    #[n(2)]
     pub shipping: i64,
     /// Completed refunds, less those that have failed since.
+    #[n(3)]
     pub refunds: i64,
     /// What banks have returned to buyers after lost disputes.
+    #[n(4)]
     pub disputes: i64,
     /// The platform's fee, less what refunds have returned of it.
+    #[n(5)]
     pub fee: i64,
     /// The tax that is included in sales and shipping, less the tax in refunds and disputes.
+    #[n(6)]
     pub tax: i64,
     /// The part of the net amount that went to the creator's own Stripe account.
+    #[n(7)]
     pub paid_directly: i64,
+    /// What was kept for the units, without tax. Refunds by amount reduce it before they reduce the shipping cost.
+    #[n(8)]
+    pub revenue: i64,
 }
 
 impl Totals {
@@ -32,19 +45,25 @@ impl Totals {
         let costs = self.refunds.saturating_add(self.disputes).saturating_add(self.fee);
         self.sales.saturating_add(self.shipping).saturating_sub(costs)
     }
+
+    /// Adds `other`, or subtracts it if `sign` is -1. Saturating, since anybody can make up huge sales with test money.
+    pub(super) fn add_times(&mut self, other: &Totals, sign: i64) {
+        let add = |sum: &mut i64, more: i64| *sum = sum.saturating_add(more.saturating_mul(sign));
+        self.orders = self.orders.saturating_add_signed(sign * signed(other.orders));
+        add(&mut self.sales, other.sales);
+        add(&mut self.shipping, other.shipping);
+        add(&mut self.refunds, other.refunds);
+        add(&mut self.disputes, other.disputes);
+        add(&mut self.fee, other.fee);
+        add(&mut self.tax, other.tax);
+        add(&mut self.paid_directly, other.paid_directly);
+        add(&mut self.revenue, other.revenue);
+    }
 }
 
-/// Saturating, since anybody can make up huge sales with test money.
 impl AddAssign for Totals {
     fn add_assign(&mut self, more: Totals) {
-        self.orders += more.orders;
-        self.sales = self.sales.saturating_add(more.sales);
-        self.shipping = self.shipping.saturating_add(more.shipping);
-        self.refunds = self.refunds.saturating_add(more.refunds);
-        self.disputes = self.disputes.saturating_add(more.disputes);
-        self.fee = self.fee.saturating_add(more.fee);
-        self.tax = self.tax.saturating_add(more.tax);
-        self.paid_directly = self.paid_directly.saturating_add(more.paid_directly);
+        self.add_times(&more, 1);
     }
 }
 
@@ -77,7 +96,9 @@ impl Sale<'_> {
         let change_on = |day| {
             let is_completed = |(_, from, to): &(&Refund, u32, u32)| (*from..*to).contains(&day);
             let after = self.totals_with(self.refund_periods().filter(is_completed).map(|(refund, ..)| refund));
-            (day, difference(after, std::mem::replace(&mut before, after)))
+            let mut change = after;
+            change.add_times(&std::mem::replace(&mut before, after), -1);
+            (day, change)
         };
         days.into_iter().map(change_on).collect()
     }
@@ -91,14 +112,16 @@ impl Sale<'_> {
 
     /// The totals of the order if exactly these refunds are completed.
     pub fn totals_with<'r>(&self, refunds: impl Iterator<Item = &'r Refund>) -> Totals {
-        let (mut refunded, mut disputed, mut returning_fee) = (0, 0, 0);
+        let (mut refunded, mut disputed, mut returning_fee, mut refunded_shipping) = (0, 0, 0, 0);
         for refund in refunds {
             *(if refund.is_by_bank() { &mut disputed } else { &mut refunded }) += refund.amount;
             returning_fee += refund.amount_with_fee();
+            refunded_shipping += refund.shipping_part();
         }
         let charged = self.payment.amount;
         let shipping = self.order.shipping.as_ref().map_or(0, |shipping| shipping.postage);
         let kept = Money { amount: charged.amount.saturating_sub(refunded + disputed), ..charged };
+        let units = Money { amount: kept.amount.saturating_sub(shipping.saturating_sub(refunded_shipping)), ..kept };
         let totals = Totals {
             orders: 1,
             sales: signed(charged.amount) - signed(shipping),
@@ -108,20 +131,8 @@ impl Sale<'_> {
             fee: signed(self.payment.fee()) - signed(self.payment.fee_for(returning_fee)),
             tax: signed(kept.included_tax(self.tax_rate).amount),
             paid_directly: 0,
+            revenue: signed(units.amount - units.included_tax(self.tax_rate).amount),
         };
         Totals { paid_directly: if self.payment.account().is_some() { totals.net() } else { 0 }, ..totals }
-    }
-}
-
-fn difference(after: Totals, before: Totals) -> Totals {
-    Totals {
-        orders: after.orders - before.orders,
-        sales: after.sales - before.sales,
-        shipping: after.shipping - before.shipping,
-        refunds: after.refunds - before.refunds,
-        disputes: after.disputes - before.disputes,
-        fee: after.fee - before.fee,
-        tax: after.tax - before.tax,
-        paid_directly: after.paid_directly - before.paid_directly,
     }
 }

@@ -190,6 +190,7 @@ mod tests {
             units: None,
             was_returned: None,
             manual_amount: None,
+            shipping: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));
     }

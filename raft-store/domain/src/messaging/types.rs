@@ -18,8 +18,10 @@ pub const DEVICES_MAX: usize = 10;
 pub const ENDPOINT_MAX: usize = 1_024;
 /// How often a code may be guessed.
 pub const CODE_GUESSES: u32 = 5;
-/// The maximum number of tries of a mail.
+/// The maximum number of tries of a mail. Since state version 4, a mail that is younger than [`TRIES_MS`] gets more.
 pub const TRIES_MAX: u32 = 10;
+/// A relay that refuses the shop's account is asked often, and that must not use up the tries of a mail.
+pub const TRIES_MS: u64 = 2 * 86_400_000;
 /// A mail that is `Sending` for this long is in doubt. It is longer than any try; 15 s for one that may come twice.
 pub const SENDING_MS: u64 = 120_000;
 /// The maximum number of ranges of one channel of a broadcast that are taken at a time.
@@ -100,11 +102,29 @@ pub enum Kind {
     /// To the creator.
     #[n(24)]
     WithdrawalRevoked,
+    /// To the creator: a drop has its first paid order. Since state version 4, like the next two.
+    #[n(25)]
+    FirstSale,
+    /// To the creator: all units of a drop are paid for.
+    #[n(26)]
+    AllSold,
+    /// To the creator: orders of a drop should be shipped by now.
+    #[n(27)]
+    ShipmentsDue,
+    /// To the buyer: a shipment was corrected or undone. Since state version 4, like the next one.
+    #[n(28)]
+    ShipmentChanged,
+    /// To the buyer: the seller has corrected the shipping address.
+    #[n(29)]
+    AddressCorrected,
+    /// To the buyer: the order ships later than promised. Since state version 4.
+    #[n(30)]
+    Delayed,
 }
 
 impl Kind {
     /// By number.
-    pub const ALL: [Kind; 25] = [
+    pub const ALL: [Kind; 31] = [
         Kind::VerifyEmail,
         Kind::ResetPassword,
         Kind::SignInCode,
@@ -130,7 +150,16 @@ impl Kind {
         Kind::WithdrawalReceived,
         Kind::OrderWithdrawn,
         Kind::WithdrawalRevoked,
+        Kind::FirstSale,
+        Kind::AllSold,
+        Kind::ShipmentsDue,
+        Kind::ShipmentChanged,
+        Kind::AddressCorrected,
+        Kind::Delayed,
     ];
+
+    /// The values of [`Kind::urgency`] in the order of sending. They are stored, so a new one cannot renumber the others.
+    pub(super) const URGENCIES: [u8; 5] = [0, 1, 2, 4, 3];
 
     pub const fn name(self) -> &'static str {
         match self {
@@ -140,6 +169,9 @@ impl Kind {
             Kind::WaitlistOffer => "waitlist_offer",
             Kind::Receipt => "receipt",
             Kind::Shipped => "shipped",
+            Kind::Delayed => "delayed",
+            Kind::ShipmentChanged => "shipment_changed",
+            Kind::AddressCorrected => "address_corrected",
             Kind::Refunded => "refunded",
             Kind::Opening => "opening",
             Kind::Reminder => "reminder",
@@ -159,6 +191,9 @@ impl Kind {
             Kind::WithdrawalReceived => "withdrawal_received",
             Kind::OrderWithdrawn => "order_withdrawn",
             Kind::WithdrawalRevoked => "withdrawal_revoked",
+            Kind::FirstSale => "first_sale",
+            Kind::AllSold => "all_sold",
+            Kind::ShipmentsDue => "shipments_due",
         }
     }
 
@@ -168,16 +203,20 @@ impl Kind {
     }
 
     /// What is sent first: 0 for what a person waits for or must hear of at once, 1 for offers and for new accounts, of
-    /// which there can be thousands before a drop, 2 for orders, 3 for news and invitations.
+    /// which there can be thousands before a drop, 2 for orders, 4 for what all buyers of a drop hear at once, and 3
+    /// for news and invitations.
     pub const fn urgency(self) -> u8 {
         match self {
             Kind::ResetPassword | Kind::SignInCode | Kind::NewEmail | Kind::LostFactor => 0,
             Kind::EmailChanged | Kind::SignInChanged => 0,
             Kind::PaymentAccount => 1,
+            Kind::Delayed => 4,
+            Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue => 1,
             Kind::VerifyEmail | Kind::WaitlistOffer => 1,
             Kind::Takedown | Kind::Restored | Kind::SellerDecision => 1,
             Kind::Receipt | Kind::Shipped | Kind::Refunded => 2,
             Kind::WithdrawalReceived | Kind::OrderWithdrawn | Kind::WithdrawalRevoked => 2,
+            Kind::ShipmentChanged | Kind::AddressCorrected => 2,
             Kind::ReportReceived | Kind::ReportDecided => 2,
             Kind::Opening | Kind::Reminder | Kind::SoldOut | Kind::Invitation | Kind::Draw => 3,
         }

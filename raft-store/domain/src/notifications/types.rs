@@ -50,10 +50,27 @@ pub enum Kind {
     OrderShipped,
     #[n(15)]
     OrderPartiallyRefunded,
+    /// For the creator of a drop. Since state version 4, like the next two.
+    #[n(16)]
+    FirstSale,
+    #[n(17)]
+    AllSold,
+    #[n(18)]
+    ShipmentsDue,
+    /// Since state version 4.
+    #[n(19)]
+    DrawLost,
+    /// For the buyer. Since state version 4, like the next two.
+    #[n(20)]
+    ShipmentCorrected,
+    #[n(21)]
+    ShipmentUndone,
+    #[n(22)]
+    AddressCorrected,
 }
 
 /// Every kind, by number.
-pub const KINDS: [Kind; 16] = [
+pub const KINDS: [Kind; 23] = [
     Kind::DropScheduled,
     Kind::DropLive,
     Kind::DropLowStock,
@@ -70,6 +87,13 @@ pub const KINDS: [Kind; 16] = [
     Kind::DropDelayed,
     Kind::OrderShipped,
     Kind::OrderPartiallyRefunded,
+    Kind::FirstSale,
+    Kind::AllSold,
+    Kind::ShipmentsDue,
+    Kind::DrawLost,
+    Kind::ShipmentCorrected,
+    Kind::ShipmentUndone,
+    Kind::AddressCorrected,
 ];
 
 /// Who may read a notification.
@@ -104,11 +128,17 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
         Event::Orders(Order::Cancelled(order)) => Some((Kind::OrderCancelled, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::Refunded(order)) => Some((Kind::OrderRefunded, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::Shipped(order)) => Some((Kind::OrderShipped, Recipient::Account(order.buyer_id))),
+        Event::Orders(Order::ShipmentCorrected(order)) => Some((Kind::ShipmentCorrected, Recipient::Account(order.buyer_id))),
+        Event::Orders(Order::ShipmentUndone(order)) => Some((Kind::ShipmentUndone, Recipient::Account(order.buyer_id))),
+        Event::Orders(Order::AddressCorrected(order)) => Some((Kind::AddressCorrected, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::PartiallyRefunded { order, .. }) => {
             Some((Kind::OrderPartiallyRefunded, Recipient::Account(order.buyer_id)))
         }
         Event::Waitlist(waitlist::Event::Offered { account_id, .. }) => {
             Some((Kind::WaitlistOffered, Recipient::Account(*account_id)))
+        }
+        Event::Waitlist(waitlist::Event::NotDrawn { account_id, .. }) => {
+            Some((Kind::DrawLost, Recipient::Account(*account_id)))
         }
         Event::Drops(Scheduled { creator_id, .. }) => Some((Kind::DropScheduled, Recipient::Followers(*creator_id))),
         Event::Drops(Live { creator_id, .. }) => Some((Kind::DropLive, Recipient::Followers(*creator_id))),
@@ -120,6 +150,9 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
         Event::Drops(Edited { starts_at: None, ends_at: None, per_customer_limit: None, .. }) => None,
         Event::Drops(Edited { creator_id, .. }) => Some((Kind::DropRescheduled, Recipient::Followers(*creator_id))),
         Event::Drops(Paused { .. } | Ended { .. }) => None,
+        Event::Notifications(super::Event::ForCreator { kind, creator_id, .. }) => {
+            Some((*kind, Recipient::Account(*creator_id)))
+        }
         Event::Accounts(_) | Event::Products(_) | Event::Payments(_) | Event::Webhooks(_) => None,
         Event::Sellers(_) | Event::Follows(_) | Event::Draws(_) => None,
     }

@@ -38,7 +38,7 @@ pub(crate) fn claim_card(tx: &mut Tx, order: &mut Order, card: Digest) -> Result
 pub(crate) fn forget_claims(tx: &mut Tx, mut order: Order) -> Result<(), FatalError> {
     if let Some(units) = order.claims.as_ref().map(|claims| claims.units) {
         claims::release(tx, order.drop_id, &mut order.claims, units)?;
-        table::put(tx, &order);
+        table::put_internal_change(tx, &order);
     }
     Ok(())
 }

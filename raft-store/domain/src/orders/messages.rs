@@ -165,6 +165,15 @@ pub enum Event {
     /// The buyer took the withdrawal notice back.
     #[n(10)]
     WithdrawalRevoked(#[n(0)] OrderSummary),
+    /// The seller has corrected a shipment. Since state version 4, like the next two.
+    #[n(11)]
+    ShipmentCorrected(#[n(0)] OrderSummary),
+    /// The seller has removed a shipment that was recorded by mistake.
+    #[n(12)]
+    ShipmentUndone(#[n(0)] OrderSummary),
+    /// The seller has corrected the shipping address.
+    #[n(13)]
+    AddressCorrected(#[n(0)] OrderSummary),
 }
 
 /// The order data that subscribers need for routing events.

@@ -41,8 +41,8 @@ pub use table::{Position, get, of_buyer, of_drop};
 pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule_hold_check};
 pub(crate) use transitions::{
     UnitsAfterRefund, WaitlistOffer, begin_payment, begin_refund, complete_refund, confirm, mark_shipped,
-    record_refund, refund_units, release_units, report_partial_refund, reserve_again, reserve_offer, revert_refund,
-    set_destination, set_withdrawn,
+    record_correction, record_refund, refund_units, release_units, report_partial_refund, reserve_again, reserve_offer,
+    revert_refund, set_destination, set_withdrawn,
 };
 pub use types::{Order, QUANTITY_MAX, Shipping, Status};
 

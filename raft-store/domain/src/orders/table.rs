@@ -11,6 +11,14 @@ pub(super) fn order_key(id: OrderId) -> [u8; 17] {
 }
 
 pub(super) fn put(tx: &mut Tx, order: &Order) {
+    put_internal_change(tx, order);
+    if order.status.is_paid() {
+        tx.sale_changed(order.id);
+    }
+}
+
+/// Stores an order of which nothing visible has changed.
+pub(super) fn put_internal_change(tx: &mut Tx, order: &Order) {
     tx.put(order_key(order.id), order);
 }
 

@@ -1,7 +1,7 @@
 //! Changes of orders, made by payments, parcels, ticks and waitlists.
 
 use super::limits::{OfferLimit, offer_limit};
-use super::{Event, Order, Shipping, Status, id_filter, reserve, stats, summary, table};
+use super::{Event, Order, OrderSummary, Shipping, Status, id_filter, reserve, stats, summary, table};
 use crate::transaction::Tx;
 use crate::{AccountId, Country, DropId, Entry, FatalError, Money, OrderId, Timestamp, accounts, claims, drops};
 
@@ -55,6 +55,13 @@ pub(crate) fn mark_shipped(tx: &mut Tx, entry: &Entry, order: Order) -> Order {
     table::put(tx, &order);
     tx.emit(Event::Shipped(summary(&order)));
     order
+}
+
+/// Stores an order whose shipments or address were corrected, and emits the event.
+pub(crate) fn record_correction(tx: &mut Tx, entry: &Entry, order: Order, event: fn(OrderSummary) -> Event) {
+    let order = Order { version: entry.index, ..order };
+    table::put(tx, &order);
+    tx.emit(event(summary(&order)));
 }
 
 /// Flags an order as withdrawn, or removes the flag. Emits `Withdrawn` or `WithdrawalRevoked`.
@@ -126,7 +133,7 @@ pub(crate) fn begin_refund(tx: &mut Tx, entry: &Entry, order: Order) -> Order {
     order
 }
 
-/// Counts refunded units of an order that keeps others, and puts them back on sale if `restock`.
+/// Counts refunded units of an order that is not refunded in full, and puts them back on sale if `restock`.
 pub(crate) fn refund_units(
     tx: &mut Tx,
     entry: &Entry,
@@ -134,7 +141,7 @@ pub(crate) fn refund_units(
     units: u32,
     restock: bool,
 ) -> Result<Order, FatalError> {
-    debug_assert!(units < order.units_left());
+    debug_assert!(units <= order.units_left());
     let mut order = Order { version: entry.index, ..order };
     *order.refunded_units.get_or_insert_default() += units;
     if restock {
@@ -196,7 +203,7 @@ pub(crate) fn complete_refund(
     mut order: Order,
     units: UnitsAfterRefund,
 ) -> Result<Order, FatalError> {
-    if units == UnitsAfterRefund::Restocked {
+    if units == UnitsAfterRefund::Restocked && order.units_left() > 0 {
         let returned = order.units_left();
         drops::return_sold(tx, entry, order.drop_id, order.buyer_id, &order.sku, returned)?;
         claims::release(tx, order.drop_id, &mut order.claims, returned)?;

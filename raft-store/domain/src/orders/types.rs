@@ -33,6 +33,11 @@ pub enum Status {
 }
 
 impl Status {
+    /// Whether the order was paid or is free, even if it was refunded since.
+    pub fn is_paid(self) -> bool {
+        matches!(self, Status::Confirmed | Status::Refunding | Status::Refunded)
+    }
+
     /// Whether the order will not change by itself any more.
     pub fn is_final(self) -> bool {
         !matches!(self, Status::Reserved | Status::Paying | Status::Refunding)
@@ -74,7 +79,7 @@ pub struct Order {
     /// Present if it needs a parcel; set when it is placed. Since state version 3.
     #[n(13)]
     pub shipping: Option<Box<Shipping>>,
-    /// Units that were refunded while others were kept.
+    /// Units that were refunded while the order stayed confirmed.
     #[n(14)]
     pub refunded_units: Option<u32>,
     /// Those of them that are for sale again.
@@ -124,6 +129,11 @@ impl Order {
     /// Whether it cannot be paid before the buyer gives an address.
     pub fn needs_address(&self) -> bool {
         self.shipping.as_ref().is_some_and(|shipping| shipping.country.is_none())
+    }
+
+    /// Whether a parcel was sent.
+    pub fn is_shipped(&self) -> bool {
+        self.shipping.as_ref().is_some_and(|shipping| shipping.shipped_at.is_some())
     }
 
     /// Whether its buyer waits for a parcel: reserved, paying or confirmed, and not shipped.

@@ -80,6 +80,11 @@ impl StripeModes {
         payment.gateway == Gateway::Stripe && mode == Some(GatewayMode::StripeLive)
     }
 
+    /// Whether the first recorded mode is the live one.
+    pub fn is_first_live(&self) -> bool {
+        self.0.first().is_some_and(|(_, mode)| *mode == GatewayMode::StripeLive)
+    }
+
     /// Whether [`is_live`](Self::is_live) is an assumption.
     pub fn is_assumed(&self, payment: &Payment) -> bool {
         payment.gateway == Gateway::Stripe && self.0.first().is_none_or(|(since, _)| payment.started_at < *since)

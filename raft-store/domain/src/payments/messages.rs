@@ -34,6 +34,12 @@ pub enum Command {
     /// Since state version 4.
     #[n(9)]
     CancelHold(#[n(0)] CancelHold),
+    /// Since state version 4.
+    #[n(10)]
+    PayAmount(#[n(0)] PayAmount),
+    /// Since state version 4.
+    #[n(11)]
+    ItemizedRefund(#[n(0)] ItemizedRefund),
 }
 
 /// How an order is paid.
@@ -64,6 +70,16 @@ pub struct Pay {
     pub buyer_id: AccountId,
     #[n(2)]
     pub terms: PaymentTerms,
+}
+
+/// Like [`Pay`], if the order costs the amount that the buyer was shown. A new address can change it at any time.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct PayAmount {
+    #[n(0)]
+    pub pay: Pay,
+    /// In the currency's minor unit.
+    #[n(1)]
+    pub amount: u64,
 }
 
 /// Places an order and starts its payment.
@@ -176,6 +192,36 @@ pub struct RequestRefund {
     /// Refunds some units and not an amount; all that are left if absent. Since state version 3.
     #[n(5)]
     pub units: Option<u32>,
+}
+
+/// Refunds units, the shipping cost or any amount.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ItemizedRefund {
+    #[n(0)]
+    pub order_id: OrderId,
+    /// The creator of the drop; absent for an operator.
+    #[n(1)]
+    pub creator_id: Option<AccountId>,
+    #[n(2)]
+    pub items: RefundItems,
+    /// Whether the refunded units are for sale again.
+    #[n(3)]
+    pub restock: bool,
+    /// What was refundable when the requester saw the sum, in minor units.
+    #[n(4)]
+    pub expected_refundable: Option<u64>,
+}
+
+/// Units and the shipping cost, or an amount. Without any of them, all that is left.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
+pub struct RefundItems {
+    #[n(0)]
+    pub units: Option<u32>,
+    #[n(1)]
+    pub shipping: bool,
+    /// In minor units.
+    #[n(2)]
+    pub amount: Option<u64>,
 }
 
 /// Reports a result of the gateway for the current attempt of a refund.
@@ -293,11 +339,13 @@ pub enum Reply {
 replies! {
     Payments:
     Pay(Pay) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
+    PayAmount(PayAmount) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     PlaceAndPay(PlaceAndPay) -> (Order, Box<Payment>) { Reply::Placed(order, payment) => (order, payment) }
     Cancel(Cancel) -> (Order, Option<Box<Payment>>) { Reply::Cancelled(order, payment) => (order, payment) }
     CancelHold(CancelHold) -> (Order, Option<Box<Payment>>) { Reply::Cancelled(order, payment) => (order, payment) }
     Report(Report) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     Refund(RequestRefund) -> (Order, Box<Payment>) { Reply::Refunding(order, payment, _) => (order, payment) }
+    ItemizedRefund(ItemizedRefund) -> (Order, Box<Payment>) { Reply::Refunding(order, payment, _) => (order, payment) }
     ReportRefund(ReportRefund) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     ReportDispute(ReportDispute) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     ReportExternalRefunds(ReportExternalRefunds) -> (Order, Box<Payment>) {
@@ -356,6 +404,18 @@ pub enum Rejection {
     /// The node uses the sandbox, and the shop uses Stripe. Since state version 4.
     #[n(11)]
     WrongGateway,
+    /// The order costs another amount than the buyer expects. Since state version 4.
+    #[n(12)]
+    AmountChanged,
+    /// The order has no shipping cost, or it was refunded. Since state version 4, like the next two.
+    #[n(13)]
+    NoShippingLeft,
+    /// Another refund was requested since the sum was computed.
+    #[n(14)]
+    RefundableChanged,
+    /// Units that were shipped are not restocked.
+    #[n(15)]
+    RestockShipped,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

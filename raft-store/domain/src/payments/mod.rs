@@ -35,6 +35,7 @@ mod dispute;
 mod expire_hold;
 mod external_refund;
 mod history;
+mod itemized_refund;
 mod messages;
 mod pay;
 mod purchase;
@@ -51,9 +52,11 @@ pub(crate) use direct::on_account_problem;
 pub use direct::refunding_on_account;
 pub(crate) use expire_hold::expire_hold;
 pub use history::{FailedRefund, PaymentHistory, StripeModes, history};
+pub use itemized_refund::{RefundQuote, quote_refund, refundable_shipping};
 pub use messages::{
-    Cancel, CancelHold, Command, Event, ExternalRefund, Outcome, Pay, PaymentTerms, PlaceAndPay, RefundOutcome,
-    Rejection, Reply, Report, ReportDispute, ReportExternalRefunds, ReportGateway, ReportRefund, RequestRefund,
+    Cancel, CancelHold, Command, Event, ExternalRefund, ItemizedRefund, Outcome, Pay, PayAmount, PaymentTerms,
+    PlaceAndPay, RefundItems, RefundOutcome, Rejection, Reply, Report, ReportDispute, ReportExternalRefunds,
+    ReportGateway, ReportRefund, RequestRefund,
 };
 pub(crate) use pay::confirm_free;
 pub use purchase::Purchase;
@@ -70,12 +73,14 @@ use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     match command {
-        Command::Pay(command) => pay::pay(tx, entry, command),
+        Command::Pay(command) => pay::pay(tx, entry, command, None),
+        Command::PayAmount(PayAmount { pay, amount }) => pay::pay(tx, entry, pay, Some(amount)),
         Command::PlaceAndPay(command) => pay::place_and_pay(tx, entry, command),
         Command::Cancel(command) => cancel::cancel(tx, entry, command),
         Command::CancelHold(command) => cancel::cancel_hold(tx, entry, command),
         Command::Report(command) => report::report(tx, entry, command),
         Command::Refund(command) => refund::refund(tx, entry, command),
+        Command::ItemizedRefund(command) => itemized_refund::refund(tx, entry, command),
         Command::ReportRefund(command) => refund::report_refund(tx, entry, command),
         Command::ReportDispute(command) => dispute::report_dispute(tx, entry, command),
         Command::ReportExternalRefunds(command) => external_refund::report_external_refunds(tx, entry, command),

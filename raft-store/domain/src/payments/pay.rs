@@ -13,8 +13,9 @@ use crate::{ApplyError, Entry, FatalError, orders, state_version};
 /// again returns it.
 ///
 /// Rejects, in this order: `BadMethod`, `NotFound` (also for other buyers), `WrongStatus`, `HoldOver`,
-/// `drops::TakenDown`, `AddressRequired`, `WrongGateway`. Emits `Paying`, then `Due`; for a free order `Confirmed`.
-pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay) -> Result<Reply, ApplyError> {
+/// `drops::TakenDown`, `AddressRequired`, `AmountChanged` (if it does not cost `expected`), `WrongGateway`. Emits
+/// `Paying`, then `Due`; for a free order `Confirmed`.
+pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64>) -> Result<Reply, ApplyError> {
     let Pay { order_id, buyer_id, terms } = command;
     ensure(is_valid_method(&terms.method), Rejection::BadMethod)?;
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
@@ -31,6 +32,7 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay) -> Result<Reply, App
         ensure(!crate::drops::is_stopped(tx, &drop)?, crate::drops::Rejection::TakenDown)?;
     }
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
+    ensure(expected.is_none_or(|amount| amount == order.amount().amount), Rejection::AmountChanged)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;
     // No rejections from here on.
@@ -126,6 +128,20 @@ mod tests {
 
     fn pay(machine: &Machine, order: u128, buyer: u128, terms: PaymentTerms) -> Command {
         Command::Pay(Pay { order_id: OrderId::from_u128(order), buyer_id: machine.buyer(buyer), terms })
+    }
+
+    #[test]
+    fn only_the_expected_amount_is_charged() {
+        let mut machine = Machine::with_parcels(5);
+        let order = machine.place(1, 1, 1).expect("there are five");
+        let shown = machine.set_address(1, 1, "DE").expect("it is reserved").amount().amount;
+        let actual = machine.set_address(1, 1, "FR").expect("it is reserved").amount().amount;
+        let pay = Pay { order_id: order.id, buyer_id: order.buyer_id, terms: payment_terms() };
+        let expecting = |amount| crate::payments::PayAmount { pay: pay.clone(), amount };
+        assert_eq!(machine.run(expecting(shown)), Err(Rejection::AmountChanged.into()));
+        assert_eq!(machine.order(1).status, Status::Reserved);
+        machine.run(expecting(actual)).expect("it costs that");
+        assert_eq!(machine.payment(1).amount.amount, actual);
     }
 
     #[test]

@@ -76,7 +76,7 @@ pub(super) fn refund_remaining(
     begin_refund(tx, entry, order, payment, left, None, restock)
 }
 
-fn begin_refund(
+pub(super) fn begin_refund(
     tx: &mut Tx,
     entry: &Entry,
     order: Order,
@@ -112,6 +112,7 @@ pub(super) fn next_refund(entry: &Entry, payment: &Payment, amount: u64) -> Refu
         units: None,
         was_returned: None,
         manual_amount: None,
+        shipping: None,
     }
 }
 

@@ -1,6 +1,6 @@
 //! Row keys and typed reads.
 
-use super::Payment;
+use super::{Payment, Stage};
 use crate::keys;
 use crate::orders::{self, Order};
 use crate::transaction::{self, Tx};
@@ -24,6 +24,9 @@ pub(super) fn put(tx: &mut Tx, entry: &Entry, payment: Payment, before: Option<&
     let payment = Payment { version: entry.index, ..payment };
     tx.put(payment_key(payment.order_id), &payment);
     super::direct::index(tx, &payment, before);
+    if payment.stage == Stage::Charged {
+        tx.sale_changed(payment.order_id);
+    }
     match (before.is_some_and(Payment::needs_gateway), payment.needs_gateway()) {
         (false, true) => tx.put_empty(open_key(payment.order_id)),
         (true, false) => tx.delete(open_key(payment.order_id)),

@@ -227,9 +227,17 @@ pub struct Refund {
     /// version 4.
     #[n(9)]
     pub manual_amount: Option<u64>,
+    /// The part that was requested as shipping cost. Since state version 4.
+    #[n(10)]
+    pub shipping: Option<u64>,
 }
 
 impl Refund {
+    /// The part that is shipping cost. A lost dispute can have reduced the amount since it was requested.
+    pub fn shipping_part(&self) -> u64 {
+        self.shipping.unwrap_or_default().min(self.amount)
+    }
+
     /// Whether the buyer's bank has returned the money, after a dispute that the shop has lost.
     pub fn is_by_bank(&self) -> bool {
         self.refund_id.as_deref() == Some(BY_BANK)

@@ -8,20 +8,23 @@
 
 mod backfill;
 mod claims_retention;
+mod creator_indexes;
 mod forget;
+mod guests;
 mod release;
 mod tick;
 
 use backfill::BackfillProgress;
 use minicbor::{Decode, Encode};
 
+pub(crate) use creator_indexes::{expected_creator_index_keys, has_creator_indexes};
 pub(crate) use tick::tick;
 
 pub use crate::event_log::Retention;
 use crate::keys::{self, key};
 use crate::{
     FatalError, Timestamp, View, accounts, audit, claims, draws, drops, event_log, idempotency, messaging,
-    notifications, orders, reports, sellers, transaction, waitlist, webhooks, withdrawals,
+    notifications, orders, reports, sales, sellers, transaction, waitlist, webhooks, withdrawals,
 };
 
 /// Does at most `budget` units of due work: one drop, order, offer or deleted row each.
@@ -119,6 +122,9 @@ struct SweepProgress {
     /// Like `deliveries`.
     #[n(8)]
     mails: Option<Timestamp>,
+    /// Like `deliveries`.
+    #[n(9)]
+    guests: Option<Timestamp>,
 }
 
 fn sweep_progress_key() -> Vec<u8> {
@@ -147,7 +153,12 @@ pub fn audit_trail_needs_trim(view: &dyn View, now: Timestamp, audit_ms: u64) ->
 
 /// Whether there may be rows that an older version did not write.
 pub fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
-    Ok(!sweep_progress(view)?.backfill.unwrap_or_default().is_done() || sellers::needs_backfill(view)?)
+    Ok(!sweep_progress(view)?.backfill.unwrap_or_default().is_done()
+        || sellers::needs_backfill(view)?
+        || sales::needs_backfill(view)?
+        || crate::handles::needs_backfill(view)?
+        || crate::products::needs_backfill(view)?
+        || creator_indexes::needs_backfill(view)?)
 }
 
 /// Whether a tick at `now` would find due work, except trimming: see [`event_log_needs_trim`] and
@@ -172,9 +183,11 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp) -> Result<bool, Fat
         || messaging::first_expired(view, progress.mails.unwrap_or_default(), now)?.is_some()
         || !webhooks::pending_cleanups(view, 1)?.is_empty()
         || accounts::first_expired(view, progress.sessions.unwrap_or_default(), now)?.is_some()
+        || accounts::first_expired_guest(view, progress.guests.unwrap_or_default(), now)?.is_some()
         || accounts::any_due(view, now)?
         || reports::first_expired(view, now)?.is_some()
         || withdrawals::first_expired(view, now)?.is_some()
+        || sales::has_changed_buyers(view)?
         || claims::first_due(view, now)?.is_some()
         || accounts::any_signing_key_expired(view, now)?)
 }

@@ -1,12 +1,13 @@
 use super::{
-    SweepProgress, Tick, TickReport, backfill, claims_retention, forget, release, sweep_progress, sweep_progress_key,
+    SweepProgress, Tick, TickReport, backfill, claims_retention, creator_indexes, forget, release, sweep_progress,
+    sweep_progress_key,
 };
 use crate::event_log::{self, Retention};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
 use crate::{
     Entry, FatalError, MailId, OrderId, SessionId, Timestamp, accounts, audit, draws, drops, idempotency, messaging,
-    notifications, orders, payments, reports, sellers, waitlist, webhooks, withdrawals,
+    notifications, orders, payments, reports, sales, sellers, waitlist, webhooks, withdrawals,
 };
 
 /// Each task first gets this fraction of the remaining budget.
@@ -21,7 +22,7 @@ const ENTRANTS_PER_TICK: usize = 250;
 type Task = fn(&mut Sweep, &Tick) -> Result<(), FatalError>;
 
 /// All tasks, the most time-critical first.
-const TASKS: [Task; 19] = [
+const TASKS: [Task; 20] = [
     |sweep, _| sweep.drops(),
     |sweep, _| sweep.takedowns(),
     |sweep, _| sweep.waitlists(),
@@ -36,7 +37,8 @@ const TASKS: [Task; 19] = [
     |sweep, _| sweep.expired_notifications(),
     |sweep, _| sweep.expired_mails(),
     |sweep, _| sweep.expired_notices(),
-    |sweep, _| sweep.accounts(),
+    |sweep, _| sweep.guests().and_then(|()| sweep.accounts()),
+    |sweep, _| sweep.changed_buyers(),
     |sweep, _| sweep.claims(),
     |sweep, tick| sweep.audit(tick.audit_retention_ms),
     |sweep, tick| sweep.event_log(tick.event_log_retention()),
@@ -302,9 +304,30 @@ impl Sweep<'_, '_> {
         Ok(())
     }
 
+    fn guests(&mut self) -> Result<(), FatalError> {
+        while self.budget > 0 {
+            let from = self.progress.guests.unwrap_or_default();
+            let Some((at, id)) = accounts::first_expired_guest(self.tx, from, self.entry.now)? else { break };
+            self.progress.guests = Some(at);
+            super::guests::expire(self.tx, self.entry, at, id)?;
+            self.spend(1);
+        }
+        Ok(())
+    }
+
     fn accounts(&mut self) -> Result<(), FatalError> {
         while self.budget > 0 {
             match forget::forget(self.tx, self.entry, self.budget)? {
+                0 => break,
+                done => self.spend(done),
+            }
+        }
+        Ok(())
+    }
+
+    fn changed_buyers(&mut self) -> Result<(), FatalError> {
+        while self.budget > 0 {
+            match sales::continue_with_buyer(self.tx, self.budget)? {
                 0 => break,
                 done => self.spend(done),
             }
@@ -361,8 +384,24 @@ impl Sweep<'_, '_> {
             self.progress.backfill = Some(progress);
             self.spend(processed);
         }
+        while self.budget > 0 && crate::products::needs_backfill(self.tx)? {
+            let done = crate::products::backfill(self.tx, self.budget)?;
+            self.spend(done);
+        }
+        while self.budget > 0 && sales::needs_backfill(self.tx)? {
+            let done = sales::backfill(self.tx, self.budget)?;
+            self.spend(done);
+        }
         while self.budget > 0 && sellers::needs_backfill(self.tx)? {
             let done = sellers::backfill(self.tx, self.entry, self.budget)?;
+            self.spend(done);
+        }
+        while self.budget > 0 && crate::handles::needs_backfill(self.tx)? {
+            let done = crate::handles::backfill(self.tx, self.budget)?;
+            self.spend(done);
+        }
+        while self.budget > 0 && creator_indexes::needs_backfill(self.tx)? {
+            let done = creator_indexes::backfill(self.tx, self.budget)?;
             self.spend(done);
         }
         Ok(())

@@ -17,6 +17,13 @@ pub enum Command {
     /// Proposed by the leader.
     #[n(2)]
     Retain(#[n(0)] Retain),
+    /// Since state version 4, like the next two.
+    #[n(3)]
+    CorrectShipment(#[n(0)] CorrectShipment),
+    #[n(4)]
+    UndoShipment(#[n(0)] UndoShipment),
+    #[n(5)]
+    CorrectAddress(#[n(0)] CorrectAddress),
 }
 
 /// Sets the address of an order, or replaces it until a parcel was sent.
@@ -55,6 +62,45 @@ pub struct NewParcel {
     pub link: Option<String>,
 }
 
+/// Replaces carrier, number and link of a shipment.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct CorrectShipment {
+    #[n(0)]
+    pub creator_id: AccountId,
+    /// See [`super::shipment_ids`].
+    #[n(1)]
+    pub shipment_id: u32,
+    #[n(2)]
+    pub parcel: NewParcel,
+}
+
+/// Removes a shipment that was recorded by mistake.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct UndoShipment {
+    #[n(0)]
+    pub creator_id: AccountId,
+    #[n(1)]
+    pub order_id: OrderId,
+    #[n(2)]
+    pub shipment_id: u32,
+}
+
+/// Replaces the address of a paid order, for its seller.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct CorrectAddress {
+    #[n(0)]
+    pub creator_id: AccountId,
+    #[n(1)]
+    pub order_id: OrderId,
+    #[n(2)]
+    pub country: Country,
+    #[n(3)]
+    pub address: SealedAddress,
+    /// The stored address, from which the node has found the new one to differ. The state machine cannot compare them.
+    #[n(4)]
+    pub replaces: Option<SealedAddress>,
+}
+
 /// Renews or deletes addresses whose key ends on `through` or before.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Retain {
@@ -89,6 +135,9 @@ pub enum Reply {
         #[n(0)]
         first_day: u32,
     },
+    /// Also if nothing had to be changed. Since state version 4.
+    #[n(3)]
+    Corrected,
 }
 
 replies! {
@@ -96,6 +145,9 @@ replies! {
     SetAddress(SetAddress) -> Order { Reply::AddressSet(order) => order }
     Ship(Ship) -> Vec<ShipResult> { Reply::Shipped(results) => results }
     Retain(Retain) -> u32 { Reply::Retained { first_day } => first_day }
+    CorrectShipment(CorrectShipment) -> () { Reply::Corrected => () }
+    UndoShipment(UndoShipment) -> () { Reply::Corrected => () }
+    CorrectAddress(CorrectAddress) -> () { Reply::Corrected => () }
 }
 
 /// What became of a parcel.
@@ -149,4 +201,16 @@ pub enum Rejection {
     /// A count, length or day is out of range.
     #[n(7)]
     BadField,
+    /// Since state version 4, like the next ones.
+    #[n(8)]
+    ShipmentNotFound,
+    /// Another shipment of the order has this carrier and number.
+    #[n(9)]
+    DuplicateShipment,
+    /// The order has the maximum number of corrections: [`super::CORRECTIONS_MAX`].
+    #[n(10)]
+    TooManyCorrections,
+    /// The stored address is not the one that was to be replaced.
+    #[n(11)]
+    AddressChanged,
 }

@@ -10,6 +10,7 @@
 //! which it ends. Addresses that are needed for longer are sealed again with a later key, and then every node destroys
 //! the old keys: [`first_key_day`].
 
+mod corrections;
 mod messages;
 mod retain;
 mod set_address;
@@ -17,7 +18,11 @@ mod ship;
 mod table;
 mod types;
 
-pub use messages::{AddressChange, Command, NewParcel, Rejection, Reply, Retain, SetAddress, Ship, ShipResult};
+pub use corrections::{CORRECTIONS_MAX, Correction, CorrectionKind, corrections, shipment_ids};
+pub use messages::{
+    AddressChange, Command, CorrectAddress, CorrectShipment, NewParcel, Rejection, Reply, Retain, SetAddress, Ship,
+    ShipResult, UndoShipment,
+};
 pub use table::{address, awaited_drops, due_addresses, first_key_day, latest_address, shipments};
 pub(crate) use table::{all_addresses, all_days, all_shipments};
 pub use types::{PARCELS_MAX, SEALED_MAX, SHIPMENTS_MAX, SealedAddress, Shipment, StoredAddress, TRACKING_MAX};
@@ -29,6 +34,9 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
     match command {
         Command::SetAddress(command) => set_address::set_address(tx, entry, command),
         Command::Ship(command) => ship::ship(tx, entry, command),
+        Command::CorrectShipment(command) => corrections::correct_shipment(tx, entry, command),
+        Command::UndoShipment(command) => corrections::undo_shipment(tx, entry, command),
+        Command::CorrectAddress(command) => corrections::correct_address(tx, entry, command),
         Command::Retain(command) => retain::retain(tx, entry, command),
     }
 }

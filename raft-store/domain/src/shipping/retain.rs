@@ -18,6 +18,9 @@ pub(super) fn retain(tx: &mut Tx, entry: &Entry, command: Retain) -> Result<Repl
         let Some(order) = orders::get(tx, order_id)? else { continue };
         // The buyer may have given another address since.
         let Some(stored) = table::address(tx, &order)?.filter(|stored| stored.version == version) else { continue };
+        if address.is_none() && order.status.is_paid() {
+            tx.sale_changed(order_id);
+        }
         let address = address.map(|address| StoredAddress { version: entry.index, address });
         table::put_address(tx, &order, Some(&stored), address.as_ref());
     }

@@ -21,7 +21,7 @@ pub(super) fn ship(tx: &mut Tx, entry: &Entry, command: Ship) -> Result<Reply, A
 }
 
 /// Texts that are neither empty nor too long.
-fn is_well_formed(view: &dyn View, parcel: &NewParcel) -> Result<bool, FatalError> {
+pub(super) fn is_well_formed(view: &dyn View, parcel: &NewParcel) -> Result<bool, FatalError> {
     let texts = || [Some(&parcel.carrier), parcel.number.as_ref(), parcel.link.as_ref()].into_iter().flatten();
     Ok(!texts().any(|text| text.is_empty()) && length::each_at_most(view, TRACKING_MAX, texts().map(String::as_str))?)
 }
@@ -36,6 +36,7 @@ fn record(tx: &mut Tx, entry: &Entry, creator: AccountId, parcel: NewParcel) -> 
     if let Some(at) = shipments.iter().position(|sent| sent.carrier == carrier && sent.number == number) {
         if link.is_some() && shipments[at].link != link {
             shipments[at].link = link;
+            tx.sale_changed(order_id);
             table::put_shipments(tx, order_id, shipments);
         }
         return Ok(ShipResult::Known);

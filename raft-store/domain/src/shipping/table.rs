@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::types::FirstKeyDay;
-use super::{Shipment, StoredAddress};
+use super::{CorrectionKind, Shipment, StoredAddress};
 use crate::keys::{self, key};
 use crate::orders::{self, Order};
 use crate::transaction::{self, Tx};
@@ -12,6 +12,8 @@ use crate::{AccountId, DropId, FatalError, OrderId, View, codec};
 
 /// The number of an account's newest addresses that are read to find the parcels it waits for.
 const AWAITED_MAX: usize = 64;
+/// The number of them that are read to find one for the next order.
+const LATEST_MAX: usize = 4;
 
 fn address_key(order: &Order) -> [u8; 33] {
     keys::of_ids(keys::ADDRESS, order.buyer_id.bytes(), order.id.bytes())
@@ -60,10 +62,15 @@ pub fn address(view: &dyn View, order: &Order) -> Result<Option<StoredAddress>, 
     transaction::read_row(view, &address_key(order), "an address")
 }
 
-/// The address that an account gave last and that still exists: that of its newest order with one.
+/// The address that an account gave last and that still exists: that of its newest order with one. Orders whose address
+/// a seller has corrected are skipped, so that no seller decides where the next order goes.
 pub fn latest_address(view: &dyn View, account: AccountId) -> Result<Option<(OrderId, StoredAddress)>, FatalError> {
-    let newest = newest_addresses(view, account, 1)?.pop();
-    newest.map(|(order, bytes)| Ok((order, codec::decode(&bytes, "an address")?))).transpose()
+    for (order, bytes) in newest_addresses(view, account, LATEST_MAX)? {
+        if super::corrections(view, order)?.iter().all(|correction| correction.kind != CorrectionKind::Address) {
+            return Ok(Some((order, codec::decode(&bytes, "an address")?)));
+        }
+    }
+    Ok(None)
 }
 
 /// At most `limit` encoded addresses of an account, newest order first.

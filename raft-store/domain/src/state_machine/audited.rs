@@ -36,7 +36,9 @@ pub(super) fn event_for(
         | Command::Notifications(_)
         | Command::Pictures(_)
         | Command::Profiles(_)
+        | Command::Handles(_)
         | Command::SellerDetails(_)
+        | Command::DropDefaults(_)
         | Command::Draws(_) => None,
         Command::Payments(command) => payment_event(view, command, operator)?,
         Command::Accounts(accounts::Command::SignOut(command)) => {
@@ -64,6 +66,17 @@ pub(super) fn event_for(
         Command::Shipping(shipping::Command::Ship(command)) => {
             let count = format!("parcels={}", command.parcels.len());
             Some(event(Actor::Account(command.creator_id), Action::OrderShipped, "", count))
+        }
+        Command::Shipping(shipping::Command::CorrectShipment(it)) => {
+            let detail = format!("shipment={}", it.shipment_id);
+            Some(event(Actor::Account(it.creator_id), Action::ShipmentCorrected, it.parcel.order_id, detail))
+        }
+        Command::Shipping(shipping::Command::UndoShipment(it)) => {
+            let detail = format!("shipment={}", it.shipment_id);
+            Some(event(Actor::Account(it.creator_id), Action::ShipmentUndone, it.order_id, detail))
+        }
+        Command::Shipping(shipping::Command::CorrectAddress(it)) => {
+            Some(event(Actor::Account(it.creator_id), Action::AddressCorrected, it.order_id, ""))
         }
         Command::Shipping(_) => None,
         Command::Reports(reports::Command::Decide(command)) => Some(report_event(command, operator)),
@@ -159,6 +172,10 @@ fn account_event(command: &accounts::Command, operator: Option<&OperatorIdentity
             of(it.account_id, Action::SecondFactorSet, if it.required { "on" } else { "off" }.to_owned())
         }
         SignInByProof(it) => Some(sign_in_event(&it.sign_in, operator)),
+        RegisterGuest(it) => of(it.sign_in.account_id, Action::AccountRegistered, "role=buyer guest=true".to_owned()),
+        CorrectEmail(it) => of(it.account_id, Action::EmailChanged, "corrected".to_owned()),
+        DisownEmail(it) => of(it.account_id, Action::EmailChanged, "disowned".to_owned()),
+        ConfirmEmail(it) => of(it.account_id, Action::EmailVerified, String::new()),
     }
 }
 
@@ -190,6 +207,7 @@ fn product_event(view: &dyn View, command: &products::Command) -> Result<AuditEv
                 ("tags", it.tags.is_some()),
                 // Older programs do not know the field.
                 ("pictures", it.pictures.is_some() && state_version::current(view)? >= 3),
+                ("draft", it.draft.is_some() && state_version::current(view)? >= 4),
             ]);
             of(it.creator_id, Action::ProductEdited, it.product_id, fields)
         }
@@ -315,6 +333,7 @@ fn payment_event(
     use payments::Command::*;
     Ok(match command {
         Pay(_)
+        | PayAmount(_)
         | PlaceAndPay(_)
         | Report(_)
         | ReportRefund(_)
@@ -325,6 +344,15 @@ fn payment_event(
         CancelHold(it) => {
             let actor = it.creator_id.map_or_else(|| operator_actor(operator), Actor::Account);
             Some(event(actor, Action::OrderCancelled, it.order_id, ""))
+        }
+        ItemizedRefund(it) => {
+            let what = match it.items {
+                payments::RefundItems { amount: Some(amount), .. } => format!("amount={amount}"),
+                payments::RefundItems { units: None, shipping: false, .. } => "amount=all".to_owned(),
+                items => format!("units={} shipping={}", items.units.unwrap_or_default(), items.shipping),
+            };
+            let actor = it.creator_id.map_or_else(|| operator_actor(operator), Actor::Account);
+            Some(event(actor, Action::OrderRefunded, it.order_id, format!("{what} restock={}", it.restock)))
         }
         Refund(it) => {
             let what = match (it.units, it.amount) {
@@ -406,8 +434,13 @@ fn messaging_event(
             Some(event(Actor::Account(it.creator_id), Action::FollowersInvited, "", count))
         }
         Resend(it) => Some(event(operator_actor(operator), Action::MailResent, it.id, "")),
+        ReportBounces(it) => {
+            let count = format!("{}={}", if it.are_complaints { "complaints" } else { "bounces" }, it.addresses.len());
+            Some(event(operator_actor(operator), Action::BouncesReported, "", count))
+        }
+        ResumeInvitations(it) => Some(event(operator_actor(operator), Action::InvitationsResumed, it.creator_id, "")),
         AddKeys(_) | RequestMail(_) | Enqueue(_) | RecordMail(_) | Advance(_) | MarkUnreachable(_) => None,
-        SetChannels(_) | AddDevice(_) | RemoveDevices(_) => None,
+        SetChannels(_) | SetCreatorChannels(_) | AddDevice(_) | RemoveDevices(_) => None,
         AnswerInvitation(it) => match &it.accept {
             // It opens an account.
             Some(new) if accounts::by_email(view, &new.email)?.is_none() => {
@@ -557,7 +590,7 @@ mod tests {
         for code in [76_672, 76_673] {
             let (refresh_hash, lifetime_ms, session_epoch, device) = ([1; 32], 1_000, None, None);
             let sign_in = SignIn { session_id, account_id, refresh_hash, lifetime_ms, session_epoch, device };
-            let command = messaging::Command::SignInByCode(messaging::SignInByCode { sign_in, code });
+            let command = messaging::Command::SignInByCode(messaging::SignInByCode { sign_in, code, session: None, is_repeatable: None });
             machine.run(command).expect("it is never rejected");
         }
         let actions: Vec<_> = records(&machine)[before..].iter().map(|record| record.action).collect();

@@ -8,8 +8,8 @@ use crate::accounts::{self, Role};
 use crate::messages::{Command, OperatorIdentity};
 use crate::transaction::Tx;
 use crate::{
-    AccountId, Entry, FatalError, connect, draws, drops, follows, messaging, notifications, orders, payments, pictures,
-    products, profiles, seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
+    AccountId, Entry, FatalError, connect, draws, drops, follows, handles, messaging, notifications, orders, payments,
+    pictures, products, profiles, seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
 };
 
 /// Whether the requester may act: not a disabled account, and not a former operator.
@@ -47,6 +47,7 @@ fn writes_rows_of_account(command: &Command) -> bool {
             | Command::Webhooks(_)
             | Command::Profiles(_)
             | Command::SellerDetails(_)
+            | Command::DropDefaults(_)
     )
 }
 
@@ -68,10 +69,15 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Notifications(notifications::Command::SetPreferences(it)) => Some(it.account_id),
         Command::Shipping(shipping::Command::SetAddress(it)) => Some(it.buyer_id),
         Command::Shipping(shipping::Command::Ship(it)) => Some(it.creator_id),
+        Command::Shipping(shipping::Command::CorrectShipment(it)) => Some(it.creator_id),
+        Command::Shipping(shipping::Command::UndoShipment(it)) => Some(it.creator_id),
+        Command::Shipping(shipping::Command::CorrectAddress(it)) => Some(it.creator_id),
         Command::Messaging(command) => messaging_actor(command),
         Command::Pictures(pictures::Command::Add(it)) => Some(it.creator_id),
+        Command::Handles(handles::Command::Set(it)) => Some(it.creator_id),
         Command::Profiles(profiles::Command::Set(it)) => Some(it.creator_id),
         Command::SellerDetails(seller_details::Command::Set(it)) => Some(it.creator_id),
+        Command::DropDefaults(crate::drop_defaults::Command::Set(it)) => Some(it.creator_id),
         Command::Draws(draws::Command::Enter(it)) => Some(it.account_id),
         Command::Draws(draws::Command::Leave(it)) => Some(it.account_id),
         Command::Sellers(sellers::Command::Apply(it)) => Some(it.account_id),
@@ -97,10 +103,12 @@ fn payment_actor(command: &payments::Command) -> Option<AccountId> {
     use payments::Command::*;
     match command {
         Pay(it) => Some(it.buyer_id),
+        PayAmount(it) => Some(it.pay.buyer_id),
         PlaceAndPay(it) => Some(it.place.buyer_id),
         Cancel(it) => Some(it.buyer_id),
         CancelHold(it) => it.creator_id,
         Refund(it) => Some(it.requested_by),
+        ItemizedRefund(it) => it.creator_id,
         Report(_) | ReportRefund(_) | ReportDispute(_) | ReportExternalRefunds(_) | ReportGateway(_) => None,
     }
 }
@@ -142,10 +150,12 @@ fn messaging_actor(command: &messaging::Command) -> Option<AccountId> {
     use messaging::Command::*;
     match command {
         SetChannels(it) => Some(it.account_id),
+        SetCreatorChannels(it) => Some(it.account_id),
         AddDevice(it) => Some(it.account_id),
         RemoveDevices(it) => Some(it.account_id),
         Invite(it) => Some(it.creator_id),
         AddKeys(_) | RequestMail(_) | Enqueue(_) | RecordMail(_) | Resend(_) | Advance(_) => None,
+        ReportBounces(_) | ResumeInvitations(_) => None,
         MarkUnreachable(_) | SignInByCode(_) | AnswerInvitation(_) => None,
     }
 }

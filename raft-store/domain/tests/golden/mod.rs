@@ -5,6 +5,7 @@
 //! change for running clusters; a new line is a new message or row. See `codec.rs` for the rules.
 
 mod accounts;
+mod bounces;
 mod cdn;
 mod claims;
 mod conduct;
@@ -14,16 +15,21 @@ mod early;
 mod earnings;
 mod file;
 mod follows;
+mod guests;
+mod handles;
 mod members;
 mod messaging;
 mod money;
 mod notices;
 mod pictures;
+mod planning;
+mod sales;
 mod sandbox;
 mod seller_details;
 mod sellers;
 mod shipping;
 mod state;
+mod studio;
 mod values;
 mod variants;
 mod versions;
@@ -47,11 +53,16 @@ fn commands_keep_their_bytes() {
         messaging::commands(),
         pictures::commands(),
         seller_details::commands(),
+        handles::commands(),
         draws::commands(),
         earnings::commands(),
         connect::commands(),
         sellers::commands(),
         notices::commands(),
+        studio::commands(),
+        bounces::commands(),
+        planning::commands(),
+        sales::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));
@@ -70,11 +81,14 @@ fn replies_keep_their_bytes() {
         messaging::replies(),
         pictures::replies(),
         seller_details::replies(),
+        handles::replies(),
         draws::replies(),
         earnings::replies(),
         connect::replies(),
         sellers::replies(),
         notices::replies(),
+        planning::replies(),
+        sales::replies(),
     ];
     let all = [values::replies(), modules.concat()].concat();
     check("replies.txt", variants::replies(all));
@@ -93,12 +107,16 @@ fn rejections_keep_their_bytes() {
         messaging::rejections(),
         pictures::rejections(),
         seller_details::rejections(),
+        handles::rejections(),
         draws::rejections(),
         earnings::rejections(),
         connect::rejections(),
         sellers::rejections(),
         notices::rejections(),
         early::rejections(),
+        bounces::rejections(),
+        planning::rejections(),
+        sales::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();
     check("rejections.txt", variants::rejections(all));
@@ -114,6 +132,8 @@ fn events_keep_their_bytes() {
         connect::events(),
         sellers::events(),
         notices::events(),
+        studio::events(),
+        sales::events(),
     ];
     let all = [values::events(), modules.concat()].concat();
     check("events.txt", variants::events(all));
@@ -329,7 +349,7 @@ fn rows_of_pictures_keep_their_bytes() {
 
 #[test]
 fn rows_of_draws_keep_their_bytes() {
-    check("draws.txt", vec![("draw", draws::draw())]);
+    check("draws.txt", vec![("draw", draws::draw()), ("draw with results", draws::draw_with_results())]);
     check("entrants.txt", vec![("entrant", draws::entrant())]);
     check("stock-changes.txt", vec![("change", draws::stock_change())]);
 }

@@ -13,6 +13,7 @@ pub fn commands() -> Vec<Command> {
     let result = Outcome::Created { intent_id: "pi_1".into() };
     vec![
         Command::Pay(pay()),
+        Command::PayAmount(livedrop_domain::payments::PayAmount { pay: pay(), amount: 9_998 }),
         Command::PlaceAndPay(PlaceAndPay { place: place(), terms: payment_terms() }),
         Command::Cancel(Cancel { order_id: ORDER, buyer_id: BUYER }),
         Command::CancelHold(livedrop_domain::payments::CancelHold { order_id: ORDER, creator_id: Some(BUYER) }),
@@ -63,6 +64,7 @@ pub fn rejections() -> Vec<Rejection> {
         Rejection::AddressRequired,
         Rejection::BadUnits { left: 2 },
         Rejection::WrongGateway,
+        Rejection::AmountChanged,
     ]
 }
 
@@ -206,6 +208,7 @@ pub fn refunded_payment() -> Payment {
         units: None,
         was_returned: None,
         manual_amount: None,
+        shipping: None,
     };
     let left = Refund {
         number: 2,
@@ -218,6 +221,7 @@ pub fn refunded_payment() -> Payment {
         units: None,
         was_returned: None,
         manual_amount: None,
+        shipping: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);
     Payment { stage: Stage::Charged, attempt: 2, intent_id, refunds, ..payment() }

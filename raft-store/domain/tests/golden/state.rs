@@ -301,12 +301,18 @@ fn every_prefix_has_a_row_in_the_file() {
     let covered: BTreeSet<u8> =
         (1..=entries().len()).flat_map(|applied| shop(applied).0.0.into_keys()).map(|key| key[0]).collect();
     let covered = &covered | &golden::claims::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::guests::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::conduct::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::seller_details::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::notices::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::handles::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::connect::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::sellers::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::earnings::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::planning::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::studio::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::bounces::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::sales::shop().0.into_keys().map(|key| key[0]).collect();
     let layout = include_str!("../../src/keys.rs");
     let defined = layout
         .lines()

@@ -2,9 +2,9 @@
 
 use livedrop_domain::accounts::Role;
 use livedrop_domain::{
-    Command, Event, Rejection, Reply, accounts, cdn, connect, draws, drops, earnings, follows, members, messaging,
-    notifications, orders, payments, pictures, products, profiles, reports, sandbox, seller_details, sellers, shipping,
-    waitlist, webhooks, withdrawals,
+    Command, Event, Rejection, Reply, accounts, cdn, connect, draws, drops, earnings, follows, handles, members,
+    messaging, notifications, orders, payments, pictures, products, profiles, reports, sandbox, seller_details,
+    sellers, shipping, waitlist, webhooks, withdrawals,
 };
 
 macro_rules! variants {
@@ -49,6 +49,10 @@ variants! { commands of Command:
     Command::Accounts(accounts::Command::RemovePasskey(_)) => "accounts::RemovePasskey",
     Command::Accounts(accounts::Command::SetSecondFactor(_)) => "accounts::SetSecondFactor",
     Command::Accounts(accounts::Command::SignInByProof(_)) => "accounts::SignInByProof",
+    Command::Accounts(accounts::Command::RegisterGuest(_)) => "accounts::RegisterGuest",
+    Command::Accounts(accounts::Command::CorrectEmail(_)) => "accounts::CorrectEmail",
+    Command::Accounts(accounts::Command::DisownEmail(_)) => "accounts::DisownEmail",
+    Command::Accounts(accounts::Command::ConfirmEmail(_)) => "accounts::ConfirmEmail",
     Command::Products(products::Command::Create(_)) => "products::Create",
     Command::Products(products::Command::Edit(_)) => "products::Edit",
     Command::Products(products::Command::Retire(_)) => "products::Retire",
@@ -64,6 +68,7 @@ variants! { commands of Command:
     Command::Orders(orders::Command::Place(_)) => "orders::Place",
     Command::Orders(orders::Command::Unlock(_)) => "orders::Unlock",
     Command::Payments(payments::Command::Pay(_)) => "payments::Pay",
+    Command::Payments(payments::Command::PayAmount(_)) => "payments::PayAmount",
     Command::Payments(payments::Command::PlaceAndPay(_)) => "payments::PlaceAndPay",
     Command::Payments(payments::Command::Cancel(_)) => "payments::Cancel",
     Command::Payments(payments::Command::CancelHold(_)) => "payments::CancelHold",
@@ -117,6 +122,8 @@ variants! { commands of Command:
     Command::Pictures(pictures::Command::Clean(_)) => "pictures::Clean",
     Command::Profiles(profiles::Command::Set(_)) => "profiles::Set",
     Command::SellerDetails(seller_details::Command::Set(_)) => "seller_details::Set",
+    Command::Handles(handles::Command::Set(_)) => "handles::Set",
+    Command::DropDefaults(livedrop_domain::drop_defaults::Command::Set(_)) => "drop_defaults::Set",
     Command::Draws(draws::Command::Enter(_)) => "draws::Enter",
     Command::Draws(draws::Command::Leave(_)) => "draws::Leave",
     Command::Draws(draws::Command::HandIn(_)) => "draws::HandIn",
@@ -140,6 +147,13 @@ variants! { commands of Command:
     Command::Reports(reports::Command::Decide(_)) => "reports::Decide",
     Command::Withdrawals(withdrawals::Command::Submit(_)) => "withdrawals::Submit",
     Command::Withdrawals(withdrawals::Command::Revoke(_)) => "withdrawals::Revoke",
+    Command::Messaging(messaging::Command::SetCreatorChannels(_)) => "messaging::SetCreatorChannels",
+    Command::Messaging(messaging::Command::ReportBounces(_)) => "messaging::ReportBounces",
+    Command::Messaging(messaging::Command::ResumeInvitations(_)) => "messaging::ResumeInvitations",
+    Command::Shipping(shipping::Command::CorrectShipment(_)) => "shipping::CorrectShipment",
+    Command::Shipping(shipping::Command::UndoShipment(_)) => "shipping::UndoShipment",
+    Command::Shipping(shipping::Command::CorrectAddress(_)) => "shipping::CorrectAddress",
+    Command::Payments(payments::Command::ItemizedRefund(_)) => "payments::ItemizedRefund",
 }
 
 variants! { replies of Reply:
@@ -207,6 +221,8 @@ variants! { replies of Reply:
     Reply::Pictures(pictures::Reply::Cleaned(_)) => "pictures::Cleaned",
     Reply::Profiles(profiles::Reply::Set(_)) => "profiles::Set",
     Reply::SellerDetails(seller_details::Reply::Set(_)) => "seller_details::Set",
+    Reply::Handles(handles::Reply::Set(_)) => "handles::Set",
+    Reply::DropDefaults(livedrop_domain::drop_defaults::Reply::Set(_)) => "drop_defaults::Set",
     Reply::Draws(draws::Reply::Entered(_)) => "draws::Entered",
     Reply::Draws(draws::Reply::Left) => "draws::Left",
     Reply::Draws(draws::Reply::HandedIn(_)) => "draws::HandedIn",
@@ -223,6 +239,7 @@ variants! { replies of Reply:
     Reply::Reports(reports::Reply::Decided) => "reports::Decided",
     Reply::Withdrawals(withdrawals::Reply::Received { .. }) => "withdrawals::Received",
     Reply::Withdrawals(withdrawals::Reply::Revoked) => "withdrawals::Revoked",
+    Reply::Shipping(shipping::Reply::Corrected) => "shipping::Corrected",
 }
 
 variants! { rejections of Rejection:
@@ -241,6 +258,9 @@ variants! { rejections of Rejection:
     Rejection::Accounts(accounts::Rejection::TooMany) => "accounts::TooMany",
     Rejection::Accounts(accounts::Rejection::SecondFactorNeeded) => "accounts::SecondFactorNeeded",
     Rejection::Accounts(accounts::Rejection::ProofUsed) => "accounts::ProofUsed",
+    Rejection::Accounts(accounts::Rejection::Guest) => "accounts::Guest",
+    Rejection::Accounts(accounts::Rejection::EmailConfirmed) => "accounts::EmailConfirmed",
+    Rejection::Accounts(accounts::Rejection::TooManyCorrections) => "accounts::TooManyCorrections",
     Rejection::Products(products::Rejection::NotACreator) => "products::NotACreator",
     Rejection::Products(products::Rejection::NotFound) => "products::NotFound",
     Rejection::Products(products::Rejection::Changed { .. }) => "products::Changed",
@@ -288,6 +308,7 @@ variants! { rejections of Rejection:
     Rejection::Payments(payments::Rejection::AddressRequired) => "payments::AddressRequired",
     Rejection::Payments(payments::Rejection::BadUnits { .. }) => "payments::BadUnits",
     Rejection::Payments(payments::Rejection::WrongGateway) => "payments::WrongGateway",
+    Rejection::Payments(payments::Rejection::AmountChanged) => "payments::AmountChanged",
     Rejection::Sandbox(sandbox::Rejection::NotFound) => "sandbox::NotFound",
     Rejection::Sandbox(sandbox::Rejection::UnknownMethod) => "sandbox::UnknownMethod",
     Rejection::Sandbox(sandbox::Rejection::KeyReused) => "sandbox::KeyReused",
@@ -344,6 +365,7 @@ variants! { rejections of Rejection:
     Rejection::Messaging(messaging::Rejection::WrongState) => "messaging::WrongState",
     Rejection::Messaging(messaging::Rejection::NotVerified) => "messaging::NotVerified",
     Rejection::Messaging(messaging::Rejection::TooMany { .. }) => "messaging::TooMany",
+    Rejection::Messaging(messaging::Rejection::InvitationsStopped) => "messaging::InvitationsStopped",
     Rejection::Pictures(pictures::Rejection::BadField) => "pictures::BadField",
     Rejection::Pictures(pictures::Rejection::IdTaken) => "pictures::IdTaken",
     Rejection::Pictures(pictures::Rejection::NotFound) => "pictures::NotFound",
@@ -352,6 +374,12 @@ variants! { rejections of Rejection:
     Rejection::Profiles(profiles::Rejection::BadField) => "profiles::BadField",
     Rejection::Profiles(profiles::Rejection::PictureNotFound) => "profiles::PictureNotFound",
     Rejection::SellerDetails(seller_details::Rejection::BadField) => "seller_details::BadField",
+    Rejection::Handles(handles::Rejection::BadField) => "handles::BadField",
+    Rejection::Handles(handles::Rejection::NotAllowed) => "handles::NotAllowed",
+    Rejection::Handles(handles::Rejection::Taken) => "handles::Taken",
+    Rejection::Handles(handles::Rejection::TooManyChanges) => "handles::TooManyChanges",
+    Rejection::DropDefaults(livedrop_domain::drop_defaults::Rejection::BadField) => "drop_defaults::BadField",
+    Rejection::Products(products::Rejection::InDrop) => "products::InDrop",
     Rejection::Draws(draws::Rejection::DropNotFound) => "draws::DropNotFound",
     Rejection::Draws(draws::Rejection::NoDraw) => "draws::NoDraw",
     Rejection::Draws(draws::Rejection::NotOpen { .. }) => "draws::NotOpen",
@@ -399,6 +427,13 @@ variants! { rejections of Rejection:
     Rejection::Withdrawals(withdrawals::Rejection::NotFound) => "withdrawals::NotFound",
     Rejection::Withdrawals(withdrawals::Rejection::TooLate) => "withdrawals::TooLate",
     Rejection::Drops(drops::Rejection::BadEarlyAccess) => "drops::BadEarlyAccess",
+    Rejection::Shipping(shipping::Rejection::ShipmentNotFound) => "shipping::ShipmentNotFound",
+    Rejection::Shipping(shipping::Rejection::DuplicateShipment) => "shipping::DuplicateShipment",
+    Rejection::Shipping(shipping::Rejection::TooManyCorrections) => "shipping::TooManyCorrections",
+    Rejection::Shipping(shipping::Rejection::AddressChanged) => "shipping::AddressChanged",
+    Rejection::Payments(payments::Rejection::NoShippingLeft) => "payments::NoShippingLeft",
+    Rejection::Payments(payments::Rejection::RefundableChanged) => "payments::RefundableChanged",
+    Rejection::Payments(payments::Rejection::RestockShipped) => "payments::RestockShipped",
 }
 
 variants! { events of Event:
@@ -439,6 +474,7 @@ variants! { events of Event:
     Event::Follows(follows::Event::Unfollowed { .. }) => "follows::Unfollowed",
     Event::Follows(follows::Event::Imported { .. }) => "follows::Imported",
     Event::Waitlist(waitlist::Event::Offered { .. }) => "waitlist::Offered",
+    Event::Waitlist(waitlist::Event::NotDrawn { .. }) => "waitlist::NotDrawn",
     Event::Draws(draws::Event::Closed { .. }) => "draws::Closed",
     Event::Draws(draws::Event::Drawn { .. }) => "draws::Drawn",
     Event::Draws(draws::Event::Failed { .. }) => "draws::Failed",
@@ -449,6 +485,10 @@ variants! { events of Event:
     Event::Sellers(sellers::Event::Decided { .. }) => "sellers::Decided",
     Event::Orders(orders::Event::Withdrawn(_)) => "orders::Withdrawn",
     Event::Orders(orders::Event::WithdrawalRevoked(_)) => "orders::WithdrawalRevoked",
+    Event::Notifications(notifications::Event::ForCreator { .. }) => "notifications::ForCreator",
+    Event::Orders(orders::Event::ShipmentCorrected(_)) => "orders::ShipmentCorrected",
+    Event::Orders(orders::Event::ShipmentUndone(_)) => "orders::ShipmentUndone",
+    Event::Orders(orders::Event::AddressCorrected(_)) => "orders::AddressCorrected",
 }
 
 variants! { roles of Role:
@@ -634,4 +674,11 @@ variants! { notice_kinds of notifications::Kind:
     notifications::Kind::DropDelayed => "drop delayed",
     notifications::Kind::OrderShipped => "order shipped",
     notifications::Kind::OrderPartiallyRefunded => "order partially refunded",
+    notifications::Kind::FirstSale => "first sale",
+    notifications::Kind::AllSold => "all sold",
+    notifications::Kind::ShipmentsDue => "shipments due",
+    notifications::Kind::DrawLost => "draw lost",
+    notifications::Kind::ShipmentCorrected => "shipment corrected",
+    notifications::Kind::ShipmentUndone => "shipment undone",
+    notifications::Kind::AddressCorrected => "address corrected",
 }

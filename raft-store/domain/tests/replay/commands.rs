@@ -7,12 +7,16 @@ mod accounts;
 mod cdn;
 mod connect;
 mod draws;
+mod drop_defaults;
 mod earnings;
 mod follows;
+mod guests;
+mod handles;
 mod members;
 mod messaging;
 mod notices;
 mod pictures;
+mod sales;
 mod sandbox;
 mod seller_details;
 mod sellers;
@@ -60,6 +64,7 @@ fn modules() -> Vec<(u32, BoxedStrategy<Command>)> {
         (20, drop_commands()),
         (10, product_commands()),
         (24, accounts::account_commands()),
+        (10, guests::guest_commands()),
         (14, sandbox::sandbox_commands()),
         (24, waitlist::waitlist_commands()),
         (24, webhooks::webhook_commands()),
@@ -69,9 +74,12 @@ fn modules() -> Vec<(u32, BoxedStrategy<Command>)> {
         (6, follows::notification_commands()),
         (8, members::member_commands()),
         (24, shipping::shipping_commands()),
+        (12, sales::sales_commands()),
         (24, messaging::messaging_commands()),
         (14, pictures::picture_commands()),
         (3, seller_details::seller_details_commands()),
+        (3, drop_defaults::drop_defaults_commands()),
+        (3, handles::handle_commands()),
         (20, draws::draw_commands()),
         (5, earnings::payout_commands()),
         (8, notices::notice_commands()),
@@ -219,9 +227,10 @@ fn product_commands() -> BoxedStrategy<Command> {
             let (product_id, price) = (ProductId::from_u128(n), price.map(euro_cents));
             let (name, description, image_url) = (None, None, None);
             let safety_information = price.map(|price| "!".repeat(price.amount as usize % 3));
+            let draft = price.map(|price| price.amount % 2 == 0);
             let edit = products::Edit {
                 product_id, creator_id, expected_version, name, description, image_url, price, tags, pictures,
-                safety_information,
+                safety_information, draft,
             };
             products::Command::Edit(edit).into()
         }),
@@ -243,6 +252,7 @@ pub fn create(n: u128, creator: u128, price: u64, tags: Vec<String>) -> Command 
         tags,
         pictures: None,
         safety_information: None,
+        draft: (price % 4 == 1).then_some(true),
     };
     products::Command::Create(create).into()
 }

@@ -24,6 +24,7 @@ use livedrop_domain::orders::Order;
 use livedrop_domain::payments::Payment;
 use livedrop_domain::products::Product;
 use livedrop_domain::profiles::Profile;
+use livedrop_domain::sales::Sale;
 use livedrop_domain::shipping::StoredAddress;
 use livedrop_domain::webhooks::Endpoint;
 use livedrop_domain::{
@@ -66,7 +67,7 @@ pub fn rows(view: &MemView) -> BTreeMap<Vec<u8>, Vec<u8>> {
     for (key, value) in &view.0 {
         // The key up to the log index, if it has one.
         let name = match key[0] {
-            keys::EVENT_LOG => continue,
+            keys::EVENT_LOG | keys::SALE_CHANGE => continue,
             // An entry stores one former name, however often it renames.
             keys::FORMER_CREATOR_NAME => continue,
             keys::HOLD_DUE | keys::IDEMPOTENCY_EXPIRY | keys::WEBHOOK_EXPIRY => &key[..9],
@@ -107,6 +108,7 @@ fn row(view: &MemView, key: &[u8], value: &[u8]) -> Vec<u8> {
         keys::DROP => map_row(value, drop),
         keys::ORDER => map_row(value, order),
         keys::PAYMENT => map_row(value, payment),
+        keys::SALE => map_row(value, |sale: Sale| Sale { changed_index: 0, ..sale }),
         keys::ADDRESS => map_row(value, |stored: StoredAddress| StoredAddress { version: 0, ..stored }),
         // The progress is a log index and an ordinal.
         keys::DROP_CANCELLATION | keys::CLAIMS_DUE => vec![],
@@ -241,7 +243,8 @@ fn reply(reply: Reply) -> Reply {
         Reply::Sellers(sellers::Reply::DropCancelled(row, stock)) => {
             sellers::Reply::DropCancelled(drop(row), stock).into()
         }
-        Reply::Sellers(_) => reply,
+        Reply::Sellers(_) | Reply::Handles(_) => reply,
         Reply::Connect(_) => reply,
+        Reply::DropDefaults(_) => reply,
     }
 }

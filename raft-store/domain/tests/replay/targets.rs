@@ -20,6 +20,14 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
             let order = resolve_order(replica, &mut pay.order_id, reserved);
             pay.buyer_id = order.map_or(pay.buyer_id, |order| order.buyer_id);
         }
+        Command::PayAmount(it) => {
+            let reserved = |order: &Order, _: Option<&Payment>| order.status == Status::Reserved;
+            if let Some(order) = resolve_order(replica, &mut it.pay.order_id, reserved) {
+                it.pay.buyer_id = order.buyer_id;
+                // The generated amount is the difference.
+                it.amount += order.amount().amount;
+            }
+        }
         Command::Cancel(cancel) => {
             let open = |order: &Order, _: Option<&Payment>| matches!(order.status, Status::Reserved | Status::Paying);
             let order = resolve_order(replica, &mut cancel.order_id, open);
@@ -44,6 +52,9 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
             }
         }
         Command::Refund(refund) => {
+            resolve_order(replica, &mut refund.order_id, |order, _| order.status == Status::Confirmed);
+        }
+        Command::ItemizedRefund(refund) => {
             resolve_order(replica, &mut refund.order_id, |order, _| order.status == Status::Confirmed);
         }
         Command::ReportRefund(report) => {
@@ -91,6 +102,17 @@ pub fn resolve_shipping_target(replica: &Replica, command: &mut shipping::Comman
                 resolve_order(replica, &mut parcel.order_id, ships);
             }
         }
+        shipping::Command::CorrectShipment(it) => {
+            resolve_order(replica, &mut it.parcel.order_id, |order, _| order.is_shipped());
+        }
+        shipping::Command::UndoShipment(it) => {
+            resolve_order(replica, &mut it.order_id, |order, _| order.is_shipped());
+        }
+        shipping::Command::CorrectAddress(it) => {
+            let order = resolve_order(replica, &mut it.order_id, |order, _| order.status == Status::Confirmed);
+            let stored = order.and_then(|order| shipping::address(&replica.view, &order).expect("readable"));
+            it.replaces = it.replaces.take().or(stored.map(|stored| stored.address));
+        }
         shipping::Command::Retain(retain) => {
             let address = |order: &Order| shipping::address(&replica.view, order).expect("in-memory reads do not fail");
             for change in &mut retain.changes {
@@ -133,7 +155,7 @@ pub fn resolve_messaging_target(replica: &Replica, command: &mut messaging::Comm
                 next.taken_from = of_other.map(|range| range.node);
             }
         }
-        messaging::Command::SignInByCode(messaging::SignInByCode { sign_in, code }) if *code == LATEST_ATTEMPT => {
+        messaging::Command::SignInByCode(messaging::SignInByCode { sign_in, code, .. }) if *code == LATEST_ATTEMPT => {
             let requests = messaging::requests(view, sign_in.account_id, messaging::Kind::SignInCode);
             *code = requests.expect("in-memory reads do not fail").map_or(*code, |requests| requests.code());
             let account = accounts::get(view, sign_in.account_id).expect("in-memory reads do not fail");

@@ -1,20 +1,19 @@
 //! Delivery of orders: addresses, shipments and receipts.
-//!
-//! An address is encrypted before it is proposed, so the log and the state never have its text. The state machine knows
-//! the country, from which the postage follows.
 
+pub mod address;
+
+pub use address::{checked_address, decrypt, decrypt_with_phone, seal_address};
 use axum::extract::{Path, State};
-use http::{HeaderMap, StatusCode};
+use http::HeaderMap;
 use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::shipping::{self, NewParcel, SetAddress, Ship, ShipResult, StoredAddress, TRACKING_MAX};
-use livedrop_domain::{AccountId, Country, FatalError, OrderId, Outcome, Rejection, Request, View, drops, payments};
-use livedrop_proto::input::{country, trim_invisible};
+use livedrop_domain::shipping::{self, NewParcel, Ship, ShipResult, TRACKING_MAX};
+use livedrop_domain::{AccountId, FatalError, OrderId, View, drops, payments};
+use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest;
-use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::{Consistency, List};
+use livedrop_proto::rest::delivery as api;
 use livedrop_texts::{Text, text};
 
-use super::orders::order_response;
 use super::orders::read::may_see;
 use crate::auth::Identity;
 use crate::rest::body::Json;
@@ -25,90 +24,9 @@ use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
-use crate::rest::{AppState, error_codes, into_reply};
+use crate::rest::{AppState, error_codes};
 use livedrop_schema::format;
-use livedrop_schema::order_json::receipt_shape;
-
-/// Set the address of an order.
-///
-/// It is needed before an order that needs a parcel can be paid, and decides the postage. It can be replaced until the
-/// first parcel is sent, after the payment was started only within the country. Only the buyer, operators and, once the
-/// order is paid, the creator of the drop can read it. It is deleted some time after the parcel was sent.
-#[utoipa::path(put, path = "/v1/orders/{id}/address", operation_id = "set_order_address", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), request_body = api::Address, responses(
-    (status = 200, description = "The changed order.", body = rest::models::Order),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the order is over, was sent or needs no parcel.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn set_address(
-    State(state): State<AppState>,
-    caller: Caller,
-    Path(id): Path<String>,
-    context: Context,
-    Json(body): Json<api::Address>,
-) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
-    let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
-    let (address, country) = checked_address(body)?;
-    let plain = serde_json::to_vec(&address).expect("API types serialize to JSON");
-    let mut outcome = propose_address(&state, &context, (order_id, buyer_id), country, &plain).await?;
-    if outcome.result == Err(Rejection::Shipping(shipping::Rejection::KeyDestroyed)) {
-        outcome = propose_address(&state, &context, (order_id, buyer_id), country, &plain).await?;
-    }
-    let (order, index) = into_reply::<SetAddress>(Ok(outcome))?;
-    let payment = consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
-    Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
-}
-
-/// Read the address of an order.
-///
-/// Only for the buyer, operators and, once the order is paid, the creator of the drop.
-#[utoipa::path(get, path = "/v1/orders/{id}/address", operation_id = "read_order_address", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 200, description = "The address.", body = api::Address),
-    (status = 404, description = "`not_found`: there is none, or it was deleted.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: it is not paid, and the caller is the creator.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn address(
-    State(state): State<AppState>,
-    caller: Caller,
-    Path(id): Path<String>,
-    headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    let get = |view: &dyn View, order: &Order| shipping::address(view, order);
-    let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
-    // Creators need no addresses of orders that are given up.
-    if !is_paid(&order) && !may_see(&caller.0, &order) {
-        return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-address-later")).at(index));
-    }
-    let address = decrypt(&state, order.id, stored).await?.ok_or_else(|| Problem::not_found("address").at(index))?;
-    Ok(ApiResponse::ok(&address).at(index))
-}
-
-/// Read the address that the caller has given last, for the next order.
-#[utoipa::path(get, path = "/v1/me/address", operation_id = "read_latest_address", tag = "orders", security(("bearer" = [])), responses(
-    (status = 200, description = "The address.", body = api::Address),
-    (status = 404, description = "`not_found`: there is none, or it was deleted.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn latest_address(
-    State(state): State<AppState>,
-    caller: Caller,
-    headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
-    let get = |view: &dyn View| shipping::latest_address(view, caller.account_id());
-    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
-    let address = match read.value {
-        Some((order, stored)) => decrypt(&state, order, Some(stored)).await?,
-        None => None,
-    };
-    let address = address.ok_or_else(|| Problem::not_found("address").at(read.index))?;
-    Ok(ApiResponse::ok(&address).at(read.index))
-}
+use livedrop_schema::order_json::{receipt_shape, tracking_link};
 
 /// Record a parcel that was sent.
 ///
@@ -194,21 +112,6 @@ pub async fn receipt(
     Ok(ApiResponse::ok(&receipt.ok_or_else(not_paid)?).at(index))
 }
 
-/// Encrypts an address with a key that exists until the order may have been sent for long enough, and proposes it.
-async fn propose_address(
-    state: &AppState,
-    context: &Context,
-    (order_id, buyer_id): (OrderId, AccountId),
-    country: Country,
-    plain: &[u8],
-) -> Result<Outcome, Problem> {
-    let day = state.now().day() + state.address_keys.keep_days();
-    let address = state.address_keys.seal(order_id.bytes(), day, plain).await?;
-    let command = SetAddress { order_id, buyer_id, country, address };
-    let request = Request::new(context.request_id.as_str(), command);
-    Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
-}
-
 /// Whether an order was paid, even if the money went back since.
 fn is_paid(order: &Order) -> bool {
     matches!(order.status, Status::Confirmed | Status::Refunding | Status::Refunded)
@@ -241,49 +144,6 @@ pub async fn read_order<T>(
     let read = consistency::read(state, headers, None, Consistency::Linearizable, get).await?;
     let (order, value) = read.value.ok_or_else(|| Problem::not_found("order").at(read.index))?;
     Ok((order, value, read.index))
-}
-
-/// Decrypts an address. `None` if there is none, or if its key was destroyed.
-pub async fn decrypt(
-    state: &AppState,
-    order: OrderId,
-    stored: Option<StoredAddress>,
-) -> Result<Option<api::Address>, Problem> {
-    let Some(stored) = stored else { return Ok(None) };
-    let Some(plain) = state.address_keys.unseal(order.bytes(), &stored.address).await? else { return Ok(None) };
-    let address = serde_json::from_slice(&plain).map_err(|error| FatalError::new("reading an address", error))?;
-    Ok(Some(address))
-}
-
-/// Trims and checks an address.
-fn checked_address(body: api::Address) -> Result<(api::Address, Country), Problem> {
-    let trimmed = |text: String| trim_invisible(&text).to_owned();
-    let optional = |text: Option<String>| text.map(trimmed).filter(|text| !text.is_empty());
-    let address = api::Address {
-        name: trimmed(body.name),
-        line1: trimmed(body.line1),
-        line2: optional(body.line2),
-        postal_code: trimmed(body.postal_code),
-        city: trimmed(body.city),
-        region: optional(body.region),
-        country: body.country,
-    };
-    let mut validator = Validator::default();
-    let (line2, region) = (address.line2.as_deref(), address.region.as_deref());
-    for (pointer, typed, characters) in [
-        ("/name", address.name.as_str(), 1..=100),
-        ("/line1", address.line1.as_str(), 1..=200),
-        ("/line2", line2.unwrap_or_default(), 0..=200),
-        ("/postal_code", address.postal_code.as_str(), 0..=20),
-        ("/city", address.city.as_str(), 1..=100),
-        ("/region", region.unwrap_or_default(), 0..=100),
-    ] {
-        validator.line(typed, characters, pointer);
-    }
-    let country: Option<Country> = address.country.parse().ok().filter(|_| country::name(&address.country).is_some());
-    let country = validator.require(country, "/country", text("field-country"));
-    validator.finish()?;
-    Ok((address, country.expect("unknown countries were rejected")))
 }
 
 /// Trims and checks a parcel that was sent.
@@ -331,9 +191,9 @@ pub fn refused_parcel(detail: &'static str, result: ShipResult) -> Text {
 
 fn shipments_response(sent: Vec<shipping::Shipment>) -> ApiResponse {
     let shipment = |sent: shipping::Shipment| api::Shipment {
+        link: tracking_link(&sent),
         carrier: sent.carrier,
         number: sent.number,
-        link: sent.link,
         sent_at: format::time(sent.sent_at),
     };
     ApiResponse::ok(&List { items: sent.into_iter().map(shipment).collect(), has_more: false, next_cursor: None })

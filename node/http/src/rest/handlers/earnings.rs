@@ -1,4 +1,4 @@
-//! Earnings, for their creator and for operators. They are summed from the orders on each request.
+//! Earnings, for their creator and for operators.
 
 mod csv;
 pub mod payouts;
@@ -9,7 +9,7 @@ use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::earnings::{self, Balance, Books, Funds, OrderScan, Totals};
-use livedrop_domain::{AccountId, FatalError, View};
+use livedrop_domain::{AccountId, FatalError, View, sales};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::earnings as api;
@@ -194,7 +194,15 @@ async fn respond_with_month(
     Ok(if as_csv { csv::of_creator(&earnings) } else { ApiResponse::ok(&earnings) }.at(index))
 }
 
+/// From the sums of each day. While those are still being made after an upgrade, from all orders.
 async fn read_books(state: &AppState, creator_id: AccountId) -> Result<Books, Problem> {
+    let stored = |view: &dyn View| {
+        let read = || sales::books(view, sales::Scope::Creator(creator_id), 0..u32::MAX);
+        sales::is_complete(view)?.then(read).transpose()
+    };
+    if let Some(books) = read_state(&*state.backend, stored)?.value {
+        return Ok(books);
+    }
     let read = state.begin_long_read().await?;
     let (mut has_more, mut scan) = (true, OrderScan::new(creator_id));
     while has_more {
@@ -236,6 +244,7 @@ fn totals_shape((funds, totals): (Funds, Totals)) -> api::EarningsTotals {
         .net(totals.net())
         .tax(totals.tax)
         .paid_directly(totals.paid_directly)
+        .revenue(totals.revenue)
         .build()
 }
 

@@ -27,7 +27,8 @@ use livedrop_schema::format;
 /// List the caller's notifications, newest first.
 ///
 /// They are about the caller's orders, about drops whose parcels the caller waits for, and about drops of followed
-/// creators since the caller follows them. A page may have fewer than `limit` entries although there is a next one.
+/// creators since the caller follows them. Types that begin with `seller.` are about the caller's own drops.
+/// A page may have fewer than `limit` entries although there is a next one.
 #[utoipa::path(get, path = "/v1/me/notifications", operation_id = "list_notifications", tag = "notifications", security(("bearer" = [])), params(Page), responses(
     (status = 200, description = "A page.", body = rest::List<api::Notification>),
     Problems,
@@ -126,6 +127,9 @@ pub async fn set_preferences(
     if disabled_kinds.iter().any(|kind| *kind >= Kind::DropDelayed) {
         state.require_version(3)?;
     }
+    if disabled_kinds.iter().any(|kind| *kind > Kind::OrderPartiallyRefunded) {
+        state.require_version(4)?;
+    }
     let command = notifications::SetPreferences { account_id: caller.account_id(), muted, disabled_kinds };
     let (inbox, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::ok(&preferences_of(&inbox)).at(index))
@@ -138,7 +142,7 @@ fn preferences_of(inbox: &Inbox) -> api::Preferences {
     }
 }
 
-/// The name of a kind, the same as in streams and webhooks.
+/// The name of a kind, the same as in streams and webhooks. Only the inbox has the `seller.` kinds.
 pub fn kind_name(kind: Kind) -> &'static str {
     match kind {
         Kind::DropScheduled => "drop.scheduled",
@@ -153,10 +157,17 @@ pub fn kind_name(kind: Kind) -> &'static str {
         Kind::OrderCancelled => "order.cancelled",
         Kind::OrderRefunded => "order.refunded",
         Kind::WaitlistOffered => "waitlist.offered",
+        Kind::DrawLost => "draw.lost",
         Kind::DropRescheduled => "drop.edited",
         Kind::DropDelayed => "drop.delayed",
         Kind::OrderShipped => "order.shipped",
+        Kind::ShipmentCorrected => "order.shipment_corrected",
+        Kind::ShipmentUndone => "order.shipment_undone",
+        Kind::AddressCorrected => "order.address_corrected",
         Kind::OrderPartiallyRefunded => "order.partially_refunded",
+        Kind::FirstSale => "seller.first_sale",
+        Kind::AllSold => "seller.all_sold",
+        Kind::ShipmentsDue => "seller.shipments_due",
     }
 }
 
@@ -168,7 +179,11 @@ fn notification_shape(
 ) -> Option<api::Notification> {
     use drops::Event::*;
     use orders::Event as Order;
-    let kind = event_schema::kind(&notice.event)?;
+    let kind = match &notice.event {
+        Event::Waitlist(waitlist::Event::NotDrawn { .. }) => kind_name(Kind::DrawLost),
+        Event::Notifications(notifications::Event::ForCreator { kind, .. }) => kind_name(*kind),
+        event => event_schema::kind(event)?,
+    };
     let (drop_id, order_id, creator_id) = match &notice.event {
         Event::Drops(
             Scheduled { drop_id, creator_id, .. }
@@ -187,8 +202,13 @@ fn notification_shape(
             | Order::Cancelled(order)
             | Order::Refunded(order)
             | Order::PartiallyRefunded { order, .. }
+            | Order::ShipmentCorrected(order)
+            | Order::ShipmentUndone(order)
+            | Order::AddressCorrected(order)
             | Order::Shipped(order),
         ) => (&order.drop_id, Some(order.order_id), None),
+        Event::Waitlist(waitlist::Event::NotDrawn { drop_id, .. }) => (drop_id, None, None),
+        Event::Notifications(notifications::Event::ForCreator { drop_id, .. }) => (drop_id, None, None),
         Event::Waitlist(waitlist::Event::Offered { drop_id, order_id, .. }) => (drop_id, Some(*order_id), None),
         _ => return None,
     };
@@ -228,6 +248,8 @@ mod tests {
 
     #[test]
     fn kinds_have_the_same_names_as_in_streams_and_webhooks() {
-        assert!(KINDS.iter().all(|kind| event_schema::KINDS.contains(&kind_name(*kind))));
+        let mut public =
+            KINDS.map(kind_name).into_iter().filter(|name| !name.starts_with("seller.") && *name != "draw.lost");
+        assert!(public.all(|name| event_schema::KINDS.contains(&name)));
     }
 }

@@ -4,9 +4,11 @@
 //! with an order afterwards is in [`read`] and [`pay`].
 
 pub mod buyer_email;
+pub mod by_reference;
 pub mod names;
 pub mod pay;
 pub mod read;
+pub mod refunds;
 
 use std::borrow::Cow;
 

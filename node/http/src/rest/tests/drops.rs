@@ -360,7 +360,7 @@ async fn all_orders_of_a_drop_can_be_exported() {
     assert!(lines[0].starts_with("id,buyer_id,product_id,sku,"));
     assert!(lines[1].starts_with(&last.text_at("id")) && lines[1].contains(",\"default\",2,9998,EUR,reserved,2026-"));
     assert!(
-        lines[0].ends_with(",total,buyer_name,withdrawn_at,buyer_email") && lines[1].ends_with(",99.98,\"ada\",,"),
+        lines[0].contains(",total,buyer_name,withdrawn_at,buyer_email,") && lines[1].contains(",99.98,\"ada\",,,"),
         "{}",
         lines[1]
     );

@@ -42,7 +42,7 @@ async fn a_refund_in_a_later_month_leaves_the_month_of_the_sale_unchanged() {
     let first = shop.read("/v1/me/earnings", &shop.creator).await;
     let totals = json!([{
         "currency": "EUR", "livemode": false, "orders": 1, "sales": 4_999, "shipping": 490, "refunds": 0, "disputes": 0,
-        "fee": 0, "net": 5_489, "tax": 359, "paid_directly": 0,
+        "fee": 0, "net": 5_489, "tax": 359, "paid_directly": 0, "revenue": 4_672,
     }]);
     assert_eq!(first["totals"], totals);
     let refund = format!("/v1/orders/{order}/refund");
@@ -58,7 +58,7 @@ async fn a_refund_in_a_later_month_leaves_the_month_of_the_sale_unchanged() {
     for path in [format!("{creator}/earnings.csv"), "/v1/admin/earnings.csv".to_owned()] {
         let table = shop.node.get(&path).token(OPERATOR_TOKEN).send().await.expect(200).text;
         assert_eq!(table.lines().count(), 2, "{table}");
-        assert!(table.ends_with(",EUR,false,0,0.00,0.00,10.00,0.00,0.00,-10.00,-0.65,0.00\r\n"), "{table}");
+        assert!(table.ends_with(",EUR,false,0,0.00,0.00,10.00,0.00,0.00,-10.00,-0.65,0.00,-9.35\r\n"), "{table}");
     }
     let wrong = shop.node.get("/v1/admin/earnings?quarter=2026-11").token(OPERATOR_TOKEN).send().await;
     wrong.expect_invalid_fields(&["quarter"]);

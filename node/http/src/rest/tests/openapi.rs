@@ -82,11 +82,12 @@ async fn client_generators_accept_the_document() {
 #[tokio::test]
 async fn creating_operations_accept_an_idempotency_key() {
     /// Operations that are idempotent by themselves, or whose repetition does no harm.
-    const HARMLESS: [&str; 36] = [
+    const HARMLESS: [&str; 37] = [
+        "/v1/admin/mail/bounces",
         "/v1/admin/creators/{id}/payouts/{number}/void",
         "/v1/drops/{id}/refunds",
+        "/v1/me/shipments",
         "/v1/sessions",
-        "/v1/sessions/by_code",
         "/v1/sessions/by_passkey",
         "/v1/sessions/by_second_factor",
         "/v1/passkey_challenges",

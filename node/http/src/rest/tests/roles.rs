@@ -30,6 +30,8 @@ pub struct Fixture {
     pub picture: String,
     pub drop: String,
     pub order: String,
+    /// Of another drop and another buyer.
+    pub shipped_order: String,
     pub endpoint: String,
     pub creator: String,
     pub buyer: String,
@@ -90,6 +92,7 @@ impl Fixture {
             product: product.text_at("id"),
             product_version: product.header("etag").to_owned(),
             picture: node.upload(creator, photo(20, 10)).await.expect(201).text_at("id"),
+            shipped_order: super::sales::shipped_order(&node, creator).await,
             drop,
             order,
             endpoint,
@@ -119,7 +122,7 @@ impl Fixture {
         let node = Node::with_outbox(Arc::new(self.node.backend.fork()), caller_limits(), self.outbox.path());
         let mut call = node.call(&method, &path).header("x-request-id", "the-same-request");
         if method != "GET" {
-            call = call.header("idempotency-key", "the-same-key");
+            call = call.header("idempotency-key", "the-same-key-for-every-role");
         }
         if let Some(token) = &self.tokens[role] {
             call = call.token(token);

@@ -133,6 +133,7 @@ fn payment_with_refund(attempt: u32) -> Payment {
         units: None,
         was_returned: None,
         manual_amount: None,
+        shipping: None,
     };
     Payment { refunds: vec![refund], ..payment(Stage::Charged) }
 }

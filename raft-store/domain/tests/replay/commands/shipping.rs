@@ -76,11 +76,11 @@ pub fn terms() -> impl Strategy<Value = NewTerms> {
     )
 }
 
-fn order_id() -> impl Strategy<Value = OrderId> {
+pub(super) fn order_id() -> impl Strategy<Value = OrderId> {
     prop_oneof![1 => super::order_id(), 6 => (PLACEHOLDER_ID..PLACEHOLDER_ID + 20).prop_map(OrderId::from_u128)]
 }
 
-fn parcel() -> impl Strategy<Value = NewParcel> {
+pub(super) fn parcel() -> impl Strategy<Value = NewParcel> {
     let carrier = prop_oneof![40 => Just("DHL"), 1 => Just("")];
     (order_id(), carrier, option::of(1..4_u8)).prop_map(|(order_id, carrier, number)| {
         let number = number.map(|number| number.to_string());
@@ -88,7 +88,7 @@ fn parcel() -> impl Strategy<Value = NewParcel> {
     })
 }
 
-fn country() -> impl Strategy<Value = Country> {
+pub(super) fn country() -> impl Strategy<Value = Country> {
     prop_oneof![8 => Just("DE"), 2 => Just("FR"), 2 => Just("CH"), 1 => Just("ZZ")].prop_map(parse)
 }
 
@@ -97,7 +97,7 @@ fn parse(country: &str) -> Country {
 }
 
 /// Few days, so that keys end while addresses are sealed with them.
-fn address() -> impl Strategy<Value = SealedAddress> {
+pub(super) fn address() -> impl Strategy<Value = SealedAddress> {
     let sealed = prop_oneof![60 => (1..9_u8).prop_map(|byte| vec![byte; 9]), 1 => Just(vec![0; SEALED_MAX + 1])];
     (8..40_u32, sealed).prop_map(|(day, sealed)| SealedAddress { day, key_id: [day as u8; 8], sealed })
 }

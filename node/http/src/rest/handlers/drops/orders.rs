@@ -6,19 +6,23 @@ use std::future::ready;
 use axum::extract::{Path, State};
 use http::{HeaderMap, header};
 use livedrop_domain::orders::{Order, Position, Status};
-use livedrop_domain::payments::{self, Payment};
-use livedrop_domain::{DropId, FatalError, View, accounts, drops};
+use livedrop_domain::payments::{self, Payment, StripeModes};
+use livedrop_domain::{DropId, FatalError, View, accounts, drops, earnings};
 use livedrop_proto::input::file::quoted_cell;
+use livedrop_proto::input::format_percent;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models;
+use livedrop_proto::rest::order_reference::order_reference;
 
 use super::early::all_orders;
 use super::parse_id;
 use crate::rest::AppState;
 use crate::rest::consistency;
 use crate::rest::handlers::orders::buyer_email;
+use crate::rest::handlers::sales::csv::money_cells;
+use crate::rest::handlers::sales::shape::{refunded_units, sum, totals_shape};
 use crate::rest::middleware::identity::{Caller, Manager};
 use crate::rest::openapi::Problems;
 use crate::rest::pagination::Paged;
@@ -111,7 +115,8 @@ pub fn wants_csv(headers: &HeaderMap) -> bool {
 /// `amount` is in minor units, `total` is the same as a decimal number. Clients rely on the position of columns, so new
 /// ones are appended.
 const HEADER: &str = "id,buyer_id,product_id,sku,quantity,amount,currency,status,created_at,hold_expires_at,log_index,\
-                      total,buyer_name,withdrawn_at,buyer_email\r\n";
+                      total,buyer_name,withdrawn_at,buyer_email,reference,paid_at,country,tax_percent,refunded_units,\
+                      livemode,sales,shipping,refunds,disputes,fee,net,tax,revenue\r\n";
 /// Orders read at once.
 pub const CHUNK_ORDERS: usize = 500;
 
@@ -140,17 +145,19 @@ fn read_chunk(
     shows_emails: bool,
 ) -> Result<(String, Option<Position>), Problem> {
     let found = read_state(&*state.backend, |view| {
-        let orders = all_orders(view, drop, after, CHUNK_ORDERS)?.into_iter();
+        let (orders, mut books) = (all_orders(view, drop, after, CHUNK_ORDERS)?.into_iter(), BookCells::new(view)?);
         let named = orders.map(|(position, order)| {
             let buyer = accounts::get(view, order.buyer_id)?;
             let email = if shows_emails { buyer_email::of(view, &order)? } else { None };
-            Ok((position, order, buyer.map(|buyer| buyer.display_name).unwrap_or_default(), email))
+            let cells = books.of(view, &order)?;
+            Ok((position, order, buyer.map(|buyer| buyer.display_name).unwrap_or_default(), email, cells))
         });
         named.collect::<Result<Vec<_>, FatalError>>()
     })?;
     let (found, mut lines) = (found.value, if after.is_none() { HEADER.to_owned() } else { String::new() });
-    for (_, order, buyer, email) in &found {
+    for (_, order, buyer, email, cells) in &found {
         write_row(&mut lines, order, buyer, email.as_deref()).expect("writing to memory cannot fail");
+        lines.extend([",", cells.as_str(), "\r\n"]);
     }
     Ok((lines, found.last().filter(|_| found.len() == CHUNK_ORDERS).map(|(position, ..)| *position)))
 }
@@ -162,5 +169,40 @@ fn write_row(lines: &mut String, order: &Order, buyer: &str, email: Option<&str>
     let total = format::money(amount).decimal();
     write!(lines, "{},{},{placed_index},", Rfc3339(*created_at), Rfc3339(order.held_until()))?;
     let withdrawn_at = order.withdrawn_at.map(format::time).unwrap_or_default();
-    write!(lines, "{total},{},{withdrawn_at},{}\r\n", quoted_cell(buyer), email.map(quoted_cell).unwrap_or_default())
+    write!(lines, "{total},{},{withdrawn_at},{}", quoted_cell(buyer), email.map(quoted_cell).unwrap_or_default())
+}
+
+/// Writes the cells from `reference` on. The amounts are those of the earnings, so they are zero for unpaid orders.
+struct BookCells {
+    modes: StripeModes,
+    /// That of the last order.
+    drop: Option<drops::Drop>,
+}
+
+impl BookCells {
+    fn new(view: &dyn View) -> Result<Self, FatalError> {
+        Ok(BookCells { modes: StripeModes::read(view)?, drop: None })
+    }
+
+    fn of(&mut self, view: &dyn View, order: &Order) -> Result<String, FatalError> {
+        if self.drop.as_ref().is_none_or(|drop| drop.id != order.drop_id) {
+            self.drop = drops::get(view, order.drop_id)?;
+        }
+        let payment = if order.status.is_paid() { payments::get(view, order.id)? } else { None };
+        let country = order.shipping.as_ref().and_then(|shipping| shipping.country);
+        let country = country.map(|country| country.to_string()).unwrap_or_default();
+        let (sale, days) = match payment.filter(|payment| payment.cancel_reason.is_none()).zip(self.drop.as_ref()) {
+            Some((payment, drop)) => {
+                let history = payments::history(view, order.id)?;
+                let paid_at = Rfc3339(history.charged_at.unwrap_or(payment.started_at));
+                let rate = earnings::tax_rate(drop, order).map(format_percent).unwrap_or_default();
+                let (units, livemode) = (refunded_units(order), self.modes.is_live(&payment));
+                let days = earnings::figures_by_day(drop, order, &payment, &history);
+                (format!("{paid_at},{country},{rate},{units},{livemode}"), days)
+            }
+            None => (format!(",{country},,0,"), Vec::new()),
+        };
+        let amounts = money_cells(&totals_shape(sum(&days)), order.unit_price.currency.as_str());
+        Ok(format!("{},{sale},{amounts}", quoted_cell(&order_reference(&order.id.to_string()))))
+    }
 }

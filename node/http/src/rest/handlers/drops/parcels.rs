@@ -20,7 +20,7 @@ use super::parse_id;
 use super::status::ensure_owner;
 use crate::rest::AppState;
 use crate::rest::context::Context;
-use crate::rest::handlers::delivery::{checked_parcel, decrypt, propose_parcels, refused_parcel};
+use crate::rest::handlers::delivery::{checked_parcel, decrypt_with_phone, propose_parcels, refused_parcel};
 use crate::rest::middleware::identity::Seller;
 use crate::rest::openapi::Problems;
 use crate::rest::pagination::Paged;
@@ -149,18 +149,33 @@ pub async fn has_parcels_to_send(state: &AppState, drop: &Drop) -> Result<bool, 
 async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec<models::Parcel>, Problem> {
     let mut parcels = Vec::with_capacity(orders.len());
     for (order, address) in orders {
+        let address = decrypt_with_phone(state, order.id, address).await?;
         parcels.push(
             models::Parcel::builder()
                 .order_id(order.id.to_string())
                 .quantity(order.units_left())
                 .ordered_at(format::time(order.created_at))
                 .maybe_withdrawn_at(order.withdrawn_at.map(format::time))
-                .maybe_address(decrypt(state, order.id, address).await?)
+                .maybe_address(address.as_ref().map(models::ShippingAddress::postal))
+                .maybe_phone(address.and_then(|address| address.phone))
                 .sku(order.sku)
                 .build(),
         );
     }
     Ok(parcels)
+}
+
+/// An order that is to be sent, after the name of its product.
+pub fn read_parcel(view: &dyn View, order: Order) -> Result<(String, OrderToSend), FatalError> {
+    let address = shipping::address(view, &order)?;
+    Ok((names::product(view, &order)?, (order, address)))
+}
+
+/// The CSV rows of orders that are to be sent.
+pub async fn parcel_rows(state: &AppState, parcels: Vec<(String, OrderToSend)>) -> Result<String, Problem> {
+    let (products, orders): (Vec<String>, Vec<OrderToSend>) = parcels.into_iter().unzip();
+    let parcels = parcel_shapes(state, orders).await?.into_iter().zip(products);
+    Ok(parcels.map(|(parcel, product)| shipments_csv(&product, &[parcel], false)).collect())
 }
 
 fn csv(state: &AppState, drop: DropId) -> ApiResponse {
@@ -170,16 +185,12 @@ fn csv(state: &AppState, drop: DropId) -> ApiResponse {
         async move {
             let read = read_state(&*state.backend, |view| {
                 let (found, next) = to_send(view, drop, after, CHUNK_ORDERS)?;
-                let products = found.iter().map(|(order, _)| names::product(view, order));
-                let products = products.collect::<Result<Vec<_>, FatalError>>()?;
-                Ok((found, products, next))
+                let named = found.into_iter().map(|found| Ok((names::product(view, &found.0)?, found)));
+                Ok((named.collect::<Result<Vec<_>, FatalError>>()?, next))
             })?;
-            let (found, products, next) = read.value;
+            let (parcels, next) = read.value;
             // The header, before the first chunk.
-            let mut rows = shipments_csv("", &[], after.is_none());
-            for (parcel, product) in parcel_shapes(&state, found).await?.into_iter().zip(products) {
-                rows += &shipments_csv(&product, &[parcel], false);
-            }
+            let rows = shipments_csv("", &[], after.is_none()) + &parcel_rows(&state, parcels).await?;
             Ok::<_, Problem>((rows, next))
         }
     })
@@ -210,6 +221,26 @@ pub async fn ship(
     state.require_version(3)?;
     let id = parse_id(&id)?;
     ensure_owner(consistency::read_existing(&state, |view| drops::get(view, id)).await?, creator_id)?;
+    ship_any(State(state), Seller(creator_id), headers, context).await
+}
+
+/// Record shipments of orders of any of the caller's drops.
+///
+/// The body is a list or a table, as for `POST /v1/drops/{id}/shipments`. The same shipment is recorded once, so the
+/// request can be repeated.
+#[utoipa::path(post, path = "/v1/me/shipments", operation_id = "ship_orders", tag = "orders", security(("bearer" = [])),
+    request_body(content((api::ShipParcels = "application/json"), (String = "text/csv"))), responses(
+    (status = 200, description = "The result of each shipment.", body = api::ParcelsShipped),
+    (status = 422, description = "`invalid_request`: the body cannot be read. Nothing was recorded.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn ship_any(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    headers: HeaderMap,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(3)?;
     let language = requested_language(&headers);
     let parcels = language.within(|| SentParcels::read(&headers, &context))?;
     let (summary, index) = language.scope(record(&state, &context, creator_id, parcels)).await?;

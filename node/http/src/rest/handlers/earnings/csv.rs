@@ -16,7 +16,7 @@ use crate::rest::response::ApiResponse;
 const MEDIA_TYPE: &str = "text/csv; charset=utf-8";
 /// Clients rely on the position of columns, so new ones are appended.
 const HEADER: &str = "period,creator_id,creator_name,currency,livemode,orders,sales,shipping,refunds,disputes,fee,net,\
-                      tax,paid_directly\r\n";
+                      tax,paid_directly,revenue\r\n";
 
 pub fn of_creator(earnings: &Earnings) -> ApiResponse {
     let (name, table) = (format!("earnings-{}.csv", earnings.period), HEADER.to_owned() + &rows(earnings));
@@ -43,7 +43,8 @@ fn rows(earnings: &Earnings) -> String {
     let (period, creator_id, name) = (&earnings.period, &earnings.creator_id, quoted_cell(&earnings.creator_name));
     let row = |totals: &EarningsTotals| {
         let EarningsTotals { currency, livemode, orders, sales, shipping, refunds, disputes, fee, net, .. } = totals;
-        let amounts = [sales, shipping, refunds, disputes, fee, net, &totals.tax, &totals.paid_directly];
+        let (tax, paid_directly, revenue) = (&totals.tax, &totals.paid_directly, &totals.revenue);
+        let amounts = [sales, shipping, refunds, disputes, fee, net, tax, paid_directly, revenue];
         let amounts = amounts.map(|amount| signed_decimal(*amount, currency)).join(",");
         format!("{period},{creator_id},{name},{currency},{livemode},{orders},{amounts}\r\n")
     };

@@ -21,6 +21,8 @@ pub struct Request {
 pub fn request_for_existing(route: &str, world: &Fixture) -> Request {
     let thing: &str = if route.contains("/orders/") {
         &world.order
+    } else if route.contains("/sales/") {
+        &world.shipped_order
     } else if route.contains("/drops/") {
         &world.drop
     } else if route.contains("/products/") {
@@ -68,7 +70,7 @@ pub fn request_for_existing(route: &str, world: &Fixture) -> Request {
 /// A request for a resource that never existed.
 pub fn request_for_missing(route: &str, world: &Fixture) -> Request {
     const NEVER: u128 = 1 << 80;
-    let thing = if route.contains("/orders/") {
+    let thing = if route.contains("/orders/") || route.contains("/sales/") {
         OrderId::from_u128(NEVER).to_string()
     } else if route.contains("/drops/") {
         DropId::from_u128(NEVER).to_string()
@@ -100,10 +102,16 @@ fn request(route: &str, thing: &str, world: &Fixture) -> Request {
     let (method, path) = route.split_once(' ').expect("a method and a path");
     let path =
         ["{id}", "{creator_id}", "{token}"].into_iter().fold(path.to_owned(), |path, name| path.replace(name, thing));
-    let path = path.replace("{delivery}", "7-0").replace("{size}", "160").replace("{number}", "1");
+    let path =
+        path.replace("{delivery}", "7-0").replace("{size}", "160").replace("{number}", "1").replace("{shipment}", "1");
     let path = match route {
         "GET /v1/orders" => format!("{path}?idempotency_key=first-order"),
         "GET /v1/order_names" => format!("{path}?ids={}", world.order),
+        "GET /v1/links" => format!("{path}?ids={}", world.product),
+        "GET /v1/links/{handle}" | "GET /v1/links/{handle}/{slug}" => {
+            path.replace("{handle}", if thing == world.creator { "cora" } else { "nobody" }).replace("{slug}", "poster")
+        }
+        "GET /v1/admin/orders" => format!("{path}?reference=K7M2-9QXD"),
         "GET /v1/search/suggest" => format!("{path}?q=post"),
         "GET /v1/drops/{id}/line" => format!("{path}?statement=none"),
         _ => path.replace("{code}", "sold_out"),
@@ -132,8 +140,9 @@ fn body(route: &str, world: &Fixture) -> Value {
         }
         "POST /v1/sessions" => json!({"email": "bo@example.com", "password": PASSWORD}),
         "POST /v1/sessions/refresh" => json!({"refresh_token": "rt_nonsense"}),
+        "PUT /v1/me/handle" => json!({"handle": "lamps"}),
         "PATCH /v1/me" => json!({"display_name": "Another name"}),
-        "PUT /v1/me/email" => json!({"email": "new@example.com"}),
+        "PUT /v1/me/email" | "PUT /v1/me/unconfirmed_email" | "POST /v1/guests" => json!({"email": "new@example.com"}),
         "POST /v1/me/api_keys" => json!({"name": "Till", "rights": ["read"]}),
         "PUT /v1/me/sites" => json!({"origins": ["https://cora.example"]}),
         "PUT /v1/me/password" => json!({"current_password": PASSWORD, "new_password": "marble-heron-4-compass"}),
@@ -157,13 +166,15 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PUT /v1/admin/takedowns/{id}" => json!({"ground": "terms", "reason": "A copy."}),
         "PUT /v1/me/profile" => json!({"text": "Lamps from bottles."}),
         "PUT /v1/me/seller_details" => json!({"kind": "private", "legal_name": "Ada", "email": "ada@example.com"}),
+        "PUT /v1/me/drop_defaults" | "POST /v1/drops/{id}/duplicate" => json!({}),
         "POST /v1/drops" => json!({"product_id": world.product, "stock": 5}),
         "PATCH /v1/drops/{id}" => json!({"hold_seconds": 60}),
         "POST /v1/drops/{id}/withdraw" => json!({"sku": "default", "quantity": 1}),
         "POST /v1/drops/{id}/delay" => json!({"ships_by": "2027-03-14", "reason": "The glass arrived broken."}),
-        "POST /v1/drops/{id}/shipments" => json!({"parcels": []}),
-        "PUT /v1/orders/{id}/address" => address(),
-        "POST /v1/orders/{id}/shipments" => json!({"carrier": "DHL"}),
+        "POST /v1/drops/{id}/shipments" | "POST /v1/me/shipments" => json!({"parcels": []}),
+        "PUT /v1/orders/{id}/address" | "PUT /v1/me/sales/{id}/address" => address(),
+        "POST /v1/orders/{id}/refunds" => json!({}),
+        "POST /v1/orders/{id}/shipments" | "PUT /v1/me/sales/{id}/shipments/{shipment}" => json!({"carrier": "DHL"}),
         "POST /v1/drops/{id}/restock" => json!({"sku": "default", "quantity": 1}),
         "POST /v1/drops/{id}/beacon" => json!({"signature": "00".repeat(48)}),
         "PUT /v1/drops/{id}/access" => json!({"code": "early-bird"}),
@@ -183,6 +194,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "POST /v1/password_resets" | "POST /v1/sign_in_codes" => json!({"email": "bo@example.com"}),
         "PUT /v1/password_resets/{token}" => json!({"new_password": "marble-heron-4-compass"}),
         "POST /v1/sessions/by_code" => json!({"email": "bo@example.com", "code": "123456"}),
+        "PUT /v1/me/seller/alerts" => json!({"mail": ["all_sold"], "push": []}),
         "PUT /v1/me/channels" => json!({"mail": ["receipt"], "push": []}),
         "PUT /v1/me/push_subscriptions" => subscription("https://push.example/1"),
         "POST /v1/me/invitations" => json!({"people": ["another@example.com"]}),
@@ -194,6 +206,8 @@ fn body(route: &str, world: &Fixture) -> Value {
             json!({"amount": {"amount": 1, "currency": "EUR"}, "reference": "TX-1", "allow_overpayment": true})
         }
         "POST /v1/drops/{id}/refunds" => json!({"order_ids": [world.order], "dry_run": true}),
+        "POST /v1/admin/mail/bounces" => json!({"bounced": ["nobody@example.com"]}),
+        "POST /v1/me/product_batches" => json!({"items": []}),
         "POST /v1/admin/mail/test" => json!({"to": "olga@example.com"}),
         "POST /v1/webhooks/stripe" | "POST /v1/webhooks/stripe/connect" => json!({"id": "evt_1"}),
         "POST /v1/me/seller/onboarding" => json!({"country": "DE"}),

@@ -1,0 +1,299 @@
+//! `sales`
+
+mod print;
+
+use std::path::{Path, PathBuf};
+
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::{Args, Subcommand};
+use livedrop_proto::input::file::excel_rows;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::delivery::NewShipment;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::order_reference::parse_reference;
+use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund};
+use livedrop_proto::rest::sales::{SaleFilter, SalesQuery, SummaryQuery};
+
+use super::context::Context;
+use super::delivery::{self, NewAddressArgs};
+use super::error::{CommandError, Exit};
+use super::list_file::ListArgs;
+use super::output::print_note;
+use super::product::{PageFlags, print_next_cursor};
+use super::{catalog, money, order, prompt};
+use crate::IdempotencyKey;
+
+#[derive(Debug, Subcommand)]
+pub enum Command {
+    /// List or search the paid orders of all your drops, newest first
+    List {
+        #[command(flatten)]
+        filters: FilterArgs,
+        #[command(flatten)]
+        page: PageFlags,
+    },
+    /// Show an order with its buyer, shipments and history
+    Show(OrderArg),
+    /// List the orders that have changed since a cursor; without one, all of them
+    Changes(PageFlags),
+    /// Show the numbers of orders by status, and the revenue of a period
+    Summary(PeriodArgs),
+    /// Write orders with their refunds, shipping, tax and fee to a table
+    Export {
+        /// A table for spreadsheets; - writes CSV to standard output
+        file: PathBuf,
+        #[command(flatten)]
+        filters: FilterArgs,
+    },
+    /// Write the orders that are to be shipped to a table, to be filled in for `sales ship`
+    ToShip {
+        /// A table for spreadsheets; - writes CSV to standard output
+        file: PathBuf,
+    },
+    /// Record the shipments in a file. Safe to repeat; exit code 1 if one of them is refused
+    Ship {
+        /// A table with order_id, carrier and tracking_number, or JSON; - is standard input
+        file: PathBuf,
+        #[command(flatten)]
+        reading: ListArgs,
+    },
+    /// Replace the carrier, tracking number and link of a shipment, and tell the buyer
+    CorrectShipment(CorrectShipmentArgs),
+    /// Remove a shipment that was recorded by mistake, and tell the buyer
+    UndoShipment(ShipmentArgs),
+    /// Replace the address of an order that is not shipped, within its country, and tell the buyer
+    #[command(arg_required_else_help = true)]
+    CorrectAddress {
+        #[command(flatten)]
+        order: OrderArg,
+        #[command(flatten)]
+        address: NewAddressArgs,
+    },
+    /// Refund units, the shipping cost or any amount; without flags, all that is left
+    Refund(RefundArgs),
+}
+
+#[derive(Debug, Args)]
+pub struct OrderArg {
+    /// The order's id or reference
+    order: String,
+}
+
+#[derive(Debug, Args)]
+pub struct PeriodArgs {
+    /// Only this drop, with its early access
+    #[arg(long, value_name = "ID")]
+    drop: Option<String>,
+    /// The first day, in UTC, as 2026-11-01
+    #[arg(long, value_name = "DAY")]
+    from: Option<String>,
+    /// The last day, in UTC
+    #[arg(long, value_name = "DAY")]
+    to: Option<String>,
+}
+
+#[derive(Debug, Args)]
+pub struct FilterArgs {
+    /// A name, an email address or a reference
+    #[arg(long, value_name = "TEXT")]
+    search: Option<String>,
+    /// Only orders with this status; refunded includes partial refunds
+    #[arg(long, value_parser = status_parser())]
+    status: Option<SaleFilter>,
+    #[command(flatten)]
+    period: PeriodArgs,
+}
+
+#[derive(Debug, Args)]
+pub struct ShipmentArgs {
+    #[command(flatten)]
+    order: OrderArg,
+    /// The shipment's id, as `sales show` prints it
+    shipment: u32,
+}
+
+#[derive(Debug, Args)]
+pub struct CorrectShipmentArgs {
+    #[command(flatten)]
+    which: ShipmentArgs,
+    /// The carrier, as DHL
+    #[arg(long)]
+    carrier: String,
+    /// The tracking number
+    #[arg(long)]
+    number: Option<String>,
+    /// Where the buyer can track it [default: the page of a known carrier]
+    #[arg(long, value_name = "URL")]
+    link: Option<String>,
+}
+
+#[derive(Debug, Args)]
+pub struct RefundArgs {
+    #[command(flatten)]
+    order: OrderArg,
+    /// Refund so many units
+    #[arg(long, value_parser = clap::value_parser!(u32).range(1..))]
+    units: Option<u32>,
+    /// Refund the shipping cost
+    #[arg(long)]
+    shipping: bool,
+    /// Refund this amount, as 12.50
+    #[arg(long, conflicts_with_all = ["units", "shipping"])]
+    amount: Option<String>,
+    /// Put the units back on sale; not once the order is shipped
+    #[arg(long)]
+    restock: bool,
+    /// Only show the sum
+    #[arg(long)]
+    dry_run: bool,
+    /// The idempotency key: repeating the command with the same key refunds only once [default: a random one]
+    #[arg(long)]
+    key: Option<IdempotencyKey>,
+}
+
+fn status_parser() -> impl TypedValueParser<Value = SaleFilter> {
+    let names = PossibleValuesParser::new(SaleFilter::ALL.iter().map(|status| status.name()));
+    names.try_map(|name| SaleFilter::from_name(&name).ok_or("there is no such status"))
+}
+
+impl FilterArgs {
+    fn into_query(self) -> SalesQuery {
+        let PeriodArgs { drop, from, to } = self.period;
+        let query = SalesQuery::builder().maybe_q(self.search).maybe_status(self.status);
+        query.maybe_drop_id(drop).maybe_from(from).maybe_to(to).build()
+    }
+}
+
+pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
+    match command {
+        Command::List { filters, page } => {
+            let (query, page, what) = (filters.into_query(), latest(page), "the orders cannot be listed");
+            let list = context.signed_in(what, async |client| client.list_sales(&query, &page).await).await?;
+            print::list(context, &list, &list.items)?;
+            print_next_cursor(list.next_cursor.as_deref());
+        }
+        Command::Show(order) => {
+            let id = order.id(context).await?;
+            let what = format!("the order {id} cannot be shown");
+            print::sale(context, &context.signed_in(&what, async |client| client.sale(&id).await).await?)?;
+        }
+        Command::Changes(page) => {
+            let (page, what) = (latest(page), "the changes cannot be listed");
+            let changes = context.signed_in(what, async |client| client.sale_changes(&page).await).await?;
+            print::list(context, &changes, &changes.items)?;
+            let when = if changes.has_more { "more changes" } else { "later changes" };
+            print_note(&format!("{when}: --cursor {}", changes.next_cursor));
+        }
+        Command::Summary(PeriodArgs { drop, from, to }) => {
+            let query = SummaryQuery::builder().maybe_drop_id(drop).maybe_from(from).maybe_to(to);
+            let (query, what) = (query.consistency(Consistency::Linearizable).build(), "the summary cannot be shown");
+            print::summary(
+                context,
+                &context.signed_in(what, async |client| client.sales_summary(&query).await).await?,
+            )?;
+        }
+        Command::Export { file, filters } => {
+            let (query, what) = (filters.into_query(), "the orders cannot be exported");
+            write_table(
+                context,
+                &file,
+                &context.signed_in(what, async |client| client.sales_csv(&query).await).await?,
+            )?;
+        }
+        Command::ToShip { file } => {
+            let what = "the orders to ship cannot be exported";
+            write_table(
+                context,
+                &file,
+                &context.signed_in(what, async |client| client.orders_to_ship_csv().await).await?,
+            )?;
+        }
+        Command::Ship { file, reading } => return delivery::import(context, None, &file, &reading).await,
+        Command::CorrectShipment(CorrectShipmentArgs { which, carrier, number, link }) => {
+            let (id, new) = (which.order.id(context).await?, NewShipment { carrier, number, link });
+            let what = format!("the shipment of {id} cannot be corrected");
+            let sale =
+                context.signed_in(&what, async |client| client.correct_shipment(&id, which.shipment, &new).await);
+            print::sale(context, &sale.await?)?;
+        }
+        Command::UndoShipment(ShipmentArgs { order, shipment }) => {
+            let id = order.id(context).await?;
+            prompt::confirm(context, &format!("Undo shipment {shipment} of {id}, and tell the buyer?"))?;
+            let what = format!("the shipment of {id} cannot be undone");
+            let sale = context.signed_in(&what, async |client| client.undo_shipment(&id, shipment).await);
+            print::sale(context, &sale.await?)?;
+        }
+        Command::CorrectAddress { order, address } => {
+            let (id, address) = (order.id(context).await?, address.into_address());
+            let what = format!("the address of {id} cannot be corrected");
+            let sale = context.signed_in(&what, async |client| client.correct_address(&id, &address).await);
+            print::sale(context, &sale.await?)?;
+        }
+        Command::Refund(args) => refund(context, args).await?,
+    }
+    Ok(Exit::Ok)
+}
+
+fn latest(PageFlags { limit, cursor }: PageFlags) -> Page {
+    Page { limit: Some(limit), cursor, consistency: Some(Consistency::Linearizable) }
+}
+
+fn write_table(context: &Context, file: &Path, table: &[u8]) -> Result<(), CommandError> {
+    match file.as_os_str() == "-" {
+        true => Ok(context.output.bytes(table)?),
+        false => catalog::write(context, file, &excel_rows(table, true)),
+    }
+}
+
+impl OrderArg {
+    /// Looks a reference up.
+    async fn id(&self, context: &Context) -> Result<String, CommandError> {
+        let Some(reference) = parse_reference(&self.order) else { return Ok(self.order.clone()) };
+        let what = format!("the order {} cannot be found", self.order);
+        let query = SalesQuery::builder().q(self.order.as_str()).build();
+        let page = latest(PageFlags { limit: 20, cursor: None });
+        let mut found = context.signed_in(&what, async |client| client.list_sales(&query, &page).await).await?.items;
+        // A reference can also be a name.
+        found.retain(|sale| parse_reference(&sale.reference) == Some(reference));
+        let advice = "give its id; `livedropctl sales list --search` finds it";
+        match &found[..] {
+            [only] => Ok(only.id.clone()),
+            [] => Err(CommandError::new(Exit::NotFound, what, "no paid order of yours has this reference", advice)),
+            _ => Err(CommandError::new(Exit::Usage, what, "several orders have this reference", advice)),
+        }
+    }
+}
+
+async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError> {
+    let id = args.order.id(context).await?;
+    let what = format!("the order {id} cannot be refunded");
+    let mut amount = None;
+    if let Some(typed) = &args.amount {
+        let order = context.signed_in(&what, async |client| client.sales().order(&id, None).await).await?.body;
+        let invalid = |why| CommandError::new(Exit::Usage, &what, why, "write the amount like 12.50");
+        amount = Some(money::read(typed, &order.amount.currency).map_err(invalid)?.amount);
+    }
+    let (units, shipping) = (args.units, args.shipping.then_some(true));
+    let items = QuoteRefund::builder().maybe_units(units).maybe_shipping(shipping).maybe_amount(amount).build();
+    let quoted = context.signed_in(&what, async |client| client.quote_refund(&id, &items).await).await;
+    // A repeat gets its first response, although that refund may have left nothing to quote.
+    let quote = if args.key.is_some() && !args.dry_run { quoted.ok() } else { Some(quoted?) };
+    if let Some(quote) = quote.as_ref().filter(|_| args.dry_run) {
+        return print::quote(context, quote);
+    }
+    let sum = quote.as_ref().map(|quote| format!("{} of ", money::show(&quote.amount))).unwrap_or_default();
+    prompt::confirm(context, &format!("Refund {sum}the order {id}?"))?;
+    // Without `expected_refundable`, so that a repeat with the key of a failed command is the same request.
+    let refund = NewRefund::builder()
+        .maybe_units(units)
+        .maybe_shipping(shipping)
+        .maybe_amount(amount)
+        .restock(args.restock)
+        .build();
+    let key = args.key.unwrap_or_else(IdempotencyKey::random);
+    let what = format!("{what} (key {key})");
+    order::show(
+        context,
+        &context.signed_in(&what, async |client| client.create_refund(&id, &refund, &key).await).await?.body,
+    )
+}

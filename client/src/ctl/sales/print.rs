@@ -1,0 +1,118 @@
+//! Prints a creator's orders and their sums.
+
+use livedrop_proto::input::{address, country};
+use livedrop_proto::rest::earnings::signed_decimal;
+use livedrop_proto::rest::refunds::RefundQuote;
+use livedrop_proto::rest::sales::{Sale, SaleEvent, SaleShipment, SalesPeriod, SalesSummary, SalesTotals};
+use serde::Serialize;
+
+use crate::ctl::context::Context;
+use crate::ctl::error::CommandError;
+use crate::ctl::money;
+
+/// `data` is what is printed as JSON.
+pub fn list(context: &Context, data: &impl Serialize, sales: &[Sale]) -> Result<(), CommandError> {
+    let row = |sale: &Sale| {
+        vec![
+            sale.reference.clone(),
+            sale.paid_at.clone(),
+            sale.buyer_label().unwrap_or("-").to_owned(),
+            sale.buyer_email.clone().unwrap_or_else(|| "-".to_owned()),
+            sale.product.clone(),
+            sale.sku.clone(),
+            sale.quantity.to_string(),
+            money::show(&sale.amount),
+            status(sale),
+        ]
+    };
+    let header = ["ORDER", "PAID AT", "BUYER", "EMAIL", "PRODUCT", "SKU", "UNITS", "AMOUNT", "STATUS"];
+    Ok(context.output.list(data, &header, sales.iter().map(row).collect())?)
+}
+
+pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
+    let mut fields = vec![("order", format!("{} ({})", sale.reference, sale.id)), ("status", status(sale))];
+    fields.extend(sale.buyer_name.clone().map(|name| ("buyer", name)));
+    fields.extend(sale.buyer_email.clone().map(|email| ("email", email)));
+    if let Some(to) = &sale.address {
+        fields.push(("address", address::lines(&to.postal(), country::name(&to.country).unwrap_or("")).join("\n")));
+        fields.extend(to.phone.clone().map(|phone| ("phone", phone)));
+    }
+    fields.push(("product", format!("{} × {}, {}", sale.quantity, sale.product, sale.sku)));
+    fields.push(("drop", sale.drop_id.clone()));
+    fields.extend(amounts(&sale.totals, &sale.amount.currency));
+    fields.push(("refundable", money::show(&sale.refundable)));
+    let shipment = |sent: &SaleShipment| {
+        let parts = [Some(sent.carrier.clone()), sent.number.clone(), sent.link.clone()];
+        ("shipment", format!("{}: {}", sent.id, joined(parts)))
+    };
+    fields.extend(sale.shipments.iter().map(shipment));
+    let event = |event: &SaleEvent| {
+        let amount = event.amount.as_ref().map(money::show);
+        let what = joined([Some(words(event.kind)), amount, event.carrier.clone(), event.number.clone()]);
+        format!("{} {what}", event.at)
+    };
+    fields.push(("history", sale.timeline.iter().map(event).collect::<Vec<_>>().join("\n")));
+    Ok(context.output.record(sale, fields)?)
+}
+
+pub fn summary(context: &Context, summary: &SalesSummary) -> Result<(), CommandError> {
+    let counts = &summary.counts;
+    let mut fields = vec![
+        ("all orders", counts.all.to_string()),
+        ("to ship", counts.to_ship.to_string()),
+        ("shipped", counts.shipped.to_string()),
+        ("refunded", counts.refunded.to_string()),
+        ("disputed", counts.disputed.to_string()),
+        ("withdrawn", counts.withdrawn.to_string()),
+    ];
+    for SalesPeriod { currency, livemode, totals, .. } in &summary.periods {
+        let test = if *livemode { "" } else { ", with test money" };
+        fields.push(("paid in period", format!("{} in {currency}{test}", totals.orders)));
+        fields.extend(amounts(totals, currency));
+    }
+    Ok(context.output.record(summary, fields)?)
+}
+
+pub fn quote(context: &Context, quote: &RefundQuote) -> Result<(), CommandError> {
+    let fields = vec![
+        ("refund", money::show(&quote.amount)),
+        ("units", quote.units.to_string()),
+        ("of which shipping", money::show(&quote.shipping)),
+        ("refundable", money::show(&quote.refundable)),
+    ];
+    Ok(context.output.record(quote, fields)?)
+}
+
+fn amounts(totals: &SalesTotals, currency: &str) -> [(&'static str, String); 8] {
+    let SalesTotals { sales, shipping, refunds, disputes, fee, net, tax, revenue, .. } = *totals;
+    let named = [
+        ("sales", sales),
+        ("shipping", shipping),
+        ("refunds", refunds),
+        ("disputes", disputes),
+        ("fee", fee),
+        ("net", net),
+        ("included tax", tax),
+        ("revenue", revenue),
+    ];
+    named.map(|(name, amount)| (name, format!("{} {currency}", signed_decimal(amount, currency))))
+}
+
+fn status(sale: &Sale) -> String {
+    let is_partly_refunded = (1..sale.amount.amount).contains(&sale.refundable.amount) && sale.totals.disputes == 0;
+    joined([
+        Some(if is_partly_refunded { "partly refunded".to_owned() } else { words(sale.status) }),
+        sale.country.as_ref().map(|_| words(sale.fulfillment)),
+        sale.dispute.map(|dispute| format!("dispute {}", words(dispute))),
+        sale.withdrawn_at.as_ref().map(|_| "withdrawn".to_owned()),
+    ])
+}
+
+/// The name of a variant in JSON, with spaces.
+fn words(variant: impl Serialize) -> String {
+    serde_json::to_value(variant).ok().and_then(|name| Some(name.as_str()?.replace('_', " "))).unwrap_or_default()
+}
+
+fn joined(parts: impl IntoIterator<Item = Option<String>>) -> String {
+    parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+}

@@ -1,0 +1,135 @@
+//! Refunds of units, of the shipping cost or of any amount, and their sums beforehand.
+
+use axum::extract::{Path, State};
+use http::{HeaderMap, StatusCode};
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::orders::{self, Order};
+use livedrop_domain::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems};
+use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View, drops};
+use livedrop_proto::rest;
+use livedrop_proto::rest::refunds as api;
+use livedrop_proto::rest::{Consistency, models};
+use livedrop_schema::format;
+use livedrop_texts::text;
+use livedrop_workers::payments::stripe::amounts;
+
+use super::order_response;
+use crate::rest::body::{self, Params};
+use crate::rest::context::Context;
+use crate::rest::middleware::idempotency::{propose_idempotent_as, required_key};
+use crate::rest::middleware::identity::Manager;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::amount_detail;
+use crate::rest::{AppState, consistency};
+
+/// Compute a refund without making it.
+///
+/// Only for the creator of the drop and for operators.
+#[utoipa::path(get, path = "/v1/orders/{id}/refund_quote", operation_id = "quote_refund", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`"), api::QuoteRefund), responses(
+    (status = 200, description = "What the refund would be.", body = api::RefundQuote),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`, `too_many_refunds`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn quote(
+    State(state): State<AppState>,
+    manager: Manager,
+    Path(id): Path<String>,
+    Params(query): Params<api::QuoteRefund>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(4)?;
+    let id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
+    let items = checked_items(query.units, query.shipping, query.amount)?;
+    let read = |view: &dyn View| managed_order(view, &manager, id);
+    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, read).await?;
+    let (order, payment) = read.value.ok_or_else(|| Problem::not_found("order"))?;
+    let payment = payment.ok_or(Rejection::Payments(payments::Rejection::WrongStatus { status: order.status }))?;
+    let quote = payments::quote_refund(&order, &payment, items).map_err(Rejection::Payments)?;
+    ensure_divisible(&payment, items)?;
+    let money = |amount| format::money(Money { amount, ..payment.amount });
+    let quote = api::RefundQuote::builder()
+        .amount(money(quote.amount))
+        .units(quote.units)
+        .shipping(money(quote.shipping))
+        .refundable(money(quote.refundable))
+        .is_full(quote.amount == quote.refundable)
+        .can_restock(quote.can_restock);
+    Ok(ApiResponse::ok(&quote.build()).at(read.index))
+}
+
+/// Refund units, the shipping cost or any amount.
+///
+/// Only for the creator of the drop and for operators. `GET /v1/orders/{id}/refund_quote` computes the sum first. The
+/// last units return all that is left of their price, so an earlier refund by amount is not paid twice.
+#[utoipa::path(post, path = "/v1/orders/{id}/refunds", operation_id = "create_refund", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255)),
+    request_body = api::NewRefund, responses(
+    (status = 202, description = "The refund was started. The response is the changed order.", body = models::Order),
+    (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`, also if `expected_refundable` is out of date; `too_many_refunds`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`, `idempotency_key_reused`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn create(
+    State(state): State<AppState>,
+    manager: Manager,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(4)?;
+    let (creator_id, operator) = match &manager {
+        Manager::Creator(id) => (Some(*id), None),
+        Manager::Operator(by) => (None, Some(by.clone())),
+    };
+    // All users of a node's operator token count as one.
+    let account = creator_id.or(operator.as_ref().and_then(|by| by.account)).unwrap_or(AccountId::from_u128(0));
+    let idempotency = required_key(&headers, account, "POST", &format!("/v1/orders/{id}/refunds"), &context.body)?;
+    let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
+    let body: api::NewRefund = body::parse(&headers, &context.body)?;
+    let items = checked_items(body.units, body.shipping, body.amount)?;
+    // Everything else is left to the state machine, so that a repeated request gets its first response.
+    if let Some((_, Some(payment))) = read_state(&*state.backend, |view| managed_order(view, &manager, order_id))?.value
+    {
+        ensure_divisible(&payment, items)?;
+    }
+    let (restock, expected_refundable) = (body.restock == Some(true), body.expected_refundable);
+    let refund = ItemizedRefund { order_id, creator_id, items, restock, expected_refundable };
+    let ((order, payment), commit) = propose_idempotent_as(&state, &context, operator, idempotency, refund).await?;
+    Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
+}
+
+/// Only a request that names nothing refunds everything; one that names no units and no shipping is a mistake.
+fn checked_items(units: Option<u32>, shipping: Option<bool>, amount: Option<u64>) -> Result<RefundItems, Problem> {
+    let items = RefundItems { units: units.filter(|units| *units > 0), shipping: shipping == Some(true), amount };
+    if amount.is_some() && (items.units.is_some() || items.shipping) {
+        return Err(Problem::field("/amount", text("field-amount-or-items")));
+    }
+    if items == RefundItems::default() && (units.is_some() || shipping.is_some()) {
+        return Err(Problem::field("/units", text("field-nothing-to-refund")));
+    }
+    Ok(items)
+}
+
+fn managed_order(
+    view: &dyn View,
+    manager: &Manager,
+    id: OrderId,
+) -> Result<Option<(Order, Option<Payment>)>, FatalError> {
+    let Some(order) = orders::get(view, id)? else { return Ok(None) };
+    let is_managed = drops::get(view, order.drop_id)?.is_some_and(|drop| manager.manages(&drop));
+    Ok(if is_managed { Some((order, payments::get(view, id)?)) } else { None })
+}
+
+/// Rejects an amount that the gateway cannot refund. Prices and shipping costs were checked when they were set.
+fn ensure_divisible(payment: &Payment, items: RefundItems) -> Result<(), Problem> {
+    let Some(amount) = items.amount.filter(|_| payment.gateway == Gateway::Stripe) else { return Ok(()) };
+    amounts::ensure_divisible(Money { amount, ..payment.amount })
+        .map_err(|unfit| Problem::field("/amount", amount_detail(&unfit)))
+}

@@ -1,0 +1,185 @@
+//! A creator's paid orders across all drops: lists, changes and single orders.
+
+pub mod corrections;
+pub mod csv;
+mod search;
+mod selection;
+pub mod shape;
+pub mod summary;
+
+use axum::extract::{OriginalUri, Path, State};
+use http::HeaderMap;
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::sales::{self, ChangePosition, Position};
+use livedrop_domain::{AccountId, OrderId, Timestamp, View};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::sales as api;
+use livedrop_texts::text;
+pub use search::BuyerIndexes;
+pub use selection::SAME_REFERENCE_MAX;
+
+use super::orders::buyer_email;
+use crate::rest::body::parse_pairs;
+use crate::rest::middleware::identity::{Caller, Seller};
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::{Cursor, PageRequest, Paged};
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, consistency, error_codes};
+use selection::Selection;
+
+/// Sorts before every order with the same time or log index.
+const NO_ORDER: OrderId = OrderId::from_u128(0);
+
+impl Cursor for Position {
+    const KIND: u8 = b'=';
+
+    fn to_bytes(&self) -> Vec<u8> {
+        (self.0.0, self.1).to_bytes()
+    }
+
+    fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        <ChangePosition as Cursor>::from_bytes(bytes).map(|(at, id)| (Timestamp(at), id))
+    }
+}
+
+impl Cursor for ChangePosition {
+    const KIND: u8 = b'+';
+
+    fn to_bytes(&self) -> Vec<u8> {
+        [&self.0.to_be_bytes()[..], &self.1.bytes()].concat()
+    }
+
+    fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        let (number, id) = bytes.split_first_chunk()?;
+        Some((u64::from_be_bytes(*number), OrderId::from_bytes(id.try_into().ok()?)))
+    }
+}
+
+/// A creator who reads orders.
+#[derive(Debug, Clone, Copy)]
+pub struct Reader {
+    creator_id: AccountId,
+    /// Whether email and shipping addresses are shown and searched.
+    sees_addresses: bool,
+}
+
+impl Reader {
+    fn new(Seller(creator_id): Seller, caller: &Caller) -> Self {
+        Reader { creator_id, sees_addresses: buyer_email::is_visible_to(&caller.0) }
+    }
+}
+
+/// List or search the paid orders of all the caller's drops, newest first.
+///
+/// Free orders are included, unpaid ones are not. A page of a search may have fewer than `limit` entries although there
+/// is a next one.
+#[utoipa::path(get, path = "/v1/me/sales", operation_id = "list_sales", tag = "orders", security(("bearer" = [])),
+    params(Page, api::SalesQuery), responses(
+    (status = 200, description = "A page.", body = rest::List<api::Sale>),
+    (status = 404, description = "`not_found`: the caller has no such drop.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    seller: Seller,
+    caller: Caller,
+    OriginalUri(uri): OriginalUri,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let is_of_page = |pair: &&str| matches!(pair.split('=').next(), Some("limit" | "cursor" | "consistency"));
+    let (page, query): (Vec<&str>, Vec<&str>) = uri.query().unwrap_or_default().split('&').partition(is_of_page);
+    let (page, query): (Page, api::SalesQuery) = (parse_pairs(&page)?, parse_pairs(&query)?);
+    let request = PageRequest::<Position>::new(page.limit, page.cursor.as_deref())?;
+    let index = catch_up(&state, &headers, page.consistency, Consistency::Local).await?;
+    let reader = Reader::new(seller, &caller);
+    let selection = Selection::new(&state, reader, &query).await?;
+    if caller.0.key.is_none() {
+        // Somebody who looks at the list is likely to search it next.
+        search::prepare(&state, reader.creator_id)?;
+    }
+    let (items, next) = selection.page(&state, request.after, request.limit).await?;
+    Ok(request.respond_until(&uri, items, next).at(index))
+}
+
+/// List the paid orders of the caller's drops that have changed since a cursor.
+///
+/// Without a cursor, all of them. An order is listed again, as it is then, after every change of it, its payment, its
+/// shipments, its address, or its buyer's name or email address. The cursor works on every node.
+#[utoipa::path(get, path = "/v1/me/sales/changes", operation_id = "list_sale_changes", tag = "orders", security(("bearer" = [])),
+    params(Page), responses(
+    (status = 200, description = "The changed orders.", body = api::SaleChanges),
+    Problems,
+))]
+pub async fn changes(
+    State(state): State<AppState>,
+    seller: Seller,
+    caller: Caller,
+    paged: Paged<ChangePosition>,
+) -> Result<ApiResponse, Problem> {
+    let (reader, request) = (Reader::new(seller, &caller), &paged.request);
+    let after = request.after.unwrap_or((0, NO_ORDER));
+    let read = |view: &dyn View| {
+        let found = sales::changes(view, reader.creator_id, after, request.fetch_limit())?;
+        Ok((sales::is_complete(view)?, found))
+    };
+    let read = paged.read(&state, read).await?;
+    let (is_complete, mut found) = read.value;
+    ensure_complete(&state, is_complete)?;
+    let has_more = found.len() > request.limit;
+    found.truncate(request.limit);
+    let items = shape::read_all(&state, reader, found.iter().map(|(_, id)| *id), sales::Filter::All).await?;
+    let next_cursor = request.cursor_for(found.last().unwrap_or(&after));
+    let changes = api::SaleChanges::builder().items(items).has_more(has_more).next_cursor(next_cursor).build();
+    Ok(ApiResponse::ok(&changes).at(read.index))
+}
+
+/// Read a paid order of one of the caller's drops.
+#[utoipa::path(get, path = "/v1/me/sales/{id}", operation_id = "read_sale", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`")), responses(
+    (status = 200, description = "The order.", body = api::Sale),
+    (status = 404, description = "`not_found`, also if it is not paid.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    seller: Seller,
+    caller: Caller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
+    Ok(ApiResponse::ok(&read_one(&state, Reader::new(seller, &caller), parse_id(&id)?).await?).at(index))
+}
+
+async fn read_one(state: &AppState, reader: Reader, id: OrderId) -> Result<api::Sale, Problem> {
+    shape::read_all(state, reader, [id], sales::Filter::All).await?.pop().ok_or_else(|| Problem::not_found("order"))
+}
+
+fn parse_id(id: &str) -> Result<OrderId, Problem> {
+    id.parse().map_err(|_| Problem::not_found("order"))
+}
+
+/// Waits until this node is fresh enough, and returns its log index. Rejects while older orders are not indexed yet.
+async fn catch_up(
+    state: &AppState,
+    headers: &HeaderMap,
+    requested: Option<Consistency>,
+    default: Consistency,
+) -> Result<u64, Problem> {
+    consistency::wait_until_fresh(state, headers, requested, default).await?;
+    let read = read_state(&*state.backend, sales::is_complete)?;
+    ensure_complete(state, read.value)?;
+    Ok(read.index)
+}
+
+fn ensure_complete(state: &AppState, is_complete: bool) -> Result<(), Problem> {
+    if is_complete {
+        return Ok(());
+    }
+    state.require_version(4)?;
+    Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-orders-indexing")))
+}

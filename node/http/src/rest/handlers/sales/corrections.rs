@@ -1,0 +1,131 @@
+//! Corrections of shipments and addresses, by the seller.
+
+use axum::extract::{Path, State};
+use http::HeaderMap;
+use livedrop_domain::shipping::{self, CorrectAddress, CorrectShipment, UndoShipment};
+use livedrop_domain::{OrderId, Rejection, Request, View, orders};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::delivery::{NewParcel, NewShipment};
+use livedrop_proto::rest::models::ShippingAddress;
+use livedrop_proto::rest::sales as api;
+
+use super::{Reader, catch_up, parse_id, read_one};
+use crate::rest::body::Json;
+use crate::rest::context::Context;
+use crate::rest::handlers::delivery::{checked_address, checked_parcel, decrypt_with_phone, seal_address};
+use crate::rest::middleware::identity::{Caller, Seller};
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, consistency, into_reply};
+
+/// Correct the carrier, tracking number or link of a shipment.
+///
+/// The buyer is told. The same values again change nothing. An order can have ten corrections, including undone
+/// shipments and corrected addresses.
+#[utoipa::path(put, path = "/v1/me/sales/{id}/shipments/{shipment}", operation_id = "correct_shipment", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`"), ("shipment" = String, Path, description = "The `id` of one of its `shipments`.")),
+    request_body = NewShipment, responses(
+    (status = 200, description = "The order.", body = api::Sale),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the order was refunded, or has too many corrections.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn correct_shipment(
+    State(state): State<AppState>,
+    seller: Seller,
+    caller: Caller,
+    Path((id, shipment)): Path<(String, String)>,
+    context: Context,
+    Json(NewShipment { carrier, number, link }): Json<NewShipment>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(4)?;
+    let (reader, order_id, shipment_id) = (Reader::new(seller, &caller), parse_id(&id)?, parse_shipment(&shipment)?);
+    let parcel = checked_parcel(NewParcel { order_id: id, carrier, number, link })?;
+    let command = CorrectShipment { creator_id: reader.creator_id, shipment_id, parcel };
+    let ((), index) = state.propose(&context.request_id, command).await?;
+    respond(&state, reader, order_id, index).await
+}
+
+/// Undo a shipment that was recorded by mistake.
+///
+/// The buyer is told. Without another shipment, the order is to be shipped again. Undoing it again changes nothing.
+#[utoipa::path(delete, path = "/v1/me/sales/{id}/shipments/{shipment}", operation_id = "undo_shipment", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`"), ("shipment" = String, Path, description = "The `id` of one of its `shipments`.")), responses(
+    (status = 200, description = "The order.", body = api::Sale),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: all units were refunded, or the order has too many corrections.", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn undo_shipment(
+    State(state): State<AppState>,
+    seller: Seller,
+    caller: Caller,
+    Path((id, shipment)): Path<(String, String)>,
+    context: Context,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(4)?;
+    let (reader, order_id, shipment_id) = (Reader::new(seller, &caller), parse_id(&id)?, parse_shipment(&shipment)?);
+    let command = UndoShipment { creator_id: reader.creator_id, order_id, shipment_id };
+    let ((), index) = state.propose(&context.request_id, command).await?;
+    respond(&state, reader, order_id, index).await
+}
+
+/// Correct the shipping address of an order, as its seller.
+///
+/// Until it is shipped. The buyer is told, and the same address again changes nothing. The country cannot change, since
+/// shipping cost and tax were charged for it: refund the order, and have the buyer order again.
+#[utoipa::path(put, path = "/v1/me/sales/{id}/address", operation_id = "correct_address", tag = "orders", security(("bearer" = [])),
+    params(("id" = String, Path, description = "`ord_…`")), request_body = ShippingAddress, responses(
+    (status = 200, description = "The order.", body = api::Sale),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the order was shipped or refunded, ships nothing, or has too many corrections.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn correct_address(
+    State(state): State<AppState>,
+    seller: Seller,
+    caller: Caller,
+    Path(id): Path<String>,
+    headers: HeaderMap,
+    context: Context,
+    Json(body): Json<ShippingAddress>,
+) -> Result<ApiResponse, Problem> {
+    let (reader, order_id) = (Reader::new(seller, &caller), parse_id(&id)?);
+    let (address, country) = checked_address(&state, body)?;
+    let mut index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
+    read_one(&state, reader, order_id).await?;
+    // A second try follows if the same request came twice at once, or a key has just ended.
+    for is_last_try in [false, true] {
+        let read = |view: &dyn View| orders::get(view, order_id)?.map_or(Ok(None), |it| shipping::address(view, &it));
+        let stored = consistency::read_after(&state, index, read).await?.value;
+        let replaces = stored.as_ref().map(|stored| stored.address.clone());
+        if decrypt_with_phone(&state, order_id, stored).await?.as_ref() == Some(&address) {
+            break;
+        }
+        let address = seal_address(&state, order_id, &address).await?;
+        let command = CorrectAddress { creator_id: reader.creator_id, order_id, country, address, replaces };
+        let request = Request::new(context.request_id.as_str(), command);
+        let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?;
+        index = outcome.index;
+        use shipping::Rejection::{AddressChanged, KeyDestroyed};
+        if is_last_try || !matches!(outcome.result, Err(Rejection::Shipping(AddressChanged | KeyDestroyed))) {
+            into_reply::<CorrectAddress>(Ok(outcome))?;
+            break;
+        }
+    }
+    respond(&state, reader, order_id, index).await
+}
+
+fn parse_shipment(id: &str) -> Result<u32, Problem> {
+    id.parse().map_err(|_| Rejection::from(shipping::Rejection::ShipmentNotFound).into())
+}
+
+/// The order after the change at `index`.
+async fn respond(state: &AppState, reader: Reader, id: OrderId, index: u64) -> Result<ApiResponse, Problem> {
+    consistency::read_own_change(state, index, |_| Ok(())).await?;
+    Ok(ApiResponse::ok(&read_one(state, reader, id).await.map_err(Problem::after_change)?).at(index))
+}

@@ -1,0 +1,154 @@
+//! A creator's orders across all drops as CSV (RFC 4180), read and sent in chunks.
+
+use axum::extract::State;
+use http::HeaderMap;
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::sales::{self, Filter, Position, Scope};
+use livedrop_domain::{FatalError, Timestamp, View, orders};
+use livedrop_proto::input::file::{quoted_cell, shipments_csv};
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::earnings::signed_decimal;
+use livedrop_proto::rest::models::ShippingAddress;
+use livedrop_proto::rest::sales as api;
+
+use super::selection::Selection;
+use super::{NO_ORDER, Reader, catch_up};
+use crate::rest::AppState;
+use crate::rest::body::Params;
+use crate::rest::handlers::drops::parcels::{parcel_rows, read_parcel};
+use crate::rest::long_reads::STEP_ORDERS;
+use crate::rest::middleware::identity::{Caller, Seller};
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+
+const MEDIA_TYPE: &str = "text/csv; charset=utf-8";
+/// Clients rely on the position of columns, so new ones are appended.
+const HEADER: &str = "id,reference,paid_at,status,fulfillment,dispute,drop_id,product_id,product,sku,quantity,\
+                      refunded_units,currency,livemode,unit_price,total,sales,shipping,refunds,disputes,fee,net,tax,\
+                      revenue,tax_percent,country,buyer_id,buyer_name,buyer_email,name,line1,line2,postal_code,city,\
+                      region,phone,carrier,tracking_number,shipped_at,withdrawn_at\r\n";
+
+/// Download paid orders of the caller's drops as CSV, newest first.
+///
+/// Amounts are decimal. A row has all refunds of its order, whenever they were made; the earnings count each on its own
+/// day. An API key needs the scope `fulfil` for email and shipping addresses.
+#[utoipa::path(get, path = "/v1/me/sales.csv", operation_id = "export_sales", tag = "orders", security(("bearer" = [])),
+    params(api::SalesQuery), responses(
+    (status = 200, description = "A header row, and a row for each order.", body = String, content_type = "text/csv"),
+    (status = 404, description = "`not_found`: the caller has no such drop.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn export(
+    State(state): State<AppState>,
+    seller: Seller,
+    caller: Caller,
+    Params(query): Params<api::SalesQuery>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
+    let selection = Selection::new(&state, Reader::new(seller, &caller), &query).await?;
+    let chunk = move |before: Option<Position>| {
+        let (state, selection) = (state.clone(), selection.clone());
+        async move {
+            let (found, next) = selection.page(&state, before, STEP_ORDERS).await?;
+            let mut rows = if before.is_none() { HEADER.to_owned() } else { String::new() };
+            rows.extend(found.iter().map(row));
+            tokio::task::yield_now().await;
+            Ok::<_, Problem>((rows, next.map(Some)))
+        }
+    };
+    Ok(ApiResponse::file(MEDIA_TYPE, "orders.csv", None, chunk).at(index))
+}
+
+/// Download the orders of all the caller's drops that are to be shipped as CSV.
+///
+/// With carriers filled in, the table is the body for `POST /v1/me/shipments`.
+#[utoipa::path(get, path = "/v1/me/shipments.csv", operation_id = "export_orders_to_ship", tag = "orders", security(("bearer" = [])), responses(
+    (status = 200, description = "A header row, and a row for each order.", body = String, content_type = "text/csv"),
+    Problems,
+))]
+pub async fn export_to_ship(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
+    let chunk = move |before: Option<Position>| {
+        let state = state.clone();
+        async move {
+            let range = (Timestamp(0), NO_ORDER)..before.unwrap_or((Timestamp::NEVER, NO_ORDER));
+            let read = |view: &dyn View| {
+                let found = sales::list(view, Scope::Creator(creator_id), Filter::ToShip, range, STEP_ORDERS)?;
+                let orders = found.iter().filter_map(|(_, id)| orders::get(view, *id).transpose());
+                let parcels = orders.map(|order| read_parcel(view, order?)).collect::<Result<Vec<_>, FatalError>>()?;
+                Ok((parcels, found.last().copied().filter(|_| found.len() == STEP_ORDERS)))
+            };
+            let (parcels, next) = read_state(&*state.backend, read)?.value;
+            let rows = shipments_csv("", &[], before.is_none()) + &parcel_rows(&state, parcels).await?;
+            tokio::task::yield_now().await;
+            Ok::<_, Problem>((rows, next.map(Some)))
+        }
+    };
+    Ok(ApiResponse::file(MEDIA_TYPE, "orders-to-ship.csv", None, chunk).at(index))
+}
+
+/// The cells `sales,shipping,refunds,disputes,fee,net,tax,revenue`.
+pub fn money_cells(totals: &api::SalesTotals, currency: &str) -> String {
+    let api::SalesTotals { sales, shipping, refunds, disputes, fee, net, tax, revenue, .. } = *totals;
+    [sales, shipping, refunds, disputes, fee, net, tax, revenue]
+        .map(|amount| signed_decimal(amount, currency))
+        .join(",")
+}
+
+fn row(sale: &api::Sale) -> String {
+    let quoted = |text: Option<&str>| text.filter(|text| !text.is_empty()).map(quoted_cell).unwrap_or_default();
+    let of_address = |field: fn(&ShippingAddress) -> Option<&str>| quoted(sale.address.as_ref().and_then(field));
+    let of_shipments = |field: fn(&api::SaleShipment) -> Option<&str>| {
+        quoted(Some(&sale.shipments.iter().filter_map(field).collect::<Vec<_>>().join(", ")))
+    };
+    let cells = [
+        sale.id.clone(),
+        // Quoted, since spreadsheets take some references for dates.
+        quoted_cell(&sale.reference),
+        sale.paid_at.clone(),
+        name_of(sale.status),
+        name_of(sale.fulfillment),
+        name_of(sale.dispute),
+        sale.drop_id.clone(),
+        sale.product_id.clone(),
+        quoted_cell(&sale.product),
+        quoted_cell(&sale.sku),
+        sale.quantity.to_string(),
+        sale.refunded_units.to_string(),
+        sale.amount.currency.clone(),
+        sale.livemode.to_string(),
+        sale.unit_price.decimal(),
+        sale.amount.decimal(),
+        money_cells(&sale.totals, &sale.amount.currency),
+        sale.tax_percent.clone().unwrap_or_default(),
+        sale.country.clone().unwrap_or_default(),
+        sale.buyer_id.clone(),
+        quoted(sale.buyer_name.as_deref()),
+        quoted(sale.buyer_email.as_deref()),
+        of_address(|to| Some(&to.name)),
+        of_address(|to| Some(&to.line1)),
+        of_address(|to| to.line2.as_deref()),
+        of_address(|to| Some(&to.postal_code)),
+        of_address(|to| Some(&to.city)),
+        of_address(|to| to.region.as_deref()),
+        of_address(|to| to.phone.as_deref()),
+        of_shipments(|sent| Some(&sent.carrier)),
+        of_shipments(|sent| sent.number.as_deref()),
+        sale.shipments.first().map(|first| first.sent_at.clone()).unwrap_or_default(),
+        sale.withdrawn_at.clone().unwrap_or_default(),
+    ];
+    cells.join(",") + "\r\n"
+}
+
+/// The name that a variant has in JSON; empty for `None`.
+fn name_of(variant: impl serde::Serialize) -> String {
+    serde_json::to_value(variant).ok().and_then(|name| name.as_str().map(str::to_owned)).unwrap_or_default()
+}

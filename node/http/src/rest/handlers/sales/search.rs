@@ -1,0 +1,217 @@
+//! Finds a creator's orders by the name or email address of their buyers.
+//!
+//! Shipping names are encrypted, and nothing about a person may outlast its retention. So nothing is stored for this:
+//! a node builds an [`Index`] of hashes in memory, from the creator's list of changed orders, and brings it up to date
+//! before each search. It only suggests orders, each of which is then checked against the state. Orders that it does not
+//! have, such as those of a small shop, are checked one by one.
+
+mod index;
+
+use std::collections::HashMap;
+use std::ops::Range;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex, PoisonError, Weak};
+use std::time::Duration;
+
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::accounts::{self, Account};
+use livedrop_domain::sales::{self, Filter, Position, Sale, Scope};
+use livedrop_domain::shipping::{self, StoredAddress};
+use livedrop_domain::{AccountId, FatalError, OrderId, View, orders};
+use livedrop_workers::search::people::{email_terms, name_terms};
+use tokio::time::Instant;
+
+use super::selection::Selection;
+use super::shape::chosen_name;
+use crate::rest::handlers::delivery::decrypt;
+use crate::rest::long_reads::STEP_ORDERS;
+use crate::rest::problem::Problem;
+use crate::rest::{AppState, Inner};
+use index::Index;
+
+/// A creator with at most this many orders needs no index.
+const UNINDEXED_MAX: u64 = 100;
+/// The most orders in the index of one creator, and of all together. Each takes about half a kilobyte.
+const INDEX_ORDERS_MAX: usize = 250_000;
+const TOTAL_ORDERS_MAX: usize = 400_000;
+/// The most creators with an index.
+const INDEXES_MAX: usize = 1_000;
+/// The most orders that are checked for one page.
+const CHECKS_MAX: usize = 2_000;
+/// How often an index is brought up to date without a search, so that the hashes of deleted names go, too.
+const REFRESH_INTERVAL: Duration = Duration::from_secs(30);
+
+/// The indexes of the creators who have used theirs last.
+#[derive(Default)]
+pub struct BuyerIndexes(Mutex<HashMap<AccountId, (Instant, Arc<SharedIndex>)>>);
+
+struct SharedIndex {
+    index: tokio::sync::Mutex<Index>,
+    /// Its number of orders, readable while it is locked.
+    orders: AtomicUsize,
+}
+
+impl BuyerIndexes {
+    /// The index of a creator, and whether it is new.
+    fn get(&self, creator: AccountId) -> (Arc<SharedIndex>, bool) {
+        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = all.get(&creator).map(|(_, shared)| Arc::clone(shared));
+        let is_new = known.is_none();
+        let shared = known.unwrap_or_else(|| {
+            Arc::new(SharedIndex { index: Index::new(INDEX_ORDERS_MAX).into(), orders: AtomicUsize::new(0) })
+        });
+        all.insert(creator, (Instant::now(), Arc::clone(&shared)));
+        (shared, is_new)
+    }
+
+    /// Removes the least recently used indexes while they are too many or too large.
+    fn trim(&self) {
+        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let size = |shared: &SharedIndex| shared.orders.load(Ordering::Relaxed);
+        while all.len() > INDEXES_MAX || all.values().map(|(_, shared)| size(shared)).sum::<usize>() > TOTAL_ORDERS_MAX
+        {
+            let Some((&oldest, _)) = all.iter().min_by_key(|(_, (used_at, _))| *used_at) else { return };
+            all.remove(&oldest);
+        }
+    }
+}
+
+/// Starts to build the index of a creator who needs one, unless this node has it.
+pub fn prepare(state: &AppState, creator: AccountId) -> Result<(), Problem> {
+    index_of(state, creator).map(|_| ())
+}
+
+fn index_of(state: &AppState, creator: AccountId) -> Result<Option<Arc<SharedIndex>>, Problem> {
+    let counts = read_state(&*state.backend, |view| sales::counts(view, Scope::Creator(creator)))?.value;
+    if counts.of(Filter::All) <= UNINDEXED_MAX {
+        return Ok(None);
+    }
+    let (shared, is_new) = state.0.buyer_indexes.get(creator);
+    if is_new {
+        tokio::spawn(keep_fresh(Arc::downgrade(&state.0), Arc::downgrade(&shared), creator));
+    }
+    Ok(Some(shared))
+}
+
+/// Ends when the index is removed or the node stops.
+async fn keep_fresh(state: Weak<Inner>, shared: Weak<SharedIndex>, creator: AccountId) {
+    while let Some((state, shared)) = state.upgrade().map(AppState).zip(shared.upgrade()) {
+        if let Err(problem) = refresh(&state, &shared, creator).await {
+            tracing::warn!(code = problem.code().name, "updating the index of a creator's orders will be retried");
+        }
+        drop((state, shared));
+        tokio::time::sleep(REFRESH_INTERVAL).await;
+    }
+}
+
+/// Adds the changes that this node has applied. What was added stays if the request is abandoned.
+async fn refresh(state: &AppState, shared: &SharedIndex, creator: AccountId) -> Result<(), Problem> {
+    let mut index = shared.index.lock().await;
+    let after = index.changed_through;
+    if read_state(&*state.backend, |view| sales::changes(view, creator, after, 1))?.value.is_empty() {
+        return Ok(());
+    }
+    let read = state.begin_long_read().await?;
+    loop {
+        let after = index.changed_through;
+        let step = move |view: &dyn View| {
+            let changed = sales::changes(view, creator, after, STEP_ORDERS)?;
+            Buyer::read_all(view, changed.into_iter().map(|(_, id)| id))
+        };
+        let buyers = read.step(step).await?;
+        let is_last = buyers.len() < STEP_ORDERS;
+        for mut buyer in buyers {
+            let terms = buyer.terms(state).await?;
+            index.update(buyer.order_id, &buyer.sale, &terms);
+        }
+        shared.orders.store(index.len(), Ordering::Relaxed);
+        state.0.buyer_indexes.trim();
+        if is_last {
+            return Ok(());
+        }
+    }
+}
+
+/// At most `limit` orders within `range` whose buyers have all `terms`, newest first. If too many had to be checked to
+/// find them, also the position of the last one that was.
+pub async fn find(
+    state: &AppState,
+    selection: &Selection,
+    terms: &[String],
+    mut range: Range<Position>,
+    limit: usize,
+) -> Result<(Vec<Position>, Option<Position>), Problem> {
+    let &Selection { reader, scope, filter, .. } = selection;
+    let shared = index_of(state, reader.creator_id)?;
+    if let Some(shared) = &shared {
+        refresh(state, shared, reader.creator_id).await?;
+    }
+    let (mut found, mut checked) = (Vec::new(), 0);
+    while found.len() < limit && !range.is_empty() {
+        if checked >= CHECKS_MAX {
+            return Ok((found, Some(range.end)));
+        }
+        let suggested = match &shared {
+            Some(shared) => shared.index.lock().await.suggest(terms, scope, filter, range.clone(), limit - found.len()),
+            None => None,
+        };
+        let (candidates, reached) = match suggested {
+            Some(suggested) => suggested,
+            None => {
+                let list = |view: &dyn View| sales::list(view, scope, filter, range.clone(), STEP_ORDERS);
+                let listed = read_state(&*state.backend, list)?.value;
+                let reached = listed.last().copied().filter(|_| listed.len() == STEP_ORDERS);
+                (listed, reached.unwrap_or(range.start))
+            }
+        };
+        checked += candidates.len();
+        let read = |view: &dyn View| Buyer::read_all(view, candidates.iter().map(|(_, id)| *id));
+        let buyers = read_state(&*state.backend, read)?.value;
+        for mut buyer in buyers {
+            let own = buyer.terms(state).await?;
+            if terms.iter().all(|term| own.contains(term)) {
+                found.push((buyer.sale.paid_at, buyer.order_id));
+            }
+        }
+        range.end = reached;
+        tokio::task::yield_now().await;
+    }
+    found.truncate(limit);
+    Ok((found, None))
+}
+
+/// The buyer of one order.
+struct Buyer {
+    order_id: OrderId,
+    sale: Sale,
+    /// Both are absent once the account is closed.
+    account: Option<Account>,
+    address: Option<StoredAddress>,
+}
+
+impl Buyer {
+    fn read_all(view: &dyn View, ids: impl Iterator<Item = OrderId>) -> Result<Vec<Buyer>, FatalError> {
+        let read = |order_id| {
+            let found = sales::get(view, order_id)?.zip(orders::get(view, order_id)?);
+            let (sale, order) =
+                found.ok_or_else(|| FatalError::new("searching orders", "a listed order is missing"))?;
+            let account = accounts::get(view, order.buyer_id)?.filter(|account| account.closed_at.is_none());
+            let has_address = account.is_some() && order.shipping.is_some();
+            let address = if has_address { shipping::address(view, &order)? } else { None };
+            Ok(Buyer { order_id, sale, account, address })
+        };
+        ids.map(read).collect()
+    }
+
+    async fn terms(&mut self, state: &AppState) -> Result<Vec<String>, Problem> {
+        let Some(account) = &self.account else { return Ok(Vec::new()) };
+        let address = decrypt(state, self.order_id, self.address.take()).await?;
+        // After a full refund the email address is hidden, so only somebody who knows all of it finds the order by it.
+        let is_shown = self.sale.is_in(Filter::Confirmed);
+        let mut terms = if is_shown { email_terms(&account.email) } else { vec![account.email.to_lowercase()] };
+        for name in chosen_name(account).into_iter().chain(address.as_ref().map(|address| address.name.as_str())) {
+            terms.extend(name_terms(name));
+        }
+        Ok(terms)
+    }
+}

@@ -1,0 +1,221 @@
+//! A paid order as its seller sees it.
+
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::accounts::{self, Account, GUEST_NAME};
+use livedrop_domain::earnings::{self, DayFigures, Totals};
+use livedrop_domain::orders::{self, Order, Status};
+use livedrop_domain::payments::{self, Payment, StripeModes};
+use livedrop_domain::sales::{self, Filter, Mode, Sale};
+use livedrop_domain::shipping::{self, CORRECTIONS_MAX, Correction, CorrectionKind, Shipment, StoredAddress};
+use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View, drops, names};
+use livedrop_proto::input::format_percent;
+use livedrop_proto::rest::models::ShippingAddress;
+use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_proto::rest::sales::{self as api, SaleEventKind as Kind};
+use livedrop_schema::format;
+use livedrop_schema::order_json::{dispute_shape, tracking_link};
+
+use super::Reader;
+use crate::rest::AppState;
+use crate::rest::handlers::delivery::decrypt_with_phone;
+use crate::rest::problem::Problem;
+
+/// The orders among `ids` that are the reader's and in the list `filter`, as they are now.
+pub async fn read_all(
+    state: &AppState,
+    reader: Reader,
+    ids: impl IntoIterator<Item = OrderId>,
+    filter: Filter,
+) -> Result<Vec<api::Sale>, Problem> {
+    let read = |view: &dyn View| {
+        let found = ids.into_iter().filter_map(|id| Rows::read(view, reader, id, filter).transpose());
+        found.collect::<Result<Vec<Rows>, FatalError>>()
+    };
+    let found = read_state(&*state.backend, read)?.value;
+    let mut shapes = Vec::with_capacity(found.len());
+    for mut rows in found {
+        // Not while the state is read, because a key may be on other nodes.
+        let address = decrypt_with_phone(state, rows.order.id, rows.address.take()).await?;
+        shapes.push(rows.into_shape(reader, address));
+    }
+    Ok(shapes)
+}
+
+/// The name that a buyer has chosen, if any.
+pub fn chosen_name(buyer: &Account) -> Option<&str> {
+    Some(buyer.display_name.as_str()).filter(|name| !name.is_empty() && *name != GUEST_NAME)
+}
+
+/// What an order adds to the earnings, of all days together.
+pub fn sum(days: &[(u32, DayFigures)]) -> Totals {
+    let mut sum = Totals::default();
+    days.iter().for_each(|(_, figures)| sum += figures.totals);
+    sum
+}
+
+pub fn totals_shape(totals: Totals) -> api::SalesTotals {
+    api::SalesTotals::builder()
+        .orders(totals.orders)
+        .sales(totals.sales)
+        .shipping(totals.shipping)
+        .refunds(totals.refunds)
+        .disputes(totals.disputes)
+        .fee(totals.fee)
+        .net(totals.net())
+        .tax(totals.tax)
+        .revenue(totals.revenue)
+        .build()
+}
+
+/// Counts the units of an order that is refunded in full, too.
+pub fn refunded_units(order: &Order) -> u32 {
+    match order.status {
+        Status::Refunding | Status::Refunded => order.quantity,
+        _ => order.refunded_units.unwrap_or_default(),
+    }
+}
+
+/// All that the state has about a paid order.
+struct Rows {
+    sale: Sale,
+    order: Order,
+    payment: Payment,
+    product: String,
+    tax_rate: Option<u32>,
+    livemode: bool,
+    /// Unless the account was closed.
+    buyer: Option<Account>,
+    address: Option<StoredAddress>,
+    shipments: Vec<(u32, Shipment)>,
+    corrections: Vec<Correction>,
+}
+
+impl Rows {
+    fn read(view: &dyn View, reader: Reader, id: OrderId, filter: Filter) -> Result<Option<Rows>, FatalError> {
+        let sale = sales::get(view, id)?.filter(|sale| sale.creator_id == reader.creator_id && sale.is_in(filter));
+        let Some(sale) = sale else { return Ok(None) };
+        let found = orders::get(view, id)?.zip(payments::get(view, id)?).zip(drops::get(view, sale.drop_id)?);
+        let ((order, payment), drop) =
+            found.ok_or_else(|| FatalError::new("reading a sale", format!("{id} lacks its payment or drop")))?;
+        let buyer = accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.closed_at.is_none());
+        let ships = order.shipping.is_some();
+        let shows_address = ships && reader.sees_addresses && (buyer.is_some() || sale.is_in(Filter::ToShip));
+        let corrections = if ships { shipping::corrections(view, id)? } else { Vec::new() };
+        let shipments = if order.is_shipped() { shipping::shipments(view, id)? } else { Vec::new() };
+        let modes = if sale.mode == Mode::Assumed { StripeModes::read(view)? } else { StripeModes::default() };
+        Ok(Some(Rows {
+            product: names::product(view, &order)?,
+            tax_rate: earnings::tax_rate(&drop, &order),
+            livemode: sale.mode.is_live(&modes),
+            address: if shows_address { shipping::address(view, &order)? } else { None },
+            shipments: shipping::shipment_ids(&corrections).zip(shipments).collect(),
+            corrections,
+            buyer,
+            sale,
+            order,
+            payment,
+        }))
+    }
+
+    fn into_shape(self, reader: Reader, address: Option<ShippingAddress>) -> api::Sale {
+        let timeline = self.timeline();
+        let Rows { sale, order, payment, buyer, .. } = self;
+        let money = |amount| format::money(Money { amount, ..order.unit_price });
+        let fulfillment = match (sale.is_in(Filter::ToShip), order.is_shipped()) {
+            (true, _) => api::Fulfillment::ToShip,
+            (_, true) => api::Fulfillment::Shipped,
+            _ => api::Fulfillment::NotRequired,
+        };
+        let email = buyer.as_ref().map(|buyer| buyer.email.as_str()).filter(|_| order.status == Status::Confirmed);
+        let country = order.shipping.as_ref().and_then(|shipping| shipping.country);
+        api::Sale::builder()
+            .id(order.id.to_string())
+            .reference(order_reference(&order.id.to_string()))
+            .drop_id(order.drop_id.to_string())
+            .product_id(order.product_id.to_string())
+            .product(self.product)
+            .sku(order.sku.as_str())
+            .quantity(order.quantity)
+            .refunded_units(refunded_units(&order))
+            .status(format::order_status_shape(order.status))
+            .fulfillment(fulfillment)
+            .maybe_dispute(payment.dispute.map(dispute_shape))
+            .created_at(format::time(order.created_at))
+            .paid_at(format::time(sale.paid_at))
+            .maybe_withdrawn_at(order.withdrawn_at.map(format::time))
+            .buyer_id(order.buyer_id.to_string())
+            .maybe_buyer_name(buyer.as_ref().and_then(chosen_name))
+            .maybe_buyer_email(email.filter(|email| reader.sees_addresses && !email.is_empty()))
+            .maybe_address(address)
+            .maybe_country(country.map(|country| country.to_string()))
+            .unit_price(format::money(order.unit_price))
+            .amount(format::money(payment.amount))
+            .livemode(self.livemode)
+            .maybe_tax_percent(self.tax_rate.map(format_percent))
+            .totals(totals_shape(sum(&sale.days)))
+            .pending_refunds(money(payment.refund_requested() - payment.refunded()))
+            .refundable(money(payment.charged() - payment.refund_requested()))
+            .refundable_shipping(money(payments::refundable_shipping(&order, &payment)))
+            .shipments(self.shipments.into_iter().map(shipment_shape).collect())
+            .corrections_left(CORRECTIONS_MAX.saturating_sub(self.corrections.len()) as u32)
+            .timeline(timeline)
+            .build()
+    }
+
+    fn timeline(&self) -> Vec<api::SaleEvent> {
+        let Rows { order, payment, .. } = self;
+        let mut events = Vec::new();
+        let mut add = |at: Timestamp, kind, amount: Option<u64>, units: Option<u32>, shipment: Option<&Shipment>| {
+            let event = api::SaleEvent::builder()
+                .at(format::time(at))
+                .kind(kind)
+                .maybe_amount(amount.map(|amount| format::money(Money { amount, ..payment.amount })))
+                .maybe_units(units)
+                .maybe_carrier(shipment.map(|shipment| shipment.carrier.clone()))
+                .maybe_number(shipment.and_then(|shipment| shipment.number.clone()));
+            events.push((at, event.build()));
+        };
+        add(order.created_at, Kind::Placed, None, None, None);
+        add(self.sale.paid_at, Kind::Paid, Some(payment.amount.amount), None, None);
+        for (_, shipment) in &self.shipments {
+            add(shipment.sent_at, Kind::Shipped, None, None, Some(shipment));
+        }
+        for Correction { at, kind } in &self.corrections {
+            match kind {
+                CorrectionKind::Shipment { id } => {
+                    let shipment = self.shipments.iter().find(|(other, _)| other == id).map(|(_, shipment)| shipment);
+                    add(*at, Kind::ShipmentCorrected, None, None, shipment);
+                }
+                CorrectionKind::Undone { shipment, .. } => {
+                    add(shipment.sent_at, Kind::Shipped, None, None, Some(shipment));
+                    add(*at, Kind::ShipmentUndone, None, None, Some(shipment));
+                }
+                CorrectionKind::Address => add(*at, Kind::AddressCorrected, None, None, None),
+            }
+        }
+        for refund in &payment.refunds {
+            let kind = match refund.done_at {
+                None => Kind::RefundRequested,
+                Some(_) if refund.is_by_bank() => Kind::DisputeLost,
+                Some(_) => Kind::Refunded,
+            };
+            add(refund.done_at.unwrap_or(refund.requested_at), kind, Some(refund.amount), refund.units, None);
+        }
+        if let Some(at) = order.withdrawn_at {
+            add(at, Kind::Withdrawn, None, None, None);
+        }
+        events.sort_by_key(|(at, _)| *at);
+        events.into_iter().map(|(_, event)| event).collect()
+    }
+}
+
+fn shipment_shape((id, shipment): (u32, Shipment)) -> api::SaleShipment {
+    api::SaleShipment::builder()
+        .id(id)
+        .maybe_link(tracking_link(&shipment))
+        .sent_at(format::time(shipment.sent_at))
+        .carrier(shipment.carrier)
+        .maybe_number(shipment.number)
+        .maybe_custom_link(shipment.link)
+        .build()
+}

@@ -1,0 +1,69 @@
+//! A creator's order counts and revenue, from one row for the counts and one for each day.
+
+use axum::extract::State;
+use http::HeaderMap;
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::View;
+use livedrop_domain::earnings::{Funds, Totals};
+use livedrop_domain::sales::{self, Filter};
+use livedrop_proto::input::format_day;
+use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::sales as api;
+
+use super::catch_up;
+use super::selection::{own_scope, parse_days};
+use super::shape::totals_shape;
+use crate::rest::AppState;
+use crate::rest::body::Params;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+
+/// Read the caller's order counts, and the revenue of a period.
+///
+/// For all drops or for one. The sums are those of the earnings.
+#[utoipa::path(get, path = "/v1/me/sales/summary", operation_id = "read_sales_summary", tag = "earnings", security(("bearer" = [])),
+    params(api::SummaryQuery), responses(
+    (status = 200, description = "The counts and sums.", body = api::SalesSummary),
+    (status = 404, description = "`not_found`: the caller has no such drop.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Params(query): Params<api::SummaryQuery>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let days = parse_days(query.from.as_deref(), query.to.as_deref())?;
+    catch_up(&state, &headers, query.consistency, Consistency::Local).await?;
+    let scope = own_scope(&state, creator_id, query.drop_id.as_deref()).await?;
+    let read = |view: &dyn View| Ok((sales::counts(view, scope)?, sales::books(view, scope, days.clone())?));
+    let read = read_state(&*state.backend, read)?;
+    let (counts, books) = read.value;
+    let counts = api::SalesCounts::builder()
+        .all(counts.of(Filter::All))
+        .confirmed(counts.of(Filter::Confirmed))
+        .to_ship(counts.of(Filter::ToShip))
+        .shipped(counts.of(Filter::Shipped))
+        .refunded(counts.of(Filter::Refunded))
+        .disputed(counts.of(Filter::Disputed))
+        .withdrawn(counts.of(Filter::Withdrawn))
+        .open_disputes(counts.of(Filter::OpenDispute))
+        .build();
+    let period = |(funds, totals): (Funds, Totals)| {
+        let own = books.by_day().filter(|(_, other, _)| *other == funds);
+        let days = own
+            .map(|(day, _, totals)| api::SalesDay::builder().day(format_day(day)).totals(totals_shape(totals)).build());
+        api::SalesPeriod::builder()
+            .currency(funds.currency.to_string())
+            .livemode(funds.livemode)
+            .totals(totals_shape(totals))
+            .days(days.collect())
+            .build()
+    };
+    let periods = books.totals(days).into_iter().map(period).collect();
+    Ok(ApiResponse::ok(&api::SalesSummary::builder().counts(counts).periods(periods).build()).at(read.index))
+}

@@ -1,0 +1,55 @@
+//! Finding orders by their buyers, with and without an index.
+
+use std::sync::Arc;
+
+use livedrop_domain::{accounts, shipping};
+use livedrop_proto::rest::order_reference::order_reference;
+use serde_json::json;
+
+use super::{Node, Seller, address};
+
+#[tokio::test]
+async fn buyers_are_found_until_their_data_ends() {
+    for other_orders in [2, 300] {
+        let mut seller = Seller::at_version(4).await;
+        let drop = seller.shipping_drop().await;
+        let (kim, bo) = (seller.buyer(7, "Zoë", "k.v@example.com"), seller.buyer(8, "Bo", "bo@example.com"));
+        let order = seller.sell(&drop, kim, 1, Some(address("Kimberly Müller", "DE"))).await;
+        let mut others = Vec::new();
+        for _ in 0..other_orders {
+            others.insert(0, seller.sell(&drop, bo, 1, Some(address("Bo Müller", "DE"))).await);
+        }
+        let second_node = Node::with_backend(Arc::clone(&seller.node.backend));
+        let second = Seller { node: second_node, token: seller.token.clone(), orders: 0 };
+        let finds = async |query: &str| {
+            let found = seller.ids(&format!("q={query}")).await;
+            assert_eq!(found, second.ids(&format!("q={query}")).await, "{query}");
+            assert!(found.is_empty() || found == [order.clone()], "{query}: {found:?}");
+            !found.is_empty()
+        };
+        let reference = order_reference(&order).to_lowercase().replace('1', "l");
+        for query in ["kim", "mueller+KIM", "zoe", "K.V%40example.com", &reference, "kim&status=to_ship"] {
+            assert!(finds(query).await, "{query}");
+        }
+        assert!(!finds("kim&status=shipped").await && !finds("kim+bo").await && !finds("kim&to=2020-01-01").await);
+        others.push(order.clone());
+        assert_eq!(seller.ids("q=muller&limit=70").await, others);
+
+        seller.send("PUT", &format!("/v1/me/sales/{order}/address"), address("Robin Fuchs", "DE")).await.expect(200);
+        assert!(finds("robin").await && !finds("kim").await);
+        let version = seller.node.state.backend.applied();
+        let deletion = shipping::AddressChange { order_id: order.parse().expect("an id"), version, address: None };
+        seller.node.backend.execute(shipping::Retain { through: 1, changes: vec![deletion] });
+        assert!(finds("zoe").await && !finds("robin").await);
+        seller.node.backend.execute(accounts::Edit {
+            account_id: kim,
+            display_name: Some("Yara".into()),
+            language: None,
+        });
+        assert!(finds("yara").await && !finds("zoe").await);
+        seller.node.backend.execute(accounts::Close { account_id: kim });
+        assert!(finds(&reference).await && !finds("yara").await && !finds("k.v%40example.com").await);
+        let sale = seller.get(&format!("/v1/me/sales/{order}")).await;
+        assert_eq!(json!([sale["buyer_name"], sale["buyer_email"], sale["address"]]), json!([null, null, null]));
+    }
+}

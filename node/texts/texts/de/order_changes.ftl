@@ -1,0 +1,28 @@
+### Bestellungen der Verkäufer: Fehler der API, und was Käufer über Korrekturen erfahren.
+
+detail-orders-indexing = Ältere Bestellungen werden nach dem Update noch erfasst. Versuche es gleich noch einmal.
+detail-no-shipment = Diese Bestellung hat keine solche Sendung.
+detail-corrections-full = Sendungen und Adresse einer Bestellung lassen sich höchstens { $most }-mal korrigieren, weil jedes Mal eine Nachricht verschickt wird.
+detail-address-changed = Die Adresse wurde gerade geändert. Prüfe sie und versuche es noch einmal.
+detail-refundable-changed = Für diese Bestellung gab es inzwischen eine andere Erstattung, deshalb wurde diese nicht ausgeführt. Prüfe den Betrag noch einmal.
+
+field-shipment-exists = gehört zu einer anderen Sendung dieser Bestellung
+field-no-shipping-left = lässt sich nicht erstatten: Es sind keine Versandkosten mehr offen
+field-restock-shipped = geht nach dem Versand nicht mehr; füge Retouren dem Bestand des Drops hinzu
+field-amount-or-items = lässt sich nicht mit Stückzahl oder Versandkosten kombinieren
+field-nothing-to-refund = muss mindestens 1 sein, außer du erstattest Versandkosten oder einen Betrag
+field-day-before-first = darf nicht vor dem ersten Tag liegen
+field-reference = muss eine Bestellnummer wie K7M2-9QXD sein
+
+inbox-shipment-corrected = Sendungsdaten für <b dir="auto">{ $product }</b> wurden korrigiert
+inbox-shipment-undone = Eine Sendung von <b dir="auto">{ $product }</b> wurde versehentlich eingetragen
+inbox-address-corrected = Deine Lieferadresse für <b dir="auto">{ $product }</b> wurde vom Verkäufer geändert
+
+mail-shipment-corrected-subject = Neue Sendungsdaten: { $product }
+mail-shipment-corrected-text = Der Verkäufer hat die Sendungsdaten deiner Bestellung korrigiert. Diese Angaben ersetzen die bisherigen.
+mail-shipment-undone-subject = Noch nicht verschickt: { $product }
+mail-shipment-undone-text = Der Verkäufer hatte deine Bestellung als verschickt markiert und das jetzt zurückgenommen. Sie gilt weiterhin und wartet auf den Versand.
+mail-address-corrected-subject = Lieferadresse geändert: { $product }
+mail-address-corrected-text = Der Verkäufer hat die Lieferadresse deiner Bestellung geändert. Bitte prüfe sie. Bis zum Versand kannst du sie selbst ändern.
+mail-correction-order = Bestellung
+mail-correction-reason = Du bekommst diese E-Mail, weil der Verkäufer eine deiner Bestellungen geändert hat.

@@ -1,0 +1,60 @@
+//! Refunds of units, of the shipping cost or of any amount, and their sums.
+
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::{IntoParams, ToSchema};
+
+use super::Money;
+
+/// What is to be refunded: units and the shipping cost, or an amount. Without any of them, all that is left.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, bon::Builder)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct QuoteRefund {
+    /// Units, at their price. Until the order is shipped, the last ones include the shipping cost.
+    #[param(maximum = 1_000)]
+    pub units: Option<u32>,
+    /// Whether the shipping cost is refunded.
+    pub shipping: Option<bool>,
+    /// Any amount, in minor units; not together with `units` or `shipping`.
+    pub amount: Option<u64>,
+}
+
+/// A refund of units and the shipping cost, or of an amount. Without any of them, of all that is left.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewRefund {
+    /// Units, at their price. Until the order is shipped, the last ones include the shipping cost.
+    #[schema(maximum = 1_000)]
+    pub units: Option<u32>,
+    /// Whether the shipping cost is refunded.
+    pub shipping: Option<bool>,
+    /// Any amount, in minor units; not together with `units` or `shipping`.
+    pub amount: Option<u64>,
+    /// Whether the refunded units can be bought again. Refused once the order is shipped.
+    pub restock: Option<bool>,
+    /// The `refundable` of the quote, in minor units. If it has changed, nothing is refunded.
+    pub expected_refundable: Option<u64>,
+}
+
+/// What a refund would be.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct RefundQuote {
+    /// What the buyer would get back.
+    pub amount: Money,
+    /// The units that would count as refunded.
+    pub units: u32,
+    /// The part of `amount` that is shipping cost.
+    pub shipping: Money,
+    /// What has no completed or pending refund yet.
+    pub refundable: Money,
+    /// Whether nothing would be left of the order.
+    pub is_full: bool,
+    /// Whether `restock` would be accepted.
+    pub can_restock: bool,
+}

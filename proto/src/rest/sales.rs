@@ -1,0 +1,329 @@
+//! A creator's paid orders across all drops, and their sums. Days are in UTC, and amounts in minor units.
+
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::{IntoParams, ToSchema};
+
+use super::models::ShippingAddress;
+use super::orders::{Dispute, OrderStatus};
+use super::{Consistency, Money};
+
+/// An order that was paid or is free, as its seller sees it.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Sale {
+    /// `ord_…`
+    pub id: String,
+    /// What people see instead of the id.
+    #[schema(example = "K7M2-9QXD")]
+    pub reference: String,
+    pub drop_id: String,
+    pub product_id: String,
+    /// The name that the product had when it was ordered.
+    pub product: String,
+    /// The size or other variant.
+    pub sku: String,
+    pub quantity: u32,
+    /// Units that were refunded; all of them after a full refund.
+    pub refunded_units: u32,
+    /// `confirmed`, `refunding` or `refunded`.
+    pub status: OrderStatus,
+    pub fulfillment: Fulfillment,
+    pub dispute: Option<Dispute>,
+    #[schema(format = DateTime)]
+    pub created_at: String,
+    /// Lists are sorted and filtered by it, and earnings count the order on its day.
+    #[schema(format = DateTime)]
+    pub paid_at: String,
+    /// When a withdrawal notice was received.
+    #[schema(format = DateTime)]
+    pub withdrawn_at: Option<String>,
+    pub buyer_id: String,
+    /// The name of the buyer's account. Absent if that was closed, or has no name.
+    pub buyer_name: Option<String>,
+    /// Absent after a full refund, and if the account was closed. An API key needs the scope `fulfil`.
+    pub buyer_email: Option<String>,
+    /// Absent if nothing is shipped, after its retention, and if the account was closed and waits for no shipment. An
+    /// API key needs the scope `fulfil`.
+    pub address: Option<ShippingAddress>,
+    /// Where it is shipped to. Kept when the address is deleted.
+    pub country: Option<String>,
+    pub unit_price: Money,
+    /// What was charged: units and shipping.
+    pub amount: Money,
+    /// `false` for the sandbox and for Stripe's test mode.
+    pub livemode: bool,
+    /// The rate that the seller has set, as in `19`.
+    pub tax_percent: Option<String>,
+    /// What the order adds to the earnings, of all days together.
+    pub totals: SalesTotals,
+    /// Refunds that were requested and are not completed.
+    pub pending_refunds: Money,
+    /// What has no completed or pending refund yet.
+    pub refundable: Money,
+    /// The part of `refundable` that is shipping cost.
+    pub refundable_shipping: Money,
+    pub shipments: Vec<SaleShipment>,
+    /// How many more times a shipment or the address can be corrected, or a shipment be undone.
+    pub corrections_left: u32,
+    /// Oldest first.
+    pub timeline: Vec<SaleEvent>,
+}
+
+impl Sale {
+    /// What to call the buyer: the name in the shipping address, or else the account's name or email address.
+    pub fn buyer_label(&self) -> Option<&str> {
+        let recipient = self.address.as_ref().map(|address| address.name.as_str());
+        recipient.or(self.buyer_name.as_deref()).or(self.buyer_email.as_deref())
+    }
+}
+
+/// Whether an order was shipped.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Fulfillment {
+    ToShip,
+    Shipped,
+    /// Its drop ships nothing, or it was refunded before it was shipped.
+    NotRequired,
+}
+
+/// A shipment of an order.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct SaleShipment {
+    /// From 1, within its order. The id of a shipment that was undone is not used again.
+    pub id: u32,
+    pub carrier: String,
+    /// The tracking number.
+    pub number: Option<String>,
+    /// Where it can be tracked: `custom_link`, or else the page of a known carrier.
+    pub link: Option<String>,
+    /// The link that the seller has entered.
+    pub custom_link: Option<String>,
+    #[schema(format = DateTime)]
+    pub sent_at: String,
+}
+
+/// Something that happened to an order.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct SaleEvent {
+    #[schema(format = DateTime)]
+    pub at: String,
+    pub kind: SaleEventKind,
+    /// Of a payment or a refund.
+    pub amount: Option<Money>,
+    /// Of a refund that was made for units.
+    pub units: Option<u32>,
+    /// Of a shipment, as it is now or was when it was undone.
+    pub carrier: Option<String>,
+    /// Its tracking number.
+    pub number: Option<String>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum SaleEventKind {
+    Placed,
+    Paid,
+    Shipped,
+    ShipmentCorrected,
+    ShipmentUndone,
+    AddressCorrected,
+    /// A refund that is not completed yet.
+    RefundRequested,
+    Refunded,
+    /// The buyer's bank has returned the amount.
+    DisputeLost,
+    Withdrawn,
+}
+
+/// Which orders are listed. An order can have several of these.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum SaleFilter {
+    /// Not refunded in full.
+    Confirmed,
+    ToShip,
+    Shipped,
+    /// With a completed or pending refund, of all or of a part.
+    Refunded,
+    /// With an open or closed dispute.
+    Disputed,
+    /// With a withdrawal notice, and not refunded in full.
+    Withdrawn,
+}
+
+impl SaleFilter {
+    pub const ALL: &'static [SaleFilter] =
+        &[Self::Confirmed, Self::ToShip, Self::Shipped, Self::Refunded, Self::Disputed, Self::Withdrawn];
+
+    /// As in the query: `to_ship`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Confirmed => "confirmed",
+            Self::ToShip => "to_ship",
+            Self::Shipped => "shipped",
+            Self::Refunded => "refunded",
+            Self::Disputed => "disputed",
+            Self::Withdrawn => "withdrawn",
+        }
+    }
+
+    pub fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|filter| filter.name() == name)
+    }
+}
+
+/// Which orders are wanted. All conditions apply together.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, bon::Builder)]
+#[builder(on(String, into))]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct SalesQuery {
+    /// A reference, an order id, an email address, or words of the buyer's name, shipping name or email address before
+    /// the `@`. Names also match by their first three or more letters. Case and accents are ignored. An API key needs the
+    /// scope `fulfil` to find anything but references and ids.
+    #[param(max_length = 320)]
+    pub q: Option<String>,
+    /// A drop, with its early access.
+    pub drop_id: Option<String>,
+    #[param(inline)]
+    pub status: Option<SaleFilter>,
+    /// The first day of `paid_at`, in UTC.
+    #[param(example = "2026-11-01")]
+    pub from: Option<String>,
+    /// The last day of `paid_at`, in UTC.
+    #[param(example = "2026-11-30")]
+    pub to: Option<String>,
+}
+
+/// Orders that have changed since a cursor.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct SaleChanges {
+    /// As they are now, the least recently changed first.
+    pub items: Vec<Sale>,
+    /// Whether more have changed already.
+    pub has_more: bool,
+    /// What to send as `cursor` next time, also if there are no more now. It does not expire.
+    pub next_cursor: String,
+}
+
+/// Which sums are wanted.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, bon::Builder)]
+#[builder(on(String, into))]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct SummaryQuery {
+    /// A drop, with its early access; all drops when absent.
+    pub drop_id: Option<String>,
+    /// The first day, in UTC; since the first order when absent.
+    #[param(example = "2026-11-01")]
+    pub from: Option<String>,
+    /// The last day, in UTC; until now when absent.
+    #[param(example = "2026-11-30")]
+    pub to: Option<String>,
+    /// `local` when absent.
+    #[param(inline)]
+    pub consistency: Option<Consistency>,
+}
+
+/// The number of orders by status, and the sums of a period.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct SalesSummary {
+    /// Of all time, whatever the period.
+    pub counts: SalesCounts,
+    /// One for each currency in which money has moved in the period. Test money has its own.
+    pub periods: Vec<SalesPeriod>,
+}
+
+/// How many orders each `status` lists, including free ones.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct SalesCounts {
+    pub all: u64,
+    pub confirmed: u64,
+    pub to_ship: u64,
+    pub shipped: u64,
+    pub refunded: u64,
+    pub disputed: u64,
+    pub withdrawn: u64,
+    /// The disputed orders whose dispute is not decided yet.
+    #[builder(default)]
+    pub open_disputes: u64,
+}
+
+/// A period in one currency. Each movement of money counts on the day on which it happened.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct SalesPeriod {
+    #[schema(example = "EUR")]
+    pub currency: String,
+    /// `false` for the sandbox and for Stripe's test mode.
+    pub livemode: bool,
+    pub totals: SalesTotals,
+    /// The days on which money has moved, oldest first.
+    pub days: Vec<SalesDay>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct SalesDay {
+    #[schema(format = Date, example = "2026-11-23")]
+    pub day: String,
+    pub totals: SalesTotals,
+}
+
+/// Sums in minor units, as in the earnings. Those of a period can be negative.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct SalesTotals {
+    /// The number of orders that were paid. Free orders are not counted.
+    pub orders: u64,
+    /// What was charged for units, including tax.
+    pub sales: i64,
+    /// What was charged for shipping, including tax.
+    pub shipping: i64,
+    /// Completed refunds.
+    pub refunds: i64,
+    /// What banks have returned to buyers after lost disputes.
+    pub disputes: i64,
+    /// The platform's fee, less what refunds have returned of it.
+    pub fee: i64,
+    /// `sales + shipping - refunds - disputes - fee`.
+    pub net: i64,
+    /// The tax that is included in sales and shipping, less the tax in refunds and disputes.
+    pub tax: i64,
+    /// Sales without shipping and tax, less refunds and disputes. Refunds of the shipping cost do not reduce it.
+    pub revenue: i64,
+}
+
+/// The reference of the orders that an operator looks for.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ByReference {
+    #[param(example = "K7M2-9QXD")]
+    pub reference: String,
+}
+
+impl ByReference {
+    pub fn new(reference: &str) -> Self {
+        ByReference { reference: reference.to_owned() }
+    }
+}

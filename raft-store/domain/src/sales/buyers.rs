@@ -1,0 +1,49 @@
+//! Marks the orders of a buyer as changed when the buyer's name or email address changes, or the account is closed. The
+//! entry that does so marks the newest ones, and ticks mark the others.
+
+use crate::transaction::Tx;
+use crate::view::ScanOrder;
+use crate::{AccountId, FatalError, OrderId, View, codec, keys, orders};
+
+/// The orders of a buyer that are read in the entry that changes the account.
+pub(super) const ORDERS_AT_ONCE: usize = 50;
+
+/// Returns the newest paid orders of a buyer, and leaves the others to ticks.
+pub(super) fn begin(tx: &mut Tx, buyer: AccountId) -> Result<Vec<OrderId>, FatalError> {
+    Ok(step(tx, buyer, None, ORDERS_AT_ONCE)?.1)
+}
+
+pub(crate) fn has_changed_buyers(view: &dyn View) -> Result<bool, FatalError> {
+    Ok(first(view)?.is_some())
+}
+
+/// Reads at most `limit` more orders of a buyer, which must be at least 1. Returns their number, or 0 if no buyer waits.
+pub(crate) fn continue_with_buyer(tx: &mut Tx, limit: usize) -> Result<usize, FatalError> {
+    let Some((buyer, before)) = first(tx)? else { return Ok(0) };
+    let (read, paid) = step(tx, buyer, Some(before), limit)?;
+    paid.into_iter().for_each(|id| tx.sale_changed(id));
+    Ok(read.max(1))
+}
+
+/// Returns the number of orders that were read, and the paid ones.
+fn step(
+    tx: &mut Tx,
+    buyer: AccountId,
+    before: Option<OrderId>,
+    limit: usize,
+) -> Result<(usize, Vec<OrderId>), FatalError> {
+    let (found, key) = (orders::of_buyer(tx, buyer, before, limit)?, keys::of_id(keys::CHANGED_BUYER, buyer.bytes()));
+    match found.last().filter(|_| found.len() == limit) {
+        Some(last) => tx.put(key, &last.id),
+        None if before.is_some() => tx.delete(key),
+        None => {}
+    }
+    Ok((found.len(), found.iter().filter(|order| order.status.is_paid()).map(|order| order.id).collect()))
+}
+
+fn first(view: &dyn View) -> Result<Option<(AccountId, OrderId)>, FatalError> {
+    let found = view.scan(&[keys::CHANGED_BUYER], &[keys::CHANGED_BUYER + 1], ScanOrder::Forward, 1)?.pop();
+    let Some((row, value)) = found else { return Ok(None) };
+    let buyer = keys::id_at(&row, 1).ok_or_else(|| FatalError::new("reading changed buyers", "a key without an id"))?;
+    Ok(Some((AccountId::from_bytes(buyer), codec::decode(&value, "the progress of a changed buyer")?)))
+}

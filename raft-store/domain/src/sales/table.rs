@@ -1,0 +1,139 @@
+//! Row keys and typed reads.
+
+use std::ops::Range;
+
+use super::{ChangePosition, Counts, Filter, Mode, Position, Sale, Scope};
+use crate::earnings::{Books, DayFigures, Funds};
+use crate::keys::{self, key};
+use crate::payments::StripeModes;
+use crate::view::{Row, ScanOrder};
+use crate::{AccountId, Currency, FatalError, OrderId, Timestamp, View, codec, transaction};
+
+/// The bytes at the end of an order's id that are its reference.
+const REFERENCE_BYTES: usize = 5;
+/// The length of a key's prefix and scope.
+const SCOPE_END: usize = 18;
+
+/// The reference comes first, so that it needs no index of its own.
+pub(super) fn sale_key(id: OrderId) -> [u8; 17] {
+    let mut bytes = id.bytes();
+    bytes.rotate_right(REFERENCE_BYTES);
+    keys::of_id(keys::SALE, bytes)
+}
+
+fn scoped(prefix: u8, scope: Scope, rest: &[u8]) -> Vec<u8> {
+    match scope {
+        Scope::Creator(id) => key(prefix, &[&[0], &id.bytes(), rest]),
+        Scope::Drop(id) => key(prefix, &[&[1], &id.bytes(), rest]),
+    }
+}
+
+pub(super) fn list_key(scope: Scope, filter: Filter, (at, id): Position) -> Vec<u8> {
+    scoped(keys::SALE_LIST, scope, &[&[filter as u8][..], &at.0.to_be_bytes(), &id.bytes()].concat())
+}
+
+pub(super) fn change_key(creator: AccountId, (index, id): ChangePosition) -> Vec<u8> {
+    key(keys::SALE_CHANGE, &[&creator.bytes(), &index.to_be_bytes(), &id.bytes()])
+}
+
+pub(super) fn counts_key(scope: Scope) -> Vec<u8> {
+    scoped(keys::SALE_COUNTS, scope, &[])
+}
+
+pub(super) fn day_key(scope: Scope, day: u32, currency: Currency, mode: Mode) -> Vec<u8> {
+    scoped(keys::SALE_DAY, scope, &[&day.to_be_bytes()[..], currency.as_str().as_bytes(), &[mode as u8]].concat())
+}
+
+/// The row of an order, if it was paid.
+pub fn get(view: &dyn View, id: OrderId) -> Result<Option<Sale>, FatalError> {
+    transaction::read_row(view, &sale_key(id), "a sale")
+}
+
+/// At most `limit` paid orders whose ids end with these 40 bits.
+pub fn by_reference(view: &dyn View, reference: u64, limit: usize) -> Result<Vec<(OrderId, Sale)>, FatalError> {
+    let prefix = key(keys::SALE, &[&reference.to_be_bytes()[8 - REFERENCE_BYTES..]]);
+    let decode = |(row, value): &Row| {
+        let mut bytes = keys::id_at(row, 1).ok_or_else(malformed_key)?;
+        bytes.rotate_left(REFERENCE_BYTES);
+        Ok((OrderId::from_bytes(bytes), codec::decode(value, "a sale")?))
+    };
+    transaction::rows_before(view, &prefix, None, limit)?.iter().map(decode).collect()
+}
+
+/// How many orders each list of a scope has.
+pub fn counts(view: &dyn View, scope: Scope) -> Result<Counts, FatalError> {
+    Ok(transaction::read_row(view, &counts_key(scope), "the numbers of sales")?.unwrap_or_default())
+}
+
+/// At most `limit` positions within `range` of a list, newest first.
+pub fn list(
+    view: &dyn View,
+    scope: Scope,
+    filter: Filter,
+    range: Range<Position>,
+    limit: usize,
+) -> Result<Vec<Position>, FatalError> {
+    // Ends the scan before it reaches the tombstones of all the older orders that have left the list.
+    let limit = limit.min(usize::try_from(counts(view, scope)?.of(filter)).unwrap_or(usize::MAX));
+    if limit == 0 || range.is_empty() {
+        return Ok(Vec::new());
+    }
+    let (from, to) = (list_key(scope, filter, range.start), list_key(scope, filter, range.end));
+    let rows = view.scan(&from, &to, ScanOrder::Backward, limit)?;
+    rows.iter().map(|(row, _)| number_and_id(row, SCOPE_END + 1).map(|(at, id)| (Timestamp(at), id))).collect()
+}
+
+/// At most `limit` of a creator's orders that have changed after `after`, in the order of their last changes.
+pub fn changes(
+    view: &dyn View,
+    creator: AccountId,
+    after: ChangePosition,
+    limit: usize,
+) -> Result<Vec<ChangePosition>, FatalError> {
+    // A key followed by a zero byte is its direct successor.
+    let from = [change_key(creator, after), vec![0]].concat();
+    let to = keys::prefix_end(&keys::of_id(keys::SALE_CHANGE, creator.bytes()));
+    view.scan(&from, &to, ScanOrder::Forward, limit)?.iter().map(|(row, _)| number_and_id(row, 17)).collect()
+}
+
+/// The earnings of a scope on these days, from a row for each day and currency. Balances need all days.
+pub fn books(view: &dyn View, scope: Scope, days: Range<u32>) -> Result<Books, FatalError> {
+    let mut books = Books::default();
+    if days.is_empty() {
+        return Ok(books);
+    }
+    let modes = StripeModes::read(view)?;
+    let [from, to] = [days.start, days.end].map(|day| scoped(keys::SALE_DAY, scope, &day.to_be_bytes()));
+    for (row, value) in view.scan(&from, &to, ScanOrder::Forward, usize::MAX)? {
+        let (day, currency, mode) = parse_day_key(&row).ok_or_else(malformed_key)?;
+        let figures: DayFigures = codec::decode(&value, "the sales of a day")?;
+        books.add(day, Funds { currency, livemode: mode.is_live(&modes) }, mode == Mode::Assumed, &figures);
+    }
+    Ok(books)
+}
+
+impl Mode {
+    pub fn is_live(self, modes: &StripeModes) -> bool {
+        self == Mode::Live || (self == Mode::Assumed && modes.is_first_live())
+    }
+}
+
+fn parse_day_key(row: &[u8]) -> Option<(u32, Currency, Mode)> {
+    let (day, rest) = row.get(SCOPE_END..)?.split_first_chunk()?;
+    let (mode, currency) = rest.split_last()?;
+    let mode = [Mode::Test, Mode::Live, Mode::Assumed].into_iter().find(|known| *known as u8 == *mode)?;
+    Some((u32::from_be_bytes(*day), std::str::from_utf8(currency).ok()?.parse().ok()?, mode))
+}
+
+fn number_and_id(row: &[u8], at: usize) -> Result<(u64, OrderId), FatalError> {
+    keys::u64_at(row, at).zip(keys::id_at(row, at + 8).map(OrderId::from_bytes)).ok_or_else(malformed_key)
+}
+
+fn malformed_key() -> FatalError {
+    FatalError::new("reading sales", "a malformed key")
+}
+
+/// Every derived row, for invariant checks.
+pub(crate) fn stored_rows(view: &dyn View) -> Result<Vec<Row>, FatalError> {
+    view.scan(&[keys::SALE], &[keys::SALE_DAY + 1], ScanOrder::Forward, usize::MAX)
+}

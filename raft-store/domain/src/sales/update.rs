@@ -1,0 +1,186 @@
+//! Derives the rows of the paid orders that a log entry has changed.
+
+use std::collections::btree_map::Entry as MapEntry;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Counts, Filter, Mode, Sale, buyers, table};
+use crate::drops::{self, Drop};
+use crate::earnings::{self, DayFigures};
+use crate::orders::{self, Order};
+use crate::payments::{self, Gateway, Payment, StripeModes};
+use crate::transaction::{self, Tx};
+use crate::view::Row;
+use crate::{AccountId, Entry, FatalError, OrderId, View, codec, state_version};
+
+/// What a command has changed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Changed {
+    /// The name or the email address of an account, which its orders show.
+    Buyer(AccountId),
+    /// A paid order, its payment, its address or its shipments.
+    Order(OrderId),
+}
+
+/// Writes the rows of what the commands of an entry have changed, after the last of them. Reads nothing if they have
+/// changed no paid order.
+pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
+    let changes = tx.take_sale_changes();
+    if changes.is_empty() || state_version::current(tx)? < 4 {
+        return Ok(());
+    }
+    let mut ids = BTreeSet::new();
+    for changed in BTreeSet::from_iter(changes) {
+        match changed {
+            Changed::Buyer(buyer) => ids.extend(buyers::begin(tx, buyer)?),
+            Changed::Order(id) => ids.extend([id]),
+        }
+    }
+    let (mut sums, mut modes) = (Sums::default(), None);
+    for id in ids {
+        let Some((order, payment)) = paid_order(tx, id)? else { continue };
+        let drop = drops::get_cached(tx, order.drop_id)?.ok_or_else(|| without_drop(id))?;
+        let before = table::get(tx, id)?;
+        let (mode, main_drop_id) = match &before {
+            Some(before) => (before.mode, before.main_drop_id),
+            None => (mode_of(tx, &mut modes, &payment)?, drop.main_drop_id),
+        };
+        let sale = Sale { changed_index: entry.index, mode, main_drop_id, ..derive(tx, &drop, &order, &payment)? };
+        let old_keys = before.as_ref().map(|before| index_keys(id, before)).unwrap_or_default();
+        let new_keys = index_keys(id, &sale);
+        old_keys.difference(&new_keys).for_each(|key| tx.delete(key));
+        new_keys.difference(&old_keys).for_each(|key| tx.put_empty(key));
+        tx.put(table::sale_key(id), &sale);
+        if before.as_ref().is_none_or(|before| (before.lists, &before.days) != (sale.lists, &sale.days)) {
+            if let Some(before) = &before {
+                sums.add(Some(&*tx), before, -1)?;
+            }
+            sums.add(Some(&*tx), &sale, 1)?;
+        }
+        tx.flush();
+    }
+    for (key, value) in sums.into_rows() {
+        match value {
+            Some(value) => tx.put_bytes(key, &value),
+            None => tx.delete(key),
+        }
+    }
+    tx.flush();
+    Ok(())
+}
+
+/// An order with its payment, if it is a sale. A late charge is none: the buyer got no units.
+fn paid_order(view: &dyn View, id: OrderId) -> Result<Option<(Order, Payment)>, FatalError> {
+    let Some(order) = orders::get(view, id)?.filter(|order| order.status.is_paid()) else { return Ok(None) };
+    Ok(payments::get(view, id)?.filter(|payment| payment.cancel_reason.is_none()).map(|payment| (order, payment)))
+}
+
+/// The row of an order, without the fields that depend on when it is written.
+fn derive(view: &dyn View, drop: &Drop, order: &Order, payment: &Payment) -> Result<Sale, FatalError> {
+    let history = payments::history(view, order.id)?;
+    let lists = Filter::ALL.into_iter().filter(|filter| filter.accepts(order, payment)).map(Filter::bit).sum();
+    Ok(Sale {
+        creator_id: drop.creator_id,
+        drop_id: drop.id,
+        paid_at: history.charged_at.unwrap_or(payment.started_at),
+        changed_index: 0,
+        lists,
+        currency: payment.amount.currency,
+        mode: Mode::Test,
+        days: earnings::figures_by_day(drop, order, payment, &history),
+        main_drop_id: None,
+    })
+}
+
+/// `modes` caches them for the entry.
+fn mode_of(view: &dyn View, modes: &mut Option<StripeModes>, payment: &Payment) -> Result<Mode, FatalError> {
+    if payment.gateway != Gateway::Stripe {
+        return Ok(Mode::Test);
+    }
+    let modes = match modes {
+        Some(modes) => modes,
+        None => modes.insert(StripeModes::read(view)?),
+    };
+    Ok(match (modes.is_assumed(payment), modes.is_live(payment)) {
+        (true, _) => Mode::Assumed,
+        (false, true) => Mode::Live,
+        (false, false) => Mode::Test,
+    })
+}
+
+/// The keys of an order in all lists and among the changes.
+fn index_keys(id: OrderId, sale: &Sale) -> BTreeSet<Vec<u8>> {
+    let mut keys = BTreeSet::from([table::change_key(sale.creator_id, (sale.changed_index, id))]);
+    for filter in Filter::ALL.into_iter().filter(|filter| sale.is_in(*filter)) {
+        keys.extend(sale.scopes().map(|scope| table::list_key(scope, filter, (sale.paid_at, id))));
+    }
+    keys
+}
+
+fn without_drop(id: OrderId) -> FatalError {
+    FatalError::new("indexing a sale", format!("{id} has no drop"))
+}
+
+/// The rows that many orders share, by key. Each is read and written once per entry.
+#[derive(Default)]
+struct Sums {
+    counts: BTreeMap<Vec<u8>, Counts>,
+    days: BTreeMap<Vec<u8>, DayFigures>,
+}
+
+impl Sums {
+    /// Adds an order to the rows in `stored`, or removes it if `sign` is -1.
+    fn add(&mut self, stored: Option<&dyn View>, sale: &Sale, sign: i64) -> Result<(), FatalError> {
+        for scope in sale.scopes() {
+            let counts = cached(&mut self.counts, stored, table::counts_key(scope))?;
+            Filter::ALL.into_iter().filter(|filter| sale.is_in(*filter)).for_each(|filter| counts.add(filter, sign));
+            for (day, figures) in &sale.days {
+                let key = table::day_key(scope, *day, sale.currency, sale.mode);
+                cached(&mut self.days, stored, key)?.add(figures, sign);
+            }
+        }
+        Ok(())
+    }
+
+    /// `None` for a day on which no money has moved after all.
+    fn into_rows(self) -> impl Iterator<Item = (Vec<u8>, Option<Vec<u8>>)> {
+        let counts = self.counts.into_iter().map(|(key, counts)| (key, Some(codec::encode(&counts))));
+        let days = self.days.into_iter();
+        counts.chain(days.map(|(key, day)| (key, (day != DayFigures::default()).then(|| codec::encode(&day)))))
+    }
+}
+
+fn cached<'a, T: Default + for<'b> minicbor::Decode<'b, ()>>(
+    rows: &'a mut BTreeMap<Vec<u8>, T>,
+    stored: Option<&dyn View>,
+    key: Vec<u8>,
+) -> Result<&'a mut T, FatalError> {
+    Ok(match rows.entry(key) {
+        MapEntry::Occupied(known) => known.into_mut(),
+        MapEntry::Vacant(new) => {
+            let row = stored.map(|view| transaction::read_row(view, new.key(), "a sum of sales")).transpose()?;
+            new.insert(row.flatten().unwrap_or_default())
+        }
+    })
+}
+
+/// The rows that follow from all orders, in the order of their keys, for invariant checks. Until the backfill is
+/// complete, only from those that have a row.
+pub(crate) fn expected_rows(view: &dyn View) -> Result<Vec<Row>, FatalError> {
+    let (mut rows, mut sums, is_complete) = (BTreeMap::new(), Sums::default(), super::is_complete(view)?);
+    for id in payments::all(view)?.into_iter().map(|payment| payment.order_id) {
+        let stored = table::get(view, id)?;
+        let paid = paid_order(view, id)?.filter(|_| is_complete || stored.is_some());
+        let Some((order, payment)) = paid else { continue };
+        let drop = drops::get(view, order.drop_id)?.ok_or_else(|| without_drop(id))?;
+        let mut sale = derive(view, &drop, &order, &payment)?;
+        if let Some(stored) = stored {
+            (sale.mode, sale.main_drop_id) = (stored.mode, stored.main_drop_id);
+            sale.changed_index = stored.changed_index.max(order.version).max(payment.version);
+        }
+        rows.extend(index_keys(id, &sale).into_iter().map(|key| (key, Vec::new())));
+        rows.insert(table::sale_key(id).to_vec(), codec::encode(&sale));
+        sums.add(None, &sale, 1)?;
+    }
+    rows.extend(sums.into_rows().filter_map(|(key, value)| Some((key, value?))));
+    Ok(rows.into_iter().collect())
+}

@@ -1,0 +1,166 @@
+//! What a seller can put right: a shipment, and the address until the order is shipped. Since state version 4.
+//!
+//! The buyer is told of each correction, so an order can have only a few.
+
+use minicbor::{Decode, Encode};
+
+use super::ship::is_well_formed;
+use super::{
+    CorrectAddress, CorrectShipment, NewParcel, Rejection, Reply, SEALED_MAX, Shipment, StoredAddress, UndoShipment,
+    table,
+};
+use crate::error::ensure;
+use crate::orders::{self, Event, Order, Status};
+use crate::transaction::{self, Tx};
+use crate::{AccountId, ApplyError, Entry, FatalError, OrderId, Timestamp, View, drops, keys, state_version};
+
+/// The maximum number of corrections of an order.
+pub const CORRECTIONS_MAX: usize = 10;
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Correction {
+    #[n(0)]
+    pub at: Timestamp,
+    #[n(1)]
+    pub kind: CorrectionKind,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub enum CorrectionKind {
+    #[n(0)]
+    Shipment {
+        #[n(0)]
+        id: u32,
+    },
+    #[n(1)]
+    Undone {
+        #[n(0)]
+        id: u32,
+        #[n(1)]
+        shipment: Shipment,
+    },
+    #[n(2)]
+    Address,
+}
+
+fn corrections_key(order: OrderId) -> [u8; 17] {
+    keys::of_id(keys::SHIPPING_CORRECTIONS, order.bytes())
+}
+
+/// The corrections of an order, oldest first.
+pub fn corrections(view: &dyn View, order: OrderId) -> Result<Vec<Correction>, FatalError> {
+    Ok(transaction::read_row(view, &corrections_key(order), "the corrections of an order")?.unwrap_or_default())
+}
+
+/// The ids of an order's shipments, in their order. Undone ones keep theirs, so a repeated request never affects another.
+pub fn shipment_ids(corrections: &[Correction]) -> impl Iterator<Item = u32> {
+    (1..).filter(move |id| !was_undone(corrections, *id))
+}
+
+fn was_undone(corrections: &[Correction], shipment: u32) -> bool {
+    corrections.iter().any(|it| matches!(it.kind, CorrectionKind::Undone { id, .. } if id == shipment))
+}
+
+/// Replaces carrier, number and link of a shipment. The same ones change nothing.
+///
+/// Rejects, in this order: `NotFound`, `ShipmentNotFound`, `BadField`, `WrongStatus`, `DuplicateShipment`,
+/// `TooManyCorrections`. Emits `ShipmentCorrected`.
+pub(super) fn correct_shipment(tx: &mut Tx, entry: &Entry, command: CorrectShipment) -> Result<Reply, ApplyError> {
+    let CorrectShipment { creator_id, shipment_id, parcel } = command;
+    let order = own_order(tx, creator_id, parcel.order_id)?;
+    let (earlier, mut shipments) = (corrections(tx, order.id)?, table::shipments(tx, order.id)?);
+    let at = position(&earlier, &shipments, shipment_id)?;
+    ensure(is_well_formed(tx, &parcel)?, Rejection::BadField)?;
+    let NewParcel { carrier, number, link, .. } = parcel;
+    let corrected = Shipment { carrier, number, link, sent_at: shipments[at].sent_at };
+    if shipments.remove(at) == corrected {
+        return Ok(Reply::Corrected);
+    }
+    ensure(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
+    let is_same = |other: &Shipment| other.carrier == corrected.carrier && other.number == corrected.number;
+    ensure(!shipments.iter().any(is_same), Rejection::DuplicateShipment)?;
+    record(tx, entry, order.id, earlier, CorrectionKind::Shipment { id: shipment_id })?;
+    // No rejections from here on.
+    shipments.insert(at, corrected);
+    table::put_shipments(tx, order.id, shipments);
+    orders::record_correction(tx, entry, order, Event::ShipmentCorrected);
+    Ok(Reply::Corrected)
+}
+
+/// Removes a shipment. Without another one, the order is to be shipped again. Undoing it again changes nothing.
+///
+/// Rejects, in this order: `NotFound`, `ShipmentNotFound`, `WrongStatus` (also if all units were refunded),
+/// `TooManyCorrections`. Emits `ShipmentUndone`.
+pub(super) fn undo_shipment(tx: &mut Tx, entry: &Entry, command: UndoShipment) -> Result<Reply, ApplyError> {
+    let UndoShipment { creator_id, order_id, shipment_id } = command;
+    let mut order = own_order(tx, creator_id, order_id)?;
+    let (earlier, mut shipments) = (corrections(tx, order_id)?, table::shipments(tx, order_id)?);
+    if was_undone(&earlier, shipment_id) {
+        return Ok(Reply::Corrected);
+    }
+    let shipment = shipments.remove(position(&earlier, &shipments, shipment_id)?);
+    ensure(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
+    ensure(order.units_left() > 0, Rejection::WrongStatus { status: Status::Refunded })?;
+    record(tx, entry, order_id, earlier, CorrectionKind::Undone { id: shipment_id, shipment })?;
+    // No rejections from here on.
+    if let Some(shipping) = &mut order.shipping {
+        shipping.shipped_at = shipments.first().map(|first| first.sent_at);
+    }
+    table::put_shipments(tx, order_id, shipments);
+    orders::record_correction(tx, entry, order, Event::ShipmentUndone);
+    Ok(Reply::Corrected)
+}
+
+/// Replaces the address of a paid order that is not shipped. The country stays, since shipping cost and tax were charged
+/// for it.
+///
+/// Rejects, in this order: `NotFound`, `NeedsNoParcel`, `WrongStatus`, `AlreadySent`, `OtherCountry`, `AddressChanged`,
+/// `KeyDestroyed`, `BadField`, `TooManyCorrections`. Emits `AddressCorrected`.
+pub(super) fn correct_address(tx: &mut Tx, entry: &Entry, command: CorrectAddress) -> Result<Reply, ApplyError> {
+    let CorrectAddress { creator_id, order_id, country, address, replaces } = command;
+    let order = own_order(tx, creator_id, order_id)?;
+    let shipping = order.shipping.as_deref().ok_or(Rejection::NeedsNoParcel)?;
+    let charged = shipping.country.filter(|_| order.status == Status::Confirmed);
+    let charged = charged.ok_or(Rejection::WrongStatus { status: order.status })?;
+    ensure(shipping.shipped_at.is_none(), Rejection::AlreadySent)?;
+    ensure(country == charged, Rejection::OtherCountry { country: charged })?;
+    let before = table::address(tx, &order)?;
+    ensure(before.as_ref().map(|stored| &stored.address) == replaces.as_ref(), Rejection::AddressChanged)?;
+    ensure(address.day >= table::first_key_day(tx)?, Rejection::KeyDestroyed)?;
+    ensure(address.sealed.len() <= SEALED_MAX, Rejection::BadField)?;
+    let earlier = corrections(tx, order_id)?;
+    record(tx, entry, order_id, earlier, CorrectionKind::Address)?;
+    // No rejections from here on.
+    table::put_address(tx, &order, before.as_ref(), Some(&StoredAddress { version: entry.index, address }));
+    orders::record_correction(tx, entry, order, Event::AddressCorrected);
+    Ok(Reply::Corrected)
+}
+
+/// Rejects: `NotFound`, also for the order of another creator and before state version 4.
+fn own_order(tx: &mut Tx, creator: AccountId, id: OrderId) -> Result<Order, ApplyError> {
+    ensure(state_version::current(tx)? >= 4, Rejection::NotFound)?;
+    let order = orders::get(tx, id)?.ok_or(Rejection::NotFound)?;
+    ensure(drops::get_cached(tx, order.drop_id)?.is_some_and(|drop| drop.creator_id == creator), Rejection::NotFound)?;
+    Ok(order)
+}
+
+fn position(corrections: &[Correction], shipments: &[Shipment], id: u32) -> Result<usize, Rejection> {
+    shipment_ids(corrections).take(shipments.len()).position(|other| other == id).ok_or(Rejection::ShipmentNotFound)
+}
+
+/// Rejects: `TooManyCorrections`.
+fn record(
+    tx: &mut Tx,
+    entry: &Entry,
+    order: OrderId,
+    mut corrections: Vec<Correction>,
+    kind: CorrectionKind,
+) -> Result<(), ApplyError> {
+    ensure(corrections.len() < CORRECTIONS_MAX, Rejection::TooManyCorrections)?;
+    corrections.push(Correction { at: entry.now, kind });
+    tx.put(corrections_key(order), &corrections);
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,86 @@
+//! One value of each type of corrections and itemized refunds, and the rows of paid orders.
+
+use livedrop_domain::accounts::{self, Role};
+use livedrop_domain::orders::{self, OrderSummary};
+use livedrop_domain::payments::{self, ItemizedRefund, Refund, RefundItems};
+use livedrop_domain::shipping::{
+    self, CorrectAddress, CorrectShipment, Correction, CorrectionKind, NewParcel, Shipment, UndoShipment,
+};
+use livedrop_domain::{AccountId, Command, DropId, Event, MemView, Rejection, Reply, keys, sample_shop};
+
+use crate::state_machine::testing::Machine;
+use crate::tests::golden::file::{check, check_bytes, hex};
+use crate::tests::golden::shipping::{shipment, stored_address};
+use crate::tests::golden::values::{BUYER, CREATOR, NOW, ORDER};
+use crate::tests::golden::{earnings, money};
+
+pub fn commands() -> Vec<Command> {
+    let (creator_id, order_id, Shipment { carrier, number, link, .. }) = (CREATOR, ORDER, shipment());
+    let (country, address) = ("CH".parse().expect("two letters"), stored_address().address);
+    let items = RefundItems { units: Some(2), shipping: true, amount: Some(3) };
+    vec![
+        CorrectShipment { creator_id, shipment_id: 2, parcel: NewParcel { order_id, carrier, number, link } }.into(),
+        UndoShipment { creator_id, order_id, shipment_id: 2 }.into(),
+        CorrectAddress { creator_id, order_id, country, replaces: Some(address.clone()), address }.into(),
+        ItemizedRefund { order_id, creator_id: Some(CREATOR), items, restock: true, expected_refundable: Some(4) }
+            .into(),
+    ]
+}
+
+pub fn replies() -> Vec<Reply> {
+    vec![shipping::Reply::Corrected.into()]
+}
+
+pub fn rejections() -> Vec<Rejection> {
+    vec![
+        shipping::Rejection::ShipmentNotFound.into(),
+        shipping::Rejection::DuplicateShipment.into(),
+        shipping::Rejection::TooManyCorrections.into(),
+        shipping::Rejection::AddressChanged.into(),
+        payments::Rejection::NoShippingLeft.into(),
+        payments::Rejection::RefundableChanged.into(),
+        payments::Rejection::RestockShipped.into(),
+    ]
+}
+
+pub fn events() -> Vec<Event> {
+    let order = OrderSummary { order_id: ORDER, drop_id: DropId::from_u128(1), buyer_id: BUYER, quantity: 2 };
+    let events = [orders::Event::ShipmentCorrected, orders::Event::ShipmentUndone, orders::Event::AddressCorrected];
+    events.map(|event| event(order.clone()).into()).into()
+}
+
+/// A shop with a corrected shipment, whose buyer was renamed and has more orders than one entry marks as changed.
+pub fn shop() -> MemView {
+    let mut machine = Machine::with_parcels(60);
+    machine.activate_latest_version();
+    let (account_id, creator_id) = (machine.buyer(1), AccountId::from_u128(1));
+    machine.run(accounts::Register { account_id, ..sample_shop::account(7, Role::Buyer) }).expect("the id is free");
+    let order_id = machine.paid_parcel(1, 1, 1).0.id;
+    for order in 2..=51 {
+        machine.place(order, 1, 1).expect("there are enough");
+        machine.cancel(order, 1).expect("it is reserved");
+    }
+    let parcel = |carrier: &str| NewParcel { order_id, carrier: carrier.into(), number: None, link: None };
+    machine.run(shipping::Ship { creator_id, parcels: vec![parcel("DHL")] }).expect("it is valid");
+    machine.run(CorrectShipment { creator_id, shipment_id: 1, parcel: parcel("UPS") }).expect("it exists");
+    machine.run(accounts::Edit { account_id, display_name: Some("Kim".into()), language: None }).expect("it exists");
+    machine.view
+}
+
+#[test]
+fn rows_of_changes_keep_their_keys() {
+    let own =
+        shop().0.into_iter().filter(|(key, _)| [keys::CHANGED_BUYER, keys::SHIPPING_CORRECTIONS].contains(&key[0]));
+    check_bytes("rows-of-corrections.txt", own.map(|(key, value)| (hex(&key), value)).collect());
+}
+
+#[test]
+fn rows_of_sales_keep_their_keys_and_bytes() {
+    let own = earnings::shop().0.into_iter().filter(|(key, _)| (keys::SALE..=keys::SALE_BACKFILL).contains(&key[0]));
+    check_bytes("rows-of-sales.txt", own.map(|(key, value)| (hex(&key), value)).collect());
+    let undone = CorrectionKind::Undone { id: 2, shipment: shipment() };
+    let kinds = [CorrectionKind::Shipment { id: 1 }, undone, CorrectionKind::Address];
+    check("corrections.txt", vec![("corrections", Vec::from(kinds.map(|kind| Correction { at: NOW, kind })))]);
+    let refund = Refund { shipping: Some(490), ..money::refunded_payment().refunds.remove(0) };
+    check("refunds-of-shipping.txt", vec![("refund", refund)]);
+}
