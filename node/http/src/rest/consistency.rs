@@ -1,11 +1,15 @@
 //! Read consistency: linearizable or local reads, and reads that are at least as new as what the client has seen.
 
-use http::HeaderMap;
+use std::collections::BTreeMap;
+
+use http::{HeaderMap, Uri};
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_texts::text;
 
 use super::AppState;
+use super::body::split_params;
 use super::error_codes;
 use super::problem::Problem;
 use super::response::MIN_INDEX;
@@ -14,6 +18,12 @@ use livedrop_consensus::backend::{Versioned, read_state};
 /// Maximum lag of a healthy node, in log entries. Beyond that, the leader is asked whether the index exists before this
 /// node waits for it.
 pub const LAG_MAX: u64 = 10_000;
+
+/// The `consistency` parameter of a route that was released without parameters, and so must keep ignoring all others.
+pub fn requested(uri: &Uri) -> Result<Option<Consistency>, Problem> {
+    let (_, query) = split_params::<BTreeMap<String, String>, ReadDrop>(uri, "consistency")?;
+    Ok(query.consistency)
+}
 
 /// Reads the state with the requested consistency, or `default` if none was requested, and not before
 /// `Livedrop-Min-Index` was applied.

@@ -15,11 +15,14 @@
 //!   announced with the drop. Nodes check the signature; here it is only stored.
 //! - **The places follow from both** ([`seed`], [`place`]). Anybody can compute them from the published list.
 //!
+//! Once every unit is offered, ticks notify the entrants who are still waiting (since state version 4).
+//!
 //! An entrant is called by an alias there, a keyed hash of drop and account, which also sorts the list.
 
 mod enter;
 mod messages;
 mod order;
+mod results;
 mod steps;
 mod table;
 mod types;

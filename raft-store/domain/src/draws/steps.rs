@@ -1,12 +1,12 @@
 //! What happens after the last entrant: the list is fixed, the beacon comes, and each entrant gets a place.
 
-use super::{Draw, Entrant, EntrantStatus, Event, HandIn, PATIENCE_MS, Rejection, Reply, Stage, order, table};
+use super::{Draw, Entrant, EntrantStatus, Event, HandIn, PATIENCE_MS, Rejection, Reply, Stage, order, results, table};
 use crate::drops::{DrawTerms, Drop, Phase};
 use crate::error::ensure;
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
 use crate::waitlist::{self, Waiter};
-use crate::{ApplyError, DropId, Entry, FatalError, accounts, drops};
+use crate::{ApplyError, DropId, Entry, FatalError, accounts, drops, state_version};
 
 /// Closes the draw of a live or paused drop if its time has come. Does nothing otherwise. Emits `Failed` if the beacon
 /// may be known already.
@@ -66,11 +66,12 @@ pub(crate) fn advance(tx: &mut Tx, entry: &Entry, id: DropId, limit: usize) -> R
         return Err(FatalError::new("advancing a draw", format!("{id} has none")));
     };
     match draw.stage {
+        Stage::Drawn => return results::announce(tx, entry, &drop, draw, limit),
         _ if is_over(&drop) => fail(tx, entry, &drop, draw, Stage::Ended)?,
         Stage::Sealing => return seal(tx, entry, (&drop, terms), draw, limit),
         Stage::Sealed => fail(tx, entry, &drop, draw, Stage::NoBeacon)?,
         Stage::Placing => return place_entrants(tx, entry, &drop, draw, limit),
-        Stage::Open | Stage::Drawn | Stage::Late | Stage::NoBeacon | Stage::Ended => {
+        Stage::Open | Stage::Late | Stage::NoBeacon | Stage::Ended => {
             return Err(FatalError::new("advancing a draw", format!("{id} is due in stage {:?}", draw.stage)));
         }
     }
@@ -163,7 +164,8 @@ fn place_entrants(tx: &mut Tx, entry: &Entry, drop: &Drop, mut draw: Draw, limit
     });
     waitlist::add_drawn(tx, entry, drop.id, placed)?;
     if read < limit {
-        draw = Draw { stage: Stage::Drawn, due_at: None, after: None, ..draw };
+        let due_at = (state_version::current(tx)? >= 4).then_some(entry.now);
+        draw = Draw { stage: Stage::Drawn, due_at, after: None, ..draw };
         drops::finish_draw(tx, entry, drop.id)?;
         tx.emit(Event::Drawn { drop_id: drop.id, creator_id: drop.creator_id, randomness });
     }

@@ -30,7 +30,7 @@ pub struct Draw {
     /// The next step, if one follows by itself.
     #[n(5)]
     pub due_at: Option<Timestamp>,
-    /// Sealing, placing: entrants up to here are done.
+    /// Sealing, placing, results: entrants up to here are done.
     #[n(6)]
     pub after: Option<AliasId>,
     /// The lines so far, while it is being sealed.
@@ -47,6 +47,9 @@ pub struct Draw {
     /// The log index of the entry that fixed the root.
     #[n(11)]
     pub sealed_index: Option<u64>,
+    /// When every unit had been offered, and the other entrants began to be told. Since state version 4.
+    #[n(12)]
+    pub results_at: Option<Timestamp>,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]

@@ -2,11 +2,11 @@
 
 use super::{
     ANSWER_MAX, BATCH_MAX, Broadcast, Enqueue, Kind, Mail, MailResult, MailState, NewBroadcast, NewMail, Progress,
-    RecordMail, Rejection, Reply, Resend, SENDING_MS, TRIES_MAX, table,
+    RecordMail, Rejection, Reply, Resend, SENDING_MS, TRIES_MAX, TRIES_MS, bounces, creator_alerts, table, usage,
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, accounts, drops};
+use crate::{ApplyError, Entry, FatalError, accounts, drops, state_version};
 
 /// Like [`SENDING_MS`], for mails that may come twice.
 const URGENT_SENDING_MS: u64 = 15_000;
@@ -23,7 +23,8 @@ pub(super) fn enqueue(tx: &mut Tx, entry: &Entry, command: Enqueue) -> Result<Re
     let Enqueue { from, through, mails, broadcasts } = command;
     let is_mail = |new: &NewMail| !new.kind.is_broadcast() && new.kind != Kind::Invitation;
     let mails_fit = mails.len() <= BATCH_MAX && mails.iter().all(is_mail);
-    let broadcasts_fit = broadcasts.len() <= BATCH_MAX && broadcasts.iter().all(|new| new.kind.is_broadcast());
+    let is_broadcast = |new: &NewBroadcast| new.kind.is_broadcast() || Kind::FOR_CREATORS.contains(&new.kind);
+    let broadcasts_fit = broadcasts.len() <= BATCH_MAX && broadcasts.iter().all(is_broadcast);
     ensure(from.is_none_or(|from| through >= from) && mails_fit && broadcasts_fit, Rejection::BadField)?;
     ensure(from == table::cursor(tx)?, Rejection::Stale)?;
     // No rejections from here on.
@@ -43,10 +44,16 @@ pub(super) fn enqueue(tx: &mut Tx, entry: &Entry, command: Enqueue) -> Result<Re
 
 fn add_broadcast(tx: &mut Tx, entry: &Entry, new: NewBroadcast) -> Result<(), FatalError> {
     let NewBroadcast { drop_id, creator_id, kind, by_mail } = new;
+    if Kind::FOR_CREATORS.contains(&kind) {
+        return creator_alerts::raise(tx, entry, drop_id, kind);
+    }
     let before = table::broadcast(tx, drop_id, kind)?;
     let starts_at = drops::get(tx, drop_id)?.map(|drop| drop.starts_at).unwrap_or_default();
+    let results_at =
+        if kind == Kind::Draw { crate::draws::get(tx, drop_id)?.and_then(|draw| draw.results_at) } else { None };
     let is_known = |before: &Broadcast| match kind {
-        Kind::Draw => before.mail == Progress::default(),
+        // Each entrant who did not win causes a command, but they share one broadcast.
+        Kind::Draw => results_at.map_or(before.mail == Progress::default(), |at| before.created_at >= at),
         _ => !before.is_of_earlier_start(starts_at),
     };
     let is_needless = before.as_ref().is_some_and(is_known)
@@ -100,9 +107,14 @@ fn record_result(tx: &mut Tx, entry: &Entry, result: MailResult) -> Result<(), F
     if before.state != MailState::Sending && !is_late {
         return Ok(());
     }
+    if !is_late {
+        usage::count(tx, entry.now, matches!(state, MailState::Sent | MailState::Unknown).into())?;
+        bounces::count_result(tx, &before, state)?;
+    }
     let may_come_twice = before.kind.may_come_twice();
+    let is_young = entry.now.since_ms(before.created_at) < TRIES_MS && state_version::current(tx)? >= 4;
     let (state, due_at) = match state {
-        MailState::Pending if try_number < TRIES_MAX => (state, Some(entry.now.after_ms(retry_in_ms))),
+        MailState::Pending if try_number < TRIES_MAX || is_young => (state, Some(entry.now.after_ms(retry_in_ms))),
         MailState::Pending => (MailState::Failed, None),
         MailState::Unknown if may_come_twice && try_number < URGENT_TRIES => (MailState::Pending, Some(entry.now)),
         _ => (state, None),
@@ -262,10 +274,12 @@ mod tests {
     fn mail_is_tried_again_later_and_fails_after_the_last_try() {
         let mut machine = Machine::with_followers(1);
         machine.create_messages(vec![receipt(1)], vec![]);
-        for number in 1..=TRIES_MAX {
+        for number in 1..=2 * TRIES_MAX {
+            // Until the mail is two days old, it gets any number of tries.
+            let is_last = number == 2 * TRIES_MAX;
+            machine.now.0 += if is_last { TRIES_MS } else { 0 };
             assert_eq!(machine.begin_mail(1), Some(number));
             assert_eq!(machine.begin_mail(1), None, "it is being sent");
-            let is_last = number == TRIES_MAX;
             assert_eq!(machine.report_mail(1, number, MailState::Pending) == MailState::Failed, is_last);
             assert_eq!(machine.begin_mail(1), None, "it is not due");
             machine.now.0 += RETRY_MS;

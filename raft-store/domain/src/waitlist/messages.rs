@@ -153,4 +153,14 @@ pub enum Event {
         #[n(5)]
         expires_at: Timestamp,
     },
+    /// All units of a draw were offered to other entrants. Since state version 4.
+    #[n(1)]
+    NotDrawn {
+        #[n(0)]
+        drop_id: DropId,
+        #[n(1)]
+        creator_id: AccountId,
+        #[n(2)]
+        account_id: AccountId,
+    },
 }

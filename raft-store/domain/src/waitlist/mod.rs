@@ -32,7 +32,7 @@ pub(crate) use draw::add_drawn;
 pub(crate) use join::leave_next;
 pub use messages::{Command, Event, Join, Leave, Rejection, Reply};
 pub(crate) use offer::{offer_freed_units, process_due};
-pub(crate) use table::{all_entries, all_waiters, all_waitlists, due};
+pub(crate) use table::{all_entries, all_waiters, all_waitlists, due, is_waiting};
 pub use table::{confirmed_offer, get, status, waiters};
 pub use types::{
     COUNTED_MAX, OFFER_MIN_MS, OFFERS_PER_COMMAND, Position, QUANTITY_MAX, Sequence, WAITLIST_MAX, Waiter, Waitlist,

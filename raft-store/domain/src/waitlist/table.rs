@@ -133,6 +133,11 @@ pub fn status(view: &dyn View, drop: DropId, account: AccountId) -> Result<Optio
     Ok(Some(WaitlistStatus::Waiting { item, quantity, position }))
 }
 
+/// Whether an account waits, without counting its position.
+pub(crate) fn is_waiting(view: &dyn View, drop: DropId, account: AccountId) -> Result<bool, FatalError> {
+    Ok(account_entry(view, drop, account)?.is_some_and(|entry| entry.offered.is_none()))
+}
+
 /// The last offer to an account, if it is confirmed.
 pub fn confirmed_offer(view: &dyn View, drop: DropId, account: AccountId) -> Result<Option<orders::Order>, FatalError> {
     let Some(WaitlistEntry { offered: Some(id), .. }) = account_entry(view, drop, account)? else { return Ok(None) };

@@ -116,7 +116,12 @@ pub fn draw() -> Draw {
         root: Some([0xa1; 32]),
         signature: Some([0xb1; 48]),
         sealed_index: Some(VERSION),
+        results_at: None,
     }
+}
+
+pub fn draw_with_results() -> Draw {
+    Draw { stage: Stage::Drawn, results_at: Some(NOW), ..draw() }
 }
 
 pub fn tree() -> Tree {

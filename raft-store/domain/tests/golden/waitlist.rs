@@ -45,7 +45,10 @@ pub fn rejections() -> Vec<domain::Rejection> {
 pub fn events() -> Vec<domain::Event> {
     let (drop_id, creator_id, account_id, order_id) = (DROP, CREATOR, BUYER, ORDER);
     let expires_at = NOW.after_ms(600_000);
-    vec![Event::Offered { drop_id, creator_id, account_id, order_id, quantity: 2, expires_at }.into()]
+    vec![
+        Event::Offered { drop_id, creator_id, account_id, order_id, quantity: 2, expires_at }.into(),
+        Event::NotDrawn { drop_id, creator_id, account_id }.into(),
+    ]
 }
 
 fn join() -> Join {

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use std::future::ready;
 
 use axum::extract::{Path, State};
-use http::HeaderMap;
+use http::{HeaderMap, Uri};
 use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, Stage};
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::orders::{self, Status};
@@ -17,6 +17,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::DrawFile;
 use livedrop_proto::rest::draws as api;
+use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_texts::text;
 
 use super::drops::{checks, parse_id};
@@ -81,7 +82,7 @@ pub async fn enter(
 ///
 /// After the draw it has the number with which the caller was drawn.
 #[utoipa::path(get, path = "/v1/drops/{id}/entry", operation_id = "read_draw_entry", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), responses(
+    params(("id" = String, Path, description = "`drp_…`"), ReadDrop), responses(
     (status = 200, description = "The entry, with a statement that proves it.", body = api::DrawEntry),
     (status = 404, description = "`not_found`: the caller has not entered.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -90,12 +91,14 @@ pub async fn read(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
+    uri: Uri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let drop_id = parse_id(&id)?;
     let alias = state.statement_key()?.alias(drop_id, caller.account_id());
     let get = |view: &dyn View| load_entry(view, drop_id, alias);
-    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
+    let read =
+        consistency::read(&state, &headers, consistency::requested(&uri)?, Consistency::Linearizable, get).await?;
     entry_response(&state, drop_id, alias, read).await
 }
 

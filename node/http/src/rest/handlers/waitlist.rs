@@ -1,12 +1,13 @@
 //! Waitlists of sold-out drops.
 
 use axum::extract::{Path, State};
-use http::HeaderMap;
+use http::{HeaderMap, Uri};
 use livedrop_domain::orders::Order;
 use livedrop_domain::waitlist::{self, Join, Leave, Position, QUANTITY_MAX, WaitlistStatus};
 use livedrop_domain::{AccountId, DropId, FatalError, View, drops};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_proto::rest::waitlist as api;
 
 use super::drops::parse_id;
@@ -57,7 +58,7 @@ pub async fn join(
 
 /// Read the caller's position on the waitlist, or the open offer.
 #[utoipa::path(get, path = "/v1/drops/{id}/waitlist", operation_id = "read_waitlist_place", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), responses(
+    params(("id" = String, Path, description = "`drp_…`"), ReadDrop), responses(
     (status = 200, description = "The position or the open offer.", body = api::WaitlistPlace),
     (status = 404, description = "`not_found`: not on the waitlist.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -66,11 +67,13 @@ pub async fn read(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
+    uri: Uri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let get = |view: &dyn View| read_place(view, drop_id, account_id);
-    let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
+    let read =
+        consistency::read(&state, &headers, consistency::requested(&uri)?, Consistency::Linearizable, get).await?;
     let place = read.value.ok_or_else(|| not_waiting().at(read.index))?;
     Ok(ApiResponse::ok(&place).at(read.index))
 }

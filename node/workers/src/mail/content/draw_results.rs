@@ -1,0 +1,60 @@
+//! The result of a draw: an offer for those who won, and one broadcast for the others.
+
+use livedrop_domain::draws::{self, Draw};
+use livedrop_domain::messaging::{self, Broadcast, Kind};
+use livedrop_domain::orders::Order;
+use livedrop_domain::waitlist::{self, Position, WaitlistStatus};
+use livedrop_domain::{AccountId, FatalError, View, names, state_version};
+use livedrop_texts::{Text, t, text};
+
+use super::{MailContent, name};
+use crate::mail::links;
+
+/// Rewords the mail about an offer if the buyer has won it in a draw. Other mails stay as they are.
+pub(super) fn with_win(
+    view: &dyn View,
+    kind: Kind,
+    order: &Order,
+    content: Option<MailContent>,
+) -> Result<Option<MailContent>, FatalError> {
+    let Some(mut content) = content else { return Ok(None) };
+    if kind == Kind::WaitlistOffer && is_won(view, order)? {
+        let product = name(&names::product(view, order)?);
+        content.subject = text("mail-won-subject").with("product", &product).to_string();
+        content.paragraphs.insert(0, text("mail-won-text").with("product", product).to_string());
+        content.reason = t("mail-draw-reason").to_owned();
+    }
+    Ok(Some(content))
+}
+
+fn is_won(view: &dyn View, order: &Order) -> Result<bool, FatalError> {
+    let Some(keys) = messaging::keys(view)? else { return Ok(false) };
+    let entrant = draws::entrant(view, order.drop_id, links::alias(&keys, order.drop_id, order.buyer_id))?;
+    Ok(entrant.is_some_and(|entrant| entrant.order_id == order.id))
+}
+
+/// Subject and paragraphs for an entrant after the draw. `None` for a winner, and in a broadcast that began before the
+/// results: they have their own. `say` knows the names.
+pub(super) fn after_draw(
+    view: &dyn View,
+    draw: &Draw,
+    broadcast: &Broadcast,
+    entrant: AccountId,
+    say: &dyn Fn(&'static str) -> Text,
+) -> Result<Option<(Text, Vec<Text>)>, FatalError> {
+    if state_version::current(view)? < 4 {
+        return Ok(Some((say("mail-drawn-subject"), vec![say("mail-drawn-text")])));
+    }
+    if draw.results_at.is_none_or(|at| broadcast.created_at < at) {
+        return Ok(None);
+    }
+    let Some(WaitlistStatus::Waiting { position, .. }) = waitlist::status(view, broadcast.drop_id, entrant)? else {
+        return Ok(None);
+    };
+    let mut paragraphs = vec![say("mail-lost-draw-text")];
+    if let Position::Exact(position) = position {
+        paragraphs.push(text("mail-lost-draw-place").with("place", text("ordinal").with("number", position)));
+    }
+    paragraphs.push(text("mail-lost-draw-next"));
+    Ok(Some((say("mail-lost-draw-subject"), paragraphs)))
+}
