@@ -15,11 +15,19 @@ use crate::request_context::{RequestContext, random_token};
 use crate::text;
 
 /// The request context, as templates use it.
-pub struct Frame(RequestContext);
+pub struct Frame {
+    context: RequestContext,
+    links_styles: bool,
+}
 
 impl Frame {
     pub fn new(context: RequestContext) -> Self {
-        Frame(context)
+        Frame { links_styles: context.has_cached_assets(), context }
+    }
+
+    /// Links the stylesheets on a first visit too. For long lists of the studio, which need the room.
+    pub fn with_linked_styles(self) -> Self {
+        Frame { links_styles: true, ..self }
     }
 
     /// When the page was rendered, in milliseconds since 1970: the reference for countdowns on the page.
@@ -62,7 +70,7 @@ impl Frame {
 
     /// The tag for a stylesheet.
     pub fn stylesheet(&self, name: &str) -> Safe<String> {
-        Safe(crate::assets::stylesheet_tag(name, !self.has_cached_assets()))
+        Safe(crate::assets::stylesheet_tag(name, !self.links_styles))
     }
 
     /// The URL to return to after signing in, percent-encoded.
@@ -88,7 +96,7 @@ impl Deref for Frame {
     type Target = RequestContext;
 
     fn deref(&self) -> &RequestContext {
-        &self.0
+        &self.context
     }
 }
 

@@ -22,7 +22,7 @@
     const body = new FormData();
     body.append("form_token", form.elements.form_token.value);
     body.append("file", file);
-    const address = `/studio/tables/${form.action.split("/").pop()}`;
+    const address = `/studio/tables/${form.dataset.list ?? form.action.split("/").pop()}`;
     const response = await fetch(address, { method: "POST", body }).catch(() => {});
     return response?.ok ? response.json().catch(() => {}) : undefined;
   };

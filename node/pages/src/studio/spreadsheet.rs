@@ -11,6 +11,22 @@ use livedrop_proto::input::file::excel_rows;
 use crate::error_page::PageError;
 use crate::format;
 
+/// The columns of decimal numbers, in any export.
+const DECIMALS: [&str; 12] = [
+    "unit_price",
+    "total",
+    "sales",
+    "shipping",
+    "refunds",
+    "disputes",
+    "fee",
+    "net",
+    "tax",
+    "tax_percent",
+    "revenue",
+    "paid_directly",
+];
+
 /// A CSV response of the API as a file that browsers save as `NAME.csv`.
 pub fn download(response: Response, name: &str, mut sheet: Spreadsheet) -> Result<Response, PageError> {
     let file = HeaderValue::try_from(format!("attachment; filename=\"{name}.csv\""));
@@ -24,11 +40,10 @@ pub fn download(response: Response, name: &str, mut sheet: Spreadsheet) -> Resul
 
 /// As [`download`], for earnings. The file keeps the name that the API gave it, which has the period.
 pub fn download_earnings(response: Response) -> Result<Response, PageError> {
-    const AMOUNTS: &[&str] = &["sales", "shipping", "refunds", "disputes", "fee", "net", "tax", "paid_directly"];
     let disposition = response.headers().get(CONTENT_DISPOSITION).and_then(|value| value.to_str().ok());
     let name = disposition.and_then(|value| value.split('"').nth(1)?.strip_suffix(".csv")).unwrap_or("earnings");
     let name = name.to_owned();
-    download(response, &name, Spreadsheet { decimal_names: AMOUNTS, ..Spreadsheet::default() })
+    download(response, &name, Spreadsheet::default())
 }
 
 /// Rewrites CSV as a stream of arbitrary chunks: amounts become decimal numbers as the reader's language writes them, and
@@ -38,8 +53,7 @@ pub struct Spreadsheet {
     rest: Vec<u8>,
     /// The columns of the amount in minor units and of the decimal amount.
     amounts: Option<(usize, usize)>,
-    /// The names and the columns of other decimal amounts.
-    decimal_names: &'static [&'static str],
+    /// The columns of decimal numbers.
     decimals: Vec<usize>,
     has_header: bool,
     /// Between whole and decimal digits: the response is written when the reader's language is no longer known.
@@ -49,14 +63,7 @@ pub struct Spreadsheet {
 impl Default for Spreadsheet {
     fn default() -> Self {
         let point = format::decimal(".");
-        Spreadsheet {
-            rest: Vec::new(),
-            amounts: None,
-            decimal_names: &[],
-            decimals: Vec::new(),
-            has_header: false,
-            point,
-        }
+        Spreadsheet { rest: Vec::new(), amounts: None, decimals: Vec::new(), has_header: false, point }
     }
 }
 
@@ -82,7 +89,7 @@ impl Spreadsheet {
     fn header(&mut self, row: StringRecord) -> StringRecord {
         let place = |name: &str| row.iter().position(|column| column == name);
         self.amounts = place("amount").zip(place("total"));
-        self.decimals = self.decimal_names.iter().filter_map(|name| place(name)).collect();
+        self.decimals = DECIMALS.iter().filter_map(|name| place(name)).collect();
         self.has_header = true;
         row
     }
@@ -126,7 +133,7 @@ mod tests {
 
     #[test]
     fn named_columns_get_the_decimal_sign_of_the_reader() {
-        let mut sheet = Spreadsheet { decimal_names: &["net"], point: ",".into(), ..Spreadsheet::default() };
+        let mut sheet = Spreadsheet { point: ",".into(), ..Spreadsheet::default() };
         assert_eq!(sheet.rewrite(b"name,net\r\nA.B,-1.50\r\n"), excel_rows(b"name,net\nA.B,\"-1,50\"\n", true));
     }
 

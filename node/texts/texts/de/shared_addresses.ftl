@@ -7,9 +7,9 @@ shared-group =
         [one] { $orders } Bestellungen von einem Konto
        *[other] { $orders } Bestellungen von { $accounts } Konten
     }
-shared-units = { $count } Stück
-shared-shipped = Verschickt
 shared-partial-list = Nur { $count } dieser Bestellungen sind aufgeführt. Weitere erscheinen, wenn du sie erstattest oder verschickst.
+shared-select-all = Alle auswählen
+shared-more = Weitere Bestellungen an diese Adresse
 shared-review = Ausgewählte erstatten …
 shared-the-selection = Die Auswahl
 shared-none = Keine gemeinsamen Adressen gefunden

@@ -1,30 +1,26 @@
 ## Orders to the same address
 
 shared-title = Orders to the same address
-shared-note = These paid orders have the same postal code, street and house number. That can be one person with several accounts, but also a family, neighbours or a pickup point. Check before you refund.
+shared-note = These paid orders have the same postal code, street and house number. That can be one person with several accounts, but also a family, neighbors or a pickup point. Check before you refund.
 shared-group =
     { $accounts ->
         [one] { $orders } orders from one account
        *[other] { $orders } orders from { $accounts } accounts
     }
-shared-units =
-    { $count ->
-        [one] { $count } unit
-       *[other] { $count } units
-    }
-shared-shipped = Shipped
 shared-partial-list = Only { $count } of these orders are listed. More appear as you refund or ship them.
+shared-select-all = Select all
+shared-more = More orders to this address
 shared-review = Refund selected orders…
 shared-the-selection = The selection
 shared-none = No shared addresses found
 shared-none-note = No order that is waiting to be shipped matches the address of another one.
 shared-confirm-title = Refund and restock
-shared-confirm-units = Units back in stock
+shared-confirm-units = Items restocked
 shared-confirm-amount = Refund, including shipping
-shared-confirm-note = These orders are refunded in full. This cannot be undone.
+shared-confirm-note = These orders are refunded in full. This can’t be undone.
 shared-confirm = Refund { $amount }
 shared-back = Back
-shared-refunding = Refunds of { $amount } have been started. The units go back into stock as each refund is completed.
+shared-refunding = Refunds of { $amount } have been started. Items are restocked as each refund is completed.
 shared-skipped = Skipped orders
 
 ## Errors of the API

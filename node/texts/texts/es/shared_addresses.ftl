@@ -7,13 +7,9 @@ shared-group =
         [one] { $orders } pedidos de una cuenta
        *[other] { $orders } pedidos de { $accounts } cuentas
     }
-shared-units =
-    { $count ->
-        [one] { $count } unidad
-       *[other] { $count } unidades
-    }
-shared-shipped = Enviado
 shared-partial-list = Solo se muestran { $count } de estos pedidos. Aparecerán más a medida que los reembolses o envíes.
+shared-select-all = Seleccionar todos
+shared-more = Más pedidos a esta dirección
 shared-review = Reembolsar los seleccionados…
 shared-the-selection = La selección
 shared-none = No se han encontrado direcciones compartidas

@@ -7,13 +7,9 @@ shared-group =
         [one] { $orders } commandes d’un seul compte
        *[other] { $orders } commandes de { $accounts } comptes
     }
-shared-units =
-    { $count ->
-        [one] { $count } unité
-       *[other] { $count } unités
-    }
-shared-shipped = Expédiée
 shared-partial-list = Seules { $count } de ces commandes sont affichées. D’autres apparaîtront à mesure que vous les remboursez ou les expédiez.
+shared-select-all = Tout sélectionner
+shared-more = Autres commandes à cette adresse
 shared-review = Rembourser la sélection…
 shared-the-selection = La sélection
 shared-none = Aucune adresse partagée trouvée

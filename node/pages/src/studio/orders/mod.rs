@@ -1,0 +1,34 @@
+//! A creator's orders across all drops: the list, the page of an order, refunds and corrections.
+
+mod address;
+mod cancel;
+pub mod drop_picker;
+mod export;
+pub mod list;
+pub mod order;
+pub mod query;
+pub mod recent;
+mod refund;
+mod refund_form;
+pub mod row;
+mod show;
+mod status;
+mod timeline;
+mod unpaid;
+
+use axum::Router;
+use axum::routing::{get, post};
+
+use crate::Pages;
+
+pub fn routes() -> Router<Pages> {
+    Router::new()
+        .route("/studio/orders", get(list::show))
+        .route("/studio/orders/export", get(export::filtered))
+        .route("/studio/orders/{id}", get(show::show))
+        .route("/studio/orders/{id}/address", get(address::show).post(address::save))
+        .route("/studio/orders/{id}/cancel", post(cancel::submit))
+        .route("/studio/orders/{id}/refund", get(refund::show).post(refund::submit))
+        .route("/studio/orders/{id}/refund/review", get(refund::review))
+        .route("/studio/drops/{id}/buyers.csv", get(export::of_drop))
+}

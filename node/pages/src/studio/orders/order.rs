@@ -1,0 +1,156 @@
+//! One order as its seller sees it, whether it is paid or not.
+
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_proto::rest::orders::{Dispute, OrderStatus};
+use livedrop_proto::rest::sales::{Fulfillment, Sale, SaleEvent, SaleEventKind, SaleShipment, SalesTotals};
+
+use super::query::{order_url, unless_upgrading};
+use crate::error_page::PageError;
+use crate::orders::names::NameLookup;
+use crate::request_context::RequestContext;
+use crate::text;
+
+pub struct SellerOrder {
+    pub sale: Sale,
+    /// Whether the API has it as a sale. Unpaid orders, and all orders during an upgrade, are put together from the
+    /// routes of a single order: they have no fee, a shorter timeline, and cannot be corrected.
+    pub is_sale: bool,
+}
+
+impl SellerOrder {
+    pub async fn load(context: &RequestContext, id: &str) -> Result<Self, PageError> {
+        context.require_creator()?;
+        let api = context.api();
+        if let Some(sale) = unless_upgrading(api.get_optional(op::ReadSale::new(id)).await)?.flatten() {
+            return Ok(SellerOrder { sale, is_sale: true });
+        }
+        let order = api.get(op::ReadOrder::new(id)).await?;
+        // Creators can also read what they have bought from others.
+        let drop = api.get(op::ReadDrop::new(&order.drop_id)).await?;
+        context.require_owner(&drop.creator_id)?;
+        let product = NameLookup::load(context, &[id]).await?.product(id, &drop.product.name);
+        let mut sale = as_sale(&order, product);
+        if is_paid(order.status) && order.shipping.is_some() {
+            sale.address = api.get_optional(op::ReadOrderAddress::new(id)).await?;
+            for (number, sent) in (1..).zip(api.get(op::ListShipments::new(id)).await?.items) {
+                let shipment = SaleShipment::builder().id(number).carrier(sent.carrier).sent_at(sent.sent_at);
+                sale.shipments.push(shipment.maybe_number(sent.number).maybe_link(sent.link).build());
+            }
+        }
+        Ok(SellerOrder { sale, is_sale: false })
+    }
+
+    pub fn url(&self) -> String {
+        order_url(&self.sale.id)
+    }
+
+    /// `Order K7M2-9QXD`
+    pub fn title(&self) -> String {
+        text("sales-order-title").with("reference", &self.sale.reference).to_string()
+    }
+
+    pub fn is_paid(&self) -> bool {
+        is_paid(self.sale.status)
+    }
+
+    pub fn is_unpaid(&self) -> bool {
+        self.sale.status == OrderStatus::Reserved
+    }
+
+    pub fn is_shipped(&self) -> bool {
+        self.sale.fulfillment == Fulfillment::Shipped
+    }
+
+    pub fn is_to_ship(&self) -> bool {
+        self.sale.fulfillment == Fulfillment::ToShip
+    }
+
+    /// Whether the buyer's bank decides about the money, or has returned it.
+    pub fn is_disputed(&self) -> bool {
+        matches!(self.sale.dispute, Some(Dispute::Open | Dispute::Lost))
+    }
+
+    /// The units that were not refunded.
+    pub fn units_left(&self) -> u32 {
+        self.sale.quantity.saturating_sub(self.sale.refunded_units)
+    }
+
+    /// A free order is refunded too, to take back its units.
+    pub fn can_refund(&self) -> bool {
+        self.sale.status == OrderStatus::Confirmed && !self.is_disputed()
+    }
+
+    pub fn can_ship(&self) -> bool {
+        self.sale.status == OrderStatus::Confirmed && (self.is_to_ship() || self.is_shipped())
+    }
+
+    pub fn can_correct(&self) -> bool {
+        self.is_sale && self.sale.status == OrderStatus::Confirmed && self.sale.corrections_left > 0
+    }
+
+    pub fn can_correct_address(&self) -> bool {
+        self.can_correct() && self.is_to_ship() && self.sale.address.is_some()
+    }
+
+    /// An amount in the order's currency.
+    pub fn money(&self, amount: u64) -> Money {
+        Money { amount, currency: self.sale.amount.currency.clone() }
+    }
+}
+
+fn is_paid(status: OrderStatus) -> bool {
+    matches!(status, OrderStatus::Confirmed | OrderStatus::Refunding | OrderStatus::Refunded)
+}
+
+/// What an order of a drop's list says, in the shape of a sale.
+pub fn as_sale(order: &Order, product: String) -> Sale {
+    let money = |amount| Money { amount, currency: order.amount.currency.clone() };
+    let refunds = || order.payment.iter().flat_map(|payment| &payment.refunds);
+    let sum = |is_done| {
+        refunds().filter(|refund| refund.done_at.is_some() == is_done).map(|refund| refund.amount.amount).sum::<u64>()
+    };
+    let (refunded, pending) = match order.status {
+        OrderStatus::Refunded => (order.amount.amount, 0),
+        OrderStatus::Refunding => (0, order.amount.amount),
+        _ => (sum(true), sum(false)),
+    };
+    let fulfillment = match &order.shipping {
+        Some(shipping) if shipping.shipped_at.is_some() => Fulfillment::Shipped,
+        Some(_) if order.status == OrderStatus::Confirmed => Fulfillment::ToShip,
+        _ => Fulfillment::NotRequired,
+    };
+    let mut totals = SalesTotals::default();
+    totals.refunds = i64::try_from(refunded).unwrap_or(i64::MAX);
+    Sale::builder()
+        .id(&order.id)
+        .reference(order_reference(&order.id))
+        .drop_id(&order.drop_id)
+        .product_id(&order.product_id)
+        .product(product)
+        .sku(&order.sku)
+        .quantity(order.quantity)
+        .refunded_units(order.refunded_units.unwrap_or_default())
+        .status(order.status)
+        .fulfillment(fulfillment)
+        .maybe_dispute(order.payment.as_ref().and_then(|payment| payment.dispute))
+        .created_at(&order.created_at)
+        .paid_at(&order.created_at)
+        .maybe_withdrawn_at(order.withdrawn_at.clone())
+        .buyer_id(&order.buyer_id)
+        .maybe_buyer_email(order.buyer_email.clone())
+        .maybe_country(order.shipping.as_ref().and_then(|shipping| shipping.country.clone()))
+        .unit_price(order.unit_price.clone())
+        .amount(order.amount.clone())
+        .livemode(true)
+        .totals(totals)
+        .pending_refunds(money(pending))
+        .refundable(money(order.amount.amount.saturating_sub(refunded + pending)))
+        .refundable_shipping(money(0))
+        .shipments(Vec::new())
+        .corrections_left(0)
+        .timeline(vec![SaleEvent::builder().at(order.created_at.clone()).kind(SaleEventKind::Placed).build()])
+        .build()
+}

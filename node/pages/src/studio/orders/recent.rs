@@ -1,0 +1,98 @@
+//! The newest orders, as a part of the overview and of a drop's page.
+
+use askama::Template;
+use livedrop_proto::rest::list::Page as ListPage;
+use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::sales::{Sale, SalesQuery};
+use serde::Deserialize;
+
+use super::order::as_sale;
+use super::query::{unless_upgrading, url};
+use super::row::{OrderRow, fit_rows};
+use super::unpaid::held_units;
+use crate::error_page::PageError;
+use crate::layout::Page;
+use crate::request_context::RequestContext;
+
+const ROWS: u32 = 5;
+/// The names in all rows, in bytes.
+const NAMES_BYTES: usize = 450;
+
+#[derive(Template)]
+#[template(path = "studio/orders/recent.html")]
+pub struct RecentOrders {
+    rows: Vec<OrderRow>,
+    all_url: String,
+    /// Given while units of the drop are held.
+    unpaid_url: Option<String>,
+    /// Whether the orders of all drops cannot be read yet.
+    is_upgrading: bool,
+}
+
+impl askama::filters::HtmlSafe for RecentOrders {}
+
+impl RecentOrders {
+    /// The orders of a drop and its early access.
+    pub async fn load(context: &RequestContext, drop: &Drop) -> Result<Self, PageError> {
+        let sales = match newest(context, SalesQuery::builder().drop_id(&drop.id).build()).await? {
+            Some(sales) => sales,
+            None => {
+                let list = op::ListDropOrders::new(&drop.id).with_query(ListPage::first(ROWS));
+                let orders = context.api().get(list).await?.items;
+                orders.iter().map(|order| as_sale(order, drop.product.name.clone())).collect()
+            }
+        };
+        let has_unpaid = held_units(context, drop).await? > 0;
+        Ok(RecentOrders {
+            rows: rows(context, &sales),
+            all_url: url("/studio/orders", &[("drop", &drop.id)]),
+            unpaid_url: has_unpaid.then(|| url("/studio/orders", &[("status", "unpaid"), ("drop", &drop.id)])),
+            is_upgrading: false,
+        })
+    }
+
+    pub async fn of_all_drops(context: &RequestContext) -> Result<Self, PageError> {
+        let sales = newest(context, SalesQuery::default()).await?;
+        Ok(RecentOrders {
+            is_upgrading: sales.is_none(),
+            rows: rows(context, &sales.unwrap_or_default()),
+            all_url: "/studio/orders".to_owned(),
+            unpaid_url: None,
+        })
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.rows.is_empty()
+    }
+}
+
+async fn newest(context: &RequestContext, query: SalesQuery) -> Result<Option<Vec<Sale>>, PageError> {
+    let list = op::ListSales::new().with_query(ListPage::first(ROWS)).with_extra_query(query);
+    Ok(unless_upgrading(context.api().get(list).await)?.map(|list| list.items))
+}
+
+fn rows(context: &RequestContext, sales: &[Sale]) -> Vec<OrderRow> {
+    let mut rows: Vec<OrderRow> = sales.iter().map(|sale| OrderRow::new(sale, context.current_time())).collect();
+    fit_rows(&mut rows, NAMES_BYTES);
+    rows
+}
+
+/// The parameters of a drop's page from when it listed all orders. Bookmarks and sent mails have them.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct OldOrderParams {
+    order: String,
+    cursor: String,
+}
+
+impl OldOrderParams {
+    pub fn redirect(&self, drop_id: &str) -> Option<Page> {
+        let parameter = match self.order.trim() {
+            "" if self.cursor.is_empty() => return None,
+            "" => ("drop", drop_id),
+            order => ("q", order),
+        };
+        Some(Page::redirect(&url("/studio/orders", &[parameter])))
+    }
+}

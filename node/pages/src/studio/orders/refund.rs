@@ -1,0 +1,197 @@
+//! Refunds an order in three steps: choosing what, seeing the sum, and confirming it.
+
+use askama::Template;
+use axum::extract::{Path, Query};
+use http::StatusCode;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::RefundRequest;
+use livedrop_proto::rest::refunds::RefundQuote;
+use serde::Deserialize;
+
+use super::order::SellerOrder;
+use super::refund_form::{RefundForm, Refusal};
+use super::row::item;
+use crate::error_page::PageError;
+use crate::form::{UploadForm, field_error_text};
+use crate::layout::{Frame, Page};
+use crate::request_context::RequestContext;
+use crate::{format, t};
+
+/// What the API's fields are called in its errors.
+const LABELS: [(&str, &str); 4] = [
+    ("units", "refund-the-units"),
+    ("shipping", "refund-the-shipping"),
+    ("amount", "refund-the-amount"),
+    ("restock", "refund-the-restock"),
+];
+
+#[derive(Template)]
+#[template(path = "studio/orders/refund.html")]
+struct RefundPage {
+    frame: Frame,
+    order: SellerOrder,
+    typed: RefundForm,
+    refusal: Refusal,
+    item: String,
+}
+
+impl RefundPage {
+    fn is_free(&self) -> bool {
+        self.order.sale.amount.amount == 0
+    }
+
+    /// Units without a price cannot be refunded one by one.
+    fn has_units(&self) -> bool {
+        self.order.units_left() > 0 && self.order.sale.unit_price.amount > 0
+    }
+
+    fn has_shipping(&self) -> bool {
+        self.order.sale.refundable_shipping.amount > 0
+    }
+
+    /// Whether choosing among items and shipping can give anything but the whole order.
+    fn has_parts(&self) -> bool {
+        self.has_shipping() || self.has_units() && self.order.units_left() > 1
+    }
+}
+
+#[derive(Template)]
+#[template(path = "studio/orders/refund_review.html")]
+struct ReviewPage {
+    frame: Frame,
+    order: SellerOrder,
+    typed: RefundForm,
+    quote: RefundQuote,
+    amount: String,
+    /// The units that are refunded, and what remains of the order.
+    item: Option<String>,
+    remaining: String,
+}
+
+pub async fn show(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(typed): Query<RefundForm>,
+) -> Result<Page, PageError> {
+    let order = SellerOrder::load(&context, &id).await?;
+    render_form(&context, StatusCode::OK, order, typed, Refusal::default())
+}
+
+fn render_form(
+    context: &RequestContext,
+    status: StatusCode,
+    order: SellerOrder,
+    typed: RefundForm,
+    refusal: Refusal,
+) -> Result<Page, PageError> {
+    let sale = &order.sale;
+    let item = item(sale.quantity, &sale.product, &sale.sku);
+    Page::render_with_status(status, &RefundPage { frame: context.frame(), order, typed, refusal, item })
+}
+
+/// Shows the sum, and changes nothing.
+pub async fn review(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(typed): Query<RefundForm>,
+) -> Result<Page, PageError> {
+    let order = SellerOrder::load(&context, &id).await?;
+    // The back button leads here after a refund, and must not offer the same one again.
+    if !order.can_refund() || typed.seen.is_some_and(|seen| seen != order.sale.refundable.amount) {
+        return render_form(&context, StatusCode::CONFLICT, order, typed, Refusal::new("", t("refund-changed")));
+    }
+    let choice = match typed.choice(&order.sale.amount.currency).and_then(|choice| choice.check(&order)) {
+        Ok(choice) => choice,
+        Err(refusal) => return render_form(&context, StatusCode::UNPROCESSABLE_ENTITY, order, typed, refusal),
+    };
+    let quote = match order.is_sale {
+        true => context.api().get(op::QuoteRefund::new(&id).with_query(choice.to_query())).await,
+        false => Ok(choice.to_basic_quote(&order)),
+    };
+    let quote = match quote {
+        Ok(quote) => quote,
+        Err(error) => return render_refusal(&context, &id, typed, error).await,
+    };
+    Page::render(&ReviewPage {
+        frame: context.frame(),
+        amount: format::money(&quote.amount),
+        item: (quote.units > 0).then(|| item(quote.units, &order.sale.product, &order.sale.sku)),
+        remaining: format::money(&order.money(quote.refundable.amount.saturating_sub(quote.amount.amount))),
+        order,
+        typed,
+        quote,
+    })
+}
+
+/// Refunds what was confirmed. Submitted twice, it is refunded once.
+pub async fn submit(context: RequestContext, Path(id): Path<String>, form: UploadForm) -> Result<Page, PageError> {
+    let order = SellerOrder::load(&context, &id).await?;
+    let typed: RefundForm = form.parse()?;
+    let sent = match typed.seen {
+        Some(seen) => {
+            let choice = match typed.choice(&order.sale.amount.currency) {
+                Ok(choice) => choice,
+                Err(refusal) => return render_form(&context, StatusCode::UNPROCESSABLE_ENTITY, order, typed, refusal),
+            };
+            let (api, restock) = (context.api(), !typed.restock.is_empty());
+            let call = match order.is_sale {
+                true => api.request(op::CreateRefund::new(&id, choice.to_request(restock, seen))),
+                false => api.request(op::RefundOrder::new(&id, choice.to_basic_request(restock, seen))),
+            };
+            call.idempotent().execute().await
+        }
+        None => return submit_old_form(&context, &order, form.parse()?).await,
+    };
+    match sent {
+        Ok(()) => Ok(refunded(&order)),
+        Err(error) => render_refusal(&context, &id, typed, error).await,
+    }
+}
+
+fn refunded(order: &SellerOrder) -> Page {
+    Page::redirect(&format!("{}?done=refund", order.url()))
+}
+
+/// Shows the form again if the API has refused for certain. After other errors the refund may have been made, so their
+/// page offers to send the same confirmation again.
+async fn render_refusal(
+    context: &RequestContext,
+    id: &str,
+    typed: RefundForm,
+    error: PageError,
+) -> Result<Page, PageError> {
+    let (status, problem) = match error {
+        PageError::Refused(problem) if problem.status == 409 => (StatusCode::CONFLICT, problem),
+        PageError::Refused(problem) if problem.status == 422 => (StatusCode::UNPROCESSABLE_ENTITY, problem),
+        error => return Err(error),
+    };
+    let refusal = match problem.errors.first().map(|error| error.pointer.trim_start_matches('/')) {
+        None => Refusal::new("", &problem.detail),
+        Some("amount") if typed.what == "amount" => Refusal::new("amount", field_error_text(&problem, &LABELS)),
+        Some(_) => Refusal::new("", field_error_text(&problem, &LABELS)),
+    };
+    render_form(context, status, SellerOrder::load(context, id).await?, typed, refusal)
+}
+
+/// The form that a drop's page had for each order.
+#[derive(Deserialize)]
+struct OldForm {
+    restock: Option<String>,
+    /// All that was left of the order, in minor units, as the form showed it.
+    amount: Option<u64>,
+    /// How many units are refunded, and how many there were to choose from.
+    units: Option<u32>,
+    all_units: Option<u32>,
+    /// The idempotency key.
+    key: Option<String>,
+}
+
+async fn submit_old_form(context: &RequestContext, order: &SellerOrder, form: OldForm) -> Result<Page, PageError> {
+    let units = form.units.filter(|units| Some(*units) != form.all_units);
+    let amount = form.amount.filter(|_| units.is_none());
+    // That form had the box ticked for shipped orders too.
+    let refund = RefundRequest { amount, restock: form.restock.is_some() && !order.is_shipped(), units };
+    let key = form.key.unwrap_or_else(|| format!("studio-refund-{}", order.sale.id));
+    context.api().request(op::RefundOrder::new(&order.sale.id, refund)).idempotency_key(&key).execute().await?;
+    Ok(refunded(order))
+}

@@ -1,0 +1,155 @@
+//! The page of an order: items, money, buyer, shipments and timeline.
+
+use askama::Template;
+use axum::extract::{Path, Query};
+use livedrop_proto::input::display_email;
+use livedrop_proto::rest::orders::{Dispute, OrderStatus};
+use serde::Deserialize;
+
+use super::order::SellerOrder;
+use super::row::product_with_variant;
+use super::status::{Badge, badges};
+use super::timeline::Timeline;
+use crate::error_page::PageError;
+use crate::layout::{Frame, Page};
+use crate::product_lookup::ProductLookup;
+use crate::request_context::RequestContext;
+use crate::studio::shipping::carrier::LastCarrier;
+use crate::studio::shipping::shipment::{ShipmentFields, ShipmentView};
+use crate::{address, format, seller, t, text};
+
+#[derive(Template)]
+#[template(path = "studio/orders/show.html")]
+struct OrderPage {
+    frame: Frame,
+    order: SellerOrder,
+    /// What the last form has done.
+    done: Option<&'static str>,
+    /// What needs the seller's attention.
+    warnings: Vec<String>,
+    badges: Vec<Badge>,
+    picture: String,
+    product: String,
+    subtotal: String,
+    sums: Vec<Sum>,
+    /// The buyer's email address, and a link that begins a mail about the order.
+    email: Option<(String, String)>,
+    address: Vec<String>,
+    phone: Option<String>,
+    shipments: Vec<ShipmentView>,
+    /// Given while the order is to be shipped.
+    new_shipment: Option<ShipmentFields>,
+    timeline: Timeline,
+}
+
+struct Sum {
+    label: String,
+    amount: String,
+    is_total: bool,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct OrderParams {
+    done: String,
+}
+
+pub async fn show(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(params): Query<OrderParams>,
+    last_carrier: LastCarrier,
+) -> Result<Page, PageError> {
+    let order = SellerOrder::load(&context, &id).await?;
+    let sale = &order.sale;
+    let products = ProductLookup::for_products(&context, [sale.product_id.as_str()].into_iter()).await;
+    let new_shipment = match order.is_to_ship() {
+        true => Some(ShipmentFields::new(last_carrier.name(&context).await)),
+        false => None,
+    };
+    let subject = format::percent_encode(&text("sales-mail-subject").with("reference", &sale.reference).to_string());
+    let email = |email: &String| (display_email(email), format!("{}?subject={subject}", seller::mailto(email)));
+    Page::render(&OrderPage {
+        frame: context.frame().with_linked_styles(),
+        done: done(&params.done, &order),
+        warnings: warnings(&order),
+        badges: badges(sale),
+        picture: products.get(&sale.product_id).picture,
+        product: product_with_variant(&sale.product, &sale.sku),
+        subtotal: format::money(&order.money(subtotal(&order))),
+        sums: sums(&order),
+        email: sale.buyer_email.as_ref().map(email),
+        address: sale.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
+        phone: sale.address.as_ref().and_then(|known| known.phone.clone()),
+        shipments: sale.shipments.iter().map(|shipment| ShipmentView::new(&sale.id, shipment)).collect(),
+        new_shipment,
+        timeline: Timeline::new(&sale.timeline),
+        order,
+    })
+}
+
+/// Checked against the order, because the URL can be old.
+fn done(form: &str, order: &SellerOrder) -> Option<&'static str> {
+    let sale = &order.sale;
+    let is_pending = sale.pending_refunds.amount > 0;
+    Some(t(match form {
+        "refund" if is_pending => "sales-done-refund-started",
+        "refund" if sale.totals.refunds > 0 || sale.status == OrderStatus::Refunded => "sales-done-refunded",
+        "ship" if order.is_shipped() => "sales-done-shipped",
+        "shipment" if order.is_shipped() => "sales-done-shipment",
+        "undo" => "sales-done-undone",
+        "address" => "sales-done-address",
+        "cancel" => match sale.status {
+            OrderStatus::Cancelled => "sales-done-cancelled",
+            OrderStatus::Paying => "sales-done-cancelling",
+            OrderStatus::Reserved => return None,
+            _ => "sales-done-not-cancelled",
+        },
+        _ => return None,
+    }))
+}
+
+fn warnings(order: &SellerOrder) -> Vec<String> {
+    let dispute = match order.sale.dispute {
+        Some(Dispute::Open) => Some(t("sales-dispute-open").to_owned()),
+        Some(Dispute::Lost) => Some(t("sales-dispute-lost").to_owned()),
+        _ => None,
+    };
+    let withdrawn_at = order.sale.withdrawn_at.as_ref().filter(|_| order.sale.status == OrderStatus::Confirmed);
+    let withdrawal = withdrawn_at.map(|at| text("sales-withdrawn").with("date", format::date(at)).to_string());
+    dispute.into_iter().chain(withdrawal).collect()
+}
+
+fn subtotal(order: &SellerOrder) -> u64 {
+    order.sale.unit_price.amount.saturating_mul(order.sale.quantity.into())
+}
+
+/// The lines below the items. Down to the net amount they add up as in the earnings and exports.
+fn sums(order: &SellerOrder) -> Vec<Sum> {
+    let (sale, totals) = (&order.sale, &order.sale.totals);
+    let line = |label: &str, amount: i128, is_total| {
+        let sign = if amount < 0 { "−" } else { "" };
+        let money = order.money(u64::try_from(amount.unsigned_abs()).unwrap_or(u64::MAX));
+        Sum { label: label.to_owned(), amount: format!("{sign}{}", format::money(&money)), is_total }
+    };
+    let mut sums = Vec::new();
+    if sale.country.is_some() {
+        sums.push(line(t("sales-sum-shipping"), sale.amount.amount.saturating_sub(subtotal(order)).into(), false));
+    }
+    sums.push(line(t("sales-sum-total"), sale.amount.amount.into(), true));
+    let deductions =
+        [("sales-sum-refunded", totals.refunds), ("sales-sum-dispute", totals.disputes), ("sales-sum-fee", totals.fee)];
+    let deductions: Vec<_> = deductions.into_iter().filter(|(_, amount)| *amount != 0).collect();
+    sums.extend(deductions.iter().map(|(label, amount)| line(t(label), -i128::from(*amount), false)));
+    if order.is_sale && !deductions.is_empty() {
+        sums.push(line(t("sales-sum-net"), totals.net.into(), true));
+    }
+    if let Some(rate) = &sale.tax_percent {
+        let label = text("sales-sum-tax").with("rate", format::decimal(rate)).to_string();
+        sums.push(line(&label, totals.tax.into(), false));
+    }
+    if sale.pending_refunds.amount > 0 {
+        sums.push(line(t("sales-sum-pending"), -i128::from(sale.pending_refunds.amount), false));
+    }
+    sums
+}

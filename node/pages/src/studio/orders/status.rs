@@ -1,0 +1,50 @@
+//! The status of an order, as badges.
+
+use livedrop_proto::rest::orders::{Dispute, OrderStatus};
+use livedrop_proto::rest::sales::{Fulfillment, Sale};
+
+use crate::t;
+
+pub struct Badge {
+    pub label: &'static str,
+    pub tone: &'static str,
+}
+
+impl Badge {
+    fn new(id: &'static str, tone: &'static str) -> Self {
+        Badge { label: t(id), tone }
+    }
+
+    pub fn withdrawn() -> Self {
+        Badge::new("sales-status-withdrawn", "bad")
+    }
+}
+
+/// The state of the payment, of the shipment, and a withdrawal.
+pub fn badges(sale: &Sale) -> Vec<Badge> {
+    let fulfillment = match sale.fulfillment {
+        Fulfillment::ToShip => Some(Badge::new("sales-status-to-ship", "warning")),
+        Fulfillment::Shipped => Some(Badge::new("sales-status-shipped", "good")),
+        _ => None,
+    };
+    let is_withdrawn = sale.withdrawn_at.is_some() && sale.status == OrderStatus::Confirmed;
+    [payment(sale)].into_iter().chain(fulfillment).chain(is_withdrawn.then(Badge::withdrawn)).collect()
+}
+
+fn payment(sale: &Sale) -> Badge {
+    let has_refund = sale.totals.refunds > 0 || sale.pending_refunds.amount > 0;
+    match (sale.status, sale.dispute) {
+        (_, Some(Dispute::Open)) => Badge::new("sales-status-disputed", "bad"),
+        (_, Some(Dispute::Lost)) => Badge::new("sales-status-dispute-lost", "bad"),
+        (OrderStatus::Confirmed, _) if has_refund => Badge::new("sales-status-partly-refunded", ""),
+        (OrderStatus::Confirmed, _) if sale.amount.amount == 0 => Badge::new("sales-status-free", ""),
+        (OrderStatus::Confirmed, _) => Badge::new("sales-status-paid", ""),
+        (OrderStatus::Refunding, _) => Badge::new("sales-status-refunding", ""),
+        (OrderStatus::Refunded, _) => Badge::new("sales-status-refunded", ""),
+        (OrderStatus::Reserved, _) => Badge::new("sales-status-unpaid", "warning"),
+        (OrderStatus::Paying, _) => Badge::new("sales-status-paying", "warning"),
+        (OrderStatus::Failed, _) => Badge::new("sales-status-failed", ""),
+        (OrderStatus::Expired, _) => Badge::new("sales-status-expired", ""),
+        (OrderStatus::Cancelled, _) => Badge::new("sales-status-cancelled", ""),
+    }
+}

@@ -1,0 +1,122 @@
+//! Exports the orders to ship for a spreadsheet, and imports it again with carriers and tracking numbers.
+
+use askama::Template;
+use axum::extract::{Path, Query};
+use axum::response::Response;
+use http::StatusCode;
+use livedrop_proto::input::file::{Defaults, ListKind};
+use livedrop_proto::rest::delivery::{ParcelsShipped, ShipParcels};
+use livedrop_proto::rest::operations as op;
+
+use super::list::PATH;
+use super::queue::Scope;
+use crate::error_page::PageError;
+use crate::form::{UploadForm, refusal};
+use crate::layout::{Frame, Page};
+use crate::request_context::RequestContext;
+use crate::studio::list_preview::{ListForm, ListPreview, Remarks};
+use crate::studio::spreadsheet::{Spreadsheet, download};
+use crate::studio::wording::translated;
+
+const PARCELS_PER_REQUEST: usize = 1_000;
+
+#[derive(Template)]
+#[template(path = "studio/shipping/import.html")]
+struct ImportPage {
+    frame: Frame,
+    scope: Scope,
+    /// The table that was submitted, as long as something in it is wrong.
+    table: String,
+    preview: Option<ListPreview>,
+    refused: Option<String>,
+    imported: Option<ParcelsShipped>,
+    failed: Remarks,
+}
+
+impl ImportPage {
+    fn new(context: &RequestContext, scope: Scope) -> Self {
+        let frame = context.frame();
+        ImportPage {
+            frame,
+            scope,
+            table: String::new(),
+            preview: None,
+            refused: None,
+            imported: None,
+            failed: Remarks::default(),
+        }
+    }
+
+    fn refuse(self, why: String) -> Result<Page, PageError> {
+        Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &ImportPage { refused: Some(why), ..self })
+    }
+
+    fn url_of(&self, page: &str) -> String {
+        self.scope.url(&format!("{PATH}{page}"), &[])
+    }
+}
+
+pub async fn export(context: RequestContext, Query(scope): Query<Scope>) -> Result<Response, PageError> {
+    context.require_creator()?;
+    if !scope.drop.is_empty() {
+        return export_of_drop(context, Path(scope.drop)).await;
+    }
+    let csv = context.api().request(op::ExportOrdersToShip::new()).stream().await?;
+    download(csv, &format!("to-ship-{}", context.now().strftime("%Y-%m-%d")), Spreadsheet::default())
+}
+
+pub async fn export_of_drop(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {
+    context.require_creator()?;
+    let call = context.api().request(op::ListParcels::new(&id)).header("accept", "text/csv");
+    download(call.stream().await?, &format!("{id}-parcels"), Spreadsheet::default())
+}
+
+pub async fn show_import(context: RequestContext, Query(scope): Query<Scope>) -> Result<Page, PageError> {
+    context.require_creator()?;
+    Page::render(&ImportPage::new(&context, scope))
+}
+
+/// The table can have orders of any drop. Importing it again records nothing twice.
+pub async fn import(context: RequestContext, Query(scope): Query<Scope>, form: UploadForm) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let form = ListForm::new(&form);
+    let mut page = ImportPage { table: form.table.clone(), ..ImportPage::new(&context, scope) };
+    let file = match form.read(ListKind::Shipments) {
+        Ok(file) => file,
+        Err(why) => return page.refuse(why),
+    };
+    if form.wants_preview {
+        page.preview = Some(form.preview(&file, ListKind::Shipments, Defaults::default()));
+        return Page::render(&page);
+    }
+    let (mut imported, mut locations, mut parcels) = (ParcelsShipped::default(), Vec::new(), Vec::new());
+    for entry in file.parcels() {
+        match entry.result {
+            Ok(Some(parcel)) => {
+                locations.push(entry.location);
+                parcels.push(parcel);
+            }
+            Ok(None) => imported.skipped += 1,
+            Err(why) => page.failed.add(entry.location, translated(why).to_string()),
+        }
+    }
+    for (parcels, locations) in parcels.chunks(PARCELS_PER_REQUEST).zip(locations.chunks(PARCELS_PER_REQUEST)) {
+        let request = op::ShipOrders::new(ShipParcels { parcels: parcels.to_vec() });
+        let done = match context.api().request(request).send().await {
+            Ok(done) => done,
+            Err(error) => return page.refuse(refusal(error, &[("parcels", "shipping-the-table")])?),
+        };
+        imported.shipped += done.shipped;
+        imported.known += done.known;
+        for error in done.failed {
+            // The API counts the entries of the request from 1, as in "entry 3".
+            let number: usize = error.place.trim_matches(|letter: char| !letter.is_ascii_digit()).parse().unwrap_or(1);
+            page.failed.add(*locations.get(number.saturating_sub(1)).unwrap_or(&locations[0]), error.detail);
+        }
+    }
+    if page.failed.count == 0 {
+        page.table.clear();
+    }
+    page.imported = Some(imported);
+    Page::render(&page)
+}

@@ -1,0 +1,130 @@
+//! The orders that are to be shipped, and those that were.
+
+use askama::Template;
+use axum::extract::{Path, Query};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::sales::SaleFilter;
+use serde::Deserialize;
+
+use super::queue::{self, BATCH, Scope};
+use super::shipment::ShipmentView;
+use crate::error_page::PageError;
+use crate::layout::{Frame, Page};
+use crate::request_context::RequestContext;
+use crate::studio::orders::drop_picker::DropPicker;
+use crate::studio::orders::list::{Tab, read_counts};
+use crate::studio::orders::query::{read_up_to, url};
+use crate::studio::orders::row::{OrderRow, fit_rows};
+
+pub const PATH: &str = "/studio/shipping";
+const SHIPPED: &str = "shipped";
+/// Tracking links make these rows longer.
+const SHIPPED_ROWS: usize = 20;
+/// The names in all rows, and what a badge takes of it, in bytes.
+const NAMES_BYTES: usize = 3_600;
+const BADGE_BYTES: usize = 50;
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct ListParams {
+    status: String,
+    /// How many orders the last form has marked as shipped.
+    shipped: Option<u32>,
+    /// Whether a bulk action was chosen without any orders.
+    empty: String,
+}
+
+#[derive(Template)]
+#[template(path = "studio/shipping/list.html")]
+struct ShippingPage {
+    frame: Frame,
+    scope: Scope,
+    params: ListParams,
+    picker: DropPicker,
+    tabs: Vec<Tab>,
+    to_ship: Vec<OrderRow>,
+    /// Each with its latest shipment.
+    shipped: Vec<(OrderRow, ShipmentView)>,
+    more: Option<String>,
+    is_upgrading: bool,
+}
+
+impl ShippingPage {
+    /// A page for the same drop.
+    fn url_of(&self, page: &str) -> String {
+        url(&format!("{PATH}/{page}"), &[("drop", &self.scope.drop)])
+    }
+
+    fn slips_url(&self) -> String {
+        url("/studio/shipping/slips", &[("drop", &self.scope.drop), ("slips", "page")])
+    }
+
+    /// Selecting all leaves out withdrawn orders, which are the only ones with a badge here.
+    fn selectable(&self) -> usize {
+        self.to_ship.iter().filter(|row| row.badges.is_empty()).count()
+    }
+}
+
+pub async fn show(
+    context: RequestContext,
+    Query(mut scope): Query<Scope>,
+    Query(mut params): Query<ListParams>,
+) -> Result<Page, PageError> {
+    let mut picker = DropPicker::load(&context, &scope.drop).await?;
+    picker.keep_those_that_ship();
+    let counts = read_counts(&context, &scope.drop).await?;
+    if counts.is_none() {
+        picker.select_one();
+        scope = Scope { drop: picker.selected_id.clone(), q: String::new(), cursor: scope.cursor };
+    }
+    if counts.is_none() || params.status != SHIPPED {
+        params.status.clear();
+    }
+
+    let (mut to_ship, mut shipped) = (Vec::new(), Vec::new());
+    let next_cursor = if params.status == SHIPPED {
+        let list = |page| op::ListSales::new().with_query(page).with_extra_query(scope.to_query(SaleFilter::Shipped));
+        let found = read_up_to(&context, list, &scope.cursor, SHIPPED_ROWS).await?;
+        for sale in &found.items {
+            let latest = sale.shipments.last().map(|shipment| ShipmentView::new(&sale.id, shipment));
+            shipped.extend(latest.map(|shipment| (OrderRow::new(sale, context.now()), shipment)));
+        }
+        fit_rows(shipped.iter_mut().map(|(row, _)| row), NAMES_BYTES / 2);
+        found.next_cursor
+    } else {
+        let found = queue::read(&context, &scope, BATCH).await?;
+        to_ship.extend(found.items.iter().map(|order| order.to_row(context.now())));
+        let badges: usize = to_ship.iter().map(|row| row.badges.len()).sum();
+        fit_rows(&mut to_ship, NAMES_BYTES.saturating_sub(badges * BADGE_BYTES));
+        found.next_cursor
+    };
+    // The rest of a later page was shipped, and earlier pages may still have orders.
+    if to_ship.is_empty() && shipped.is_empty() && next_cursor.is_none() && !scope.cursor.is_empty() {
+        let count = params.shipped.map(|count| count.to_string()).unwrap_or_default();
+        return Ok(Page::redirect(&scope.at("").url(PATH, &[("status", &params.status), ("shipped", &count)])));
+    }
+
+    let tab = |status: &str, label, count: u64| {
+        let count = Some(count).filter(|_| scope.q.is_empty());
+        Tab::new(scope.at("").url(PATH, &[("status", status)]), label, count, params.status == status)
+    };
+    let tabs = counts.map(|counts| {
+        vec![tab("", "sales-tab-to-ship", counts.to_ship), tab(SHIPPED, "sales-tab-shipped", counts.shipped)]
+    });
+    Page::render(&ShippingPage {
+        frame: context.frame().with_linked_styles(),
+        more: next_cursor.map(|cursor| scope.at(&cursor).url(PATH, &[("status", &params.status)])),
+        is_upgrading: tabs.is_none(),
+        tabs: tabs.unwrap_or_default(),
+        scope,
+        params,
+        picker,
+        to_ship,
+        shipped,
+    })
+}
+
+/// The former URL of a drop's list.
+pub async fn show_of_drop(Path(id): Path<String>) -> Page {
+    Page::redirect(&url(PATH, &[("drop", &id)]))
+}

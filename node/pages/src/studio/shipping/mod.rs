@@ -1,0 +1,35 @@
+//! Shipping a creator's orders: the list across drops, bulk actions, single shipments, packing slips and files.
+
+mod bulk;
+pub mod carrier;
+mod files;
+mod list;
+mod queue;
+mod shared_addresses;
+pub mod shipment;
+mod slips;
+
+use axum::Router;
+use axum::routing::{get, post};
+
+use crate::Pages;
+
+pub fn routes() -> Router<Pages> {
+    Router::new()
+        .route("/studio/shipping", get(list::show))
+        .route("/studio/shipping/ship", get(bulk::show).post(bulk::submit))
+        .route("/studio/shipping/slips", get(slips::show))
+        .route("/studio/shipping/export", get(files::export))
+        .route("/studio/shipping/import", get(files::show_import).post(files::import))
+        .route("/studio/shipping/shared-addresses", get(shared_addresses::show))
+        .route("/studio/orders/{id}/ship", get(shipment::show_new).post(shipment::create))
+        .route("/studio/orders/{id}/shipments/{shipment}", get(shipment::show).post(shipment::correct))
+        .route("/studio/orders/{id}/shipments/{shipment}/undo", post(shipment::undo))
+        .route("/studio/drops/{id}/parcels", get(list::show_of_drop).post(files::import))
+        .route("/studio/drops/{id}/parcels.csv", get(files::export_of_drop))
+        .route("/studio/drops/{id}/slips", get(slips::show_of_drop))
+        .route(
+            "/studio/drops/{id}/shared-addresses",
+            get(shared_addresses::show_of_drop).post(shared_addresses::refund),
+        )
+}

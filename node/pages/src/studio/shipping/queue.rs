@@ -1,0 +1,183 @@
+//! Reads the orders that are to be shipped, and those of them that a creator has selected.
+
+use jiff::Timestamp;
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::models::{Parcel, ShippingAddress};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_proto::rest::sales::{Sale, SaleFilter, SalesQuery};
+use serde::Deserialize;
+
+use crate::error_page::PageError;
+use crate::format;
+use crate::request_context::RequestContext;
+use crate::studio::orders::order::SellerOrder;
+use crate::studio::orders::query::{Found, given, read_up_to, unless_upgrading, url};
+use crate::studio::orders::row::{Badge, OrderRow};
+
+/// The orders on a page of the list, and so the most that are selected at once.
+pub const BATCH: usize = 50;
+
+/// A page of the list.
+#[derive(Clone, Default, Deserialize)]
+#[serde(default)]
+pub struct Scope {
+    pub drop: String,
+    pub q: String,
+    pub cursor: String,
+}
+
+impl Scope {
+    /// The URL of this page at `path`, with more parameters.
+    pub fn url(&self, path: &str, more: &[(&str, &str)]) -> String {
+        url(path, &[&self.parameters(), more].concat())
+    }
+
+    /// Those that are set, for the hidden fields of a form.
+    pub fn parameters(&self) -> Vec<(&str, &str)> {
+        let all = [("drop", self.drop.as_str()), ("q", &self.q), ("cursor", &self.cursor)];
+        all.into_iter().filter(|(_, value)| !value.is_empty()).collect()
+    }
+
+    pub fn at(&self, cursor: &str) -> Self {
+        Scope { cursor: cursor.to_owned(), ..self.clone() }
+    }
+
+    pub fn to_query(&self, status: SaleFilter) -> SalesQuery {
+        SalesQuery::builder().status(status).maybe_drop_id(given(&self.drop)).maybe_q(given(&self.q)).build()
+    }
+}
+
+pub struct OrderToShip {
+    pub id: String,
+    pub buyer: String,
+    pub address: Option<ShippingAddress>,
+    pub product: String,
+    pub sku: String,
+    /// Without refunded ones.
+    pub units: u32,
+    pub ordered_at: String,
+    pub withdrawn_at: Option<String>,
+}
+
+impl OrderToShip {
+    fn of_sale(sale: Sale) -> Self {
+        OrderToShip {
+            buyer: sale.buyer_label().unwrap_or_default().to_owned(),
+            units: sale.quantity.saturating_sub(sale.refunded_units),
+            id: sale.id,
+            address: sale.address,
+            product: sale.product,
+            sku: sale.sku,
+            ordered_at: sale.paid_at,
+            withdrawn_at: sale.withdrawn_at,
+        }
+    }
+
+    fn of_parcel(parcel: Parcel, product: &str) -> Self {
+        OrderToShip {
+            id: parcel.order_id,
+            buyer: parcel.address.as_ref().map(|address| address.name.clone()).unwrap_or_default(),
+            address: parcel.address.map(ShippingAddress::from),
+            product: product.to_owned(),
+            sku: parcel.sku,
+            units: parcel.quantity,
+            ordered_at: parcel.ordered_at,
+            withdrawn_at: parcel.withdrawn_at,
+        }
+    }
+
+    pub fn to_row(&self, now: Timestamp) -> OrderRow {
+        OrderRow {
+            id: self.id.clone(),
+            reference: order_reference(&self.id),
+            buyer: self.buyer.clone(),
+            product: self.product.clone(),
+            sku: self.sku.clone(),
+            units: self.units,
+            country: self.address.as_ref().map(|address| address.country.clone()).unwrap_or_default(),
+            age: format::ago(now, &self.ordered_at),
+            badges: self.withdrawn_at.iter().map(|_| Badge::withdrawn()).collect(),
+            ..OrderRow::default()
+        }
+    }
+}
+
+/// At most `limit` orders, newest first. During an upgrade only those of a drop can be read.
+pub async fn read(context: &RequestContext, scope: &Scope, limit: usize) -> Result<Found<OrderToShip>, PageError> {
+    // An order must not be shipped twice, nor after a refund, because this node lags.
+    let list = |page| {
+        let latest = Page { consistency: Some(Consistency::Linearizable), ..page };
+        op::ListSales::new().with_query(latest).with_extra_query(scope.to_query(SaleFilter::ToShip))
+    };
+    if let Some(found) = unless_upgrading(read_up_to(context, list, &scope.cursor, limit).await)? {
+        let items = found.items.into_iter().map(OrderToShip::of_sale).collect();
+        return Ok(Found { items, next_cursor: found.next_cursor });
+    }
+    if scope.drop.is_empty() {
+        return Ok(Found::default());
+    }
+    let product = context.api().get(op::ReadDrop::new(&scope.drop)).await?.product.name;
+    let found = read_up_to(context, |page| op::ListParcels::new(&scope.drop).with_query(page), &scope.cursor, limit);
+    let found = found.await?;
+    let items = found.items.into_iter().map(|parcel| OrderToShip::of_parcel(parcel, &product)).collect();
+    Ok(Found { items, next_cursor: found.next_cursor })
+}
+
+/// The orders that were ticked in the list.
+pub struct Selection {
+    pub scope: Scope,
+    pub ids: Vec<String>,
+    /// Whether the box above all rows was ticked. Without a script it does not tick the others.
+    pub is_all: bool,
+}
+
+#[derive(Default)]
+pub struct Selected {
+    pub to_ship: Vec<OrderToShip>,
+    /// Those that were shipped or refunded in the meantime.
+    pub others: Vec<Sale>,
+}
+
+impl Selection {
+    pub fn new(fields: &[(String, String)]) -> Result<Self, PageError> {
+        let values = |name: &'static str| fields.iter().filter(move |(other, _)| other == name).map(|(_, value)| value);
+        let value = |name| values(name).next().cloned().unwrap_or_default();
+        let mut ids: Vec<String> = Vec::new();
+        for id in values("order") {
+            if !ids.contains(id) {
+                ids.push(id.clone());
+            }
+            if ids.len() > BATCH {
+                return Err(PageError::InvalidForm(crate::text("shipping-too-many").with("count", BATCH).to_string()));
+            }
+        }
+        let scope = Scope { drop: value("drop"), q: value("q"), cursor: value("cursor") };
+        Ok(Selection { scope, ids, is_all: !value("all").is_empty() })
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.ids.is_empty() && !self.is_all
+    }
+
+    /// Selecting all leaves out withdrawn orders, unless they are ticked too.
+    pub async fn load(&self, context: &RequestContext) -> Result<Selected, PageError> {
+        // New orders push the selected ones down the list.
+        let limit = if self.is_all { BATCH } else { 2 * BATCH };
+        let mut to_ship = read(context, &self.scope, limit).await?.items;
+        to_ship.retain(|order| self.ids.contains(&order.id) || self.is_all && order.withdrawn_at.is_none());
+        let mut selected = Selected { to_ship, others: Vec::new() };
+        for id in &self.ids {
+            if selected.to_ship.iter().all(|order| order.id != *id) {
+                let order = SellerOrder::load(context, id).await?;
+                match order.is_to_ship() {
+                    true => selected.to_ship.push(OrderToShip::of_sale(order.sale)),
+                    false => selected.others.push(order.sale),
+                }
+            }
+        }
+        selected.to_ship.truncate(BATCH);
+        Ok(selected)
+    }
+}

@@ -1,0 +1,185 @@
+//! The orders of a drop that go to the same address, and refunding the chosen ones after a page that shows the amount.
+
+use askama::Template;
+use axum::extract::{Path, Query};
+use http::StatusCode;
+use jiff::Timestamp;
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::list::Page as ListPage;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_proto::rest::shared_addresses::{BulkRefund, BulkRefundRequest, SharedAddress, SharedAddressOrder};
+use serde::Deserialize;
+
+use super::queue::BATCH;
+use crate::error_page::PageError;
+use crate::form::{UploadForm, refusal};
+use crate::layout::{Frame, Page};
+use crate::request_context::RequestContext;
+use crate::studio::orders::drop_picker::DropPicker;
+use crate::studio::orders::query::{given, url};
+use crate::studio::orders::row::fit;
+use crate::{address, format, t, text};
+
+/// Addresses on one page, and the orders that each shows there. An address with more has a page of its own.
+const GROUPS: u32 = 5;
+const ORDERS_PER_GROUP: usize = 8;
+/// The names and addresses on a page, in bytes.
+const NAMES_BYTES: usize = 4_500;
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct GroupsParams {
+    drop: String,
+    cursor: String,
+    /// The id of an order, to see only its address, and how many of the orders there are skipped.
+    group: String,
+    skip: usize,
+}
+
+#[derive(Template)]
+#[template(path = "studio/shipping/shared_addresses.html")]
+struct GroupsPage {
+    frame: Frame,
+    picker: DropPicker,
+    groups: Vec<Group>,
+    more: Option<String>,
+    /// The refunds that were just requested.
+    done: Option<BulkRefund>,
+    refused: Option<String>,
+}
+
+impl GroupsPage {
+    fn action(&self) -> String {
+        path(&self.picker.selected_id)
+    }
+}
+
+struct Group {
+    order_count: u64,
+    account_count: u64,
+    rows: Vec<Row>,
+    /// The URL of more of its orders.
+    more: Option<String>,
+    /// How many orders the API lists, if that is not all of them.
+    listed_only: Option<usize>,
+}
+
+struct Row {
+    id: String,
+    name: String,
+    /// The address without its name, in one line.
+    place: String,
+    detail: String,
+    is_shipped: bool,
+}
+
+impl Row {
+    fn new(order: &SharedAddressOrder, now: Timestamp) -> Self {
+        let units = text("sales-units").with("count", order.quantity).to_string();
+        let mut details = vec![order_reference(&order.order_id), units, format::ago(now, &order.ordered_at)];
+        details.extend(order.shipped_at.as_ref().map(|_| t("sales-status-shipped").to_owned()));
+        let mut lines = address::lines(&order.address);
+        lines.retain(|line| *line != order.address.name);
+        Row {
+            id: order.order_id.clone(),
+            name: order.address.name.clone(),
+            place: lines.join(", "),
+            detail: details.join(" · "),
+            is_shipped: order.shipped_at.is_some(),
+        }
+    }
+}
+
+#[derive(Template)]
+#[template(path = "studio/shipping/confirm_refunds.html")]
+struct ConfirmPage {
+    frame: Frame,
+    list_url: String,
+    refund: BulkRefund,
+}
+
+/// The fields besides the repeated `order`. Only the form that confirms has them.
+#[derive(Deserialize)]
+struct Confirmation {
+    amount: Option<u64>,
+    currency: Option<String>,
+}
+
+fn path(drop_id: &str) -> String {
+    format!("/studio/drops/{}/shared-addresses", format::percent_encode(drop_id))
+}
+
+/// For the drop in the query, or else the newest one that is shipped.
+pub async fn show(context: RequestContext, Query(params): Query<GroupsParams>) -> Result<Page, PageError> {
+    Page::render(&groups_page(&context, params).await?)
+}
+
+pub async fn show_of_drop(
+    context: RequestContext,
+    Path(drop): Path<String>,
+    Query(params): Query<GroupsParams>,
+) -> Result<Page, PageError> {
+    show(context, Query(GroupsParams { drop, ..params })).await
+}
+
+async fn groups_page(context: &RequestContext, params: GroupsParams) -> Result<GroupsPage, PageError> {
+    let mut picker = DropPicker::load(context, &params.drop).await?;
+    picker.keep_those_that_ship();
+    picker.select_one();
+    let (mut found, mut more, path) = (Vec::new(), None, path(&picker.selected_id));
+    if let Some(drop) = picker.selected() {
+        let page = ListPage { cursor: given(&params.cursor), ..ListPage::first(GROUPS) };
+        let list = context.api().get(op::ListSharedAddresses::new(&drop.id).with_query(page)).await?;
+        (found, more) = (list.items, list.next_cursor.map(|cursor| url(&path, &[("cursor", &cursor)])));
+    }
+    let is_chosen = |shared: &SharedAddress| shared.orders.iter().any(|order| order.order_id == params.group);
+    let is_single = found.iter().any(is_chosen);
+    if is_single {
+        found.retain(is_chosen);
+        more = None;
+    }
+
+    let (skip, shown) = if is_single { (params.skip, BATCH) } else { (0, ORDERS_PER_GROUP) };
+    let group = |shared: SharedAddress| {
+        let next = shared.orders.get(skip.saturating_add(shown));
+        let next_skip = if is_single { skip.saturating_add(shown) } else { 0 }.to_string();
+        let is_partial = next.is_none() && shared.order_count > shared.orders.len() as u64;
+        Group {
+            order_count: shared.order_count,
+            account_count: shared.account_count,
+            rows: shared.orders.iter().skip(skip).take(shown).map(|order| Row::new(order, context.now())).collect(),
+            more: next
+                .map(|next| url(&path, &[("cursor", &params.cursor), ("group", &next.order_id), ("skip", &next_skip)])),
+            listed_only: is_partial.then_some(shared.orders.len()),
+        }
+    };
+    let mut groups: Vec<Group> = found.into_iter().map(group).collect();
+    let rows = groups.iter_mut().flat_map(|group| &mut group.rows);
+    fit(rows.flat_map(|row| [&mut row.name, &mut row.place]), NAMES_BYTES);
+    Ok(GroupsPage { frame: context.frame().with_linked_styles(), picker, groups, more, done: None, refused: None })
+}
+
+/// Shows what refunding the chosen orders costs, or refunds them once that amount is confirmed.
+pub async fn refund(context: RequestContext, Path(id): Path<String>, form: UploadForm) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let Confirmation { amount, currency } = form.parse()?;
+    let orders = form.fields.into_iter().filter(|(name, _)| name == "order").map(|(_, id)| id).collect();
+    let request = match amount.zip(currency) {
+        Some((amount, currency)) => BulkRefundRequest::new(orders, Money { amount, currency }),
+        None => BulkRefundRequest::dry_run(orders),
+    };
+    let is_dry_run = request.dry_run;
+    let (status, done, refused) = match context.api().request(op::RefundOrders::new(&id, request)).send().await {
+        Ok(refund) if is_dry_run => {
+            let frame = context.frame().with_linked_styles();
+            return Page::render(&ConfirmPage { frame, list_url: path(&id), refund });
+        }
+        Ok(done) => (StatusCode::OK, Some(done), None),
+        Err(error) => {
+            (StatusCode::UNPROCESSABLE_ENTITY, None, Some(refusal(error, &[("order_ids", "shared-the-selection")])?))
+        }
+    };
+    let page = groups_page(&context, GroupsParams { drop: id, ..GroupsParams::default() }).await?;
+    Page::render_with_status(status, &GroupsPage { done, refused, ..page })
+}

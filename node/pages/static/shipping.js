@@ -1,0 +1,51 @@
+// Shortcuts on the shipping pages, which also work without this script.
+(() => {
+  for (const element of document.querySelectorAll("[data-with-script]")) element.removeAttribute("hidden");
+
+  document.querySelector("[data-print]")?.addEventListener("click", () => window.print());
+
+  /** @type {NodeListOf<HTMLInputElement>} */
+  const selectAllBoxes = document.querySelectorAll("[data-select-all]");
+  for (const all of selectAllBoxes) {
+    if (!all.form) continue;
+    /** @type {NodeListOf<HTMLInputElement>} */
+    const boxes = all.form.querySelectorAll("[name=order]:enabled");
+    // A row with a badge was withdrawn, and is only selected on its own.
+    const usual = [...boxes].filter((box) => !box.closest("tr")?.querySelector(".badge"));
+    const showState = () => {
+      all.checked = usual.length > 0 && usual.every((box) => box.checked);
+      all.indeterminate = !all.checked && [...boxes].some((box) => box.checked);
+    };
+    // The rows say what is selected from now on.
+    all.removeAttribute("name");
+    all.form.addEventListener("change", ({ target }) => {
+      if (target === all) for (const box of all.checked ? usual : boxes) box.checked = all.checked;
+      showState();
+    });
+    all.form.addEventListener("click", ({ target }) => {
+      if (!(target instanceof Element) || target.closest("a, input")) return;
+      target.closest("tbody tr")?.querySelector("input")?.click();
+    });
+    window.addEventListener("pageshow", showState);
+  }
+
+  /** @type {NodeListOf<HTMLInputElement>} */
+  const numbers = document.querySelectorAll("[data-tracking-numbers] input");
+  numbers.forEach((field, index) => {
+    // A barcode scanner ends each number with Enter.
+    field.addEventListener("keydown", (event) => {
+      if (event.key !== "Enter") return;
+      event.preventDefault();
+      (numbers[index + 1] ?? field.form?.querySelector("button:enabled"))?.focus();
+    });
+    // A column from a spreadsheet fills this field and those below it.
+    field.addEventListener("paste", (event) => {
+      const lines = event.clipboardData?.getData("text").trimEnd().split(/\r?\n/) ?? [];
+      if (lines.length < 2) return;
+      event.preventDefault();
+      lines.slice(0, numbers.length - index).forEach((line, offset) => {
+        numbers[index + offset].value = line.trim();
+      });
+    });
+  });
+})();

@@ -1,0 +1,49 @@
+//! Imports in the studio: a preview first, with columns that can be assigned.
+
+use super::super::browser::Browser;
+use super::super::sample_shop::sample_shop;
+use super::assert_page;
+
+const PRODUCTS: &str = "/studio/products/import";
+
+#[tokio::test]
+async fn products_are_previewed_assigned_and_imported_once() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let table = "Name;Cena;Waga\r\nKubek <b>;24,50;300\r\nMapa;;20\r\n";
+    let fields = [("table", table), ("currency", " eur"), ("step", "preview")];
+    let preview = mira.submit_form(PRODUCTS, PRODUCTS, &fields).await;
+    assert_page(&preview, 200, &["Ready to import: 0", "there is no price", "name=\"column.Cena\"", "Not recognized"]);
+    assert!(!preview.text.contains("value=\"import\""), "there is nothing to import");
+
+    let fields = [("table", table), ("currency", "EUR"), ("column.Cena", "price"), ("column.Waga", "")];
+    let preview = mira.submit_form(PRODUCTS, PRODUCTS, &[&fields[..], &[("step", "preview")]].concat()).await;
+    assert_page(
+        &preview,
+        200,
+        &["Ready to import: 1", "Kubek &#60;b&#62; · 24.50 EUR", "line 3", "\"price\" selected"],
+    );
+    assert!(!mira.get("/studio/products").await.text.contains("Kubek"), "a preview changes nothing");
+
+    for counts in ["Added: 1. Updated: 0. Left unchanged: 0.", "Added: 0. Updated: 0. Left unchanged: 1."] {
+        let done = mira.submit_form(PRODUCTS, PRODUCTS, &[&fields[..], &[("step", "import")]].concat()).await;
+        assert_page(&done, 200, &[counts, "Skipped rows: 1", "Mapa;;20"]);
+    }
+    assert_page(&mira.get("/studio/products").await, 200, &["Kubek"]);
+}
+
+#[tokio::test]
+async fn previews_of_people_and_shipments_name_the_rows_that_are_left_out() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let table = "E-Mail;Status\r\nada@example.com;angemeldet\r\nben@example.com;abgemeldet\r\n";
+    let fields = [("table", table), ("step", "preview")];
+    let preview = mira.submit_form("/studio/followers/invite", "/studio/followers", &fields).await;
+    assert_page(&preview, 200, &["Ready to import: 1", "`abgemeldet` is not taken as consent"]);
+
+    let (url, table) = ("/studio/shipping/import", "order_id,carrier,Label\r\nord_1,UPS,1Z999AA10123456784\r\n");
+    let preview = mira.submit_form(url, url, &[("table", table), ("step", "preview")]).await;
+    assert_page(&preview, 200, &["Ready to import: 0", "may be the tracking number"]);
+    let fields = [("table", table), ("step", "preview"), ("column.Label", "tracking_number")];
+    assert_page(&mira.submit_form(url, url, &fields).await, 200, &["ord_1 · UPS · 1Z999AA10123456784"]);
+}

@@ -1,0 +1,128 @@
+//! Refunding an order.
+
+use livedrop_test_shop::Fault;
+
+use super::*;
+
+const ACTION: &str = "/studio/orders/ord_1/refund";
+
+async fn review(mira: &mut Browser, typed: &str) -> PageResponse {
+    let seen = mira.get(ACTION).await.hidden(&format!("{ACTION}/review"), "seen");
+    mira.get(&format!("{ACTION}/review?seen={seen}&{typed}")).await
+}
+
+async fn refunds(shop: &Shop) -> Vec<u64> {
+    let order = shop.get("ada", "/v1/orders/ord_1").await;
+    let refunds = order["payment"]["refunds"].as_array().unwrap();
+    refunds.iter().map(|refund| refund["amount"]["amount"].as_u64().unwrap()).collect()
+}
+
+async fn available(shop: &Shop, drop: &str) -> Value {
+    shop.get("", &format!("/v1/drops/{drop}")).await["items"][0]["available"].take()
+}
+
+#[tokio::test]
+async fn units_shipping_an_amount_and_the_rest_are_refunded_once_after_the_sum_is_shown() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 3, address("Kim Vogel")).await;
+    let mut expected = Vec::new();
+    for (typed, shown, amount, restock) in [
+        ("what=items&units=1", "€49", 4_900, &[("restock", "on")][..]),
+        ("what=items&units=&shipping=on", "€4.90", 490, &[]),
+        ("what=amount&amount=12,50&units=2", "€12.50", 1_250, &[]),
+        ("what=all", "€85.50", 8_550, &[]),
+    ] {
+        let page = review(&mut mira, typed).await;
+        assert_page(&page, 200, &[&format!(">Refund {shown}</button>")]);
+        assert_eq!(refunds(&shop).await, expected, "looking changes nothing");
+        for _ in 0..2 {
+            assert_eq!(submit(&mut mira, &page, ACTION, restock).await.location(), "/studio/orders/ord_1?done=refund");
+        }
+        expected.push(amount);
+        assert_eq!(refunds(&shop).await, expected);
+        shop.finish_payments().await;
+    }
+    assert_eq!(available(&shop, "drp_mug").await, 98);
+    assert_page(&mira.get("/studio/orders/ord_1?done=refund").await, 200, &["Refund issued.", "−€151.90"]);
+    assert_page(&mira.get(ACTION).await, 200, &["This order can’t be refunded"]);
+}
+
+#[tokio::test]
+async fn wrong_input_is_kept_with_its_error_at_the_field() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 2, address("Kim Vogel")).await;
+    for (typed, kept, error) in [
+        ("amount=5", "value=\"5\"", "Choose what to refund."),
+        ("what=items&units=0", "value=\"0\"", "field-units-error\">Choose at least one item"),
+        ("what=items&units=3&shipping=on", "value=\"on\" checked", "field-units-error\">Enter 2 or fewer."),
+        ("what=items&units=-1", "value=\"-1\"", "field-units-error\">Enter a whole number."),
+        ("what=amount&amount=0", "value=\"0\"", "field-amount-error\">Enter an amount greater"),
+        ("what=amount&amount=half", "value=\"half\"", "field-amount-error\">Check the amount: `half`"),
+        ("what=amount&amount=102.91", "value=\"102.91\"", "field-amount-error\">You can refund up to €102.90."),
+    ] {
+        assert_page(&review(&mut mira, typed).await, 422, &[kept, error]);
+    }
+    let change = link(&review(&mut mira, "what=amount&amount=7").await, "Change");
+    assert_page(&mira.get(&change).await, 200, &["value=\"amount\" required checked", "value=\"7\""]);
+}
+
+#[tokio::test]
+async fn the_refund_of_a_lost_shipment_does_not_put_it_on_sale_again() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
+    let before_shipping = review(&mut mira, "what=all").await;
+    assert_page(&before_shipping, 200, &["name=\"restock\" value=\"on\" checked"]);
+    ship(&shop, "ord_1", "JJD00123").await;
+    assert_page(&submit(&mut mira, &before_shipping, ACTION, &[("restock", "on")]).await, 422, &["Restocking "]);
+
+    let page = review(&mut mira, "what=all").await;
+    assert!(page.text.contains("not restocked") && !page.text.contains("name=\"restock\""), "{}", page.text);
+    submit(&mut mira, &page, ACTION, &[]).await;
+    shop.finish_payments().await;
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["status"], "refunded");
+    assert_eq!(available(&shop, "drp_mug").await, 99);
+}
+
+#[tokio::test]
+async fn a_second_window_the_back_button_and_a_lost_response_refund_nothing_twice() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
+    let url = format!("{ACTION}/review?seen=5390&what=amount&amount=10");
+    let (first, second) = (mira.get(&url).await, mira.get(&url).await);
+    shop.inject(Fault::ApplyThenRefuse(503, "unavailable").on("POST /v1/orders/ord_1/refunds").times(1));
+    let unknown = submit(&mut mira, &first, ACTION, &[]).await;
+    assert!(unknown.status == 503 && !unknown.text.contains("Review refund"), "{}", unknown.text);
+    assert_eq!(submit(&mut mira, &first, ACTION, &[]).await.status, 303);
+    assert_page(&submit(&mut mira, &second, ACTION, &[]).await, 409, &["Available to refund", "value=\"10\""]);
+    assert_page(&mira.get(&url).await, 409, &["has had a refund since"]);
+    assert_eq!(refunds(&shop).await, [1_000]);
+}
+
+#[tokio::test]
+async fn a_free_order_is_taken_back() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    shop.add_product("mira", "prd_free", json!({"name": "Sticker", "price": euros(0)})).await;
+    add_drop_of(&shop, "free", "prd_free", json!({})).await;
+    let order = json!({"drop_id": "drp_free", "quantity": 1, "payment_method": livedrop_domain::payments::FREE_METHOD});
+    shop.name("ord_1", shop.call("ada", "POST /v1/orders", order).await["id"].as_str().unwrap());
+    assert!(!mira.get(ACTION).await.text.contains("name=\"amount\""));
+    let page = review(&mut mira, "what=all").await;
+    assert_eq!(submit(&mut mira, &page, ACTION, &[("restock", "on")]).await.status, 303);
+    assert_eq!(available(&shop, "drp_free").await, 100);
+}
+
+#[tokio::test]
+async fn the_form_of_the_last_release_still_refunds_but_restocks_nothing_that_was_shipped() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 3, address("Kim Vogel")).await;
+    ship(&shop, "ord_1", "001").await;
+    let token = mira.get(ACTION).await.hidden("/sign-out", "form_token");
+    for (key, amount, units, all_units) in
+        [("a", "15190", "1", "3"), ("a", "15190", "1", "3"), ("b", "10290", "2", "2")]
+    {
+        let fields = [("key", key), ("amount", amount), ("units", units), ("all_units", all_units), ("restock", "on")];
+        assert_eq!(mira.post(ACTION, &[&fields[..], &[("form_token", &token)]].concat()).await.status, 303);
+    }
+    shop.finish_payments().await;
+    assert_eq!((refunds(&shop).await, available(&shop, "drp_mug").await), (vec![4_900, 10_290], json!(97)));
+}

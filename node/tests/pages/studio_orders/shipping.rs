@@ -1,0 +1,169 @@
+//! Shipping orders, one by one and in bulk.
+
+use http::header;
+
+use super::*;
+
+const BULK: &str = "/studio/shipping/ship";
+
+async fn tracking(shop: &Shop, order: &str) -> Vec<String> {
+    let shipments = shop.get("ada", &format!("/v1/orders/{order}/shipments")).await;
+    let label =
+        |sent: &Value| format!("{} {}", sent["carrier"].as_str().unwrap(), sent["number"].as_str().unwrap_or("-"));
+    shipments["items"].as_array().unwrap().iter().map(label).collect()
+}
+
+#[tokio::test]
+async fn a_shipment_is_recorded_corrected_and_undone() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
+    let (order, action) = (mira.get("/studio/orders/ord_1").await, "/studio/orders/ord_1/ship");
+    let refused = submit(&mut mira, &order, action, &[("carrier", "DHL"), ("link", "ftp://dhl.example")]).await;
+    assert_page(&refused, 422, &["field-link-error\">Enter a link", "value=\"DHL\"", "value=\"ftp://dhl.example\""]);
+    for _ in 0..2 {
+        let sent = submit(&mut mira, &order, action, &[("carrier", "DHL"), ("number", " JJD0099TYPO ")]).await;
+        assert_page(&mira.get(sent.location()).await, 200, &["Marked as shipped.", "tracking-id=JJD0099TYPO\""]);
+    }
+    assert_eq!(tracking(&shop, "ord_1").await, ["DHL JJD0099TYPO"]);
+    assert_page(&mira.get("/studio/shipping").await, 200, &["Nothing to ship"]);
+
+    let edit = link(&mira.get("/studio/shipping?status=shipped").await, "Edit");
+    let form = mira.get(&edit).await;
+    assert_page(&form, 200, &["value=\"JJD0099TYPO\"", "type=\"url\" value=\"\""]);
+    assert_page(&submit(&mut mira, &form, &edit, &[("number", "JJD1")]).await, 422, &["field-carrier-error", "JJD1"]);
+    let corrected = [("carrier", "Bike courier"), ("number", "0034"), ("link", "https://bike.example/0034")];
+    assert_eq!(submit(&mut mira, &form, &edit, &corrected).await.status, 303);
+    assert_eq!(tracking(&shop, "ord_1").await, ["Bike courier 0034"]);
+    let of_buyer = Browser::signed_in(&shop, "ada").await.get("/orders/ord_1").await;
+    assert_page(&of_buyer, 200, &["href=\"https://bike.example/0034\""]);
+    assert!(!of_buyer.text.contains("TYPO") && !of_buyer.text.contains("ord_1/address"), "{}", of_buyer.text);
+
+    for _ in 0..2 {
+        let undone = submit(&mut mira, &form, &format!("{edit}/undo"), &[]).await;
+        assert_page(&mira.get(undone.location()).await, 200, &["Shipment removed.", "Mark as shipped"]);
+    }
+    assert_eq!(listed(&mira.get("/studio/shipping").await), ["ord_1"]);
+}
+
+#[tokio::test]
+async fn selected_orders_of_several_drops_are_shipped_once_with_a_remembered_carrier() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    for (order, drop) in [("ord_1", "drp_mug"), ("ord_2", "drp_tee"), ("ord_3", "drp_tee"), ("ord_4", "drp_tee")] {
+        buy(&shop, "ada", order, drop, 1, address("Kim Vogel")).await;
+    }
+    let old = mira.get("/studio/drops/drp_mug/parcels").await;
+    assert_eq!(listed(&mira.get(old.location()).await), ["ord_1"]);
+    let nothing = mira.get(BULK).await;
+    assert_page(&mira.get(nothing.location()).await, 200, &["Select at least one order."]);
+
+    let form = mira.get(&format!("{BULK}?order=ord_1&order=ord_2&order=ord_3")).await;
+    assert_page(&form, 200, &["Mark 3 orders as shipped"]);
+    let (long, typed) =
+        ("1".repeat(201), |second| [("carrier", "Correos España"), ("ord_1", "001"), ("ord_2", second)]);
+    assert_page(&submit(&mut mira, &form, BULK, &typed(&long)).await, 422, &["value=\"001\"", "Enter one tracking"]);
+    // One of them is shipped in another window.
+    ship(&shop, "ord_3", "003").await;
+    let changed = submit(&mut mira, &form, BULK, &[&typed("")[..], &[("ord_3", "333")]].concat()).await;
+    assert_page(&changed, 409, &["value=\"001\"", "Mark 2 orders as shipped", &reference(&shop, "ord_3")]);
+    assert!(tracking(&shop, "ord_1").await.is_empty());
+
+    for _ in 0..2 {
+        let done = submit(&mut mira, &changed, BULK, &typed("")).await;
+        let list = mira.get(done.location()).await;
+        assert_page(&list, 200, &["2 orders marked as shipped."]);
+        assert_eq!(listed(&list), ["ord_4"]);
+    }
+    for (order, expected) in [("ord_1", "Correos España 001"), ("ord_2", "Correos España -"), ("ord_3", "DHL 003")] {
+        assert_eq!(tracking(&shop, order).await, [expected]);
+    }
+    assert_page(&mira.get("/studio/orders/ord_4").await, 200, &["value=\"Correos España\""]);
+    let elsewhere = Browser::signed_in(&shop, "mira").await.get(&format!("{BULK}?all=on")).await;
+    assert_page(&elsewhere, 200, &["value=\"DHL\""]);
+}
+
+#[tokio::test]
+async fn full_lists_with_long_names_are_paged_and_stay_within_the_budget() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    for index in 0..15 {
+        add_drop(&shop, &format!("long{index}"), &"<W>".repeat(30), shipping_terms()).await;
+    }
+    let orders: Vec<String> = (0..52).map(|index| format!("ord_{index}")).collect();
+    for order in &orders {
+        buy(&shop, "ada", order, "drp_long0", 1, address(&"山'".repeat(50))).await;
+    }
+    shop.call("mira", "PATCH /v1/me", json!({"language": "fr"})).await;
+    let ticked: String = orders[2..].iter().map(|order| format!("&order={order}")).collect();
+    let selection = format!("{BULK}?drop=drp_long0{ticked}");
+    let shared = "/studio/drops/drp_long0/shared-addresses";
+    let group = format!("{shared}?group=ord_1");
+    for url in ["/studio/orders", "/studio/shipping?drop=drp_long0", &selection, shared, &group] {
+        let page = mira.get(url).await;
+        assert!(page.status == 200 && page.size <= PAGE_BYTES, "{url}: {}, {} bytes", page.status, page.size);
+    }
+    shop.call("mira", "PATCH /v1/me", json!({"language": "en"})).await;
+    let first = mira.get("/studio/shipping").await;
+    assert_eq!(listed(&first).len(), 50);
+    assert_eq!(listed(&mira.get(&link(&first, "Next page")).await), ["ord_1", "ord_0"]);
+    let first = mira.get("/studio/orders?drop=drp_long0").await;
+    assert_eq!(listed(&mira.get(&link(&first, "Next page")).await)[0], "ord_26");
+    let slips = mira.get("/studio/drops/drp_long0/slips").await;
+    for (url, count) in [(link(&slips, "Next slips"), 2), (link(&slips, "Show up to 500"), 52)] {
+        assert_eq!(mira.get(&url).await.text.matches("<address>").count(), count);
+    }
+    let group = link(&mira.get(shared).await, "More orders to this address");
+    let rest = link(&mira.get(&group).await, "More orders to this address");
+    assert_eq!(mira.get(&rest).await.text.matches("name=\"order\"").count(), 2);
+    assert_eq!(mira.get(&format!("{selection}&order=ord_0")).await.status, 400);
+
+    let form = mira.get(&selection).await;
+    let number = "0".repeat(200);
+    let numbers = orders[2..].iter().map(|order| (order.as_str(), number.as_str()));
+    let done = submit(&mut mira, &form, BULK, &numbers.chain([("carrier", "DHL")]).collect::<Vec<_>>()).await;
+    assert_page(&mira.get(done.location()).await, 200, &["50 orders marked as shipped."]);
+    let shipped = mira.get("/studio/shipping?status=shipped").await;
+    assert!(shipped.size <= PAGE_BYTES, "{} bytes", shipped.size);
+}
+
+#[tokio::test]
+async fn a_slip_has_the_address_in_local_order_and_the_phone_number() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    let address = json!({
+        "name": "Sam Doe", "line1": "8 Calle Sol", "city": "San Juan", "postal_code": "00901", "country": "PR",
+        "phone": "+1 787 555 0100",
+    });
+    buy(&shop, "ada", "ord_1", "drp_mug", 3, address).await;
+    shop.call("mira", "POST /v1/orders/ord_1/refund", json!({"units": 1})).await;
+    let single = link(&mira.get("/studio/orders/ord_1").await, "Packing slip");
+    for url in [&single, "/studio/drops/drp_mug/slips", "/studio/shipping/slips?all=on"] {
+        let parts = ["<bdi>Sam Doe</bdi>", "+1 787 555 0100", "2 × Heron Mug", &reference(&shop, "ord_1")];
+        let slips = mira.get(url).await;
+        assert_page(&slips, 200, &parts);
+        assert!(slips.text.find("San Juan").unwrap() < slips.text.find("00901<").unwrap(), "{}", slips.text);
+    }
+}
+
+#[tokio::test]
+async fn a_table_of_shipments_is_exported_and_imported() {
+    let (shop, mut mira) = shop_that_ships(4).await;
+    for (order, drop) in [("ord_1", "drp_mug"), ("ord_2", "drp_tee"), ("ord_3", "drp_tee")] {
+        buy(&shop, "ada", order, drop, 1, address("Kim Vogel")).await;
+    }
+    for (url, count) in [("/studio/shipping/export", 3), ("/studio/drops/drp_tee/parcels.csv", 2)] {
+        let file = mira.get(url).await.text;
+        let rows: Vec<&str> = file.split_terminator("\r\n").collect();
+        assert!(rows.len() == count + 1 && rows[0].starts_with("order_id\t"), "{file}");
+        assert!(rows[1..].iter().all(|row| row.starts_with("ord_") && row.contains("\tLindenweg 4\t")), "{file}");
+    }
+    let file = mira.get("/studio/shipping/export?drop=drp_tee").await;
+    assert_eq!(file.header(header::CONTENT_DISPOSITION), "attachment; filename=\"drp_tee-parcels.csv\"");
+
+    let (url, table) =
+        ("/studio/shipping/import", "order_id,carrier\r\nord_1,DHL\r\nord_low,DHL\r\nord_2,DHL\r\nord_3,\r\n");
+    let done = mira.submit_form(url, url, &[("table", table)]).await;
+    assert_page(&done, 200, &["2 shipments added.", "Skipped without a carrier: 1.", "line 3", "ord_low,DHL"]);
+    let token = done.hidden(url, "form_token");
+    let again = mira.post("/studio/drops/drp_mug/parcels", &[("form_token", &token), ("table", table)]).await;
+    assert_page(&again, 200, &["0 shipments added.", "Already imported: 2."]);
+    let refused = mira.submit_form(url, url, &[("table", "[7,DHL")]).await;
+    assert_page(&refused, 422, &["id=\"table-error\"", "7,DHL</textarea>"]);
+}

@@ -1,0 +1,268 @@
+### Orders, refunds and shipping in the studio.
+
+## The list of orders
+
+sales-export = Exportieren
+sales-search = Suchen
+sales-search-label = Bestellungen durchsuchen
+sales-search-hint = Name, E-Mail oder Bestellnummer
+sales-filters = Nach Drop oder Datum filtern
+# As in English
+sales-drop = Drop
+sales-all-drops = Alle Drops
+sales-from = Von (UTC)
+sales-to = Bis (UTC)
+sales-apply = Anwenden
+sales-wrong-search = Kürze die Suche und verwende nur gewöhnliche Zeichen.
+sales-wrong-from = Gib ein Datum wie 2026-11-01 ein, das nicht nach dem Enddatum liegt.
+sales-wrong-to = Gib ein Datum wie 2026-11-30 ein, das nicht vor dem Startdatum liegt.
+sales-tab-all = Alle
+sales-tab-to-ship = Zu versenden
+sales-tab-shipped = Versendet
+sales-tab-refunded = Erstattet
+sales-tab-disputed = Angefochten
+sales-tab-withdrawn = Widerrufen
+sales-tab-unpaid = Unbezahlt
+sales-column-order = Bestellung
+sales-column-date = Datum
+# As in English
+sales-column-status = Status
+sales-buyer = Kunde
+sales-items = Artikel
+sales-none = Noch keine Bestellungen
+sales-none-note = Bestellungen erscheinen hier, sobald sie bezahlt sind.
+sales-none-found = Keine Bestellungen gefunden
+sales-none-found-note = Versuche es nur mit Vorname, Nachname, E-Mail-Adresse oder Bestellnummer.
+sales-none-so-far = Keine unter diesen Bestellungen. Ältere stehen auf der nächsten Seite.
+sales-no-unpaid = Keine unbezahlten Bestellungen
+sales-no-unpaid-note = Bestellungen stehen hier, solange ihre Artikel zum Bezahlen reserviert sind.
+sales-more-unpaid = Es kann weitere geben. Wähle einen Drop, um alle seine unbezahlten Bestellungen zu sehen.
+sales-upgrading = Der Shop wird gerade aktualisiert. Bis dahin werden Bestellungen nur pro Drop und ohne Suche angezeigt.
+sales-recent = Neueste Bestellungen
+sales-view-all = Alle Bestellungen ansehen
+sales-view-unpaid = Unbezahlte ansehen
+sales-view-drops = Drops ansehen
+
+## The status of an order
+
+sales-status-paid = Bezahlt
+sales-status-free = Kostenlos
+sales-status-partly-refunded = Teilweise erstattet
+sales-status-refunding = Erstattung läuft
+sales-status-refunded = Erstattet
+sales-status-disputed = Angefochten
+sales-status-dispute-lost = Zurückgebucht
+sales-status-unpaid = Unbezahlt
+sales-status-paying = Zahlung läuft
+sales-status-failed = Zahlung fehlgeschlagen
+sales-status-expired = Abgelaufen
+sales-status-cancelled = Storniert
+sales-status-to-ship = Zu versenden
+sales-status-shipped = Versendet
+sales-status-withdrawn = Widerrufen
+sales-status-test = Testzahlung
+
+## The page of an order
+
+sales-order-title = Bestellung { $reference }
+sales-back-to-order = Zurück zur Bestellung
+sales-receipt = Beleg
+sales-units = { $count } Stück
+sales-units-refunded = { $count } erstattet
+sales-sum-shipping = Versand
+sales-sum-total = Gesamt
+sales-sum-refunded = Erstattet
+sales-sum-dispute = Rückbuchung
+sales-sum-fee = Shop-Gebühr
+sales-sum-net = Ertrag
+sales-sum-tax = Enthaltene Steuer ({ $rate } %)
+sales-sum-pending = Erstattung läuft
+sales-write = E-Mail schreiben
+sales-mail-subject = Deine Bestellung { $reference }
+sales-buyer-closed = Der Kunde hat sein Konto geschlossen.
+sales-buyer-unpaid = Kundendaten werden nur bei bezahlten Bestellungen angezeigt.
+sales-address = Lieferadresse
+sales-address-deleted = Die Adresse ist nicht mehr gespeichert.
+sales-address-edit = Adresse bearbeiten
+sales-address-note = Der Kunde wird über die Änderung benachrichtigt. Das Land lässt sich nicht ändern, weil Versand und Steuer davon abhängen.
+sales-address-save = Adresse speichern
+sales-dispute-open = Der Kunde hat diese Zahlung bei seiner Bank angefochten. Solange das offen ist, lässt sie sich nicht erstatten.
+sales-dispute-lost = Die Bank des Kunden hat diese Zahlung zurückgebucht.
+sales-withdrawn = Der Kunde hat diesen Kauf am { $date } widerrufen.
+sales-cancel = Bestellung stornieren
+sales-cancel-title = Diese unbezahlte Bestellung stornieren?
+sales-cancel-note =
+    { $count ->
+        [one] Das reservierte Stück wird freigegeben, und der Kunde kann die { $amount } nicht mehr bezahlen.
+       *[other] Die { $count } reservierten Stücke werden freigegeben, und der Kunde kann die { $amount } nicht mehr bezahlen.
+    }
+sales-done-cancelled = Bestellung storniert.
+sales-done-cancelling = Der Kunde hatte die Zahlung begonnen. Die Bestellung wird storniert, falls die Zahlung nicht schon erfolgt ist.
+sales-done-not-cancelled = Die Bestellung wurde nicht storniert, weil sich ihr Status schon geändert hatte.
+sales-done-refund-started = Erstattung veranlasst.
+sales-done-refunded = Erstattung ausgeführt.
+sales-done-shipped = Als versendet markiert.
+sales-done-shipment = Sendung aktualisiert.
+sales-done-undone = Sendung entfernt.
+sales-done-address = Lieferadresse aktualisiert.
+sales-timeline = Verlauf
+sales-older-events =
+    { $count ->
+        [one] { $count } älteres Ereignis wird nicht angezeigt.
+       *[other] { $count } ältere Ereignisse werden nicht angezeigt.
+    }
+# As in English
+sales-details = Details
+sales-id = Bestell-ID:
+sales-event-placed = Bestellung aufgegeben
+sales-event-confirmed = Bestellung bestätigt
+sales-event-paid = Zahlung eingegangen
+sales-event-shipped = Als versendet markiert
+sales-event-shipment-corrected = Sendung bearbeitet
+sales-event-shipment-undone = Sendung entfernt
+sales-event-address-corrected = Lieferadresse bearbeitet
+sales-event-refund-started = Erstattung veranlasst
+sales-event-refunded = Erstattung ausgeführt
+sales-event-dispute-lost = Von der Bank zurückgebucht
+sales-event-withdrawn = Widerruf eingegangen
+
+## Refunds
+
+refund-start = Erstatten
+refund-title = Erstattung
+refund-available = Noch erstattbar
+refund-what = Was möchtest du erstatten?
+refund-all = Alles ({ $amount })
+refund-items = Artikel oder Versand
+refund-units = Anzahl
+refund-units-hint = Je { $amount }, höchstens { $count }
+refund-shipping = Versand erstatten ({ $amount })
+refund-custom = Einen anderen Betrag
+refund-amount = Betrag in { $currency }
+refund-amount-hint = Höchstens { $amount }
+refund-review = Erstattung prüfen
+refund-no-choice = Wähle aus, was erstattet wird.
+refund-no-items = Wähle mindestens einen Artikel oder den Versand.
+refund-wrong-units = Gib eine ganze Zahl ein.
+refund-too-many = Gib höchstens { $count } ein.
+refund-no-amount = Gib einen Betrag über null ein.
+refund-wrong-amount = Prüfe den Betrag: { $why }.
+refund-too-much = Du kannst höchstens { $amount } erstatten.
+refund-changed = Für diese Bestellung gab es eine Erstattung, seit du das Formular geöffnet hast. Prüfe den Rest, bevor du mehr erstattest.
+refund-the-units = Die Anzahl
+refund-the-shipping = Der Versand
+refund-the-amount = Der Betrag
+refund-the-restock = Das Zurückbuchen in den Bestand
+refund-not-possible = Diese Bestellung lässt sich nicht erstatten
+refund-disputed = Der Kunde hat die Zahlung angefochten, daher entscheidet seine Bank über das Geld.
+refund-nothing-left = Der volle Betrag wurde schon erstattet oder wird gerade erstattet.
+refund-not-paid = Sie wurde nicht bezahlt.
+refund-confirm-title = { $amount } erstatten?
+refund-of-which-shipping = Enthaltener Versand
+refund-total = Erstattung gesamt
+refund-remaining = Danach noch bezahlt
+refund-restock = { $count } Stück zurück in den Bestand
+refund-restock-hint = Sie können wieder gekauft werden, solange der Drop im Verkauf ist.
+refund-no-restock = Diese Bestellung wurde versendet, daher gehen ihre Artikel nicht zurück in den Bestand.
+refund-confirm-note = Das Geld geht an das ursprüngliche Zahlungsmittel des Kunden zurück.
+refund-not-shipped = Die Bestellung ist dann nicht mehr zu versenden.
+refund-final = Das lässt sich nicht rückgängig machen.
+refund-confirm = { $amount } erstatten
+refund-change = Ändern
+
+## The list of orders to ship
+
+shipping-more = Weitere Aktionen
+shipping-back = Zurück zum Versand
+shipping-select = Auswählen
+shipping-select-all =
+    { $count ->
+        [one] { $count } Bestellung auswählen
+       *[other] Alle { $count } auswählen
+    }
+shipping-ship-selected = Versenden
+shipping-country = Land
+shipping-tracking = Sendung
+shipping-none = Nichts zu versenden
+shipping-none-note = Bezahlte Bestellungen, die zu versenden sind, erscheinen hier.
+shipping-none-selected = Wähle mindestens eine Bestellung aus.
+shipping-too-many = wähle höchstens { $count } Bestellungen auf einmal aus
+shipping-done =
+    { $count ->
+        [one] { $count } Bestellung als versendet markiert.
+       *[other] { $count } Bestellungen als versendet markiert.
+    }
+
+## Shipping several orders
+
+shipping-bulk-title =
+    { $count ->
+        [one] { $count } Bestellung versenden
+       *[other] { $count } Bestellungen versenden
+    }
+shipping-numbers = Sendungsnummern (optional)
+shipping-numbers-hint = Scanne sie nacheinander oder füge eine Spalte mit Nummern in dieser Reihenfolge ein.
+shipping-bulk-note = Jeder Kunde wird benachrichtigt.
+shipping-bulk-submit = { $count } als versendet markieren
+shipping-left-out = Ausgelassen, weil nicht mehr zu versenden: { $orders }
+shipping-none-left = Keine dieser Bestellungen ist zu versenden
+shipping-changed = Einige Bestellungen wurden inzwischen versendet oder erstattet, daher wurde nichts gespeichert. Prüfe den Rest und bestätige noch einmal.
+shipping-partly-done = Als versendet markiert: { $count }. Die Bestellungen unten nicht.
+
+## One shipment
+
+shipping-shipment = Sendung
+shipping-carrier = Versanddienst
+shipping-number-optional = Sendungsnummer (optional)
+shipping-own-link = Eigenen Link zur Sendung verwenden
+shipping-link = Link zur Sendung
+shipping-link-hint = Bei den vorgeschlagenen Versanddiensten nicht nötig.
+shipping-wrong-carrier = Gib einen Versanddienst ein, in einer Zeile mit höchstens 200 Zeichen.
+shipping-wrong-number = Gib eine Sendungsnummer mit höchstens 200 Zeichen ein.
+shipping-wrong-link = Gib einen Link ein, der mit https:// beginnt und höchstens 200 Zeichen hat.
+shipping-mark = Als versendet markieren
+shipping-shipped-on = Versendet am { $date }
+shipping-add = Weitere Sendung hinzufügen
+shipping-add-title = Sendung hinzufügen
+shipping-edit = Bearbeiten
+shipping-edit-title = Sendung bearbeiten
+shipping-edit-note = Der Kunde wird über die Änderung benachrichtigt.
+shipping-save = Sendung speichern
+shipping-undo = Sendung entfernen
+shipping-undo-title = Diese Sendung entfernen?
+shipping-undo-note = <bdi>{ $shipment }</bdi> wird aus der Bestellung entfernt, und der Kunde wird benachrichtigt.
+shipping-undo-last = Die Bestellung ist dann wieder zu versenden.
+shipping-no-corrections = Diese Bestellung lässt sich nicht noch öfter korrigieren.
+
+## Packing slips
+
+shipping-slip = Packzettel
+shipping-slips = Packzettel
+shipping-all-slips = Alle Packzettel drucken
+shipping-slips-note =
+    { $count ->
+        [one] { $count } Packzettel, bereit zum Drucken.
+       *[other] { $count } Packzettel, bereit zum Drucken. Jeder bekommt eine eigene Seite.
+    }
+shipping-print = Drucken
+shipping-slips-next = Nächste Packzettel
+shipping-slips-run = Bis zu 500 anzeigen
+
+## Export and import
+
+shipping-export = Zu versendende exportieren
+shipping-import = Sendungsnummern importieren
+shipping-import-note = Exportiere die zu versendenden Bestellungen, fülle in einer Tabellenkalkulation die Spalten <code>carrier</code> und <code>tracking_number</code> aus und importiere die Zeilen hier.
+shipping-import-rows-hint = Füge bis zu 2.000 Zeilen samt Kopfzeile ein.
+shipping-import-correction = Eine neue Nummer für eine versendete Bestellung fügt eine zweite Sendung hinzu. Zum Korrigieren bearbeite die Sendung in der Bestellung.
+shipping-import-submit = Importieren und als versendet markieren
+shipping-imported =
+    { $count ->
+        [one] { $count } Sendung hinzugefügt.
+       *[other] { $count } Sendungen hinzugefügt.
+    }
+shipping-imported-known = Schon importiert: { $count }.
+shipping-imported-skipped = Ohne Versanddienst übersprungen: { $count }.
+shipping-import-failed = Nicht importierte Zeilen
+shipping-import-failed-note = Korrigiere sie unten und importiere noch einmal. Die anderen Zeilen werden nicht doppelt hinzugefügt.
+shipping-the-table = Die Tabelle

@@ -1,0 +1,277 @@
+### Orders, refunds and shipping in the studio.
+
+## The list of orders
+
+sales-export = Export
+sales-search = Search
+sales-search-label = Search orders
+sales-search-hint = Name, email or order number
+sales-filters = Filter by drop or date
+sales-drop = Drop
+sales-all-drops = All drops
+sales-from = From (UTC)
+sales-to = To (UTC)
+sales-apply = Apply
+sales-wrong-search = Shorten the search, and use only ordinary characters.
+sales-wrong-from = Enter a date like 2026-11-01 that is not after the end date.
+sales-wrong-to = Enter a date like 2026-11-30 that is not before the start date.
+sales-tab-all = All
+sales-tab-to-ship = To ship
+sales-tab-shipped = Shipped
+sales-tab-refunded = Refunded
+sales-tab-disputed = Disputed
+sales-tab-withdrawn = Withdrawn
+sales-tab-unpaid = Unpaid
+sales-column-order = Order
+sales-column-date = Date
+sales-column-status = Status
+sales-buyer = Customer
+sales-items = Items
+sales-none = No orders yet
+sales-none-note = Orders appear here as soon as they are paid.
+sales-none-found = No orders found
+sales-none-found-note = Try only the first name, the last name, the email address or the order number.
+sales-none-so-far = None among these orders. Older ones are on the next page.
+sales-no-unpaid = No unpaid orders
+sales-no-unpaid-note = Orders are listed here while their items are reserved for checkout.
+sales-more-unpaid = There may be more. Choose a drop to see all of its unpaid orders.
+sales-upgrading = The shop is being upgraded. Until then, orders are listed by drop and can’t be searched.
+sales-recent = Recent orders
+sales-view-all = View all orders
+sales-view-unpaid = View unpaid orders
+sales-view-drops = View drops
+
+## The status of an order
+
+sales-status-paid = Paid
+sales-status-free = Free
+sales-status-partly-refunded = Partially refunded
+sales-status-refunding = Refund pending
+sales-status-refunded = Refunded
+sales-status-disputed = Disputed
+sales-status-dispute-lost = Charged back
+sales-status-unpaid = Unpaid
+sales-status-paying = Payment pending
+sales-status-failed = Payment failed
+sales-status-expired = Expired
+sales-status-cancelled = Canceled
+sales-status-to-ship = To ship
+sales-status-shipped = Shipped
+sales-status-withdrawn = Withdrawn
+sales-status-test = Test payment
+
+## The page of an order
+
+sales-order-title = Order { $reference }
+sales-back-to-order = Back to order
+sales-receipt = Receipt
+sales-units =
+    { $count ->
+        [one] { $count } item
+       *[other] { $count } items
+    }
+sales-units-refunded = { $count } refunded
+sales-sum-shipping = Shipping
+sales-sum-total = Total
+sales-sum-refunded = Refunded
+sales-sum-dispute = Chargeback
+sales-sum-fee = Shop fee
+sales-sum-net = Net
+sales-sum-tax = Tax included ({ $rate }%)
+sales-sum-pending = Refund pending
+sales-write = Email customer
+sales-mail-subject = Your order { $reference }
+sales-buyer-closed = The customer has closed their account.
+sales-buyer-unpaid = Customer details are shown for paid orders only.
+sales-address = Shipping address
+sales-address-deleted = The address is no longer stored.
+sales-address-edit = Edit address
+sales-address-note = The customer is notified of the change. The country can’t be changed, because shipping and tax depend on it.
+sales-address-save = Save address
+sales-dispute-open = The customer has disputed this payment with their bank. It can’t be refunded while the dispute is open.
+sales-dispute-lost = The customer’s bank has charged this payment back.
+sales-withdrawn = The customer withdrew from this purchase on { $date }.
+sales-cancel = Cancel order
+sales-cancel-title = Cancel this unpaid order?
+sales-cancel-note =
+    { $count ->
+        [one] The reserved item is released, and the customer can no longer pay the { $amount }.
+       *[other] The { $count } reserved items are released, and the customer can no longer pay the { $amount }.
+    }
+sales-done-cancelled = Order canceled.
+sales-done-cancelling = The customer had started to pay. The order is canceled unless that payment has already gone through.
+sales-done-not-cancelled = The order was not canceled, because its status had already changed.
+sales-done-refund-started = Refund started.
+sales-done-refunded = Refund issued.
+sales-done-shipped = Marked as shipped.
+sales-done-shipment = Shipment updated.
+sales-done-undone = Shipment removed.
+sales-done-address = Shipping address updated.
+sales-timeline = Timeline
+sales-older-events =
+    { $count ->
+        [one] { $count } older event is not shown.
+       *[other] { $count } older events are not shown.
+    }
+sales-details = Details
+sales-id = Order ID:
+sales-event-placed = Order placed
+sales-event-confirmed = Order confirmed
+sales-event-paid = Payment received
+sales-event-shipped = Marked as shipped
+sales-event-shipment-corrected = Shipment edited
+sales-event-shipment-undone = Shipment removed
+sales-event-address-corrected = Shipping address edited
+sales-event-refund-started = Refund started
+sales-event-refunded = Refund issued
+sales-event-dispute-lost = Charged back by the bank
+sales-event-withdrawn = Withdrawal received
+
+## Refunds
+
+refund-start = Refund
+refund-title = Refund
+refund-available = Available to refund
+refund-what = What do you want to refund?
+refund-all = Everything ({ $amount })
+refund-items = Items or shipping
+refund-units = Quantity
+refund-units-hint = { $amount } each, up to { $count }
+refund-shipping = Refund shipping ({ $amount })
+refund-custom = Another amount
+refund-amount = Amount in { $currency }
+refund-amount-hint = Up to { $amount }
+refund-review = Review refund
+refund-no-choice = Choose what to refund.
+refund-no-items = Choose at least one item, or shipping.
+refund-wrong-units = Enter a whole number.
+refund-too-many = Enter { $count } or fewer.
+refund-no-amount = Enter an amount greater than zero.
+refund-wrong-amount = Check the amount: { $why }.
+refund-too-much = You can refund up to { $amount }.
+refund-changed = This order has had a refund since you opened the form. Check what is left before you refund more.
+refund-the-units = The quantity
+refund-the-shipping = Shipping
+refund-the-amount = The amount
+refund-the-restock = Restocking
+refund-not-possible = This order can’t be refunded
+refund-disputed = The customer has disputed the payment, so their bank decides about the money.
+refund-nothing-left = A refund of the full amount has already been started or issued.
+refund-not-paid = It has not been paid.
+refund-confirm-title = Refund { $amount }?
+refund-of-which-shipping = Shipping included
+refund-total = Refund total
+refund-remaining = Still paid after this refund
+refund-restock =
+    { $count ->
+        [one] Restock { $count } item
+       *[other] Restock { $count } items
+    }
+refund-restock-hint = Restocked items can be bought again while the drop is on sale.
+refund-no-restock = This order has been shipped, so its items are not restocked.
+refund-confirm-note = The money goes back to the customer’s original payment method.
+refund-not-shipped = The order is removed from your orders to ship.
+refund-final = This can’t be undone.
+refund-confirm = Refund { $amount }
+refund-change = Change
+
+## The list of orders to ship
+
+shipping-more = More actions
+shipping-back = Back to shipping
+shipping-select = Select
+shipping-select-all =
+    { $count ->
+        [one] Select { $count } order
+       *[other] Select all { $count }
+    }
+shipping-ship-selected = Ship selected
+shipping-country = Country
+shipping-tracking = Tracking
+shipping-none = Nothing to ship
+shipping-none-note = Paid orders that need shipping appear here.
+shipping-none-selected = Select at least one order.
+shipping-too-many = select at most { $count } orders at a time
+shipping-done =
+    { $count ->
+        [one] { $count } order marked as shipped.
+       *[other] { $count } orders marked as shipped.
+    }
+
+## Shipping several orders
+
+shipping-bulk-title =
+    { $count ->
+        [one] Ship { $count } order
+       *[other] Ship { $count } orders
+    }
+shipping-numbers = Tracking numbers (optional)
+shipping-numbers-hint = Scan them one after another, or paste a column of numbers in this order.
+shipping-bulk-note = Each customer is notified.
+shipping-bulk-submit =
+    { $count ->
+        [one] Mark { $count } order as shipped
+       *[other] Mark { $count } orders as shipped
+    }
+shipping-left-out = Left out, because they no longer need shipping: { $orders }
+shipping-none-left = None of these orders needs shipping
+shipping-changed = Some orders were shipped or refunded in the meantime, so nothing was saved. Check the rest and confirm again.
+shipping-partly-done = Marked as shipped: { $count }. The orders below were not.
+
+## One shipment
+
+shipping-shipment = Shipment
+shipping-carrier = Carrier
+shipping-number-optional = Tracking number (optional)
+shipping-own-link = Use your own tracking link
+shipping-link = Tracking link
+shipping-link-hint = Not needed for the suggested carriers.
+shipping-wrong-carrier = Enter a carrier, in one line of up to 200 characters.
+shipping-wrong-number = Enter one tracking number of up to 200 characters.
+shipping-wrong-link = Enter a link that starts with https:// and has up to 200 characters.
+shipping-mark = Mark as shipped
+shipping-shipped-on = Shipped on { $date }
+shipping-add = Add another shipment
+shipping-add-title = Add shipment
+shipping-edit = Edit
+shipping-edit-title = Edit shipment
+shipping-edit-note = The customer is notified of the change.
+shipping-save = Save shipment
+shipping-undo = Remove shipment
+shipping-undo-title = Remove this shipment?
+shipping-undo-note = <bdi>{ $shipment }</bdi> is removed from the order, and the customer is notified.
+shipping-undo-last = The order goes back to your orders to ship.
+shipping-no-corrections = This order has reached its limit of corrections.
+
+## Packing slips
+
+shipping-slip = Packing slip
+shipping-slips = Packing slips
+shipping-all-slips = Print all packing slips
+shipping-slips-note =
+    { $count ->
+        [one] { $count } slip, ready to print.
+       *[other] { $count } slips, ready to print. Each gets its own page.
+    }
+shipping-print = Print
+shipping-slips-next = Next slips
+shipping-slips-run = Show up to 500
+
+## Export and import
+
+shipping-export = Export orders to ship
+shipping-import = Import tracking numbers
+shipping-import-note = Export your orders to ship, fill in the columns <code>carrier</code> and <code>tracking_number</code> in a spreadsheet, and import the rows here.
+shipping-import-rows-hint = Paste up to 2,000 rows, including the header row.
+shipping-import-correction = A new number for a shipped order adds a second shipment. To correct a number, edit the shipment on its order.
+shipping-import-submit = Import and mark as shipped
+shipping-imported =
+    { $count ->
+        [one] { $count } shipment added.
+       *[other] { $count } shipments added.
+    }
+shipping-imported-known = Already imported: { $count }.
+shipping-imported-skipped = Skipped without a carrier: { $count }.
+shipping-import-failed = Rows that were not imported
+shipping-import-failed-note = Correct them below and import again. The other rows are not added twice.
+shipping-the-table = The table

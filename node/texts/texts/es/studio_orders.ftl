@@ -1,0 +1,283 @@
+### Orders, refunds and shipping in the studio.
+
+## The list of orders
+
+sales-export = Exportar
+sales-search = Buscar
+sales-search-label = Buscar pedidos
+sales-search-hint = Nombre, correo o n.º de pedido
+sales-filters = Filtrar por drop o fecha
+# As in English
+sales-drop = Drop
+sales-all-drops = Todos los drops
+sales-from = Desde (UTC)
+sales-to = Hasta (UTC)
+sales-apply = Aplicar
+sales-wrong-search = Acorta la búsqueda y usa solo caracteres normales.
+sales-wrong-from = Escribe una fecha como 2026-11-01 que no sea posterior a la final.
+sales-wrong-to = Escribe una fecha como 2026-11-30 que no sea anterior a la inicial.
+sales-tab-all = Todos
+sales-tab-to-ship = Por enviar
+sales-tab-shipped = Enviados
+sales-tab-refunded = Reembolsados
+sales-tab-disputed = Reclamados
+sales-tab-withdrawn = Desistidos
+sales-tab-unpaid = Sin pagar
+sales-column-order = Pedido
+sales-column-date = Fecha
+sales-column-status = Estado
+sales-buyer = Cliente
+sales-items = Artículos
+sales-none = Aún no hay pedidos
+sales-none-note = Los pedidos aparecen aquí en cuanto se pagan.
+sales-none-found = No se han encontrado pedidos
+sales-none-found-note = Prueba solo con el nombre, el apellido, el correo o el número de pedido.
+sales-none-so-far = Ninguno entre estos pedidos. Los anteriores están en la página siguiente.
+sales-no-unpaid = No hay pedidos sin pagar
+sales-no-unpaid-note = Los pedidos aparecen aquí mientras sus artículos están reservados para el pago.
+sales-more-unpaid = Puede haber más. Elige un drop para ver todos sus pedidos sin pagar.
+sales-upgrading = La tienda se está actualizando. Mientras tanto, los pedidos se muestran por drop y sin búsqueda.
+sales-recent = Pedidos recientes
+sales-view-all = Ver todos los pedidos
+sales-view-unpaid = Ver pedidos sin pagar
+sales-view-drops = Ver drops
+
+## The status of an order
+
+sales-status-paid = Pagado
+sales-status-free = Gratis
+sales-status-partly-refunded = Reembolso parcial
+sales-status-refunding = Reembolso pendiente
+sales-status-refunded = Reembolsado
+sales-status-disputed = Reclamado
+sales-status-dispute-lost = Contracargo
+sales-status-unpaid = Sin pagar
+sales-status-paying = Pago pendiente
+sales-status-failed = Pago fallido
+sales-status-expired = Caducado
+sales-status-cancelled = Cancelado
+sales-status-to-ship = Por enviar
+sales-status-shipped = Enviado
+sales-status-withdrawn = Desistimiento
+sales-status-test = Pago de prueba
+
+## The page of an order
+
+sales-order-title = Pedido { $reference }
+sales-back-to-order = Volver al pedido
+sales-receipt = Recibo
+sales-units =
+    { $count ->
+        [one] { $count } unidad
+       *[other] { $count } unidades
+    }
+sales-units-refunded =
+    { $count ->
+        [one] { $count } reembolsada
+       *[other] { $count } reembolsadas
+    }
+sales-sum-shipping = Envío
+# As in English
+sales-sum-total = Total
+sales-sum-refunded = Reembolsado
+sales-sum-dispute = Contracargo
+sales-sum-fee = Comisión de la tienda
+sales-sum-net = Neto
+sales-sum-tax = Impuestos incluidos ({ $rate } %)
+sales-sum-pending = Reembolso pendiente
+sales-write = Escribir al cliente
+sales-mail-subject = Tu pedido { $reference }
+sales-buyer-closed = El cliente ha cerrado su cuenta.
+sales-buyer-unpaid = Los datos del cliente solo se muestran en pedidos pagados.
+sales-address = Dirección de envío
+sales-address-deleted = La dirección ya no está guardada.
+sales-address-edit = Editar dirección
+sales-address-note = Se avisa al cliente del cambio. El país no se puede cambiar, porque el envío y los impuestos dependen de él.
+sales-address-save = Guardar dirección
+sales-dispute-open = El cliente ha reclamado este pago a su banco. No se puede reembolsar mientras la reclamación siga abierta.
+sales-dispute-lost = El banco del cliente le ha devuelto este pago.
+sales-withdrawn = El cliente desistió de esta compra el { $date }.
+sales-cancel = Cancelar pedido
+sales-cancel-title = ¿Cancelar este pedido sin pagar?
+sales-cancel-note =
+    { $count ->
+        [one] La unidad reservada se libera y el cliente ya no podrá pagar { $amount }.
+       *[other] Las { $count } unidades reservadas se liberan y el cliente ya no podrá pagar { $amount }.
+    }
+sales-done-cancelled = Pedido cancelado.
+sales-done-cancelling = El cliente había empezado a pagar. El pedido se cancelará salvo que el pago ya se haya completado.
+sales-done-not-cancelled = El pedido no se ha cancelado porque su estado ya había cambiado.
+sales-done-refund-started = Reembolso iniciado.
+sales-done-refunded = Reembolso emitido.
+sales-done-shipped = Marcado como enviado.
+sales-done-shipment = Envío actualizado.
+sales-done-undone = Envío eliminado.
+sales-done-address = Dirección de envío actualizada.
+sales-timeline = Historial
+sales-older-events =
+    { $count ->
+        [one] No se muestra { $count } evento anterior.
+       *[other] No se muestran { $count } eventos anteriores.
+    }
+sales-details = Detalles
+sales-id = ID del pedido:
+sales-event-placed = Pedido realizado
+sales-event-confirmed = Pedido confirmado
+sales-event-paid = Pago recibido
+sales-event-shipped = Marcado como enviado
+sales-event-shipment-corrected = Envío editado
+sales-event-shipment-undone = Envío eliminado
+sales-event-address-corrected = Dirección de envío editada
+sales-event-refund-started = Reembolso iniciado
+sales-event-refunded = Reembolso emitido
+sales-event-dispute-lost = Contracargo del banco
+sales-event-withdrawn = Desistimiento recibido
+
+## Refunds
+
+refund-start = Reembolsar
+refund-title = Reembolso
+refund-available = Disponible para reembolsar
+refund-what = ¿Qué quieres reembolsar?
+refund-all = Todo ({ $amount })
+refund-items = Artículos o envío
+refund-units = Cantidad
+refund-units-hint = { $amount } por unidad, hasta { $count }
+refund-shipping = Reembolsar el envío ({ $amount })
+refund-custom = Otro importe
+refund-amount = Importe en { $currency }
+refund-amount-hint = Hasta { $amount }
+refund-review = Revisar reembolso
+refund-no-choice = Elige qué reembolsar.
+refund-no-items = Elige al menos un artículo o el envío.
+refund-wrong-units = Escribe un número entero.
+refund-too-many = Escribe { $count } como máximo.
+refund-no-amount = Escribe un importe mayor que cero.
+refund-wrong-amount = Revisa el importe: { $why }.
+refund-too-much = Puedes reembolsar hasta { $amount }.
+refund-changed = Este pedido ha tenido un reembolso desde que abriste el formulario. Comprueba lo que queda antes de reembolsar más.
+refund-the-units = La cantidad
+refund-the-shipping = El envío
+refund-the-amount = El importe
+refund-the-restock = La reposición
+refund-not-possible = Este pedido no se puede reembolsar
+refund-disputed = El cliente ha reclamado el pago, así que su banco decide sobre el dinero.
+refund-nothing-left = Ya se ha iniciado o emitido el reembolso del importe completo.
+refund-not-paid = No se ha pagado.
+refund-confirm-title = ¿Reembolsar { $amount }?
+refund-of-which-shipping = Envío incluido
+refund-total = Total del reembolso
+refund-remaining = Queda pagado tras el reembolso
+refund-restock =
+    { $count ->
+        [one] Reponer { $count } unidad
+       *[other] Reponer { $count } unidades
+    }
+refund-restock-hint = Las unidades repuestas se pueden volver a comprar mientras el drop esté a la venta.
+refund-no-restock = Este pedido ya se ha enviado, así que sus artículos no se reponen.
+refund-confirm-note = El dinero vuelve al método de pago original del cliente.
+refund-not-shipped = El pedido deja de estar entre los pedidos por enviar.
+refund-final = No se puede deshacer.
+refund-confirm = Reembolsar { $amount }
+refund-change = Cambiar
+
+## The list of orders to ship
+
+shipping-more = Más acciones
+shipping-back = Volver a envíos
+shipping-select = Seleccionar
+shipping-select-all =
+    { $count ->
+        [one] Seleccionar { $count } pedido
+       *[other] Seleccionar los { $count }
+    }
+shipping-ship-selected = Enviar
+shipping-country = País
+shipping-tracking = Seguimiento
+shipping-none = Nada por enviar
+shipping-none-note = Aquí aparecen los pedidos pagados que hay que enviar.
+shipping-none-selected = Selecciona al menos un pedido.
+shipping-too-many = selecciona { $count } pedidos como máximo cada vez
+shipping-done =
+    { $count ->
+        [one] { $count } pedido marcado como enviado.
+       *[other] { $count } pedidos marcados como enviados.
+    }
+
+## Shipping several orders
+
+shipping-bulk-title =
+    { $count ->
+        [one] Enviar { $count } pedido
+       *[other] Enviar { $count } pedidos
+    }
+shipping-numbers = Números de seguimiento (opcional)
+shipping-numbers-hint = Escanéalos uno tras otro o pega una columna de números en este orden.
+shipping-bulk-note = Se avisa a cada cliente.
+shipping-bulk-submit =
+    { $count ->
+        [one] Marcar { $count } como enviado
+       *[other] Marcar { $count } como enviados
+    }
+shipping-left-out = Omitidos porque ya no hay que enviarlos: { $orders }
+shipping-none-left = No hay que enviar ninguno de estos pedidos
+shipping-changed = Algunos pedidos se han enviado o reembolsado entretanto, así que no se ha guardado nada. Revisa el resto y vuelve a confirmar.
+shipping-partly-done = Marcados como enviados: { $count }. Los pedidos de abajo, no.
+
+## One shipment
+
+shipping-shipment = Envío
+shipping-carrier = Transportista
+shipping-number-optional = N.º de seguimiento (opcional)
+shipping-own-link = Usar un enlace de seguimiento propio
+shipping-link = Enlace de seguimiento
+shipping-link-hint = No hace falta con los transportistas sugeridos.
+shipping-wrong-carrier = Escribe un transportista, en una línea de hasta 200 caracteres.
+shipping-wrong-number = Escribe un solo número de seguimiento de hasta 200 caracteres.
+shipping-wrong-link = Escribe un enlace que empiece por https:// y tenga hasta 200 caracteres.
+shipping-mark = Marcar como enviado
+shipping-shipped-on = Enviado el { $date }
+shipping-add = Añadir otro envío
+shipping-add-title = Añadir envío
+shipping-edit = Editar
+shipping-edit-title = Editar envío
+shipping-edit-note = Se avisa al cliente del cambio.
+shipping-save = Guardar envío
+shipping-undo = Eliminar envío
+shipping-undo-title = ¿Eliminar este envío?
+shipping-undo-note = <bdi>{ $shipment }</bdi> se elimina del pedido y se avisa al cliente.
+shipping-undo-last = El pedido vuelve a los pedidos por enviar.
+shipping-no-corrections = Este pedido ha alcanzado su límite de correcciones.
+
+## Packing slips
+
+shipping-slip = Albarán
+shipping-slips = Albaranes
+shipping-all-slips = Imprimir todos los albaranes
+shipping-slips-note =
+    { $count ->
+        [one] { $count } albarán listo para imprimir.
+       *[other] { $count } albaranes listos para imprimir. Cada uno sale en su propia página.
+    }
+shipping-print = Imprimir
+shipping-slips-next = Albaranes siguientes
+shipping-slips-run = Mostrar hasta 500
+
+## Export and import
+
+shipping-export = Exportar pedidos por enviar
+shipping-import = Importar números de seguimiento
+shipping-import-note = Exporta los pedidos por enviar, rellena las columnas <code>carrier</code> y <code>tracking_number</code> en una hoja de cálculo e importa aquí las filas.
+shipping-import-rows-hint = Pega hasta 2000 filas, con la de encabezado.
+shipping-import-correction = Un número nuevo en un pedido enviado añade un segundo envío. Para corregirlo, edita el envío en su pedido.
+shipping-import-submit = Importar y marcar como enviados
+shipping-imported =
+    { $count ->
+        [one] { $count } envío añadido.
+       *[other] { $count } envíos añadidos.
+    }
+shipping-imported-known = Ya importados: { $count }.
+shipping-imported-skipped = Omitidos por no tener transportista: { $count }.
+shipping-import-failed = Filas no importadas
+shipping-import-failed-note = Corrígelas abajo y vuelve a importar. Las demás filas no se añaden dos veces.
+shipping-the-table = La tabla

@@ -1,0 +1,285 @@
+### Orders, refunds and shipping in the studio.
+
+## The list of orders
+
+sales-export = Exporter
+sales-search = Rechercher
+sales-search-label = Rechercher des commandes
+sales-search-hint = Nom, e-mail ou n° de commande
+sales-filters = Filtrer par drop ou par date
+# As in English
+sales-drop = Drop
+sales-all-drops = Tous les drops
+sales-from = Du (UTC)
+sales-to = Au (UTC)
+sales-apply = Appliquer
+sales-wrong-search = Raccourcissez la recherche et n’utilisez que des caractères ordinaires.
+sales-wrong-from = Saisissez une date comme 2026-11-01, au plus tard à la date de fin.
+sales-wrong-to = Saisissez une date comme 2026-11-30, au plus tôt à la date de début.
+sales-tab-all = Toutes
+sales-tab-to-ship = À expédier
+sales-tab-shipped = Expédiées
+sales-tab-refunded = Remboursées
+sales-tab-disputed = Contestées
+sales-tab-withdrawn = Rétractations
+sales-tab-unpaid = Non payées
+sales-column-order = Commande
+# As in English
+sales-column-date = Date
+sales-column-status = Statut
+sales-buyer = Client
+sales-items = Articles
+sales-none = Pas encore de commandes
+sales-none-note = Les commandes apparaissent ici dès qu’elles sont payées.
+sales-none-found = Aucune commande trouvée
+sales-none-found-note = Essayez seulement le prénom, le nom, l’adresse e-mail ou le numéro de commande.
+sales-none-so-far = Aucune parmi ces commandes. Les plus anciennes sont à la page suivante.
+sales-no-unpaid = Aucune commande non payée
+sales-no-unpaid-note = Les commandes figurent ici tant que leurs articles sont réservés pour le paiement.
+sales-more-unpaid = Il peut y en avoir d’autres. Choisissez un drop pour voir toutes ses commandes non payées.
+sales-upgrading = La boutique est en cours de mise à jour. En attendant, les commandes sont listées par drop, sans recherche.
+sales-recent = Commandes récentes
+sales-view-all = Voir toutes les commandes
+sales-view-unpaid = Voir les commandes non payées
+sales-view-drops = Voir les drops
+
+## The status of an order
+
+sales-status-paid = Payée
+sales-status-free = Gratuite
+sales-status-partly-refunded = Remboursée en partie
+sales-status-refunding = Remboursement en cours
+sales-status-refunded = Remboursée
+sales-status-disputed = Contestée
+sales-status-dispute-lost = Rétrofacturée
+sales-status-unpaid = Non payée
+sales-status-paying = Paiement en cours
+sales-status-failed = Paiement refusé
+sales-status-expired = Expirée
+sales-status-cancelled = Annulée
+sales-status-to-ship = À expédier
+sales-status-shipped = Expédiée
+sales-status-withdrawn = Rétractation
+sales-status-test = Paiement de test
+
+## The page of an order
+
+sales-order-title = Commande { $reference }
+sales-back-to-order = Retour à la commande
+sales-receipt = Reçu
+sales-units =
+    { $count ->
+        [one] { $count } article
+       *[other] { $count } articles
+    }
+sales-units-refunded =
+    { $count ->
+        [one] { $count } remboursé
+       *[other] { $count } remboursés
+    }
+sales-sum-shipping = Livraison
+# As in English
+sales-sum-total = Total
+sales-sum-refunded = Remboursé
+sales-sum-dispute = Rétrofacturation
+sales-sum-fee = Commission de la boutique
+# As in English
+sales-sum-net = Net
+sales-sum-tax = Taxe incluse ({ $rate } %)
+sales-sum-pending = Remboursement en cours
+sales-write = Écrire au client
+sales-mail-subject = Votre commande { $reference }
+sales-buyer-closed = Le client a fermé son compte.
+sales-buyer-unpaid = Les coordonnées du client ne s’affichent que pour les commandes payées.
+sales-address = Adresse de livraison
+sales-address-deleted = L’adresse n’est plus conservée.
+sales-address-edit = Modifier l’adresse
+sales-address-note = Le client est informé de la modification. Le pays ne peut pas changer, car la livraison et la taxe en dépendent.
+sales-address-save = Enregistrer l’adresse
+sales-dispute-open = Le client a contesté ce paiement auprès de sa banque. Il ne peut pas être remboursé tant que le litige est ouvert.
+sales-dispute-lost = La banque du client lui a restitué ce paiement.
+sales-withdrawn = Le client s’est rétracté de cet achat le { $date }.
+sales-cancel = Annuler la commande
+sales-cancel-title = Annuler cette commande non payée ?
+sales-cancel-note =
+    { $count ->
+        [one] L’article réservé est libéré et le client ne pourra plus payer { $amount }.
+       *[other] Les { $count } articles réservés sont libérés et le client ne pourra plus payer { $amount }.
+    }
+sales-done-cancelled = Commande annulée.
+sales-done-cancelling = Le client avait commencé à payer. La commande sera annulée, sauf si le paiement a déjà abouti.
+sales-done-not-cancelled = La commande n’a pas été annulée, car son statut avait déjà changé.
+sales-done-refund-started = Remboursement lancé.
+sales-done-refunded = Remboursement effectué.
+sales-done-shipped = Marquée comme expédiée.
+sales-done-shipment = Expédition mise à jour.
+sales-done-undone = Expédition supprimée.
+sales-done-address = Adresse de livraison mise à jour.
+sales-timeline = Historique
+sales-older-events =
+    { $count ->
+        [one] { $count } événement plus ancien n’est pas affiché.
+       *[other] { $count } événements plus anciens ne sont pas affichés.
+    }
+sales-details = Détails
+sales-id = Identifiant de la commande :
+sales-event-placed = Commande passée
+sales-event-confirmed = Commande confirmée
+sales-event-paid = Paiement reçu
+sales-event-shipped = Marquée comme expédiée
+sales-event-shipment-corrected = Expédition modifiée
+sales-event-shipment-undone = Expédition supprimée
+sales-event-address-corrected = Adresse de livraison modifiée
+sales-event-refund-started = Remboursement lancé
+sales-event-refunded = Remboursement effectué
+sales-event-dispute-lost = Rétrofacturation par la banque
+sales-event-withdrawn = Rétractation reçue
+
+## Refunds
+
+refund-start = Rembourser
+refund-title = Remboursement
+refund-available = Encore remboursable
+refund-what = Que voulez-vous rembourser ?
+refund-all = Tout ({ $amount })
+refund-items = Des articles ou la livraison
+refund-units = Quantité
+refund-units-hint = { $amount } l’unité, jusqu’à { $count }
+refund-shipping = Rembourser la livraison ({ $amount })
+refund-custom = Un autre montant
+refund-amount = Montant en { $currency }
+refund-amount-hint = Jusqu’à { $amount }
+refund-review = Vérifier le remboursement
+refund-no-choice = Choisissez ce qui est remboursé.
+refund-no-items = Choisissez au moins un article ou la livraison.
+refund-wrong-units = Saisissez un nombre entier.
+refund-too-many = Saisissez { $count } au plus.
+refund-no-amount = Saisissez un montant supérieur à zéro.
+refund-wrong-amount = Vérifiez le montant : { $why }.
+refund-too-much = Vous pouvez rembourser jusqu’à { $amount }.
+refund-changed = Cette commande a fait l’objet d’un remboursement depuis l’ouverture du formulaire. Vérifiez ce qui reste avant de rembourser davantage.
+refund-the-units = La quantité
+refund-the-shipping = La livraison
+refund-the-amount = Le montant
+refund-the-restock = La remise en stock
+refund-not-possible = Cette commande ne peut pas être remboursée
+refund-disputed = Le client a contesté le paiement : c’est sa banque qui décide.
+refund-nothing-left = Le remboursement du montant total a déjà été lancé ou effectué.
+refund-not-paid = Elle n’a pas été payée.
+refund-confirm-title = Rembourser { $amount } ?
+refund-of-which-shipping = Livraison incluse
+refund-total = Total du remboursement
+refund-remaining = Reste payé après ce remboursement
+refund-restock =
+    { $count ->
+        [one] Remettre { $count } article en stock
+       *[other] Remettre { $count } articles en stock
+    }
+refund-restock-hint = Les articles remis en stock peuvent être rachetés tant que le drop est en vente.
+refund-no-restock = Cette commande a été expédiée : ses articles ne sont pas remis en stock.
+refund-confirm-note = L’argent est reversé sur le moyen de paiement d’origine du client.
+refund-not-shipped = La commande est retirée de vos commandes à expédier.
+refund-final = Cette action est irréversible.
+refund-confirm = Rembourser { $amount }
+refund-change = Modifier
+
+## The list of orders to ship
+
+shipping-more = Autres actions
+shipping-back = Retour aux expéditions
+shipping-select = Sélectionner
+shipping-select-all =
+    { $count ->
+        [one] Sélectionner { $count } commande
+       *[other] Sélectionner les { $count }
+    }
+shipping-ship-selected = Expédier
+shipping-country = Pays
+shipping-tracking = Suivi
+shipping-none = Rien à expédier
+shipping-none-note = Les commandes payées à expédier apparaissent ici.
+shipping-none-selected = Sélectionnez au moins une commande.
+shipping-too-many = sélectionnez au plus { $count } commandes à la fois
+shipping-done =
+    { $count ->
+        [one] { $count } commande marquée comme expédiée.
+       *[other] { $count } commandes marquées comme expédiées.
+    }
+
+## Shipping several orders
+
+shipping-bulk-title =
+    { $count ->
+        [one] Expédier { $count } commande
+       *[other] Expédier { $count } commandes
+    }
+shipping-numbers = Numéros de suivi (facultatif)
+shipping-numbers-hint = Scannez-les l’un après l’autre, ou collez une colonne de numéros dans cet ordre.
+shipping-bulk-note = Chaque client est informé.
+shipping-bulk-submit =
+    { $count ->
+        [one] Marquer { $count } comme expédiée
+       *[other] Marquer { $count } comme expédiées
+    }
+shipping-left-out = Laissées de côté, car elles ne sont plus à expédier : { $orders }
+shipping-none-left = Aucune de ces commandes n’est à expédier
+shipping-changed = Des commandes ont été expédiées ou remboursées entre-temps : rien n’a été enregistré. Vérifiez les autres et confirmez de nouveau.
+shipping-partly-done = Marquées comme expédiées : { $count }. Les commandes ci-dessous ne l’ont pas été.
+
+## One shipment
+
+shipping-shipment = Expédition
+shipping-carrier = Transporteur
+shipping-number-optional = N° de suivi (facultatif)
+shipping-own-link = Utiliser votre propre lien de suivi
+shipping-link = Lien de suivi
+shipping-link-hint = Inutile pour les transporteurs proposés.
+shipping-wrong-carrier = Saisissez un transporteur, sur une ligne de 200 caractères au plus.
+shipping-wrong-number = Saisissez un seul numéro de suivi, de 200 caractères au plus.
+shipping-wrong-link = Saisissez un lien qui commence par https://, de 200 caractères au plus.
+shipping-mark = Marquer comme expédiée
+shipping-shipped-on = Expédiée le { $date }
+shipping-add = Ajouter une expédition
+shipping-add-title = Ajouter une expédition
+shipping-edit = Modifier
+shipping-edit-title = Modifier l’expédition
+shipping-edit-note = Le client est informé de la modification.
+shipping-save = Enregistrer l’expédition
+shipping-undo = Supprimer l’expédition
+shipping-undo-title = Supprimer cette expédition ?
+shipping-undo-note = <bdi>{ $shipment }</bdi> est retiré de la commande, et le client est informé.
+shipping-undo-last = La commande revient dans vos commandes à expédier.
+shipping-no-corrections = Cette commande a atteint sa limite de corrections.
+
+## Packing slips
+
+shipping-slip = Bon de livraison
+shipping-slips = Bons de livraison
+shipping-all-slips = Imprimer tous les bons
+shipping-slips-note =
+    { $count ->
+        [one] { $count } bon prêt à imprimer.
+       *[other] { $count } bons prêts à imprimer. Chacun a sa propre page.
+    }
+shipping-print = Imprimer
+shipping-slips-next = Bons suivants
+shipping-slips-run = Afficher jusqu’à 500
+
+## Export and import
+
+shipping-export = Exporter les commandes à expédier
+shipping-import = Importer les numéros de suivi
+shipping-import-note = Exportez vos commandes à expédier, remplissez les colonnes <code>carrier</code> et <code>tracking_number</code> dans un tableur, puis importez les lignes ici.
+shipping-import-rows-hint = Collez jusqu’à 2 000 lignes, avec la ligne d’en-tête.
+shipping-import-correction = Un nouveau numéro pour une commande expédiée ajoute une seconde expédition. Pour le corriger, modifiez l’expédition dans la commande.
+shipping-import-submit = Importer et marquer comme expédiées
+shipping-imported =
+    { $count ->
+        [one] { $count } expédition ajoutée.
+       *[other] { $count } expéditions ajoutées.
+    }
+shipping-imported-known = Déjà importées : { $count }.
+shipping-imported-skipped = Ignorées, faute de transporteur : { $count }.
+shipping-import-failed = Lignes non importées
+shipping-import-failed-note = Corrigez-les ci-dessous et importez de nouveau. Les autres lignes ne sont pas ajoutées deux fois.
+shipping-the-table = Le tableau
