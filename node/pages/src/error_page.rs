@@ -82,8 +82,7 @@ pub async fn page_of_form(method: Method, uri: Uri) -> Response {
     let page = match uri.path().rsplit_once('/').map_or("", |(page, _)| page) {
         "" => "/",
         page if page.starts_with("/studio/webhooks/") => "/studio/webhooks",
-        // The drop of an order is not known here, nor that of a table.
-        page if page.starts_with("/studio/orders/") || page == "/studio/tables" => "/studio",
+        "/studio/tables" => "/studio",
         page if page.starts_with("/ops/") => "/ops",
         page => page,
     };

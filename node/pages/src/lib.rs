@@ -20,6 +20,8 @@ mod card_payments;
 mod checks;
 mod components;
 mod cookies;
+mod draw_result;
+mod drop_page;
 mod drop_view;
 mod early_access;
 mod earnings;
@@ -28,11 +30,13 @@ mod following;
 mod form;
 mod form_errors;
 mod format;
+mod gallery;
 mod html;
 mod inbox;
 mod language;
 mod layout;
 mod link_preview;
+mod links;
 mod live;
 mod ops;
 mod orders;
@@ -40,7 +44,7 @@ mod pagination;
 mod placeholder_images;
 mod product_image;
 mod product_lookup;
-mod purchase_panel;
+mod qr_code;
 mod request_context;
 mod sale_terms;
 mod sealed;
@@ -49,6 +53,7 @@ mod session;
 mod shop;
 mod sign_in_queue;
 mod studio;
+mod user_text;
 
 use std::sync::Arc;
 
@@ -64,6 +69,8 @@ pub use branding::{Branding, BrandingSources};
 pub use card_payments::CardPayments;
 pub use form::UnreadForm;
 pub use livedrop_texts::{t, text};
+pub use placeholder_images::draw_products;
+pub use request_context::{OffersGuests, StoresPhoneNumbers};
 
 /// Settings from the node that serves the pages.
 #[derive(Debug, Clone, Copy)]
@@ -134,6 +141,8 @@ fn routes() -> Router<Pages> {
         .route("/second-step", get(account::second_step::show).post(account::second_step::submit))
         .route("/second-step/lost", get(account::second_step::show).post(account::second_step::send_link))
         .route("/sign-up", get(shop::sign_up::show).post(shop::sign_up::submit))
+        .route("/correct-email", get(shop::actions::correct_email::show).post(shop::actions::correct_email::submit))
+        .route("/continue", get(shop::actions::resume))
         .route("/sign-out", post(shop::sign_in::sign_out))
         .route("/language", post(language::choose))
         .route("/forgot", get(account::password::show_forgotten).post(account::password::send_link))
@@ -170,27 +179,40 @@ fn routes() -> Router<Pages> {
         .route("/outbox", get(account::outbox::show))
         .route("/pages/{name}", get(branding::show_page))
         .route("/search", get(shop::search::show))
+        .route("/@{handle}", get(shop::readable::show_creator))
+        .route("/@{handle}/", get(shop::readable::show_creator))
+        .route("/@{handle}/{slug}", get(shop::readable::show_product))
+        .route("/@{handle}/{slug}/", get(shop::readable::show_product))
+        // Some apps escape the `@` of a link.
+        .route("/%40{handle}", get(shop::readable::show_creator))
+        .route("/%40{handle}/{slug}", get(shop::readable::show_product))
         .route("/products/{id}", get(shop::product::show))
         .route("/creators/{id}", get(shop::creator::show))
-        .route("/creators/{id}/follow", post(shop::creator::follow))
-        .route("/creators/{id}/unfollow", post(shop::creator::unfollow))
+        .route("/creators/{id}/follow", get(shop::actions::follow::show).post(shop::actions::follow::follow))
+        .route("/creators/{id}/unfollow", post(shop::actions::follow::unfollow))
         .route("/drops/{id}", get(shop::drop::show))
         // People come back to the address of a form when they have signed in or try again.
-        .route("/drops/{id}/buy", get(shop::drop::back).post(shop::drop::buy))
-        .route("/drops/{id}/wait", get(shop::drop::back).post(shop::drop::wait))
-        .route("/drops/{id}/leave", get(shop::drop::back).post(shop::drop::leave))
-        .route("/drops/{id}/enter", get(shop::drop::back).post(shop::drop::enter))
-        .route("/drops/{id}/quit", get(shop::drop::back).post(shop::drop::quit))
-        .route("/drops/{id}/unlock", get(shop::drop::back).post(shop::drop::unlock))
+        .route("/drops/{id}/buy", get(shop::drop::back).post(shop::actions::buy))
+        .route("/drops/{id}/wait", get(shop::drop::back).post(shop::actions::wait))
+        .route("/drops/{id}/leave", get(shop::drop::back).post(shop::actions::leave))
+        .route("/drops/{id}/enter", get(shop::drop::back).post(shop::actions::enter))
+        .route("/drops/{id}/quit", get(shop::drop::back).post(shop::actions::quit))
+        .route("/drops/{id}/unlock", get(shop::drop::back).post(shop::actions::unlock))
+        .route("/drops/{id}/verify", get(shop::drop::back).post(shop::actions::verify))
         .route("/drops/{id}/why", get(shop::drop::back).post(shop::ledger::explain))
+        .route("/drops/{id}/express", get(shop::drop::express))
         .route("/drops/{id}/draw", get(shop::draw::show))
         .route("/drops/{id}/ledger", get(shop::ledger::show))
         .route("/drops/{id}/line", get(shop::ledger::show_late_purchase))
         .route("/orders", get(orders::list::show))
         .route("/orders/{id}", get(orders::show::show))
-        .route("/orders/{id}/address", get(orders::show::back).post(orders::show::set_address))
-        .route("/orders/{id}/pay", get(orders::show::back).post(orders::show::pay))
-        .route("/orders/{id}/cancel", get(orders::show::back).post(orders::show::cancel))
+        .route("/orders/{id}/address", get(orders::actions::back).post(orders::actions::set_address))
+        .route("/orders/{id}/pay", get(orders::actions::back).post(orders::actions::pay))
+        .route("/orders/{id}/cancel", get(orders::actions::back).post(orders::actions::cancel))
+        .route(
+            "/orders/{id}/email",
+            get(shop::actions::correct_email::show_for_order).post(shop::actions::correct_email::submit_for_order),
+        )
         .route("/orders/{id}/receipt", get(orders::receipt::show))
         .route("/orders/{id}/withdrawal", get(orders::withdrawal::show).post(orders::withdrawal::revoke))
         .route("/withdrawal", get(orders::withdrawal::show_form).post(orders::withdrawal::submit))
@@ -201,44 +223,50 @@ fn routes() -> Router<Pages> {
         .route("/sell", get(account::sell::show).post(account::sell::apply))
         .route("/studio/takedowns", get(studio::standing::show))
         .route("/studio", get(studio::overview::show))
+        .route("/studio/products", get(studio::products::list))
+        .route("/studio/products/import", get(studio::product_import::show).post(studio::product_import::import))
         .route("/studio/products/new", get(studio::product::show_new).post(studio::product::create))
         .route("/studio/products/{id}", get(studio::product::show).post(studio::product::change))
         .route("/studio/products/{id}/retire", post(studio::product::retire))
         .route("/studio/pictures", post(studio::pictures::upload))
         .route("/studio/tables/{list}", post(studio::table_file::encodings))
         .route("/studio/profile", get(studio::profile::show).post(studio::profile::save))
+        .route("/studio/profile/handle", post(studio::profile::save_handle))
         .route("/studio/seller-details", get(studio::seller_details::show).post(studio::seller_details::save))
         .route("/studio/payments", get(studio::payments::show).post(studio::payments::onboard))
         .route("/studio/payments/return", get(studio::payments::returned).post(studio::payments::check))
         .route("/studio/payments/refresh", get(studio::payments::link_expired))
         .route("/studio/payments/sandbox", get(studio::payments::show_sandbox).post(studio::payments::review_sandbox))
         .route("/studio/site", get(studio::site::show).post(studio::site::save))
-        .route("/studio/drops", get(studio::overview::drops))
-        .route("/studio/drops/new", get(studio::schedule_drop::show).post(studio::schedule_drop::create))
+        .route("/studio/drops", get(studio::drops::show))
+        .route("/studio/drops/new", get(studio::planner::create::show).post(studio::planner::create::create))
+        .route("/studio/drops/{id}/edit", get(studio::planner::edit::show).post(studio::planner::edit::save))
+        .route("/studio/defaults", get(studio::planner::defaults::show).post(studio::planner::defaults::save))
         .route("/studio/drops/{id}", get(studio::drop::show))
-        .route("/studio/drops/{id}/buyers.csv", get(studio::drop::export))
-        .route("/studio/drops/{id}/restock", post(studio::drop::restock))
-        .route("/studio/drops/{id}/times", post(studio::schedule_drop::change))
-        .route("/studio/drops/{id}/plan", post(studio::schedule_drop::planned::change))
-        .route("/studio/drops/{id}/rules", post(studio::live_changes::change_rules))
-        .route("/studio/drops/{id}/withdraw", post(studio::live_changes::withdraw))
-        .route("/studio/drops/{id}/delay", post(studio::live_changes::delay))
-        .route("/studio/drops/{id}/parcels", get(studio::parcels::show).post(studio::parcels::import))
-        .route("/studio/drops/{id}/parcels.csv", get(studio::parcels::export))
-        .route("/studio/drops/{id}/site.html", get(studio::site::example))
+        .route("/studio/drops/{id}/restock", get(studio::drop::stock::show_restock).post(studio::drop::stock::restock))
+        .route("/studio/drops/{id}/times", post(studio::planner::edit::save))
+        .route("/studio/drops/{id}/plan", post(studio::planner::edit::save))
+        .route("/studio/drops/{id}/rules", post(studio::planner::edit::save))
         .route(
-            "/studio/drops/{id}/shared-addresses",
-            get(studio::shared_addresses::show).post(studio::shared_addresses::refund),
+            "/studio/drops/{id}/withdraw",
+            get(studio::drop::stock::show_withdraw).post(studio::drop::stock::withdraw),
         )
-        .route("/studio/drops/{id}/slips", get(studio::parcels::show_slips))
-        .route("/studio/drops/{id}/{what}", post(studio::drop::change_status))
-        .route("/studio/orders/{id}/cancel", post(studio::drop::cancel_hold))
-        .route("/studio/orders/{id}/refund", post(studio::drop::refund))
-        .route("/studio/orders/{id}/ship", post(studio::parcels::ship))
+        .route("/studio/drops/{id}/delay", get(studio::drop::delay::show).post(studio::drop::delay::submit))
+        .route("/studio/drops/{id}/share", get(studio::drop::share::show))
+        .route("/studio/drops/{id}/qr.svg", get(studio::drop::share::qr_svg))
+        .route("/studio/drops/{id}/qr.png", get(studio::drop::share::qr_png))
+        .route("/studio/drops/{id}/unchecked", get(studio::drop::unchecked::show))
+        .route("/studio/drops/{id}/site.html", get(studio::site::example))
+        .route("/studio/drops/{id}/{what}", get(studio::drop::status::confirm).post(studio::drop::status::change))
+        .merge(studio::orders::routes())
+        .merge(studio::shipping::routes())
         .route("/studio/earnings", get(studio::earnings::show))
         .route("/studio/earnings/export", get(studio::earnings::export))
-        .route("/studio/followers", get(studio::followers::show).post(studio::followers::invite))
+        .route("/studio/followers", get(studio::followers::show).post(studio::invite::invite))
+        .route("/studio/followers/invite", get(studio::invite::show))
+        .route("/studio/notifications", get(studio::notifications::show).post(studio::notifications::save))
         .route("/studio/webhooks", get(studio::webhooks::show).post(studio::webhooks::create))
+        .route("/studio/webhooks/{id}", get(studio::webhooks::show_endpoint))
         .route("/studio/webhooks/{id}/{what}", post(studio::webhooks::change))
         .route("/studio/webhooks/{id}/resend/{delivery}", post(studio::webhooks::resend))
         .route("/ops", get(ops::show))

@@ -44,7 +44,7 @@ async fn a_creator_enters_seller_details_once() {
     let refused = mira.submit_form(FORM, FORM, &typed).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
     let page = refused.text;
-    assert!(page.contains("This field is required for traders.") && page.contains("value=\"Mira GmbH\""), "{page}");
+    assert!(page.contains("required for traders.") && page.contains("value=\"Mira GmbH\""), "{page}");
 
     let saved = mira.submit_form(FORM, FORM, &[&typed[..], &[("address", "Hafenweg 1\r\nHamburg")]].concat()).await;
     let page = mira.get(saved.location()).await.text;
@@ -57,7 +57,7 @@ async fn the_summary_stands_directly_above_the_pay_button() {
     let ships_to = json!([{"country": "DE", "postage": euros(490)}]);
     let shop = shop_with_seller(json!({"ships_to": ships_to, "ships_by": "2026-12-14", "tax_percent": "19"})).await;
     let page = Browser::new(&shop).get("/drops/drp_new").await.text;
-    assert!(page.contains(">Reserve</a>") && page.contains("Hafenweg 1, 20457 Hamburg"), "{page}");
+    assert!(page.contains(">Reserve</button>") && page.contains("Hafenweg 1, 20457 Hamburg"), "{page}");
 
     shop.reserve("ada", "ord_1", "drp_new", 1).await;
     let to = json!({"name": "Ada", "line1": "Weg 5", "postal_code": "01067", "city": "Dresden", "country": "DE"});
@@ -70,7 +70,8 @@ async fn the_summary_stands_directly_above_the_pay_button() {
         "shop@mira.example",
         "Business seller",
         "€4.90 (Germany)",
-        "€53.90, includes 19% tax",
+        "€53.90",
+        "includes 19% tax",
         "14 December",
         "href=\"/pages/terms\"",
         "href=\"/pages/withdrawal\"",
@@ -79,7 +80,8 @@ async fn the_summary_stands_directly_above_the_pay_button() {
         assert!(summary(&page).contains(part), "{part} in {}", summary(&page));
     }
     let below = page.split_once(summary(&page)).expect("it is part of the page").1.trim_start_matches("</div>");
-    assert!(below.trim_start().starts_with("<button class=\"big\">Pay €53.90</button>"), "{below}");
+    let button = "<button id=\"pay\" class=\"big\" formaction=\"/orders/ord_1/pay\">Pay €53.90</button>";
+    assert!(below.trim_start().starts_with(button), "{below}");
 }
 
 #[tokio::test]
@@ -101,7 +103,7 @@ async fn a_receipt_keeps_its_seller_and_the_contact_follows_the_creator() {
     let receipt = ada.get("/orders/ord_1/receipt").await.text;
     assert!(receipt.contains("20457 Hamburg\nshop@mira.example"), "{receipt}");
     let page = ada.get("/orders/ord_1").await.text;
-    assert!(page.contains("href=\"mailto:new@mira.example?subject=ord_"), "{page}");
+    assert!(page.contains("href=\"mailto:new@mira.example?subject="), "{page}");
 }
 
 #[tokio::test]
@@ -114,7 +116,7 @@ async fn a_creator_sees_the_email_address_of_a_paid_buyer_until_the_account_is_c
         let places = [
             shop.get("mira", "/v1/orders/ord_1").await["buyer_email"] == email,
             list["items"][0]["buyer_email"] == email,
-            mira.get("/studio/drops/drp_new").await.text.contains(&format!("mailto:{email}")),
+            mira.get("/studio/orders/ord_1").await.text.contains(&format!("mailto:{email}")),
             mira.get("/studio/drops/drp_new/buyers.csv").await.text.contains(&email),
         ];
         assert!(places.iter().all(|shown| *shown == places[0]), "{places:?}");
@@ -137,7 +139,7 @@ async fn safety_information_is_on_the_pages_of_product_and_drop() {
     let form = "/studio/products/prd_toy";
     let fields = [("name", "Wooden Toy"), ("price", "49"), ("currency", "EUR")];
     let typed = [&fields[..], &[("safety_information", "Made by Mira.\r\nNot for <3 years.")]].concat();
-    assert_eq!(mira.submit_form(form, form, &typed).await.location(), "/studio");
+    assert_eq!(mira.submit_form(form, form, &typed).await.location(), format!("{form}?saved=1"));
     let stored = shop.get("mira", "/v1/products/prd_toy").await;
     assert_eq!(stored["safety_information"], "Made by Mira.\nNot for <3 years.");
 

@@ -47,10 +47,10 @@ async fn the_studio_shows_both_parts_as_one_drop() {
     for part in ["ord_ada", "ord_ben", "<b>2</b>", "also cancels early access"] {
         assert!(page.contains(part), "{part} in {page}");
     }
-    assert!(mira.get("/studio/drops/drp_main?order=ord_ada").await.text.contains("/studio/orders/ord_ada/refund"));
+    assert!(mira.get("/studio/orders/ord_ada").await.text.contains("/studio/orders/ord_ada/refund"));
     assert!(mira.get("/studio/drops/drp_early").await.text.contains("href=\"/studio/drops/drp_main\""));
-    for list in ["parcels", "slips", "shared-addresses"] {
-        let page = mira.get(&format!("/studio/drops/drp_main/{list}")).await.text;
+    for list in ["shipping?drop=drp_main", "drops/drp_main/slips", "drops/drp_main/shared-addresses"] {
+        let page = mira.get(&format!("/studio/{list}")).await.text;
         assert!(page.contains("Buyer ada") && page.contains("Buyer ben"), "{list}: {page}");
     }
     for file in ["buyers.csv", "parcels.csv"] {

@@ -52,15 +52,15 @@ async fn accounts_without_a_language_can_choose_that_of_the_page() {
 #[tokio::test]
 async fn a_language_can_be_chosen_on_the_answer_to_a_form() {
     let mut mira = Browser::signed_in(&sample_shop().await, "mira").await;
-    let page = "/studio/drops/drp_live";
-    let refused = mira.submit_form(page, &format!("{page}/rules"), &[]).await;
+    let form = "/studio/drops/drp_live/restock".to_owned();
+    let refused = mira.submit_form(&form, &form, &[]).await;
     let (_, next) = refused.form("/language").remove(0);
     let chosen = mira.post("/language", &[("language", "de"), ("next", &next)]).await;
-    assert_eq!(mira.get(chosen.location()).await.location(), page);
+    assert!(mira.get(chosen.location()).await.text.contains("Bestand erhöhen"));
     for (form, page) in [
         ("/creators/usr_mira/follow", "/creators/usr_mira"),
         ("/inbox/read", "/inbox"),
-        ("/studio/orders/ord_1/refund", "/studio"),
+        ("/studio/orders/ord_1/cancel", "/studio/orders/ord_1"),
         ("/studio/webhooks/whk_1/rotate", "/studio/webhooks"),
         ("/studio/webhooks/whk_1/resend/dlv_1", "/studio/webhooks"),
         ("/sign-out", "/"),

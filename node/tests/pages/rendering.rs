@@ -16,17 +16,21 @@ const HTML_MAX: usize = 30 << 10;
 const CSS_MAX: usize = 15 << 10;
 const SCRIPTS_MAX: usize = 60 << 10;
 
-const PUBLIC_PAGES: [&str; 22] = [
+const PUBLIC_PAGES: [&str; 26] = [
+    "/@mira",
+    "/@mira/dock-worker-jacket",
     "/",
     "/search?q=moon",
     "/drops/drp_live",
     "/drops/drp_soon",
+    "/drops/drp_live/express",
     "/drops/drp_gone/draw",
     "/drops/drp_low/line?statement=tok_late",
     "/drops/drp_over/ledger",
     "/creators/usr_mira",
     "/sign-in",
     "/sign-up",
+    "/creators/usr_mira/follow",
     "/report?page=/drops/drp_live",
     "/withdrawal",
     "/forgot",
@@ -55,14 +59,30 @@ const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-const CREATOR_PAGES: [&str; 16] = [
+const CREATOR_PAGES: [&str; 43] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
-    "/studio/drops/new?product=prd_live&step=3&stock=100",
+    "/studio/products",
+    "/studio/drops/new",
+    "/studio/drops/new?product=prd_live",
+    "/studio/drops/new?from=drp_live",
+    "/studio/drops/drp_soon/edit",
+    "/studio/drops/drp_live/edit",
+    "/studio/defaults",
     "/studio/drops/drp_live",
     "/studio/drops/drp_soon",
-    "/studio/drops/drp_live/parcels",
+    "/studio/orders",
+    "/studio/orders?status=unpaid",
+    "/studio/orders/ord_1",
+    "/studio/orders/ord_2",
+    "/studio/orders/ord_2/address",
+    "/studio/orders/ord_2/refund",
+    "/studio/orders/ord_2/refund/review?what=all",
+    "/studio/orders/ord_2/ship",
+    "/studio/shipping",
+    "/studio/shipping/ship?all=on",
+    "/studio/shipping/import",
     "/studio/drops/drp_live/slips",
     "/studio/drops/drp_live/shared-addresses",
     "/studio/earnings",
@@ -72,6 +92,17 @@ const CREATOR_PAGES: [&str; 16] = [
     "/studio/seller-details",
     "/studio/site",
     "/studio/webhooks",
+    "/studio/drops",
+    "/studio/drops/drp_live/share",
+    "/studio/drops/drp_live/restock",
+    "/studio/drops/drp_live/withdraw",
+    "/studio/drops/drp_live/delay",
+    "/studio/drops/drp_live/end",
+    "/studio/drops/drp_live/cancel",
+    "/studio/drops/drp_live/unchecked",
+    "/studio/followers/invite",
+    "/studio/notifications",
+    "/studio/takedowns",
 ];
 
 /// How an element begins that has data.
@@ -280,7 +311,8 @@ async fn every_drop_status_shows_its_actions() {
         assert!(page.contains(text), "{id}: {page}");
         // All forms are present: the status changes which of them is visible, not the page.
         for form in ["buy", "wait"] {
-            assert!(page.contains(&format!("action=\"/drops/{id}/{form}\"")), "{id}");
+            let is_open = !["ended", "cancelled"].contains(&class);
+            assert_eq!(page.contains(&format!("action=\"/drops/{id}/{form}\"")), is_open, "{id}");
         }
     }
 }
@@ -295,30 +327,6 @@ async fn a_product_leads_to_its_drop_behind_a_hundred_newer_ones() {
     assert_eq!(Browser::new(&shop).get("/products/prd_live").await.location(), "/drops/drp_live");
     let page = Browser::signed_in(&shop, "mira").await.get("/studio/site").await.text;
     assert!(page.contains("data-drop=\"drp_soon\""), "{page}");
-}
-
-#[tokio::test]
-async fn the_next_drop_is_announced_before_a_hundred_newer_ones() {
-    let shop = sample_shop().await;
-    add_product(&shop, "boat", "Paper Boat").await;
-    for number in 0..100 {
-        let terms = json!({"starts_at": "2026-12-24T18:00:00Z", "ends_at": null});
-        add_drop_of(&shop, &format!("later{number}"), "prd_boat", terms).await;
-    }
-    let page = Browser::new(&shop).get("/").await.text;
-    assert!(page.contains("Next: <b dir=\"auto\">Tide Clock</b>"), "{page}");
-}
-
-#[tokio::test]
-async fn what_is_on_sale_is_found_behind_a_hundred_sold_out_drops() {
-    let shop = sample_shop().await;
-    add_product(&shop, "boat", "Paper Boat").await;
-    for number in 0..100 {
-        add_drop_of(&shop, &format!("gone{number}"), "prd_boat", json!({"stock": 1})).await;
-        shop.reserve("fan", &format!("ord_gone{number}"), &format!("drp_gone{number}"), 1).await;
-    }
-    let page = Browser::new(&shop).get("/").await.text;
-    assert!(page.contains("<h1 dir=\"auto\">Ceramic Moon Lamp</h1>"), "{page}");
 }
 
 #[tokio::test]

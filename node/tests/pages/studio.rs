@@ -5,7 +5,7 @@ use axum::Router;
 use axum::body::Body;
 use http::{Request, StatusCode, header};
 use livedrop_pages::Settings;
-use livedrop_test_shop::{Fault, Options, photo};
+use livedrop_test_shop::{Options, photo};
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
@@ -60,52 +60,13 @@ fn assert_refused(page: &PageResponse, texts: &[&str]) {
 }
 
 #[tokio::test]
-async fn figures_that_leave_out_older_drops_say_so() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let counted = "<small>your newest 100 drops</small>";
-    assert!(!mira.get("/studio").await.text.contains(counted));
-    shop.inject(Fault::Replace("\"has_more\":false", "\"has_more\":true"));
-    let page = mira.get("/studio").await.text;
-    assert_eq!(page.matches(counted).count(), 2, "revenue and units: {page}");
-}
-
-#[tokio::test]
-async fn refunded_units_are_not_sold() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let sold = "<small>Sold</small><b>267</b>";
-    let page = mira.get("/studio").await.text;
-    assert!(page.contains(sold), "{page}");
-    for order in ["ord_low", "ord_paused"] {
-        shop.call("mira", &format!("POST /v1/orders/{order}/refund"), json!({"units": 1, "restock": false})).await;
-    }
-    let page = mira.get("/studio").await.text;
-    assert!(page.contains(&sold.replace("267", "265")), "{page}");
-}
-
-#[tokio::test]
-async fn a_product_names_the_drops_that_keep_its_price_and_go_on_without_it() {
-    let mut mira = Browser::signed_in(&sample_shop().await, "mira").await;
-    let page = mira.get("/studio/products/prd_soon").await.text;
-    let link = "<a href=\"/studio/drops/drp_soon\" dir=\"auto\">Tide Clock</a>";
-    for text in [format!("already keep theirs: {link} €49"), format!("Cancel them first:</b> {link}")] {
-        assert!(page.contains(&text), "{text} in\n{page}");
-    }
-    for address in ["/studio/products/prd_over", NEW_PRODUCT] {
-        let page = mira.get(address).await.text;
-        assert!(!page.contains("already keep theirs") && !page.contains("Cancel them first"), "{address}: {page}");
-    }
-}
-
-#[tokio::test]
 async fn early_access_is_named_and_found_from_the_sale_to_all() {
     let shop = sample_shop().await;
     add_drop_of(&shop, "early", "prd_soon", json!({"stock": 10, "access_code": "LANTERN"})).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let name = "Tide Clock (early access)";
     for address in
-        ["/studio", "/studio/drops", "/studio/site", "/studio/drops/drp_early", "/studio/drops/drp_early/parcels"]
+        ["/studio", "/studio/drops", "/studio/site", "/studio/drops/drp_early", "/studio/orders?drop=drp_early"]
     {
         let page = mira.get(address).await.text;
         assert!(page.contains(&format!(">{name}</")), "{address}: {page}");
@@ -118,54 +79,6 @@ async fn early_access_is_named_and_found_from_the_sale_to_all() {
     for address in ["/studio/drops/drp_early", "/studio/drops/drp_live"] {
         assert!(!mira.get(address).await.text.contains(&link), "{address}");
     }
-}
-
-#[tokio::test]
-async fn a_planned_drop_is_corrected_before_it_opens() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let (page, form) = ("/studio/drops/drp_soon", "/studio/drops/drp_soon/plan");
-    let shown = mira.get(page).await.text;
-    assert!(
-        shown.contains(&format!("action=\"{form}\"")) && shown.contains("max=\"1000000000\" value=\"100\""),
-        "{shown}"
-    );
-    let as_it_is = [("sizes", ""), ("limit", "1"), ("hold", "10"), ("offer", "24"), ("ships_by", ""), ("seller", "")];
-    let submit = async |mira: &mut Browser, typed: &[(&str, &str)]| {
-        mira.submit_form(page, form, &[&as_it_is[..], typed].concat()).await
-    };
-    let same = [("stock", "100"), ("ships_to", ""), ("tax", "")];
-    assert_eq!(submit(&mut mira, &same).await.location(), page);
-    assert_eq!(shop.count_requests("PATCH"), 0, "nothing has changed");
-    let other = [("stock", "40"), ("ships_to", "DE 4.90"), ("tax", "7")];
-    assert_eq!(submit(&mut mira, &other).await.location(), page);
-    let sent = r#"PATCH /v1/drops/drp_soon {"items":[{"sku":"default","stock":40}],"low_stock_threshold":4,"ships_to":[{"country":"DE","postage":{"amount":490,"currency":"EUR"}}],"tax_percent":"7"}"#;
-    assert_eq!(shop.count_requests(sent), 1, "{:?}", shop.requests());
-
-    let refused = submit(&mut mira, &[("stock", "100"), ("ships_to", "Germany 5"), ("tax", "7")]).await;
-    assert_refused(&refused, &["`Germany` is not the code", "value=\"Germany 5\"", "value=\"7\""]);
-    assert_eq!(shop.count_requests("PATCH"), 1);
-    assert!(!mira.get("/studio/drops/drp_live").await.text.contains("/plan\""), "it is open");
-}
-
-#[tokio::test]
-async fn an_order_is_found_by_its_id_and_refunded() {
-    let shop = sample_shop().await;
-    shop.buy("ada", "ord_1", "drp_live", 1).await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let page = mira.get("/studio/drops/drp_live").await.text;
-    assert!(page.contains("name=\"order\" value=\"\""), "{page}");
-    let lists = shop.count_requests("GET /v1/drops/drp_live/orders");
-    let found = "/studio/drops/drp_live?order=ord_1";
-    let page = mira.get(&format!("{found}+")).await.text;
-    assert!(page.contains("<tr id=\"ord_1\">") && page.contains("All buyers"), "{page}");
-    assert!(!page.contains("id=\"orders\""), "newer orders would take its place");
-    assert_eq!(shop.count_requests("GET /v1/drops/drp_live/orders"), lists);
-    // The answer has it, too.
-    assert_eq!(mira.submit_form(found, "/studio/orders/ord_1/refund", &[]).await.location(), found);
-    let page = mira.get("/studio/drops/drp_low?order=ord_1").await.text;
-    assert!(page.contains("This drop has no order with this number.") && !page.contains("<tr id="), "{page}");
-    assert_eq!(mira.get("/orders/ord_1").await.status, StatusCode::NOT_FOUND, "that page is for the buyer");
 }
 
 #[tokio::test]
@@ -185,7 +98,7 @@ async fn photos_are_added_to_a_product_without_a_script() {
         ("pictures", "pic_a"),
     ];
     let saved = submit(&mut mira, "/studio/products/prd_live", &shown, &[&photo(1), &photo(2)]).await;
-    assert_eq!(saved.location(), "/studio", "{}", saved.text);
+    assert_eq!(saved.location(), "/studio/products/prd_live?saved=1", "{}", saved.text);
     let requests = shop.requests().join("\n");
     let sent = r#"PATCH /v1/products/prd_live {"pictures":["pic_b","pic_a","pic_1","pic_2"]}"#;
     assert_eq!(shop.sent_bodies("POST /v1/pictures"), [photo(1), photo(2)]);
@@ -212,7 +125,7 @@ async fn a_creator_edits_what_their_page_says() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let links = "example.com/mira\r\n\r\nhttps://mira.example";
     let typed = [("text", "I make lamps.\r\nBy hand."), ("links", links), ("keep", "pic_old")];
-    assert_eq!(submit(&mut mira, PROFILE, &typed, &[&photo(1)]).await.location(), "/creators/usr_mira");
+    assert_eq!(submit(&mut mira, PROFILE, &typed, &[&photo(1)]).await.location(), "/studio/profile?saved=1");
     let sent = r#"PUT /v1/me/profile {"text":"I make lamps.\nBy hand.","links":["https://example.com/mira","https://mira.example"],"picture":"pic_1"}"#;
     assert_eq!(shop.count_requests(sent), 1, "{:?}", shop.requests());
     let page = mira.get(PROFILE).await.text;
@@ -224,8 +137,40 @@ async fn a_creator_edits_what_their_page_says() {
     assert_refused(&page, &[why, "Ask me.", "value=\"pic_1\" checked"]);
     assert_eq!(shop.count_requests("PUT /v1/me/profile"), 1);
     // Without the box, the portrait is taken away.
-    assert_eq!(submit(&mut mira, PROFILE, &typed[..1], &[]).await.location(), "/creators/usr_mira");
+    assert_eq!(submit(&mut mira, PROFILE, &typed[..1], &[]).await.location(), "/studio/profile?saved=1");
     assert_eq!(shop.count_requests(r#"PUT /v1/me/profile {"text":"Ask me.","links":[]}"#), 1);
+}
+
+#[tokio::test]
+async fn a_creator_changes_the_handle_in_their_link() {
+    let mut mira = Browser::signed_in(&sample_shop().await, "mira").await;
+    let form = "/studio/profile/handle";
+    let refused = mira.submit_form(PROFILE, form, &[("handle", "no/handle")]).await;
+    assert_refused(&refused, &["value=\"no/handle\"", "id=\"field-handle-error\""]);
+    let saved = mira.submit_form(PROFILE, form, &[("handle", "lamps")]).await;
+    assert!(mira.get(saved.location()).await.text.contains("https://shop.example/@lamps"));
+}
+
+#[tokio::test]
+async fn a_webhook_endpoint_has_a_page_where_it_is_changed_and_deleted_once() {
+    let shop = sample_shop().await;
+    let (mut mira, list) = (Browser::signed_in(&shop, "mira").await, "/studio/webhooks");
+    let created = mira.submit_form(list, list, &[("url", "https://hooks.example/")]).await;
+    assert!(created.text.contains("whsec_"), "{}", created.text);
+    let endpoints = shop.get("mira", "/v1/webhook_endpoints").await;
+    shop.name("whk_1", endpoints["items"][0]["id"].as_str().expect("it was created"));
+    let page = "/studio/webhooks/whk_1";
+    assert!(mira.get(list).await.text.contains(page) && !mira.get(page).await.text.contains("whsec_"));
+    assert!(mira.submit_form(page, &format!("{page}/rotate"), &[]).await.text.contains("whsec_"));
+    assert_eq!(mira.submit_form(page, &format!("{page}/disable"), &[]).await.location(), page);
+    let shown = mira.get(page).await;
+    assert!(shown.text.contains(">Disabled<") && shown.text.contains("This cannot be undone."), "{}", shown.text);
+    let delete = format!("{page}/delete");
+    let token = shown.hidden(&delete, "form_token");
+    for _ in 0..2 {
+        assert_eq!(mira.post(&delete, &[("form_token", &token)]).await.location(), list);
+    }
+    assert_eq!(mira.get(page).await.location(), list);
 }
 
 #[tokio::test]
@@ -258,7 +203,7 @@ async fn the_script_gets_the_answers_of_the_api() {
 async fn the_script_for_tables_learns_the_encoding_or_offers_words_to_choose_from() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let form = mira.get("/studio/followers").await.form("/studio/followers");
+    let form = mira.get("/studio/followers/invite").await.form("/studio/followers");
     let (_, token) = form.iter().find(|(name, _)| name == "form_token").expect("each form has one");
     // A Czech Windows has written `Dvořák`.
     let table = b"order_id;carrier\r\nord_1;Dvo\xf8\xe1k\r\n";

@@ -50,7 +50,8 @@ async fn a_buyer_withdraws_without_signing_in_and_the_creator_sees_the_flag_ever
         assert!(sent.contains("Ada Lovelace") && sent.contains("23 November 2026, 13:18:00 UTC"), "{sent}");
     }
     let [acknowledgement] = &mails(&shop, &email("ada"), "I hereby withdraw").await[..] else { panic!("one mail") };
-    for text in ["ord_1", "Ceramic Moon Lamp", "Ada Lovelace", "other@example.org", "23 November 2026, 13:18:00"] {
+    let reference = livedrop_proto::rest::order_reference::order_reference(&shop.with_ids("ord_1"));
+    for text in [&reference, "Ceramic Moon Lamp", "Ada Lovelace", "other@example.org", "23 November 2026, 13:18:00"] {
         assert!(acknowledgement.contains(text), "{text} in\n{acknowledgement}");
     }
     assert_eq!(mails(&shop, &email("mira"), "/studio/drops/drp_live?order=ord_1").await.len(), 1);
@@ -60,8 +61,15 @@ async fn a_buyer_withdraws_without_signing_in_and_the_creator_sees_the_flag_ever
     assert_eq!((&order["status"], &order["withdrawn_at"]), (&json!("confirmed"), &json!("2026-11-23T13:18:00.000Z")));
     assert!(ada.get("/orders/ord_1").await.text.contains("Withdrawal received on 23 November 2026."));
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    for (path, flag) in [("", "Withdrawn"), ("/parcels", "The buyer withdrew"), ("/slips", "The buyer withdrew")] {
-        let page = mira.get(&format!("/studio/drops/drp_live{path}")).await.text;
+    for (path, flag) in [
+        ("drops/drp_live", "Withdrawn"),
+        ("orders/ord_1", "The customer withdrew"),
+        ("shipping", "Withdrawn"),
+        ("shipping/ship?all=on", "None of these orders"),
+        ("shipping/ship?order=ord_1", "Withdrawn"),
+        ("drops/drp_live/slips", "The customer withdrew"),
+    ] {
+        let page = mira.get(&format!("/studio/{path}")).await.text;
         assert!(page.contains(flag), "{path}: {page}");
     }
     for table in ["shipments.csv", "orders.csv"] {
@@ -86,7 +94,7 @@ async fn responses_do_not_reveal_whether_an_order_exists() {
     let typed = [("name", "Ada"), ("order_id", "1042"), ("email", "ada@example.org")];
     let refused = Browser::new(&shop).submit_form("/withdrawal", "/withdrawal", &typed).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(refused.text.contains("Enter the whole order number") && refused.text.contains("value=\"1042\""));
+    assert!(refused.text.contains("Enter the order number from") && refused.text.contains("value=\"1042\""));
 }
 
 #[tokio::test]

@@ -23,10 +23,15 @@ macro_rules! files {
         [
             include_str!(concat!("../texts/", $folder, "/common.ftl")),
             include_str!(concat!("../texts/", $folder, "/shop.ftl")),
+            include_str!(concat!("../texts/", $folder, "/drop.ftl")),
             include_str!(concat!("../texts/", $folder, "/orders.ftl")),
             include_str!(concat!("../texts/", $folder, "/checkout.ftl")),
+            include_str!(concat!("../texts/", $folder, "/address.ftl")),
             include_str!(concat!("../texts/", $folder, "/account.ftl")),
             include_str!(concat!("../texts/", $folder, "/studio.ftl")),
+            include_str!(concat!("../texts/", $folder, "/studio_orders.ftl")),
+            include_str!(concat!("../texts/", $folder, "/dashboard.ftl")),
+            include_str!(concat!("../texts/", $folder, "/planner.ftl")),
             include_str!(concat!("../texts/", $folder, "/earnings.ftl")),
             include_str!(concat!("../texts/", $folder, "/shared_addresses.ftl")),
             include_str!(concat!("../texts/", $folder, "/takedowns.ftl")),
@@ -34,7 +39,10 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/problems.ftl")),
             include_str!(concat!("../texts/", $folder, "/connect.ftl")),
             include_str!(concat!("../texts/", $folder, "/notices.ftl")),
+            include_str!(concat!("../texts/", $folder, "/order_changes.ftl")),
             include_str!(concat!("../texts/", $folder, "/checks.ftl")),
+            include_str!(concat!("../texts/", $folder, "/guests.ftl")),
+            include_str!(concat!("../texts/", $folder, "/imports.ftl")),
         ]
     };
 }

@@ -1,43 +1,40 @@
 // A whole sale, with card payments and a shipment. tests/external/sale.rs runs these tests, with the Stripe double.
 import { healthyCluster } from "../support/cluster.js";
 import { expect, test } from "../support/fixtures.js";
-import { paidOrder, reserve, signIn, signUpFromDrop } from "../support/steps.js";
+import { paidOrder, payButton, reserve, signIn, signUpFromDrop } from "../support/steps.js";
 
 const { DROP, CREATOR, STRANGER, PASSWORD } = process.env;
 const TRACKING_URL = "https://parcels.example/JD014600";
 
-/** Fills in a form and submits it, after expanding it if it is collapsed. */
-async function submit(form, values) {
-  await expect(form).toBeAttached();
-  const collapsed = form.page().locator("details:not([open])", { has: form });
-  if (await collapsed.count()) await collapsed.locator("summary").click();
-  for (const [name, value] of Object.entries(values)) {
-    const field = form.locator(`[name=${name}]`);
-    if (name === "country") await field.selectOption(value);
-    else await field.fill(value);
-  }
-  await form.getByRole("button").click();
-}
-
-/** Goes from the link of the drop to an order that only has to be paid. */
+/** Goes from the link of the drop to the checkout. */
 async function checkOut(page) {
   await page.goto(`/drops/${DROP}`);
   await signUpFromDrop(page, STRANGER, PASSWORD);
   await reserve(page);
-  const address = {
-    name: "Mara Lind",
-    line1: "1 Harbour Street",
-    postal_code: "01067",
-    city: "Dresden",
-    country: "DE",
-  };
-  await submit(page.locator("form[action$='/address']"), address);
-  await expect(page.getByText("€29.40").first()).toBeVisible();
+}
+
+/** The browser's language selects the United States. The buyer changes the country and mistypes the postal code. */
+async function enterAddress(page) {
+  await expect(payButton(page)).toHaveText("Pay €39.40");
+  await page.getByLabel("Full name").fill("Mara Lind");
+  await page.frameLocator("#card-field iframe").locator("[name=number]").fill("4000");
+  await page.getByLabel("Country").selectOption("DE");
+  await expect(payButton(page)).toHaveText("Pay €29.40");
+  await expect(page.getByLabel("State")).toHaveCount(0);
+  await page.getByLabel("Street address").fill("1 Harbour Street");
+  await page.getByLabel("Postal code").fill("1043");
+  await page.getByLabel("City").fill("Dresden");
+  await payButton(page).click();
+  await expect(page.getByText("Enter a valid code")).toBeVisible();
+  await expect(page.getByLabel("Postal code")).toBeFocused();
+  await expect(page.getByLabel("Full name")).toHaveValue("Mara Lind");
+  await expect(page.frameLocator("#card-field iframe").locator("[name=number]")).toHaveValue("4000");
+  await page.getByLabel("Postal code").fill("01067");
 }
 
 async function payByCard(page, number) {
   await page.frameLocator("#card-field iframe").locator("[name=number]").fill(number);
-  await page.locator("form[data-card] button").click();
+  await payButton(page).click();
 }
 
 const printedPages = async (page) => (await page.pdf()).toString("latin1").match(/\/Type \/Page\b/g).length;
@@ -50,8 +47,15 @@ test("a new buyer pays by card and tracks the shipment", async ({ newVisitor }) 
     if (new URL(request.url()).origin === baseURL) sentToShop.push(request.url() + request.postData());
   });
   await checkOut(buyer);
+  await expect(buyer.locator("#wallets")).toBeHidden();
+  await enterAddress(buyer);
   await payByCard(buyer, "4000 0000 0000 0002");
   await expect(buyer.getByRole("heading", { name: "Your card was declined" })).toBeVisible();
+  // Radar learns who pays and where the order goes.
+  expect(JSON.parse(await buyer.evaluate(() => sessionStorage.getItem("testTokenParams")))).toMatchObject({
+    payment_method_data: { billing_details: { email: STRANGER, name: "Mara Lind" } },
+    shipping: { name: "Mara Lind", address: { postal_code: "01067", country: "DE" } },
+  });
   // The leader is killed while this card is charged. 3-D Secure must still be shown.
   await payByCard(buyer, "4000 0025 0000 3155");
   await buyer.frameLocator("iframe[title='Your bank']").locator("button[name=success][value=true]").click();
@@ -67,11 +71,19 @@ test("a new buyer pays by card and tracks the shipment", async ({ newVisitor }) 
   await seller.goto(`/studio/drops/${DROP}/parcels`);
   // As an older Czech Excel saves it. The file does not name its encoding, so the seller chooses by the spelling.
   const buffer = Buffer.from("order_id;carrier\r\nord_1;Dvo\xf8\xe1k\r\n", "latin1");
-  await seller.getByText("Import tracking numbers").click();
+  await seller.getByText("More actions").click();
+  await seller.getByRole("link", { name: "Import tracking numbers" }).click();
+  await expect(seller.locator("#table-file")).toBeVisible();
   await seller.locator("#table-file").setInputFiles({ name: "parcels.csv", mimeType: "text/csv", buffer });
   await seller.locator("#table-words").selectOption("windows-1250");
   await expect(seller.locator("#table")).toHaveValue(/ord_1;Dvořák/);
-  await submit(seller.locator("form[action$='/ship']"), { carrier: "DHL", number: "JD014600", link: TRACKING_URL });
+  await seller.goBack();
+  await seller.locator("tbody").getByRole("link").first().click();
+  await seller.getByLabel("Carrier").fill("DHL");
+  await seller.getByLabel("Tracking number").fill("JD014600");
+  await seller.getByText("Use your own tracking link").click();
+  await seller.getByLabel("Tracking link").fill(TRACKING_URL);
+  await seller.getByRole("button", { name: "Mark as shipped" }).click();
 
   // The buyer's page shows the shipment without a reload.
   await expect(buyer.locator(`a[href="${TRACKING_URL}"]`)).toBeVisible();
@@ -87,10 +99,32 @@ test("without JavaScript a buyer reads how to pay", async ({ newVisitor }) => {
   const page = await newVisitor({ javaScriptEnabled: false });
   await checkOut(page);
   // Playwright's own text matching skips the content of `noscript`.
-  await expect(page.locator("#order noscript .note")).toHaveText(/^Paying by card needs JavaScript/, {
+  await expect(page.locator("#order noscript .notice")).toHaveText(/^Paying by card needs JavaScript/, {
     useInnerText: true,
   });
-  await expect(page.locator("form[data-card] button")).toBeHidden();
+  await expect(page.locator("#pay")).toBeHidden();
   await page.getByRole("button", { name: "Cancel order" }).click();
   await expect(page.getByRole("heading", { name: "Cancelled" })).toBeVisible();
+});
+
+test("a wallet supplies address and payment", async ({ newVisitor }) => {
+  const page = await newVisitor();
+  await page.addInitScript(() => {
+    const address = { line1: "7 rue Peel", line2: null, city: "Montréal", state: "QC", country: "CA" };
+    window.testWallet = { number: "4242424242424242", name: "Luc Roy", address: { ...address, postal_code: "H3Z" } };
+  });
+  await checkOut(page);
+  await expect(payButton(page)).toHaveText("Pay €39.40");
+  const payByWallet = async () => {
+    await page.getByRole("button", { name: "Buy with wallet" }).click();
+    await page.getByRole("button", { name: "Confirm 4440 in the wallet" }).click();
+  };
+  await payByWallet();
+  await expect(page.getByText("The wallet shows invalid_shipping_address.")).toBeVisible();
+  await expect(page.getByLabel("Postal code")).toHaveAttribute("aria-invalid", "true");
+
+  await page.evaluate(() => Object.assign(window.testWallet.address, { postal_code: "h3z2y7" }));
+  await payByWallet();
+  await expect(paidOrder(page)).toContainText("Montréal QC H3Z 2Y7");
+  await expect(page.locator("#item")).toContainText("€44.40");
 });

@@ -1,5 +1,7 @@
 // The pages that are checked for accessibility and size. Add new pages here.
-import { createDrop, expectDropStatus, fromNow, harborLantern, placeOrder } from "./api.js";
+import { expect } from "@playwright/test";
+
+import { buyShipped, createDrop, expectDropStatus, fromNow, harborLantern, placeOrder, SHIPS_TO } from "./api.js";
 
 const HOUR_MS = 3_600_000;
 
@@ -15,6 +17,11 @@ export async function pagesByRole({ nora, ada }) {
   await nora("POST", `/v1/drops/${cancelled.id}/cancel`);
   await expectDropStatus(nora, soldOut.id, "sold_out");
   await expectDropStatus(nora, cancelled.id, "cancelled");
+  const shipping = await createDrop(nora, { stock: 9, ships_to: SHIPS_TO });
+  const toShip = await buyShipped(ada, shipping.id, "Kim Quandt", 2);
+  const shipped = await buyShipped(ada, shipping.id, "Lea Quandt");
+  await expect.poll(async () => (await nora("GET", `/v1/me/sales/summary?drop_id=${shipping.id}`)).counts.all).toBe(2);
+  await nora("POST", `/v1/orders/${shipped}/shipments`, { carrier: "DHL", number: "JD014600" });
   const { items } = await nora("GET", "/v1/drops?limit=100");
   const dropPerStatus = new Map([...items, live].map((drop) => [drop.status, `/drops/${drop.id}`]));
   return {
@@ -22,10 +29,13 @@ export async function pagesByRole({ nora, ada }) {
       "/",
       "/search",
       "/search?q=nothing-like-it",
+      "/search?status=live",
+      "/@atelier-nora",
       `/creators/${live.creator_id}`,
       `/products/${live.product.id}`,
       "/sign-in",
       "/sign-up",
+      `/creators/${live.creator_id}/follow`,
       "/forgot",
       "/code",
       "/nothing",
@@ -34,6 +44,7 @@ export async function pagesByRole({ nora, ada }) {
       "/withdrawal",
       `/drops/${draw.id}/draw`,
       `/drops/${live.id}/ledger`,
+      `/drops/${live.id}/express`,
       ...dropPerStatus.values(),
     ],
     buyer: [
@@ -44,18 +55,49 @@ export async function pagesByRole({ nora, ada }) {
       "/following",
       "/inbox",
       "/settings",
+      "/settings/sign-in",
+      "/settings/sessions",
+      "/settings/keys",
+      "/settings/close",
       "/sell",
       `/orders/${order.id}`,
+      `/orders/${order.id}/withdrawal`,
     ],
     seller: [
       "/studio",
       "/studio/drops",
+      `/studio/drops/${live.id}/share`,
+      `/studio/drops/${live.id}/restock`,
+      `/studio/drops/${live.id}/delay`,
+      `/studio/drops/${live.id}/cancel`,
+      `/studio/drops/${cancelled.id}`,
+      "/studio/followers/invite",
+      "/studio/notifications",
+      "/studio/site",
+      "/studio/takedowns",
       "/studio/products/new",
       `/studio/products/${live.product.id}`,
       `/studio/drops/${live.id}`,
       `/studio/drops/${upcoming.id}`,
       "/studio/drops/new",
-      `/studio/drops/new?product=${live.product.id}&step=3&stock=9`,
+      `/studio/drops/new?product=${live.product.id}&has_sizes=on&ships=yes`,
+      `/studio/drops/${live.id}/edit`,
+      `/studio/drops/${upcoming.id}/edit`,
+      "/studio/products",
+      "/studio/products/import",
+      "/studio/defaults",
+      "/studio/orders",
+      `/studio/orders/${toShip}`,
+      `/studio/orders/${toShip}/address`,
+      `/studio/orders/${toShip}/refund?what=items`,
+      `/studio/orders/${toShip}/refund/review?what=all`,
+      `/studio/orders/${shipped}/shipments/1`,
+      "/studio/shipping",
+      "/studio/shipping?status=shipped",
+      `/studio/shipping/ship?order=${toShip}`,
+      `/studio/shipping/slips?order=${toShip}`,
+      "/studio/shipping/import",
+      `/studio/shipping/shared-addresses?drop=${shipping.id}`,
       "/studio/webhooks",
       "/studio/followers",
       "/studio/profile",

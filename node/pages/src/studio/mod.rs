@@ -1,21 +1,31 @@
 //! The pages for creators: products, drops, sales, parcels, followers, webhooks, what their own page says, and their own
 //! site.
 
-pub mod chart;
+mod chart;
 pub mod drop;
+mod drop_row;
+pub mod drops;
 pub mod earnings;
+mod field_errors;
 pub mod followers;
-pub mod live_changes;
+pub mod invite;
+mod list_preview;
+pub mod navigation;
+pub mod notifications;
 mod open_drops;
+pub mod orders;
 pub mod overview;
-pub mod parcels;
 pub mod payments;
+mod period;
 pub mod pictures;
+pub mod planner;
 pub mod product;
+pub mod product_import;
+pub mod products;
 pub mod profile;
-pub mod schedule_drop;
+mod revenue;
 pub mod seller_details;
-pub mod shared_addresses;
+pub mod shipping;
 pub mod site;
 pub mod spreadsheet;
 pub mod standing;

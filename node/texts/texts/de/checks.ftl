@@ -1,13 +1,5 @@
 ### Limits pro Postfach und pro Karte.
 
-protection-title = Schutz vor Wiederverkäufern
-protection-protected = Geschützt
-protection-protected-note = Wenn du ein Limit setzt, bestätigen Käufer ihre E-Mail-Adresse, und das Limit gilt auch pro Postfach und pro Karte.
-protection-open = Offen
-protection-open-note = Der schnellste Kauf, aber wer mehrere Konten hat, kann mehr kaufen, als das Limit erlaubt.
-protection-email = Nur bestätigte E-Mail-Adresse
-protection-email-note = Ein Limit gilt auch pro Postfach, aber nicht pro Karte.
-protection-needs-mail = Der Schutz vor Wiederverkäufern braucht bestätigte E-Mail-Adressen, und dieser Shop verschickt keine E-Mails.
 checks-title = Prüfungen
 checks-account = Das Limit gilt pro Konto.
 checks-mailbox = Käufer brauchen eine bestätigte E-Mail-Adresse. Das Limit gilt pro Konto und pro Postfach.
@@ -37,4 +29,3 @@ detail-declines = Mehrere deiner Zahlungen wurden abgelehnt. Frag bei deiner Ban
         [one] einer Minute
        *[other] { $minutes } Minuten
     }.
-studio-cancel-hold = Bestellung stornieren

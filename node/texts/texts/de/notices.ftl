@@ -66,8 +66,8 @@ withdrawal-confirm = Widerruf bestätigen
 withdrawal-title = Vertrag widerrufen
 withdrawal-lead = Du musst dich nicht anmelden und keinen Grund angeben.
 withdrawal-order = Bestellnummer
-withdrawal-order-hint = Sie steht auf deinem Beleg und beginnt mit ord_.
-withdrawal-order-error = Gib die ganze Bestellnummer ein: ord_ und 26 Buchstaben und Ziffern.
+withdrawal-order-hint = Sie steht auf Bestätigung und Beleg und sieht aus wie K7M2-9QXD.
+withdrawal-order-error = Gib die Bestellnummer von deinem Beleg ein, zum Beispiel K7M2-9QXD.
 withdrawal-item = Artikel
 withdrawal-statement-label = Erklärung
 withdrawal-statement = Hiermit widerrufe ich den Vertrag über diese Bestellung.
@@ -83,9 +83,6 @@ withdrawal-received-on = Widerruf eingegangen am { $date }.
 withdrawal-none = Für diese Bestellung liegt kein Widerruf vor.
 withdrawal-revoke-lead = Stammt der Widerruf nicht von dir, oder möchtest du die Bestellung behalten? Du kannst ihn zurücknehmen, bis der Verkäufer die Bestellung erstattet.
 withdrawal-revoke = Widerruf zurücknehmen
-studio-order-withdrawn = Widerrufen
-parcels-withdrawn = Am { $date } widerrufen. Prüfe das vor dem Versand.
-parcels-withdrawn-refund = Bestellung erstatten
 
 ## Mails about withdrawals
 
@@ -108,7 +105,7 @@ field-report-good-faith = muss true sein, um zu bestätigen, dass die Meldung in
 field-report-subject = muss die ID eines vorhandenen Drops, Produkts oder Creators sein
 field-report-ground = ist für eine Sperrung erforderlich
 field-report-takedown-only = gilt nur für eine Sperrung
-field-order-number = muss eine Bestellnummer sein: `ord_` und 26 Buchstaben und Ziffern
+field-order-number = muss eine Bestellnummer wie K7M2-9QXD sein oder eine ID, die mit `ord_` beginnt
 detail-no-report = Diese Meldung gibt es nicht.
 detail-report-quota = Von deinem Netzwerk oder deiner E-Mail-Adresse kamen heute zu viele Meldungen. Versuch es morgen noch einmal, oder wende dich direkt an den Shop.
 detail-reports-full = Zu viele Meldungen warten auf ihre Prüfung. Versuch es später noch einmal, oder wende dich direkt an den Shop.

@@ -1,13 +1,5 @@
 ### Limits per mailbox and per card.
 
-protection-title = Protection against resellers
-protection-protected = Protected
-protection-protected-note = If you set a limit, buyers confirm their email address, and the limit also applies per mailbox and per card.
-protection-open = Open
-protection-open-note = The fastest checkout, but anyone with several accounts can buy more than the limit.
-protection-email = Confirmed email address only
-protection-email-note = A limit also applies per mailbox, but not per card.
-protection-needs-mail = Protection against resellers needs confirmed email addresses, and this shop sends no email.
 checks-title = Checks
 checks-account = The limit applies per account.
 checks-mailbox = Buyers need a confirmed email address. The limit applies per account and per mailbox.
@@ -37,4 +29,3 @@ detail-declines = Several of your payments were declined. Check your card with y
         [one] one minute
        *[other] { $minutes } minutes
     }.
-studio-cancel-hold = Cancel order

@@ -65,8 +65,8 @@ withdrawal-confirm = Confirm withdrawal
 withdrawal-title = Withdraw from contract
 withdrawal-lead = You do not need to sign in or give a reason.
 withdrawal-order = Order number
-withdrawal-order-hint = It is on your receipt and starts with ord_.
-withdrawal-order-error = Enter the whole order number: ord_ and 26 letters and digits.
+withdrawal-order-hint = It is on your confirmation and receipt, and looks like K7M2-9QXD.
+withdrawal-order-error = Enter the order number from your receipt, such as K7M2-9QXD.
 withdrawal-item = Item
 withdrawal-statement-label = Statement
 withdrawal-statement = I hereby withdraw from the contract for this order.
@@ -82,9 +82,6 @@ withdrawal-received-on = Withdrawal received on { $date }.
 withdrawal-none = This order has no withdrawal notice.
 withdrawal-revoke-lead = Did somebody else send this, or do you want to keep your order? You can take the notice back until the seller refunds the order.
 withdrawal-revoke = Take back the withdrawal
-studio-order-withdrawn = Withdrawn
-parcels-withdrawn = The buyer withdrew on { $date }. Check before you ship.
-parcels-withdrawn-refund = Refund the order
 
 ## Mails about withdrawals
 
@@ -107,7 +104,7 @@ field-report-good-faith = must be true, to confirm that the report is made in go
 field-report-subject = must be the id of an existing drop, product or creator
 field-report-ground = is required for a takedown
 field-report-takedown-only = is only for a takedown
-field-order-number = must be an order number: `ord_` and 26 letters and digits
+field-order-number = must be an order number, such as K7M2-9QXD, or an id that starts with `ord_`
 detail-no-report = There is no such report.
 detail-report-quota = Too many reports came from your network or email address today. Try again tomorrow, or contact the shop directly.
 detail-reports-full = Too many reports are waiting for review. Try again later, or contact the shop directly.

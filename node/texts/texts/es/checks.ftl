@@ -1,13 +1,5 @@
 ### Límites por buzón y por tarjeta.
 
-protection-title = Protección contra la reventa
-protection-protected = Protegido
-protection-protected-note = Si pones un límite, los compradores confirman su correo y el límite se aplica también por buzón y por tarjeta.
-protection-open = Abierto
-protection-open-note = La compra más rápida, pero quien tenga varias cuentas puede superar el límite.
-protection-email = Solo correo confirmado
-protection-email-note = El límite se aplica también por buzón, pero no por tarjeta.
-protection-needs-mail = La protección contra la reventa necesita correos confirmados, y esta tienda no envía correos.
 checks-title = Comprobaciones
 checks-account = El límite se aplica por cuenta.
 checks-mailbox = Los compradores necesitan un correo confirmado. El límite se aplica por cuenta y por buzón.
@@ -37,4 +29,3 @@ detail-declines = Varios de tus pagos han sido rechazados. Consulta con tu banco
         [one] un minuto
        *[other] { $minutes } minutos
     }.
-studio-cancel-hold = Cancelar pedido

@@ -65,8 +65,8 @@ withdrawal-confirm = Confirmar desistimiento
 withdrawal-title = Desistir del contrato
 withdrawal-lead = No necesitas iniciar sesión ni dar un motivo.
 withdrawal-order = Número de pedido
-withdrawal-order-hint = Aparece en tu recibo y empieza por ord_.
-withdrawal-order-error = Escribe el número de pedido completo: ord_ y 26 letras y cifras.
+withdrawal-order-hint = Está en la confirmación y en el recibo, y tiene la forma K7M2-9QXD.
+withdrawal-order-error = Introduce el número de pedido de tu recibo, como K7M2-9QXD.
 withdrawal-item = Artículo
 withdrawal-statement-label = Declaración
 withdrawal-statement = Por la presente comunico que desisto del contrato de este pedido.
@@ -82,9 +82,6 @@ withdrawal-received-on = Desistimiento recibido el { $date }.
 withdrawal-none = Este pedido no tiene ningún aviso de desistimiento.
 withdrawal-revoke-lead = ¿No lo enviaste tú o quieres quedarte con el pedido? Puedes retirar el aviso hasta que el vendedor reembolse el pedido.
 withdrawal-revoke = Retirar el desistimiento
-studio-order-withdrawn = Desistimiento
-parcels-withdrawn = El comprador desistió el { $date }. Revísalo antes de enviar.
-parcels-withdrawn-refund = Reembolsar el pedido
 
 ## Mails about withdrawals
 
@@ -107,7 +104,7 @@ field-report-good-faith = debe ser true, para confirmar que la denuncia se hace 
 field-report-subject = debe ser el id de un drop, producto o creador que exista
 field-report-ground = es obligatorio para una retirada
 field-report-takedown-only = solo se admite en una retirada
-field-order-number = debe ser un número de pedido: `ord_` y 26 letras y cifras
+field-order-number = debe ser un número de pedido, como K7M2-9QXD, o un ID que empiece por `ord_`
 detail-no-report = Esa denuncia no existe.
 detail-report-quota = Hoy han llegado demasiadas denuncias desde tu red o tu correo. Inténtalo mañana o contacta directamente con la tienda.
 detail-reports-full = Hay demasiadas denuncias pendientes de revisión. Inténtalo más tarde o contacta directamente con la tienda.

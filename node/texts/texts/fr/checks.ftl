@@ -1,13 +1,5 @@
 ### Limites par boîte mail et par carte.
 
-protection-title = Protection contre la revente
-protection-protected = Protégé
-protection-protected-note = Si vous fixez une limite, les acheteurs confirment leur adresse e-mail et la limite s'applique aussi par boîte mail et par carte.
-protection-open = Ouvert
-protection-open-note = L'achat le plus rapide, mais une personne qui a plusieurs comptes peut dépasser la limite.
-protection-email = Adresse e-mail confirmée seulement
-protection-email-note = La limite s'applique aussi par boîte mail, mais pas par carte.
-protection-needs-mail = La protection contre la revente exige des adresses confirmées, et cette boutique n'envoie pas d'e-mails.
 checks-title = Contrôles
 checks-account = La limite s'applique par compte.
 checks-mailbox = Les acheteurs doivent avoir une adresse e-mail confirmée. La limite s'applique par compte et par boîte mail.
@@ -37,4 +29,3 @@ detail-declines = Plusieurs de vos paiements ont été refusés. Renseignez-vous
         [one] une minute
        *[other] { $minutes } minutes
     }.
-studio-cancel-hold = Annuler la commande

@@ -65,8 +65,8 @@ withdrawal-confirm = Confirmer la rétractation
 withdrawal-title = Renoncer au contrat
 withdrawal-lead = Vous n'avez pas besoin de vous connecter ni de donner de motif.
 withdrawal-order = Numéro de commande
-withdrawal-order-hint = Il figure sur votre reçu et commence par ord_.
-withdrawal-order-error = Saisissez le numéro de commande complet : ord_ suivi de 26 lettres et chiffres.
+withdrawal-order-hint = Il figure sur la confirmation et le reçu, sous la forme K7M2-9QXD.
+withdrawal-order-error = Saisissez le numéro de commande de votre reçu, par exemple K7M2-9QXD.
 withdrawal-item = Article
 withdrawal-statement-label = Déclaration
 withdrawal-statement = Je vous notifie par la présente ma rétractation du contrat portant sur cette commande.
@@ -82,9 +82,6 @@ withdrawal-received-on = Rétractation reçue le { $date }.
 withdrawal-none = Cette commande ne fait l'objet d'aucune rétractation.
 withdrawal-revoke-lead = Cette déclaration ne vient pas de vous, ou vous souhaitez garder votre commande ? Vous pouvez la retirer tant que le vendeur n'a pas remboursé la commande.
 withdrawal-revoke = Retirer la rétractation
-studio-order-withdrawn = Rétractation
-parcels-withdrawn = L'acheteur s'est rétracté le { $date }. Vérifiez avant d'expédier.
-parcels-withdrawn-refund = Rembourser la commande
 
 ## Mails about withdrawals
 
@@ -107,7 +104,7 @@ field-report-good-faith = doit valoir true, pour confirmer que le signalement es
 field-report-subject = doit être l'identifiant d'un drop, d'un produit ou d'un créateur existant
 field-report-ground = est obligatoire pour un retrait
 field-report-takedown-only = ne concerne que les retraits
-field-order-number = doit être un numéro de commande : `ord_` suivi de 26 lettres et chiffres
+field-order-number = doit être un numéro de commande, comme K7M2-9QXD, ou un identifiant commençant par `ord_`
 detail-no-report = Ce signalement n'existe pas.
 detail-report-quota = Trop de signalements sont venus de votre réseau ou de votre adresse e-mail aujourd'hui. Réessayez demain, ou contactez directement la boutique.
 detail-reports-full = Trop de signalements attendent d'être examinés. Réessayez plus tard, ou contactez directement la boutique.
