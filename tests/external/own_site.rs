@@ -36,15 +36,15 @@ async fn sell(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
     })
     .await?;
 
-    // The page still had the key of the first visitor when the next one pressed the button. What it held will expire.
-    for (name, expected) in [(visitor, &["reserved", "confirmed"][..]), (next, &["confirmed"][..])] {
+    let expected = ["confirmed"];
+    for name in [visitor, next] {
         let account = api.sign_in(url, &name).await?;
         let orders = api.list(&format!("{url}/v1/me/orders"), Some(&account)).await?;
         let found: Vec<&str> = orders.iter().filter_map(|order| order["status"].as_str()).collect();
         let is_of_drop = orders.iter().all(|order| order["drop_id"] == drop_id.as_str());
         ensure!(is_of_drop && found == expected, "{name} has other orders than {expected:?}: {orders:?}");
     }
-    for (drop_id, available) in [(drop_id, STOCK - 3), (other_drop, STOCK)] {
+    for (drop_id, available) in [(drop_id, STOCK - 2), (other_drop, STOCK)] {
         let drop = api.get(&format!("{url}/v1/drops/{drop_id}"), None).await?.body;
         ensure!(drop["items"][0]["available"] == available, "{available} should be left: {drop}");
     }

@@ -10,10 +10,10 @@ use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus, Item};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::search::{FoundDrop, FoundStatus};
 
-use crate::format;
+use crate::{format, t, text};
 
 /// At most this many units count as low stock.
-const LOW_STOCK_MAX: u64 = 10;
+pub const LOW_STOCK_MAX: u64 = 10;
 
 #[derive(Debug, Clone)]
 pub struct DropView {
@@ -67,6 +67,13 @@ struct DrawFragment<'a> {
 #[template(path = "fragments/sizes.html")]
 struct SizesFragment<'a> {
     drop: &'a DropView,
+    selected: Option<&'a str>,
+}
+
+impl SizesFragment<'_> {
+    fn is_selected(&self, sku: &str) -> bool {
+        self.selected == Some(sku) || self.drop.items.len() == 1
+    }
 }
 
 /// The status in a word or two, for product cards.
@@ -166,11 +173,6 @@ impl DropView {
         self.class() == "live" && self.left() <= LOW_STOCK_MAX
     }
 
-    /// Sold units per thousand.
-    pub fn sold_permille(&self) -> u64 {
-        (u128::from(self.sold()) * 1_000 / u128::from(self.stock().max(1))) as u64
-    }
-
     /// Whether there are several variants to choose from.
     pub fn has_sizes(&self) -> bool {
         self.items.len() > 1 || self.items.iter().any(|item| item.sku != DEFAULT_SKU)
@@ -191,6 +193,26 @@ impl DropView {
         near.then(|| (end.clone(), format::countdown(self.now, end)))
     }
 
+    /// The status for screen readers, which `shop.js` announces when it changes. It is part of every update, because a
+    /// page may miss any but the latest.
+    pub fn announcement(&self) -> String {
+        let status = t(match self.class() {
+            "upcoming" => "live-upcoming",
+            "entering" => "live-enter",
+            "drawing" => "live-entries-closed",
+            "live" => "live-open",
+            "sold-out" => "live-sold-out",
+            "paused" => "live-paused",
+            _ => "live-ended",
+        });
+        let is_drawn = self.draw.as_ref().is_some_and(|draw| draw.status == DrawStatus::Drawn) && self.is_open();
+        let drawn = is_drawn.then(|| t("live-drawn").to_owned());
+        // In steps, so that not every sale is announced.
+        let few = [1, 5, LOW_STOCK_MAX].into_iter().find(|few| self.is_low() && self.left() <= *few);
+        let few = few.map(|few| text("live-few-left").with("count", few).to_string());
+        [drawn, Some(status.to_owned()), few].into_iter().flatten().collect::<Vec<_>>().join(" ")
+    }
+
     pub fn state_html(&self) -> String {
         render(&StateFragment { drop: self })
     }
@@ -204,25 +226,8 @@ impl DropView {
         render(&DrawFragment { drop: self })
     }
 
-    pub fn sizes_html(&self) -> String {
-        render(&SizesFragment { drop: self })
-    }
-
-    /// The variants to wait for once all are sold out. The page may be older than that.
-    pub fn awaited_sizes_html(&self) -> String {
-        self.sizes_to_wait_for("wait", self.items.clone())
-    }
-
-    /// The variants of which nothing is left while there are others, to wait for them. Hidden if there are none.
-    pub fn sold_out_sizes_html(&self) -> String {
-        let is_gone = |item: &&Item| self.class() == "live" && item.available == 0;
-        self.sizes_to_wait_for("gone", self.items.iter().filter(is_gone).cloned().collect())
-    }
-
-    /// `name` begins the id of the element.
-    fn sizes_to_wait_for(&self, name: &str, items: Vec<Item>) -> String {
-        let gone = DropView { status: DropStatus::SoldOut, items, ..self.clone() };
-        gone.sizes_html().replacen("id=\"sizes-", &format!("id=\"{name}-"), 1)
+    pub fn sizes_html(&self, selected: Option<&str>) -> String {
+        render(&SizesFragment { drop: self, selected })
     }
 
     pub fn badge_html(&self) -> String {

@@ -17,7 +17,7 @@ pub fn destination<'a>(ships_to: &'a [Destination], country: &str) -> Option<&'a
     find(country).or_else(|| find(OTHER))
 }
 
-/// All of it in one line: `plus €4.90 postage (Germany) · ships by 14 March · includes 19% tax`.
+/// All of it in one line: `plus €4.90 shipping (Germany) · ships by 14 March · includes 19% tax`.
 pub fn summary(drop: &Drop, now: Timestamp) -> String {
     let ships_by = drop.ships_by.as_ref();
     let ships_by = ships_by.map(|day| text("terms-ships-by").with("day", format::day(now, day)).to_string());
@@ -104,14 +104,14 @@ mod tests {
     #[test]
     fn buyers_read_the_lowest_postage_and_all_places() {
         for (typed, lowest, list) in [
-            ("DE 4.90", "plus €4.90 postage (Germany)", "Germany €4.90"),
-            ("other 0", "free postage (all countries)", "all countries €0"),
+            ("DE 4.90", "plus €4.90 shipping (Germany)", "Germany €4.90"),
+            ("other 0", "free shipping (all countries)", "all countries €0"),
             (
                 "DE 4.90, AT 9.90, EU 14.90, other 24.90",
-                "plus €4.90 postage (Germany), more for other countries",
+                "plus €4.90 shipping (Germany), more for other countries",
                 "Germany €4.90; Austria €9.90; the rest of the EU €14.90; all other countries €24.90",
             ),
-            ("EU 9, CH 9", "plus €9 postage (the EU, Switzerland)", "the EU, Switzerland €9"),
+            ("EU 9, CH 9", "plus €9 shipping (the EU, Switzerland)", "the EU, Switzerland €9"),
         ] {
             let ships_to = ships_to(typed);
             assert_eq!(lowest_postage(&ships_to).as_deref(), Some(lowest), "{typed}");

@@ -1,54 +1,64 @@
-// Countdowns, local times, and keyboard shortcuts. Pages work without this script.
+// Countdowns, local times, announcements and keyboard shortcuts. Pages work without this script.
 (() => {
-  "use strict";
   const page = document.documentElement;
-  const { then } = document.currentScript.dataset;
-  const announcements = document.getElementById("announcements");
-  // That of the page, as it is written where the visitor lives. Others read English with 24 hours, as the server writes it.
+  const { then } = /** @type {HTMLElement} */ (document.currentScript).dataset;
+  const announcements = /** @type {HTMLElement} */ (document.getElementById("announcements"));
+  const { opens = "", copied = "" } = announcements.dataset;
+  /** @type {(selector: string) => NodeListOf<HTMLElement>} */
+  const all = (selector) => document.querySelectorAll(selector);
+  /** @type {(event: Event, selector: string) => HTMLElement | null} */
+  const closest = ({ target }, selector) => (target instanceof Element ? target.closest(selector) : null);
+  const announce = (text = "") => announcements.replaceChildren(text);
+
+  // The page's language in the visitor's region. Others read English with 24 hours, as the server writes it.
   const language = [...navigator.languages, "en-GB"].find((tag) => tag.split("-")[0] === page.lang) ?? page.lang;
   const days = new Intl.NumberFormat(language, { style: "unit", unit: "day", unitDisplay: "long" });
   const nearDays = new Intl.RelativeTimeFormat(language, { numeric: "auto" });
   // Countdowns use the server's time, as the local clock may be wrong.
   let offset = Number(page.dataset.now) - Date.now();
   const now = () => Date.now() + offset;
-  const pad = (number) => String(number).padStart(2, "0");
+  const pad = (number = 0) => String(number).padStart(2, "0");
 
-  const left = (until) => {
-    const seconds = Math.max(0, Math.round((until - now()) / 1000));
+  const left = (until = "") => {
+    const seconds = Math.max(0, Math.round((Date.parse(until) - now()) / 1000));
     const hours = Math.floor(seconds / 3600);
     if (hours >= 48) return days.format(Math.floor(hours / 24));
     const rest = `${pad(Math.floor(seconds / 60) % 60)}:${pad(seconds % 60)}`;
     return hours ? `${hours}:${rest}` : rest;
   };
 
-  const announce = (text) => { announcements.textContent = text; };
-
-  const updateCountdowns = () => {
-    for (const clock of document.querySelectorAll("time[data-until]")) {
-      const text = left(Date.parse(clock.dataset.until));
+  const announced = new Map();
+  const tick = () => {
+    for (const clock of all("time[data-until]")) {
+      const text = left(clock.dataset.until).replace(/^0/, "short" in clock.dataset ? "" : "0");
       if (clock.textContent === text) continue;
       clock.textContent = text;
       // Screen readers announce a countdown only three times.
-      if ("opens" in clock.dataset && ["10:00", "05:00", "01:00"].includes(text)) announce(announcements.dataset.opens.replace("{}", parseInt(text, 10)));
+      if ("opens" in clock.dataset && ["10:00", "05:00", "01:00"].includes(text)) {
+        announce(opens.replace("{}", text.slice(0, 2).replace(/^0/, "")));
+      }
+    }
+    for (const { id, dataset } of all("[data-announce]")) {
+      if (announced.has(id) && announced.get(id) !== dataset.announce) announce(dataset.announce);
+      announced.set(id, dataset.announce);
     }
   };
 
-  // As the server writes it: browsers do not know that the first of a month is an ordinal in French.
-  const withFirst = (date) => (page.lang === "fr" ? date.replace(/\b1 (?=\p{L})/u, "1er ") : date);
-
   const showLocalTimes = () => {
-    const clock = { hour: "2-digit", minute: "2-digit" };
-    const midnight = (at) => new Date(at).setHours(0, 0, 0, 0);
-    for (const moment of document.querySelectorAll("time[data-local]")) {
-      const at = new Date(moment.dateTime);
+    const clock = /** @type {const} */ ({ hour: "2-digit", minute: "2-digit" });
+    const midnight = (at = 0) => new Date(at).setHours(0, 0, 0, 0);
+    for (const moment of all("time[data-local]")) {
+      const at = new Date(moment.getAttribute("datetime") ?? "");
       const year = at.getFullYear() === new Date(now()).getFullYear() ? undefined : "numeric";
       // Rounded, since a day can have 23 or 25 hours.
-      const distance = Math.round((midnight(at) - midnight(now())) / 86_400_000);
-      const isNear = moment.dataset.local === "near" && [0, 1].includes(distance);
-      const date = { weekday: "short", day: "numeric", month: "short", year, ...clock };
-      moment.textContent = isNear
-        ? `${nearDays.format(distance, "day")}, ${at.toLocaleTimeString(language, clock)}`
-        : withFirst(at.toLocaleString(language, date));
+      const distance = Math.round((midnight(at.getTime()) - midnight(now())) / 86_400_000);
+      let text = at.toLocaleString(language, { weekday: "short", day: "numeric", month: "short", year, ...clock });
+      // Browsers do not know that the first of a month is an ordinal in French.
+      if (page.lang === "fr") text = text.replace(/\b1 (?=\p{L})/u, "1er ");
+      if (moment.dataset.local === "near" && [0, 1].includes(distance)) {
+        text = `${nearDays.format(distance, "day")}, ${at.toLocaleTimeString(language, clock)}`;
+      }
+      moment.textContent = text;
       moment.removeAttribute("data-local");
     }
   };
@@ -58,68 +68,78 @@
     paint.disconnect();
     page.classList.add("seen");
     document.head.append(Object.assign(document.createElement("script"), { src: then }));
-    for (const { dataset } of document.querySelectorAll("style[data-file]")) {
-      document.head.append(Object.assign(document.createElement("link"), { rel: "prefetch", as: "style", href: dataset.file }));
+    for (const { dataset } of all("style[data-file]")) {
+      const link = { rel: "prefetch", as: "style", href: dataset.file };
+      document.head.append(Object.assign(document.createElement("link"), link));
     }
   }).observe({ type: "paint", buffered: true });
 
-  const refresh = () => { showLocalTimes(); updateCountdowns(); };
+  const refresh = () => {
+    showLocalTimes();
+    tick();
+    if (navigator.clipboard) for (const button of all("button[data-copy]")) button.hidden = false;
+  };
   refresh();
-  setInterval(updateCountdowns, 500);
+  setInterval(tick, 500);
   document.addEventListener("htmx:after:swap", refresh);
 
   // A page that was fetched before the click may be minutes old, and its time with it.
-  if (performance.getEntriesByType("navigation")[0]?.deliveryType === "navigational-prefetch") {
-    fetch("/robots.txt", { method: "HEAD", cache: "no-store" }).then(({ headers }) => {
+  if (performance.getEntriesByType("navigation")[0]?.toJSON().deliveryType === "navigational-prefetch") {
+    const correct = (/** @type {Response} */ { headers }) => {
       // The header has whole seconds, rounded down.
-      const time = Date.parse(headers.get("date")) + 500;
+      const time = Date.parse(headers.get("date") ?? "") + 500;
       if (time) offset = time - Date.now();
       refresh();
-    }, () => {});
+    };
+    fetch("/robots.txt", { method: "HEAD", cache: "no-store" }).then(correct, () => {});
   }
 
   document.addEventListener("keydown", (event) => {
-    const typing = event.target.closest("input, textarea, select, [contenteditable]");
-    if (event.key === "/" && !typing && !event.ctrlKey && !event.metaKey) {
-      const field = document.querySelector("main [data-slash]") || document.querySelector("[data-slash]");
-      if (field) { event.preventDefault(); field.focus(); field.select(); }
-    }
+    const isTyping = closest(event, "input, textarea, select, [contenteditable]");
+    const field = all("main [data-slash]")[0] ?? all("[data-slash]")[0];
+    if (event.key !== "/" || isTyping || event.ctrlKey || event.metaKey || !(field instanceof HTMLInputElement)) return;
+    event.preventDefault();
+    field.focus();
+    field.select();
   });
 
-  document.addEventListener("click", (event) => {
+  document.addEventListener("click", async (event) => {
     // The clicked picture morphs into the main image of the next page.
-    const picture = event.target.closest(".card a")?.querySelector("img");
+    const picture = closest(event, ".card a")?.querySelector("img");
     if (picture) {
-      document.querySelectorAll(".art > *").forEach((other) => { other.style.viewTransitionName = "none"; });
+      for (const other of all(".stage, .art > *, .card img")) other.style.viewTransitionName = "none";
       picture.style.viewTransitionName = "art";
     }
-    const copied = event.target.closest("[data-copy]");
-    if (copied && navigator.clipboard) navigator.clipboard.writeText(copied.textContent).then(() => announce(announcements.dataset.copied));
-  });
-
-  // A search changes the address without a new page.
-  document.querySelector("[action='/language']").addEventListener("submit", ({ target }) => {
-    target.elements.next.value = location.pathname + location.search;
+    const source = closest(event, "[data-copy]");
+    if (!source || !navigator.clipboard) return;
+    const label = source.textContent ?? "";
+    await navigator.clipboard.writeText(source.dataset.copy || label);
+    announce(copied);
+    if (!source.dataset.copy || label === copied) return;
+    source.textContent = copied;
+    setTimeout(() => source.replaceChildren(label), 2000);
   });
 
   // What "More" could not load is opened as a page, which says why.
   document.addEventListener("htmx:response:error", ({ target }) => {
-    if (target.matches?.("a[href]")) location.assign(target.href);
+    if (target instanceof HTMLAnchorElement && target.href) location.assign(target.href);
   });
 
-  // Ignore repeated submissions of a form.
   document.addEventListener("submit", (event) => {
-    if (event.defaultPrevented || event.target.method !== "post") return;
-    if (event.target.dataset.sent) event.preventDefault();
-    event.target.dataset.sent = "1";
-    setTimeout(() => { delete event.target.dataset.sent; }, 4000);
+    const form = /** @type {HTMLFormElement} */ (event.target);
+    // A search changes the URL without a new page.
+    if (form.matches("[action='/language']")) form.next.value = location.pathname + location.search;
+    // Repeated submissions are ignored.
+    if (event.defaultPrevented || form.method !== "post") return;
+    if (form.dataset.sent) event.preventDefault();
+    form.dataset.sent = "1";
+    setTimeout(() => delete form.dataset.sent, 4000);
   });
 
   // A page that is restored from the back/forward cache needs new idempotency keys.
-  window.addEventListener("pageshow", ({ persisted }) => {
-    if (!persisted) return;
-    for (const press of document.querySelectorAll("input[name=press]")) {
-      press.value = Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+  addEventListener("pageshow", ({ persisted }) => {
+    for (const press of persisted ? all("input[name=press]") : []) {
+      press.setAttribute("value", crypto.getRandomValues(new Uint32Array(4)).join("-"));
     }
   });
 })();

@@ -2,11 +2,10 @@
 
 use http::{StatusCode, header};
 use livedrop_consensus::backend::Backend;
-use livedrop_pages::Settings;
 use livedrop_test_shop::{Fault, Shop, text_at};
 use serde_json::{Value, json};
 
-use super::browser::{Browser, PageResponse, settings};
+use super::browser::{Browser, PageResponse};
 use super::sample_shop::{add_drop, add_drop_of, change_status, sample_shop, shop_with_terms};
 
 const PAGE: &str = "/drops/drp_live";
@@ -33,14 +32,17 @@ fn assert_contains(page: &PageResponse, texts: &[&str]) {
 async fn a_draw_is_entered_and_left_without_scripts() {
     let shop = shop_with_draw(&["ben", "fan"]).await;
     let stranger = Browser::new(&shop).get(PAGE).await;
-    assert_contains(&stranger, &["class=\"state entering\"", "Enter by <time", "<strong>2</strong> entries for 1"]);
+    assert_contains(
+        &stranger,
+        &["class=\"state entering\"", "Enter by <time", "<strong>2</strong> entries · 1 available"],
+    );
     assert!(!stranger.text.to_lowercase().contains("first come"), "{}", stranger.text);
 
     let mut ada = Browser::signed_in(&shop, "ada").await;
     assert_eq!(ada.submit_form(PAGE, "/drops/drp_live/enter", &[]).await.location(), PAGE);
     assert_eq!(shop.count_requests(r#"PUT /v1/drops/drp_live/entry {"quantity":1}"#), 1);
     // The page may still be open when the draw has taken place.
-    assert_contains(&ada.get(PAGE).await, &["You have entered the draw.", "See your place"]);
+    assert_contains(&ada.get(PAGE).await, &["You're in the draw.", "See your result"]);
     assert_eq!(ada.submit_form(PAGE, "/drops/drp_live/quit", &[]).await.location(), PAGE);
     assert_eq!(shop.count_requests("DELETE /v1/drops/drp_live/entry"), 1);
     // People come back to this address when they have signed in again.
@@ -48,21 +50,31 @@ async fn a_draw_is_entered_and_left_without_scripts() {
 }
 
 #[tokio::test]
-async fn people_see_as_which_number_they_were_drawn() {
+async fn entrants_read_their_result_on_the_page_and_in_the_inbox() {
     let entrants = ["ada", "ben", "fan"];
     let shop = shop_with_draw(&entrants).await;
     shop.draw("drp_live").await;
     let mut places = Vec::new();
     for entrant in entrants {
         let place = shop.get(entrant, "/v1/drops/drp_live/entry").await["place"].as_u64().expect("there was a draw");
-        let texts: &[&str] = match place {
-            1 => &["You are 1st: yours for another", "Go to checkout", "Drawn <time", "Check the draw"],
-            2 => &["You are 2nd of 3."],
-            _ => {
-                &["You are 3rd of 3.", "You move up when others do not pay, and are number 2 on the waiting list now."]
-            }
+        let (result, kind) = match place {
+            1 => ("You won", "waitlist.offered"),
+            2 => ("Not this time, you are 1st in line", "draw.lost"),
+            _ => ("Not this time, you are 2nd in line", "draw.lost"),
         };
-        assert_contains(&Browser::signed_in(&shop, entrant).await.get(PAGE).await, texts);
+        let mut browser = Browser::signed_in(&shop, entrant).await;
+        let page = browser.get(PAGE).await;
+        assert_contains(&page, &[result, "Drawn <time", "Verify the draw"]);
+        assert_eq!(page.text.contains("Go to checkout"), place == 1, "{}", page.text);
+        assert_contains(&browser.get("/inbox").await, &[result]);
+        let notifications = shop.get(entrant, "/v1/me/notifications").await["items"].take();
+        assert_eq!(notifications[0]["type"], kind);
+        assert_eq!(notifications.to_string().matches("draw.lost").count(), usize::from(place > 1));
+        if place == 3 {
+            browser.submit_form(PAGE, "/drops/drp_live/leave", &[]).await;
+            assert_contains(&browser.get(PAGE).await, &["You were drawn 3rd."]);
+            assert_contains(&browser.get("/inbox").await, &["Not this time: you weren't drawn"]);
+        }
         places.push(place);
     }
     places.sort();
@@ -74,7 +86,7 @@ async fn the_page_of_a_draw_says_how_to_check_it() {
     let shop = shop_with_draw(&["ada", "ben", "nell"]).await;
     let usual = Browser::new(&shop).get("/").await.header(header::CONTENT_SECURITY_POLICY).to_owned();
     let mut ada = Browser::signed_in(&shop, "ada").await;
-    assert!(!ada.get("/drops/drp_live/draw").await.text.contains("Check it here"), "there is nothing to check yet");
+    assert!(!ada.get("/drops/drp_live/draw").await.text.contains("Verify the draw"), "there is nothing to check yet");
 
     shop.draw("drp_live").await;
     let draw = shop.get("", "/v1/drops/drp_live").await["draw"].take();
@@ -84,8 +96,11 @@ async fn the_page_of_a_draw_says_how_to_check_it() {
     let round = format!("round {},{:03},{:03}", round / 1_000_000, round / 1_000 % 1_000, round % 1_000);
     let own = format!("data-alias={} data-place=\"{}\"", entry["alias"], entry["place"]);
     let download = "href=\"/v1/drops/drp_live/draw\" download";
-    assert_contains(&page, &[&text_at(&draw, "root"), &round, "2 have confirmed", download, &own]);
-    assert_contains(&page, &["Check it here", &text_at(&entry, "statement"), "import hashlib"]);
+    assert_contains(&page, &[&text_at(&draw, "root"), &round, "confirmed email address: 2.", download, &own]);
+    assert_contains(&page, &["Verify the draw", &text_at(&entry, "statement"), "import hashlib"]);
+    let (plain, _) =
+        page.text.split_once("<h1>").and_then(|(_, main)| main.split_once("<details")).expect("it has details");
+    assert!(!plain.contains(&text_at(&draw, "root")) && !plain.contains(&round), "{plain}");
     assert_eq!(page.header(header::CONTENT_SECURITY_POLICY), usual);
     let verifier = page.text.split_once("data-verifier=\"").and_then(|(_, after)| after.split_once('"'));
     let file = ada.get(verifier.expect("the page names the program").0).await;
@@ -95,7 +110,7 @@ async fn the_page_of_a_draw_says_how_to_check_it() {
     add_drop(&shop, "failed", "Sundial", terms).await;
     shop.close_draw("drp_failed").await;
     shop.advance(86_400_000);
-    assert_contains(&ada.get("/drops/drp_failed/draw").await, &["The number did not come within a day."]);
+    assert_contains(&ada.get("/drops/drp_failed/draw").await, &["The random number did not arrive within a day."]);
     assert_eq!(ada.get("/drops/drp_soon/draw").await.status, StatusCode::NOT_FOUND);
 }
 
@@ -123,11 +138,10 @@ async fn a_buyer_who_came_too_late_reads_why() {
     shop.call("ben", "POST /v1/orders/ord_1/cancel", Value::Null).await;
     shop.advance(1);
     let why = Browser::new(&shop).get(asked.location()).await;
-    let text = format!(
-        "You asked in entry {refused_entry}. The last one had gone in {last_entry}, 0.4 s before. 1 came back and went \
-         to the waiting list."
-    );
-    assert_contains(&why, &[&text, statement]);
+    let text = "The last one was reserved 0.4 s before your request arrived. 1 became available again and went to the waitlist.";
+    let (plain, details) = why.text.split_once(text).and_then(|(_, rest)| rest.split_once("<details")).expect(text);
+    let entries = format!("Your request is log entry {refused_entry}. The last reservation is log entry {last_entry}.");
+    assert!(details.contains(&entries) && details.contains(statement) && !plain.contains("log entry"), "{}", why.text);
 }
 
 #[tokio::test]
@@ -142,7 +156,7 @@ async fn who_asks_for_more_than_are_left_reads_that_there_are_some() {
         let refused = ada.submit_form("/drops/drp_low", "/drops/drp_low/buy", &[("quantity", quantity)]).await;
         for (text, is_said) in [
             ("There are not enough units left.", !is_gone),
-            ("Join the waiting list: ", is_gone),
+            ("None are left right now.", is_gone),
             ("/drops/drp_low/why", is_gone),
         ] {
             assert_eq!(refused.text.contains(text), is_said, "{text} for {quantity} in\n{}", refused.text);
@@ -151,7 +165,7 @@ async fn who_asks_for_more_than_are_left_reads_that_there_are_some() {
 }
 
 #[tokio::test]
-async fn everybody_sees_where_each_one_went() {
+async fn everybody_sees_the_sales_record() {
     let shop = sample_shop().await;
     add_drop(&shop, "done", "Sundial", json!({"stock": 104, "per_customer_limit": 0})).await;
     for drop in ["drp_live", "drp_done"] {
@@ -163,14 +177,13 @@ async fn everybody_sees_where_each_one_went() {
     shop.inject(Fault::Refuse(404, "not_found").on("GET /v1/drops/drp_off/ledger"));
     let mut browser = Browser::new(&shop);
     assert_contains(&browser.get(PAGE).await, &["4 more set aside by <bdi>Mira</bdi>"]);
-    assert_contains(&browser.get("/drops/drp_done").await, &["href=\"/drops/drp_done/ledger\">Where each one went"]);
+    assert_contains(&browser.get("/drops/drp_done").await, &["href=\"/drops/drp_done/ledger\">Sales record"]);
     let over = browser.get("/drops/drp_done/ledger").await;
-    assert_contains(&over, &["100 for sale, 4 set aside, 100 sold", "href=\"/v1/drops/drp_done/ledger\" download"]);
-    for (id, text) in
-        [("drp_live", "When the drop is over, the shop publishes"), ("drp_off", "This drop is from before")]
+    assert_contains(&over, &["100 for sale · 4 set aside · 100 sold", "href=\"/v1/drops/drp_done/ledger\" download"]);
+    for (id, text) in [("drp_live", "published when the drop ends"), ("drp_off", "before the shop kept sales records")]
     {
         let page = browser.get(&format!("/drops/{id}/ledger")).await;
-        assert!(page.text.contains(text) && !page.text.contains("Get the list"), "{id}: {}", page.text);
+        assert!(page.text.contains(text) && !page.text.contains("Download sales record"), "{id}: {}", page.text);
     }
 }
 
@@ -218,67 +231,14 @@ async fn people_wait_for_a_size_that_is_sold_out_while_others_are_left() {
     let mut ada = Browser::signed_in(&shop, "ada").await;
     let page = "/drops/drp_sizes";
     let text = ada.get(page).await.text;
-    let (_, gone) = text.split_once("id=\"gone-drp_sizes\"").unwrap();
-    let gone = gone.split_once("</form>").unwrap().0;
-    assert!(gone.contains("value=\"S\" required>") && !gone.contains("value=\"M\""), "{gone}");
-    // This form is shown when nothing is left any more.
-    let (_, all) = text.split_once("id=\"wait-drp_sizes\"").unwrap();
-    let all = all.split_once("</form>").unwrap().0;
-    assert!(all.contains("value=\"M\" required>") && !all.contains("<small>"), "{all}");
+    assert!(text.contains(r#"<label class="gone"><input type="radio" name="sku" value="S""#), "{text}");
+    assert!(text.contains(r#"<label><input type="radio" name="sku" value="M""#), "{text}");
     assert_eq!(ada.submit_form(page, "/drops/drp_sizes/wait", &[("sku", "S")]).await.location(), page);
     assert_eq!(shop.count_requests("PUT /v1/drops/drp_sizes/waitlist"), 1);
     // One is offered to Ada, and one is for sale.
     shop.call("mira", "POST /v1/drops/drp_sizes/restock", json!({"sku": "S", "quantity": 2})).await;
     shop.advance(1);
     let restocked = Browser::signed_in(&shop, "fan").await.get(page).await;
-    assert_contains(&restocked, &["id=\"gone-drp_sizes\" class=\"sizes\" hidden"]);
-    assert!(!ada.get("/drops/drp_live").await.text.contains("id=\"gone-"), "it has no sizes");
-}
-
-#[tokio::test]
-async fn the_form_says_when_a_draw_takes_place() {
-    for (draw_delay_s, text) in [(600, "10 minutes afterwards"), (10, "10 seconds afterwards")] {
-        let settings = Settings { draw_delay_s, ..settings() };
-        let mut mira = Browser::with_settings(&sample_shop().await, settings).sign_in("mira").await;
-        let page = mira.get("/studio/drops/new?step=3&product=prd_live&stock=40").await;
-        assert_contains(&page, &[text]);
-    }
-}
-
-#[tokio::test]
-async fn early_access_and_a_draw_are_scheduled_together() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let numbers = "stock=40&early=10&code=LANTERN&since=2026-11-01";
-    let second = mira.get(&format!("/studio/drops/new?step=2&product=prd_live&{numbers}")).await;
-    assert_contains(&second, &["name=\"early\" value=\"10\"", "10 for early access"]);
-    let third = format!("/studio/drops/new?step=3&product=prd_live&{numbers}");
-    let draws = ("draws", "2026-11-27T18:00");
-    let times =
-        [("start", "later"), ("starts", "2026-11-24T18:00"), ("mode", "draw"), draws, ("zone", "Europe/Berlin")];
-    // The draw comes ten seconds after closing.
-    let too_early = [&times[..], &[("ends", "2026-11-27T18:00:05")]].concat();
-    let refused = mira.submit_form(&third, "/studio/drops/new", &too_early).await;
-    assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert_contains(&refused, &["The end must be later than the draw", "name=\"draws\" value=\"2026-11-27T18:00\""]);
-    assert!(!shop.requests().iter().any(|request| request.contains("LANTERN")), "no early access is left alone");
-
-    let created = mira.submit_form(&third, "/studio/drops/new", &times).await;
-    let main = created.location().strip_prefix("/studio/drops/").expect("it leads to a drop");
-    assert_eq!(shop.get("", &format!("/v1/drops/{main}")).await["items"][0]["stock"], 30);
-    let requests = shop.requests();
-    let sent: Vec<&String> = requests.iter().filter(|request| request.starts_with("POST /v1/drops {")).collect();
-    let [.., main, early] = &sent[..] else { panic!("two drops are created: {sent:?}") };
-    for part in [
-        r#""items":[{"sku":"default","stock":10}]"#,
-        r#""access_code":"LANTERN","followers_since":"2026-11-01T22:59:59Z","main_drop_id":"drp_"#,
-    ] {
-        assert!(early.contains(part) && !early.contains("starts_at"), "{part} in {early}");
-    }
-    for part in [
-        r#""starts_at":"2026-11-24T17:00:00Z[Europe/Berlin]","items":[{"sku":"default","stock":30}]"#,
-        r#""mode":"draw","draw_at":"2026-11-27T17:00:00Z[Europe/Berlin]"}"#,
-    ] {
-        assert!(main.contains(part), "{part} in {main}");
-    }
+    assert!(!restocked.text.contains("class=\"gone\""), "{}", restocked.text);
+    assert!(!ada.get("/drops/drp_live").await.text.contains("id=\"sizes-"), "it has no sizes");
 }

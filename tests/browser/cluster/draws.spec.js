@@ -2,7 +2,7 @@
 // tests/external/draws.rs runs these tests in order and moves the clocks between them.
 import { apiClient, placeOrder } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
-import { buyLink, pay, signIn, signUpFromDrop } from "../support/steps.js";
+import { pay, reserveButton, signIn, signUpFromDrop } from "../support/steps.js";
 
 const { DROP, PEOPLE = "", PASSWORD } = process.env;
 /** Email addresses. After the draw they are in the order in which they were drawn. */
@@ -15,8 +15,8 @@ test("three people enter a draw", async ({ newVisitor }) => {
   const enter = async (email, index) => {
     const page = await newVisitor({ javaScriptEnabled: index < 2 });
     await page.goto(`/drops/${DROP}`);
-    await expect(buyLink(page)).toBeHidden();
-    await signUpFromDrop(page, email, PASSWORD, "Enter the draw");
+    await expect(reserveButton(page)).toBeHidden();
+    await signUpFromDrop(page, email, PASSWORD);
     await page.getByRole("button", { name: "Enter the draw" }).click();
     await expect(page.getByRole("button", { name: "Leave the draw" })).toBeVisible();
   };
@@ -25,20 +25,21 @@ test("three people enter a draw", async ({ newVisitor }) => {
 
 test("the winner pays and checks the draw", async ({ page }) => {
   await openDropAs(page, people[0]);
+  await expect(page.getByText("You won!")).toBeVisible();
   await checkoutLink(page).click();
   await pay(page);
   await page.goto(`/drops/${DROP}`);
-  await page.getByRole("link", { name: "Check the draw" }).click();
+  await page.getByRole("link", { name: "Verify the draw" }).click();
   await page.waitForURL((url) => url.pathname.endsWith("/draw"));
-  await page.getByRole("button", { name: "Check it here" }).click();
-  for (const text of ["All is right.", "The list has 3 entries", "The number is that of round", "You are 1st"]) {
+  await page.getByRole("button", { name: "Verify the draw" }).click();
+  for (const text of ["Draw verified", "Entries in the list: 3", "The random number is from", "You were drawn 1st"]) {
     await expect(page.locator("#findings")).toContainText(text, { useInnerText: true });
   }
 });
 
 test("the runner-up waits behind the winner", async ({ page }) => {
   await openDropAs(page, people[1]);
-  await expect(page.getByText("You are 2nd of 3.")).toBeVisible();
+  await expect(page.getByText("Not this time, you are 1st in line.")).toBeVisible();
   await expect(checkoutLink(page)).toBeHidden();
 });
 
@@ -53,10 +54,8 @@ test("a buyer who is too late reads why", async ({ newVisitor }) => {
   const page = await newVisitor({ javaScriptEnabled: false });
   await openDropAs(page, people[2]);
   await placeOrder(await apiClient(people[0], PASSWORD), DROP);
-  await page.locator("form.buy button").click();
+  await reserveButton(page).click();
   await page.getByRole("button", { name: "Why?" }).click();
   await expect(page.getByRole("heading", { name: "Why it was sold out" })).toBeVisible();
-  await expect(page.locator("main .lead")).toHaveText(/^You asked in entry [\d,]+\. The last one had gone in /, {
-    useInnerText: true,
-  });
+  await expect(page.locator("main .lead")).toHaveText(/^The last one was reserved .* before your request/);
 });

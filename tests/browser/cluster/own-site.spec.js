@@ -1,31 +1,23 @@
 // A seller's own site sells a drop from another origin, with an API key that its visitor has granted.
 // tests/external/own_site.rs runs this test.
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
-import { createServer } from "node:http";
 
 import { apiClient } from "../support/api.js";
 import { nodes } from "../support/environment.js";
-import { test as base, expect } from "../support/fixtures.js";
-import { idInUrl, pay, signIn, signOut, submitSignUp } from "../support/steps.js";
+import { expect } from "../support/fixtures.js";
+import { openPopup, test } from "../support/sites.js";
+import { pay, signIn, signOut, submitSignUp } from "../support/steps.js";
 
 const { DROP, OTHER_DROP, CREATOR, VISITOR, NEXT_VISITOR, PASSWORD } = process.env;
 
-/** A server with one page, whose `html` the test sets. */
-// biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies of a fixture from this pattern.
-async function staticSite({}, use) {
-  const site = { html: "" };
-  const server = createServer((_, response) => {
-    response.writeHead(200, { "content-type": "text/html; charset=utf-8" }).end(site.html);
-  });
-  await once(server.listen(0, "localhost"), "listening");
-  site.origin = `http://localhost:${server.address().port}`;
-  await use(site);
-  server.close();
-  server.closeAllConnections();
-}
-
-const test = base.extend({ site: staticSite, unlistedSite: staticSite });
+/** What a site with its own buy button adds to its page, as docs/integrators.md describes it. */
+const CONNECT = `<button id="connect">Connect</button>
+  <script>
+    connect.onclick = () => open("${nodes[0]}/connect?drop=${DROP}&origin=" + location.origin, "_blank", "popup");
+    addEventListener("message", ({ origin, data }) => {
+      if (origin === "${nodes[0]}" && data.livedrop) localStorage.apiKey = data.livedrop;
+    });
+  </script>`;
 
 /** Lists the origin in the studio, and returns the example page that the studio offers for download. */
 async function downloadExample(studio, origin) {
@@ -43,27 +35,21 @@ async function downloadExample(studio, origin) {
   return readFileSync(await download.path(), "utf8");
 }
 
-/** Clicks the buy button and returns the shop's popup. */
-async function openPopup(page) {
-  const [popup] = await Promise.all([
-    page.waitForEvent("popup"),
-    page.getByRole("button", { name: /^Reserve/ }).click(),
-  ]);
-  return popup;
-}
+const storedKey = (page) => page.evaluate(() => localStorage.apiKey);
 
-/** Returns the id of the order. */
-async function signUpAndBuy(popup, email) {
+/** Has a new visitor grant the page a key, with which the page orders. Returns the shop's window and the order's id. */
+async function signUpAndBuy(page, email) {
+  const formerKey = await storedKey(page);
+  const popup = await openPopup(page, "Connect");
   await popup.getByRole("link", { name: "Create an account" }).click();
   await submitSignUp(popup, email, PASSWORD);
   await popup.getByRole("button", { name: "Allow" }).click();
-  await popup.waitForURL("**/orders/*");
-  const orderId = idInUrl(popup);
+  await expect.poll(() => storedKey(page), "the page gets a new key").not.toBe(formerKey);
+  const order = await fetchFrom(page, ["POST", "/v1/orders", { drop_id: DROP, quantity: 1 }], await storedKey(page));
+  await popup.goto(`/orders/${order.id}`);
   await pay(popup);
-  return orderId;
+  return { popup, orderId: order.id };
 }
-
-const storedKey = (page) => page.evaluate(() => JSON.stringify(localStorage).match(/ldk_[\w-]+/)?.[0]);
 
 /** Calls the API from a script of the page. Returns the JSON, or `undefined` if CORS hides the response. */
 function fetchFrom(page, [method, path, body], key) {
@@ -79,13 +65,12 @@ function fetchFrom(page, [method, path, body], key) {
 }
 
 test("another site sells with a key that can do nothing else", async ({ page, newVisitor, site, unlistedSite }) => {
-  site.html = await downloadExample(await newVisitor(), site.origin);
+  site.html = (await downloadExample(await newVisitor(), site.origin)) + CONNECT;
   unlistedSite.html = site.html;
 
   await page.goto(site.origin);
   await expect(page.getByText("12 left")).toBeVisible();
-  const popup = await openPopup(page);
-  const orderId = await signUpAndBuy(popup, VISITOR);
+  const { popup, orderId } = await signUpAndBuy(page, VISITOR);
   await expect(page.getByText("11 left")).toBeVisible();
   const key = await storedKey(page);
   expect(key).toBeDefined();
@@ -112,17 +97,17 @@ test("another site sells with a key that can do nothing else", async ({ page, ne
     expect(await fetchFrom(copy, ["POST", "/v1/orders", { drop_id: DROP, quantity: 1 }], key)).toBeUndefined();
     expect(await fetchFrom(copy, readAccount, key)).toBeUndefined();
     expect(await fetchFrom(copy, ["GET", "/v1/cluster"])).toBeUndefined();
-    await expect((await openPopup(copy)).getByText("may not sell this drop")).toBeVisible();
+    await expect((await openPopup(copy, "Connect")).getByText("isn't allowed to sell this drop")).toBeVisible();
   });
 
   await test.step("the next buyer in this browser gets a new key and can revoke it", async () => {
     await signOut(popup);
-    await signUpAndBuy(await openPopup(page), NEXT_VISITOR);
-    await expect.poll(async () => (await storedKey(page)) ?? key, "the page replaces the key").not.toBe(key);
+    await signUpAndBuy(page, NEXT_VISITOR);
     const nextKey = await storedKey(page);
 
     await popup.goto("/settings/keys");
     await expect(popup.getByText(site.origin).first()).toBeVisible();
+    await popup.getByRole("button", { name: "Revoke", exact: true }).click();
     await popup.locator("form[action$='/revoke'] button").click();
     await expect.poll(() => fetchFrom(page, readAccount, nextKey)).toMatchObject({ status: 401 });
   });

@@ -4,13 +4,13 @@ import { healthyCluster, killNode } from "../support/cluster.js";
 import { scaled, TIMEOUT_MS } from "../support/environment.js";
 import { expect, test } from "../support/fixtures.js";
 import {
-  buyLink,
   isLiveStreamOf,
   paidOrder,
   pay,
   payButton,
   recordAppearance,
   reserve,
+  reserveButton,
   signInAs,
   signUpFromDrop,
   waitForHtmx,
@@ -47,8 +47,8 @@ test("a sell-out appears in another window without a reload", async ({ page, nor
   const soldOut = await recordAppearance(page, ".state.sold-out");
   await placeOrder(ben, drop.id);
   await soldOut();
-  await expect(page.getByRole("link", { name: "Join the waiting list" })).toBeVisible();
-  await expect(buyLink(page)).toBeHidden();
+  await expect(page.getByRole("button", { name: "Join the waitlist" })).toBeVisible();
+  await expect(reserveButton(page)).toBeHidden();
 });
 
 test("a countdown opens the drop", async ({ page, nora }) => {
@@ -56,7 +56,7 @@ test("a countdown opens the drop", async ({ page, nora }) => {
   const { opensAt, offeredAt, wasUpcoming } = await beforeOpening(nora, async (dropId) => {
     await watchDrop(page, dropId);
     return {
-      offeredAt: await recordAppearance(page, "form.buy"),
+      offeredAt: await recordAppearance(page, ".in-stock"),
       wasUpcoming: await page.locator(".state.upcoming").isVisible(),
     };
   });
@@ -72,7 +72,7 @@ test("a countdown opens the drop without live updates", async ({ page, nora }) =
     await Promise.all([page.waitForEvent("requestfailed", isLiveStreamOf(dropId)), page.goto(`/drops/${dropId}`)]);
   });
   // The page asks at a random time after the countdown has ended.
-  await expect(buyLink(page)).toBeVisible({ timeout: 2 * TIMEOUT_MS });
+  await expect(reserveButton(page)).toBeVisible({ timeout: 2 * TIMEOUT_MS });
 });
 
 test("a search works after one that failed", async ({ page, request }) => {
@@ -94,7 +94,7 @@ test("buying works without JavaScript", async ({ newVisitor, nora }) => {
   const page = await newVisitor({ javaScriptEnabled: false });
   const drop = await createDrop(nora, { stock: 2 });
   await page.goto(`/drops/${drop.id}`);
-  await buyLink(page).click();
+  await page.getByRole("link", { name: "Sign in", exact: true }).click();
   await page.getByRole("button", { name: "Ada buys" }).click();
   await page.waitForURL((url) => url.pathname === `/drops/${drop.id}`);
   await reserve(page);

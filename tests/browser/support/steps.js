@@ -19,7 +19,7 @@ export const signInButton = (page) => page.locator("main").getByRole("button", {
 
 /** Submits the sign-in form that the page shows. */
 export async function submitSignIn(page, email, password) {
-  await page.getByLabel("E-mail").fill(email);
+  await page.getByLabel("Email").fill(email);
   await page.getByLabel("Password").fill(password);
   await signInButton(page).click();
 }
@@ -44,28 +44,27 @@ export async function signOut(page) {
 /** Submits the sign-up form that the page shows. */
 export async function submitSignUp(page, email, password) {
   await page.getByLabel("Name").fill("Mara");
-  await page.getByLabel("E-mail").fill(email);
+  await page.getByLabel("Email").fill(email);
   await page.getByLabel("Password").fill(password);
   await page.getByRole("button", { name: "Create account" }).click();
 }
 
-/** Follows a link on the page of a drop, creates an account, and returns to the drop. */
-export async function signUpFromDrop(page, email, password, linkName = /^Reserve/) {
+/** Creates an account with a password from the page of a drop, and returns to the drop. */
+export async function signUpFromDrop(page, email, password) {
   const { pathname } = new URL(page.url());
-  await page.getByRole("link", { name: linkName }).click();
+  await signInLink(page).click();
   await page.getByRole("link", { name: "Create an account" }).click();
   await submitSignUp(page, email, password);
   await page.waitForURL((url) => url.pathname === pathname);
 }
 
-/** What a drop offers to visitors who are signed out. */
-export const buyLink = (page) => page.getByRole("link", { name: /^Reserve/ });
+export const reserveButton = (page) => page.getByRole("button", { name: "Reserve", exact: true });
 
 export const payButton = (page) => page.getByRole("button", { name: /^Pay / });
 
 /** Goes from the page of a drop to an unpaid order. */
 export async function reserve(page) {
-  await page.locator("form.buy button").click();
+  await reserveButton(page).click();
   await page.waitForURL("**/orders/*");
 }
 
@@ -92,19 +91,24 @@ export const idInUrl = (page) => new URL(page.url()).pathname.split("/").pop();
 
 /** Opens the outbox of a demo once it has an email to `recipient` with a link to `path`, and returns the newest one. */
 export async function openEmail(page, recipient, path) {
-  // The outbox reloads itself every few seconds, which would interrupt the test.
-  await page.route("**/outbox", async (route) => {
-    const response = await route.fetch();
-    await route.fulfill({ response, body: (await response.text()).replace(/<meta http-equiv="refresh"[^>]*>/, "") });
-  });
-  const emails = page.locator("section.box", { hasText: recipient, has: page.locator(`a[href^="${path}"]`) });
+  const emails = page.locator("section.sheet", { hasText: recipient, has: page.locator(`a[href^="${path}"]`) });
   const countEmails = async () => {
-    await page.goto("/outbox");
+    await page.goto(`/outbox?to=${encodeURIComponent(recipient)}`);
     return emails.count();
   };
   await expect.poll(countEmails, `an email to ${recipient} with a link to ${path}`).toBeGreaterThan(0);
-  await page.unroute("**/outbox");
   return emails.first();
+}
+
+/** Waits for an email with a code in the outbox of the node at `url`, and returns the newest code. */
+export async function mailedCode(url, recipient) {
+  let code;
+  await expect(async () => {
+    const { items } = await (await fetch(`${url}/v1/outbox`)).json();
+    const email = items.find(({ to, link }) => to === recipient && link?.startsWith("/code"));
+    [code] = email.text.match(/\b\d{3} \d{3}\b/);
+  }, `an email to ${recipient} with a code`).toPass();
+  return code;
 }
 
 /** Has the page record when an element first becomes visible. Returns a function that waits for that time. */
@@ -123,4 +127,17 @@ export async function recordAppearance(page, selector) {
     expect(time, "the page must update without a reload").toBeDefined();
     return time;
   };
+}
+
+/** Publishes an unprotected drop that opens now and is not shipped, from the planner that the page shows. */
+export async function publishDrop(page, { quantity, limit = 1 }, options = {}) {
+  await page.getByLabel("Quantity", { exact: true }).fill(String(quantity), options);
+  await page.getByLabel("Limit per customer").fill(String(limit));
+  await page.getByRole("radio", { name: /^No, / }).check();
+  const protection = page.locator("details", { hasText: "Reseller protection" });
+  await protection.locator("summary").click();
+  // A shop that sends no email offers no protection.
+  for (const open of await protection.getByRole("radio", { name: /^Open/ }).all()) await open.check();
+  await page.getByRole("button", { name: "Publish drop" }).click();
+  await page.waitForURL(/studio\/drops\/drp_/);
 }

@@ -19,7 +19,6 @@ use tokio::sync::watch;
 use crate::api::ApiClient;
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
-use crate::{t, text};
 
 /// How long to wait before the API's event stream is opened again.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
@@ -44,8 +43,6 @@ type Feeds = HashMap<(Language, String), watch::Sender<Bytes>>;
 #[template(path = "fragments/drop.html")]
 struct DropUpdate {
     drop: DropView,
-    /// An announcement for screen readers.
-    announcement: Option<String>,
 }
 
 impl DropFeeds {
@@ -82,7 +79,7 @@ impl DropFeeds {
                         // Pages that are open must stop offering a drop that was taken down.
                         if let Some(mut drop) = before.take() {
                             drop.status = DropStatus::Paused;
-                            sender.send_replace(sse_message(&DropUpdate { drop, announcement: None }));
+                            sender.send_replace(sse_message(&DropUpdate { drop }));
                         }
                         let _timed_out = tokio::time::timeout(MISSING_DELAY, sender.closed()).await;
                     }
@@ -117,8 +114,7 @@ impl DropFeeds {
             match self.0.api.get(read).await {
                 Ok(drop) => {
                     let drop = DropView::new(&drop, (self.0.now)());
-                    let announcement = before.as_ref().and_then(|before| announce(before, &drop));
-                    let update = DropUpdate { drop, announcement };
+                    let update = DropUpdate { drop };
                     sender.send_replace(sse_message(&update));
                     *before = Some(update.drop);
                 }
@@ -161,25 +157,6 @@ async fn next_event(events: &mut Body) -> Option<FeedEvent> {
             return Some(FeedEvent::Changed);
         }
     }
-}
-
-/// What screen readers announce after this change, if anything.
-fn announce(before: &DropView, drop: &DropView) -> Option<String> {
-    if before.class() != drop.class() {
-        let text = match (before.class(), drop.class()) {
-            ("upcoming", "live") => t("live-open"),
-            (_, "entering") => t("live-enter"),
-            (_, "drawing") => t("live-entries-closed"),
-            ("drawing", "live" | "sold-out") => t("live-drawn"),
-            (_, "live") => t("live-back"),
-            (_, "sold-out") => t("live-sold-out"),
-            (_, "paused") => t("live-paused"),
-            _ => t("live-ended"),
-        };
-        return Some(text.to_owned());
-    }
-    let passed = [1, 5, 10].into_iter().find(|few| drop.left() <= *few && before.left() > *few)?;
-    (drop.left() > 0).then(|| text("live-few-left").with("count", drop.left().min(passed)).to_string())
 }
 
 /// An unnamed server-sent event with the rendered template as its data.

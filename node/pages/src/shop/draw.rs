@@ -7,10 +7,10 @@ use axum::extract::Path;
 use livedrop_proto::rest::draws::{BeaconName, DrawEntry, DrawStatus, DropDraw};
 
 use super::drop::load_drop;
+use crate::draw_result::find_entry;
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
-use crate::purchase_panel::find_entry;
 use crate::request_context::RequestContext;
 use crate::{format, text};
 
@@ -45,15 +45,29 @@ struct DrawPage {
     drop: DropView,
     draw: DropDraw,
     checks: String,
-    /// That of the visitor.
+    /// The visitor's entry.
     entry: Option<DrawEntry>,
+}
+
+impl DrawPage {
+    /// The CSS class of each step: entering, fixing the list, the random number, and the order.
+    fn steps(&self) -> [&'static str; 4] {
+        match (self.draw.status, self.draw.root.is_some()) {
+            (DrawStatus::Open, _) => ["now", "", "", ""],
+            (DrawStatus::Closed, false) => ["done", "now", "", ""],
+            (DrawStatus::Closed, true) => ["done", "done", "now", ""],
+            (DrawStatus::Drawn, _) => ["done"; 4],
+            (DrawStatus::Failed, false) => ["done", "", "", ""],
+            (DrawStatus::Failed, true) => ["done", "done", "", ""],
+        }
+    }
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let drop = load_drop(&context, &id).await?;
     let draw = drop.draw.clone().ok_or_else(PageError::not_found)?;
     let entry = match context.account() {
-        Some(_) => find_entry(&context, &drop).await,
+        Some(_) => find_entry(&context, &drop.id).await,
         None => None,
     };
     let view = DropView::new(&drop, context.now());
@@ -84,7 +98,7 @@ mod tests {
             let texts = language.within(findings);
             assert!(!texts.contains("{$") && !texts.contains(":\"draw-finds"), "{language:?}: {texts}");
         }
-        assert!(findings().contains(r#""draw-finds-other-number":"The number is not that of round {round}.""#));
+        assert!(findings().contains(r#""draw-finds-place":"You were drawn {place}.""#));
         assert!(Language::French.within(findings).contains(r#""one":"1er","other":"4e","two":"2e""#));
     }
 

@@ -1,12 +1,13 @@
-//! Where each unit of a drop went, and why a purchase came too late.
+//! The sales record of a drop, and why a purchase came too late.
 
 use askama::Template;
 use axum::extract::{Path, Query};
 use livedrop_proto::rest::draws::{LatePurchase, ReadLatePurchase, Signed};
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::PlaceOrder;
 use serde::Deserialize;
 
-use super::drop::{PurchaseForm, load_drop};
+use super::drop::load_drop;
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
 use crate::form::Form;
@@ -50,14 +51,24 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     })
 }
 
+/// The purchase as it was sent: the API recognizes it by its key and its body.
+#[derive(Deserialize)]
+pub struct LatePurchaseForm {
+    key: String,
+    sku: Option<String>,
+    quantity: Option<u32>,
+}
+
 /// Asks for a statement that a purchase came too late, and shows why.
 pub async fn explain(
     context: RequestContext,
     Path(id): Path<String>,
-    Form(purchase): Form<PurchaseForm>,
+    Form(purchase): Form<LatePurchaseForm>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    let call = context.api().request(op::SignSoldOut::new(purchase.order(&id))).idempotency_key(&purchase.key);
+    let LatePurchaseForm { key, sku, quantity } = purchase;
+    let order = PlaceOrder { drop_id: id.clone(), sku, quantity: quantity.unwrap_or(1), payment_method: None };
+    let call = context.api().request(op::SignSoldOut::new(order)).idempotency_key(&key);
     let Signed { token, .. } = call.send().await?;
     Ok(Page::redirect(&format!("/drops/{id}/line?statement={}", format::percent_encode(&token))))
 }
@@ -70,6 +81,7 @@ struct LatePurchasePage {
     name: String,
     is_over: bool,
     text: String,
+    log_entries: Option<String>,
     statement: String,
 }
 
@@ -87,30 +99,36 @@ pub async fn show_late_purchase(
     let (drop, late) = tokio::join!(load_drop(&context, &id), context.api().get_optional(late));
     let (drop, late) = (drop?, late?);
     // A drop from before the shop kept a ledger.
-    let text = late.map_or_else(|| t("ledger-none").to_owned(), |late| describe(&late));
+    let text = late.as_ref().map_or_else(|| t("ledger-none").to_owned(), describe);
     Page::render(&LatePurchasePage {
         frame: context.frame(),
         is_over: !DropView::new(&drop, context.now()).is_open(),
         drop_id: drop.id,
         name: drop.product.name,
         text,
+        log_entries: late.as_ref().map(log_entries),
         statement,
     })
 }
 
-/// Who bought last, and what came back afterwards.
-fn describe(late: &LatePurchase) -> String {
+/// The positions of the request and of the last sale in the log, to compare with the sales record.
+fn log_entries(late: &LatePurchase) -> String {
     let asked = text("ledger-asked").with("entry", late.asked.log_index.0);
+    match &late.last {
+        Some(last) => format!("{asked} {}", text("ledger-last-entry").with("entry", last.log_index.0)),
+        None => asked.to_string(),
+    }
+}
+
+/// When the last unit was reserved, and what came back afterwards.
+fn describe(late: &LatePurchase) -> String {
     let last = match &late.last {
-        Some(last) if last.log_index == late.asked.log_index => text("ledger-last-same"),
         Some(last) => {
             let at = |time: &Option<String>| format::parse_time(time.as_deref()?).map(|at| at.as_millisecond());
-            let before = at(&late.asked.at).zip(at(&last.at)).map(|(asked, last)| asked - last);
-            let sentence = match before {
-                Some(ms) => text("ledger-last-before").with("time", duration(ms)),
+            match at(&late.asked.at).zip(at(&last.at)) {
+                Some((asked, last)) => text("ledger-last-before").with("time", duration(asked - last)),
                 None => text("ledger-last"),
-            };
-            sentence.with("entry", last.log_index.0)
+            }
         }
         None => text("ledger-none-before"),
     };
@@ -125,7 +143,7 @@ fn describe(late: &LatePurchase) -> String {
         (back, offered) if offered >= back => text("ledger-back-offered").with("count", counted(back)),
         (back, offered) => text("ledger-back-part").with("count", counted(back)).with("offered", offered),
     };
-    format!("{asked} {last} {later}")
+    format!("{last} {later}")
 }
 
 /// `0.4 s`, `12 min`, `3 h`
@@ -155,21 +173,19 @@ mod tests {
             offered: 2,
             has_more: false,
         };
-        let expected = "You asked in entry 48,213. The last one had gone in 48,190, 0.4 s before. 2 came back and went \
-                        to the waiting list.";
+        let expected = "The last one was reserved 0.4 s before your request arrived. 2 became available again and went to \
+                        the waitlist.";
         assert_eq!(describe(&late), expected);
+        assert_eq!(log_entries(&late), "Your request is log entry 48,213. The last reservation is log entry 48,190.");
         let forgotten = Moment { log_index: Wide(48_190), at: None };
         for (other, part) in [
-            (LatePurchase { last: Some(forgotten), ..late.clone() }, "had gone in 48,190. 2 came"),
-            (LatePurchase { last: Some(moment(48_213, "00:00.812")), ..late.clone() }, "gone in the same entry."),
-            (LatePurchase { last: None, ..late.clone() }, "48,213. None had gone before."),
-            (LatePurchase { given_back: 0, offered: 0, ..late.clone() }, "None has come back since."),
-            (
-                LatePurchase { offered: 0, has_more: true, ..late.clone() },
-                "At least 2 came back and went on sale again.",
-            ),
-            (LatePurchase { given_back: 3, ..late.clone() }, "3 came back, and 2 went to the waiting list."),
-            (LatePurchase { given_back: 0, ..late }, "2 more went to the waiting list."),
+            (LatePurchase { last: Some(forgotten), ..late.clone() }, "was reserved before your request arrived. 2"),
+            (LatePurchase { last: Some(moment(48_213, "00:00.812")), ..late.clone() }, "less than 0.1 s before"),
+            (LatePurchase { last: None, ..late.clone() }, "None were available when your request arrived."),
+            (LatePurchase { given_back: 0, offered: 0, ..late.clone() }, "None have become available since."),
+            (LatePurchase { offered: 0, has_more: true, ..late.clone() }, "At least 2 went back on sale."),
+            (LatePurchase { given_back: 3, ..late.clone() }, "3 became available again, and 2 went to the waitlist."),
+            (LatePurchase { given_back: 0, ..late }, "2 more went to the waitlist."),
         ] {
             assert!(describe(&other).contains(part), "{part} in {}", describe(&other));
         }

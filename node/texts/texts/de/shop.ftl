@@ -3,7 +3,7 @@
 ## Der Rahmen aller Seiten
 
 shop-claim = Limitierte Drops, die alle nachprüfen können.
-shop-more = Mehr
+shop-more = Mehr laden
 shop-your-turn = Du bist dran.
 layout-skip = Zum Inhalt springen
 layout-search-shop = Im Shop suchen
@@ -16,10 +16,10 @@ layout-dashboard = Dashboard
 layout-following = Du folgst
 layout-inbox = Neues
 layout-unread = (ungelesen)
-layout-orders = Käufe
+layout-orders = Meine Bestellungen
 layout-account = Dein Konto: { $name }
 layout-settings = Einstellungen
-layout-confirm-address = Adresse bestätigen
+layout-confirm-address = E-Mail-Adresse bestätigen
 layout-sign-in = Anmelden
 layout-sign-out = Abmelden
 layout-contact = Kontakt
@@ -31,21 +31,17 @@ layout-opens-in = Noch { $minutes } min bis zum Start
 layout-copied = Kopiert.
 dialog-close = Schließen
 error-try-again = Erneut versuchen
-error-to-shop = Zum Shop
-error-reload = Lade diese Seite neu, um das Formular noch einmal abzuschicken.
+error-to-shop = Weiter einkaufen
+error-reload = Lade diese Seite neu, um das Formular noch einmal zu senden.
 error-cluster-status = In einem Terminal fragt <code data-copy>livedropctl status</code> alle Server.
 error-request-id = Wenn du uns schreibst, gib bitte diese Nummer an: <code data-copy>{ $id }</code>
 
 ## Startseite
 
 home-title = Limitierte Drops
-home-nothing = Noch ist nichts im Verkauf
+home-nothing = Gerade ist nichts im Verkauf
 home-nothing-yet = Sobald ein Creator einen Drop plant, steht er hier.
 home-start-selling = Jetzt verkaufen
-home-next = Als Nächstes: <b dir="auto">{ $name }</b>
-home-next-opens = noch { $time } bis zum Start
-# As in English
-home-filter = Filter
 
 ## Suche
 
@@ -56,12 +52,11 @@ search-submit = Suchen
 search-order = Sortierung
 search-best = Beste Treffer
 search-newest = Neueste
-search-opens-first = Nächster Start
+search-opens-first = Startdatum
 search-cheap-first = Preis aufsteigend
 search-dear-first = Preis absteigend
-# As in English
-search-status = Status
-search-kind = Art
+search-status = Verfügbarkeit
+search-kind = Kategorie
 # As in English
 search-creator = Creator
 search-currency = Währung
@@ -77,22 +72,18 @@ search-advice = Versuch es kürzer oder ohne Filter. <a href="/search">Alle Prod
 ## Produkte und Creators
 
 product-title = { $name } von { $creator }
-product-by = von <a href="/creators/{ $id }" dir="auto">{ $creator }</a>
-product-picture = { $name }, Bild { $number }
 product-retired = Nicht mehr erhältlich
 product-no-drop = Noch kein Drop geplant
-product-follow = Folge <bdi>{ $creator }</bdi>, dann erfährst du, wann der Verkauf startet.
 # A product that could not be loaded.
 product-unknown = Ein Drop
 creator-followers = { $count } Follower
-creator-no-products = Noch keine Produkte. Folge diesem Creator, dann hörst du von neuen Drops.
+creator-no-products = Noch keine Produkte
 # As in English
 creator-drops = Drops
 creator-more = Mehr von <bdi>{ $creator }</bdi>
 # After "by": the account was closed.
 creator-former = einem früheren Creator
 creator-follow = Folgen
-creator-followed = Du folgst
 creator-open-studio = Studio öffnen
 
 ## Was ein Drop gerade macht
@@ -103,7 +94,6 @@ drop-ends-in = endet in { $time }
 drop-opens-in = Start: noch { $time }
 drop-paused = Pausiert
 drop-paused-note = Dieser Drop ist pausiert. Was für dich reserviert ist, bleibt es auch.
-drop-resumes = es geht bald weiter
 drop-sold-out = Ausverkauft
 drop-held-by-others = { $count } noch reserviert, vielleicht wird etwas frei
 drop-ended = Beendet
@@ -117,8 +107,8 @@ drop-entries-closed = Teilnahme beendet
 drop-draw-at = Verlosung: { $time }
 stock-entries =
     { $entries ->
-        [one] <strong>{ $entries }</strong> Teilnahme für { $stock } Stück
-       *[other] <strong>{ $entries }</strong> Teilnahmen für { $stock } Stück
+        [one] <strong>{ $entries }</strong> Teilnahme · { $stock } verfügbar
+       *[other] <strong>{ $entries }</strong> Teilnahmen · { $stock } verfügbar
     }
 stock-left = Noch <strong>{ $count }</strong> von { $stock }
 stock-sold = <strong>{ $count }</strong> von { $stock } verkauft
@@ -131,12 +121,11 @@ drop-size-sold-out = ausverkauft
 drop-size-left = noch { $count }
 drop-how-many = Anzahl
 drop-reserve = Reservieren
-drop-no-limit = Kein Limit pro Person
 drop-limit = Höchstens { $limit } pro Person
 drop-minutes = { $minutes } min zum Bezahlen
 drop-in-checkout = Für dich reserviert: { $count } Stück.
-drop-held-until = Du hast Zeit bis { $time }.
-drop-held-for = Du hast noch { $time } Zeit.
+drop-held-until = Bezahle bis { $time }.
+drop-held-for = Noch { $time } zum Bezahlen
 drop-checkout = Zur Kasse
 drop-open-in-studio = Im Studio öffnen
 drop-wrong-code = Das ist nicht der Code dieses Drops.
@@ -146,33 +135,26 @@ drop-send-link = Neuen Link schicken
 ## Die Warteliste
 
 drop-wait = Auf die Warteliste
-drop-wait-order = Was frei wird, bieten wir der Reihe nach an.
+drop-wait-order = Wird etwas frei, bieten wir es der Reihe nach an.
 drop-waiting = Du stehst auf der Warteliste.
-drop-waiting-as = Du stehst auf der Warteliste, auf Platz { $position }.
+drop-waiting-as = Du stehst an { $place } Stelle der Warteliste.
 drop-at-your-turn = Wenn du dran bist, reservieren wir für dich und sagen dir Bescheid.
-drop-pay-in-time = Wenn du nicht rechtzeitig bezahlst, ist die nächste Person dran.
 drop-leave = Warteliste verlassen
 
 ## Verlosungen, auf der Seite eines Drops
 
 drop-enter = Teilnehmen
-drop-pay-if-drawn = Du zahlst { $price } nur, wenn du gezogen wirst.
+drop-pay-if-drawn = Die Teilnahme ist kostenlos. Du zahlst { $price } nur, wenn du gewinnst.
 drop-entered = Du nimmst teil.
 drop-entered-for = Du nimmst teil, für <bdi>{ $sku }</bdi>.
 drop-if-drawn = Wenn du gezogen wirst, reservieren wir für dich und sagen dir Bescheid.
 drop-leave-draw = Nicht mehr teilnehmen
 drop-draw-over = Die Verlosung ist vorbei.
-drop-see-place = Platz ansehen
-# { $place } is an ordinal, as "17th", here and below.
-drop-won-until = Du wurdest als { $place } gezogen: reserviert für dich bis { $time }.
-drop-won-for = Du wurdest als { $place } gezogen: noch { $time } für dich reserviert.
-drop-place-for = Du wurdest als { $place } für <bdi>{ $sku }</bdi> gezogen.
-drop-place-of = Du wurdest als { $place } von { $entries } gezogen.
+drop-see-place = Ergebnis ansehen
 drop-moves-up = Du rückst auf, wenn andere nicht bezahlen.
-drop-moves-up-from = Du rückst auf, wenn andere nicht bezahlen, und stehst jetzt auf Platz { $position } der Warteliste.
 drop-was-drawn = Du wurdest als { $place } gezogen.
 drop-draw-open = Teilnahme bis { $time }. Alle haben die gleiche Chance. <a href="/drops/{ $drop }/draw">So läuft die Verlosung</a>
-drop-draw-closed = Die entscheidende Zufallszahl kommt: { $time }. <a href="/drops/{ $drop }/draw">Verlosung prüfen</a>
+drop-draw-closed = Verlosung: { $time }. <a href="/drops/{ $drop }/draw">So läuft die Verlosung</a>
 drop-drawn = Verlost: { $time }. <a href="/drops/{ $drop }/draw">Verlosung prüfen</a>
 drop-draw-failed = Es wurde nichts verlost. <a href="/drops/{ $drop }/draw">Warum?</a>
 
@@ -183,13 +165,11 @@ drop-tells-by-mail = Wir sagen dir zum Start Bescheid: per Mail.
 drop-tells-in-inbox = Wir sagen dir zum Start Bescheid: unter „Neues“.
 drop-tells-by-push = Wir sagen dir zum Start Bescheid: <span data-alerts="on" hidden>auf diesem Gerät und </span>unter „Neues“.
 drop-tells-by-push-and-mail = Wir sagen dir zum Start Bescheid: <span data-alerts="on" hidden>auf diesem Gerät und </span>per Mail.
-drop-updates-itself = Diese Seite aktualisiert sich auch von selbst.
 drop-will-follow = Du folgst dann <bdi>{ $creator }</bdi>.
 drop-unfollow = <bdi>{ $creator }</bdi> nicht mehr folgen
 drop-calendar = In den Kalender eintragen
-drop-have-code = Ich habe einen Code
-# As in English
-drop-code = Code
+drop-have-code = Ich habe einen Zugangscode
+drop-code = Zugangscode
 drop-unlock = Freischalten
 drop-only-for =
     { $who ->
@@ -204,8 +184,8 @@ drop-early-access =
         [followers] <a href="/drops/{ $drop }">Vorabzugang</a> haben jetzt alle, die <bdi>{ $creator }</bdi> seit { $since } folgen.
        *[both] <a href="/drops/{ $drop }">Vorabzugang</a> haben jetzt Leute mit einem Code und alle, die <bdi>{ $creator }</bdi> seit { $since } folgen.
     }
-alerts-on-this-device = Auf diesem Gerät benachrichtigen
-alerts-blocked = Dein Browser blockiert Benachrichtigungen dieses Shops. In seinen Einstellungen kannst du sie erlauben.
+alerts-on-this-device = Push-Benachrichtigungen aktivieren
+alerts-blocked = Dein Browser blockiert Benachrichtigungen dieses Shops. Du kannst sie in seinen Einstellungen erlauben.
 # As the phone calls it.
 alerts-iphone = Tippe auf dem iPhone auf „Teilen“, dann auf <b>Zum Home-Bildschirm</b>, und öffne den Shop von dort.
 
@@ -223,7 +203,7 @@ drop-postage = Versand
 drop-ships-by = Versand bis
 drop-ships-later = { $day }, später als versprochen: { $reason }
 drop-how = So geht’s
-drop-how-first = Wer zuerst kommt, mahlt zuerst.
+drop-how-first = Verkauft wird in der Reihenfolge der Bestellungen.
 drop-how-draw = Alle, die rechtzeitig teilnehmen, haben die gleiche Chance. Wer gezogen wird, kann zuerst kaufen. Wer nicht bezahlt, macht Platz für die nächste Person.
 drop-how-held = Was du bestellst, ist reserviert, bis die Zeit zum Bezahlen abläuft.
 # The next ones stand side by side in one line, below the buttons.
@@ -242,15 +222,18 @@ terms-other-countries = alle anderen Länder
 
 ## Was Screenreader sagen, wenn sich eine Seite ändert
 
-live-open = Der Drop ist gestartet. Du kannst jetzt kaufen.
+live-open = Jetzt im Verkauf.
 live-enter = Du kannst jetzt an der Verlosung teilnehmen.
 live-entries-closed = Die Teilnahme ist beendet.
 live-drawn = Die Verlosung ist vorbei.
-live-back = Wieder im Verkauf.
 live-sold-out = Ausverkauft.
 live-paused = Der Drop ist pausiert.
 live-ended = Der Drop ist beendet.
-live-few-left = Nur noch { $count }.
+live-few-left =
+    { $count ->
+        [one] Nur noch { $count }.
+       *[other] Höchstens noch { $count }.
+    }
 live-order-sent = Deine Bestellung wurde verschickt.
 live-order-paid = Die Zahlung ist angekommen.
 live-order-declined = Die Karte wurde abgelehnt. Du kannst eine andere nehmen.
@@ -261,11 +244,11 @@ live-order-refunded = Erstattet.
 ## Die Seite einer Verlosung
 
 draw-title = Die Verlosung von { $name }
-draw-heading = Die Verlosung
+draw-heading = So läuft die Verlosung
 draw-entries =
     { $entries ->
-        [one] { $entries } Teilnahme für { $stock } Stück
-       *[other] { $entries } Teilnahmen für { $stock } Stück
+        [one] { $entries } Teilnahme · { $stock } verfügbar
+       *[other] { $entries } Teilnahmen · { $stock } verfügbar
     }
 draw-failed =
     { $reason ->
@@ -273,22 +256,20 @@ draw-failed =
         [no_beacon] Es wurde nichts verlost. Die Zufallszahl kam einen Tag lang nicht.
        *[ended] Es wurde nichts verlost. Der Drop wurde vorher beendet.
     }
-draw-step-enter = <b>Teilnahme bis { $time }.</b> Jede Person nimmt einmal teil, und alle haben die gleiche Chance.
+draw-step-enter = <b>Teilnahme bis { $time }.</b> Jedes Konto nimmt einmal teil, und alle haben die gleiche Chance.
 draw-known = Mit bestätigter Adresse: { $verified }. Schon einmal hier gekauft: { $returning }.
 draw-left-out = Ausgestiegen oder gesperrt: { $count }.
-draw-step-list = <b>Die Liste steht fest.</b> Ihre Wurzel ist ein kurzer Code, der sich mit jedem Buchstaben der Liste ändert.
-draw-step-list-mailed = <b>Die Liste steht fest.</b> Ihre Wurzel ist ein kurzer Code, der sich mit jedem Buchstaben der Liste ändert. Alle, die teilnehmen, bekommen ihn per Mail, bevor die Zufallszahl kommt.
+draw-step-list = <b>Die Teilnahmeliste steht fest.</b> Ihr Fingerabdruck wird veröffentlicht, sodass jede spätere Änderung auffällt.
+draw-step-list-mailed = <b>Die Teilnahmeliste steht fest.</b> Ihr Fingerabdruck wird veröffentlicht, sodass jede spätere Änderung auffällt. Wer seine E-Mail-Adresse bestätigt hat, bekommt ihn auch per E-Mail.
 draw-step-number = <b>Die Zufallszahl kommt: { $time }.</b>
-draw-beacon-drand = Sie stammt aus Runde { $round } von <a href="https://drand.love">drand</a>, einem öffentlichen Netz. Niemand kann sie vorhersehen, auch dieser Shop nicht.
-draw-beacon-demo = Sie stammt aus Runde { $round } einer Zufallsquelle dieser Demo, deren Zahlen alle vorher kennen können. Echte Verlosungen verwenden eine öffentliche.
-draw-beacon-other = Sie stammt aus Runde { $round } einer Zufallsquelle, die dieser Shop gewählt hat. Frag, wer sie betreibt.
+draw-beacon-drand = Sie stammt von <a href="https://drand.love">drand</a>, einem öffentlichen Netz. Niemand kann sie vorhersehen, auch dieser Shop nicht.
+draw-beacon-demo = Diese Demo verwendet eigene, vorhersehbare Zahlen. Echte Verlosungen verwenden eine öffentliche Quelle.
+draw-beacon-other = Sie stammt aus einer Quelle, die dieser Shop gewählt hat. Frag den Shop, wer sie betreibt.
 draw-step-order = <b>Aus Liste und Zufallszahl folgt die Reihenfolge.</b> Alle, die sie ausrechnen, bekommen dieselbe.
 draw-own-entry = Deine Teilnahme
 draw-alias = In der Liste heißt du <code data-copy tabindex="0">{ $alias }</code>. Das wissen nur du und dieser Shop.
-draw-proof = Nachweis, dass du teilnimmst
-draw-proof-use = Der Shop hat das unterschrieben. Heb es bis zur Verlosung auf: Wenn deine Teilnahme in der Liste fehlt, kannst du das beweisen.
-draw-check = Nachprüfen
-draw-check-here = Hier nachprüfen
+draw-proof-use = Dieser signierte Beleg beweist deine Teilnahme. Bewahre ihn auf, falls sie in der Liste fehlt:
+draw-check-here = Verlosung prüfen
 draw-get-list = Liste herunterladen
 draw-progress = Fortschritt
 draw-own-program = Mit einem eigenen Programm nachprüfen
@@ -296,53 +277,51 @@ draw-own-program-use = Speichere <a href="{ $program }" download="draw.py">diese
 draw-limits = Was keine Verlosung zeigen kann
 draw-limits-text = Keine Liste beweist, dass hinter ihren Einträgen verschiedene Menschen stehen. Und ein Shop könnte eine Verlosung beenden, die ihm nicht gefällt, aber alle würden es sehen.
 # What the check on the page finds. It fills in what stands in braces.
-draw-finds-list = Die Liste hat { $count } Einträge, und ihre Wurzel ist { $root }. Vergleiche sie mit der Mail, die du am Ende der Teilnahme bekommen hast.
-draw-finds-other-list = Die Liste hat { $count } Einträge, und ihre Wurzel ist { $root }. Das ist nicht die von oben.
+draw-finds-list = Teilnahmen in der Liste: { $count }. Sie passt zum veröffentlichten Fingerabdruck, den du unter Details mit deiner E-Mail vergleichen kannst.
+draw-finds-other-list = Die Liste passt nicht zum veröffentlichten Fingerabdruck. Ihr Fingerabdruck ist { $root }.
 draw-finds-no-entry = Deine Teilnahme fehlt. Heb den Nachweis auf.
 draw-finds-no-number = Die Zufallszahl ist noch nicht da.
-draw-finds-number = Die Zufallszahl stammt aus Runde { $round } des öffentlichen Netzes von drand, vom { $time }. Die Teilnahme war vorher beendet.
-draw-finds-early-number = Die Zufallszahl stammt aus Runde { $round } des öffentlichen Netzes von drand, vom { $time }. Die Teilnahme war vorher nicht beendet.
-draw-finds-demo-number = Die Zufallszahl stammt aus Runde { $round }. Diese Demo hat eine eigene Zufallsquelle, deren Zahlen alle vorher kennen können.
-draw-finds-own-number = Die Zufallszahl stammt aus Runde { $round }. Der Shop hat diese Zufallsquelle gewählt. Frag, wer sie betreibt.
-draw-finds-other-number = Die Zufallszahl stammt nicht aus Runde { $round }.
+draw-finds-number = Die Zufallszahl ist echt. drand hat sie am { $time } veröffentlicht, nach dem Teilnahmeschluss.
+draw-finds-early-number = drand hat die Zufallszahl am { $time } veröffentlicht, vor dem Teilnahmeschluss.
+draw-finds-demo-number = Die Zufallszahl stammt aus der vorhersehbaren Quelle dieser Demo.
+draw-finds-own-number = Die Zufallszahl stammt aus der Quelle, die dieser Shop gewählt hat. Frag den Shop, wer sie betreibt.
+draw-finds-other-number = Die Zufallszahl ist nicht die angekündigte.
 draw-finds-place = Du wurdest als { $place } gezogen.
 draw-finds-place-for = Du wurdest als { $place } für { $size } gezogen.
 draw-finds-other-place = Laut Shop wurdest du als { $place } gezogen.
-draw-finds-right = Alles stimmt.
+draw-finds-right = Verlosung bestätigt
 draw-finds-wrong = Etwas stimmt nicht. Heb die Liste auf, und frag den Shop.
 draw-finds-nothing = Die Liste wurde nicht geladen. Versuch es gleich noch einmal.
 draw-finds-no-https = Dieser Browser prüft Verlosungen nur auf Seiten mit https.
 
 ## Wohin jedes Stück ging: /drops/…/ledger
 
-ledger-title = Wohin jedes Stück ging: { $name }
-ledger-heading = Wohin jedes Stück ging
-ledger-sum = { $stock } gemacht, { $sold } verkauft
-ledger-sum-set-aside = { $stock } zum Verkauf, { $aside } zurückgelegt, { $sold } verkauft
+ledger-title = Verkaufsprotokoll: { $name }
+ledger-heading = Verkaufsprotokoll
+ledger-sum = { $stock } im Verkauf · { $sold } verkauft
+ledger-sum-set-aside = { $stock } im Verkauf · { $aside } zurückgelegt · { $sold } verkauft
 ledger-moved = An den <a href="/drops/{ $drop }">Haupt-Drop</a> übertragene Stücke: { $count }. In der Datei stehen sie als zurückgelegt.
 ledger-from-early = Nicht verkaufte Stücke aus dem <a href="/drops/{ $drop }/ledger">Vorabzugang</a> gehen an diesen Drop. In der Datei stehen sie als nachgefüllt.
 ledger-sold = { $count } von { $stock } verkauft
 ledger-none = Dieser Drop ist aus der Zeit, bevor der Shop eine Liste aller Schritte führte.
 ledger-later = Nach dem Ende des Drops veröffentlicht der Shop eine Liste aller Schritte: wer wann eins bekam, was zurückkam und was der Creator zurückgelegt hat.
 ledger-list = Die Liste des Shops hat jeden Schritt mit seiner Zeit: jedes Stück, das reserviert wurde, zurückkam, an die Warteliste ging, dazukam oder zurückgelegt wurde. Wer gekauft hat, steht dort mit einem Namen, den sonst nur der Shop kennt.
-ledger-get-list = Liste herunterladen
+ledger-get-list = Verkaufsprotokoll herunterladen
 ledger-verify = Ob alles aufgeht, prüfst du so: <code data-copy tabindex="0">livedropctl draw verify { $drop }-ledger.json</code>
 
 ## Warum ein Kauf zu spät kam: /drops/…/line
 
 ledger-why-title = Warum { $name } ausverkauft war
 ledger-why = Warum es ausverkauft war
-ledger-order = Der Shop bedient alle in der Reihenfolge seines Protokolls.
-ledger-see = Sieh, wohin jedes Stück ging
-ledger-see-later = Nach dem Ende des Drops können alle sehen, wohin jedes Stück ging.
-ledger-signed = Das hat der Shop unterschrieben
-ledger-signed-use = Mit diesem Text kannst du beweisen, wann du gefragt hast, und ihn mit der Liste vergleichen, die der Shop nach dem Ende veröffentlicht.
-ledger-asked = Deine Anfrage ist Eintrag { $entry }.
-ledger-last = Das letzte Stück ging schon mit Eintrag { $entry } weg.
+ledger-order = Bestellungen werden in der Reihenfolge ihres Eingangs bearbeitet.
+ledger-see = Verkaufsprotokoll ansehen
+ledger-see-later = Das Verkaufsprotokoll wird veröffentlicht, wenn der Drop endet.
+ledger-signed-use = Dieser signierte Beleg beweist, wann deine Anfrage eingegangen ist. Du kannst ihn mit dem Verkaufsprotokoll vergleichen:
+ledger-asked = Deine Anfrage ist Protokolleintrag { $entry }.
+ledger-last = Das letzte Stück wurde vor deiner Anfrage reserviert.
 # { $time } is as "0.4 s" or "12 min".
-ledger-last-before = Das letzte Stück ging schon mit Eintrag { $entry } weg, { $time } vorher.
-ledger-last-same = Das letzte Stück ging mit demselben Eintrag weg.
-ledger-none-before = Vorher ging kein Stück weg.
+ledger-last-before = Das letzte Stück wurde { $time } vor deiner Anfrage reserviert.
+ledger-none-before = Als deine Anfrage einging, war nichts verfügbar.
 ledger-at-once = weniger als 0,1 s
 # The number in one of the next sentences, if there may be more.
 ledger-at-least = mindestens { $count }
@@ -358,7 +337,6 @@ sign-in-title = Anmelden
 sign-in-new-password = Melde dich mit deinem neuen Passwort an.
 sign-in-again = Bist du es?
 sign-in-again-why = Melde dich noch einmal an, um weiterzumachen. Das schützt dein Konto.
-sign-in-welcome = Schön, dass du wieder da bist
 sign-in-email = E-Mail
 sign-in-password = Passwort
 sign-in-submit = Anmelden
@@ -373,7 +351,7 @@ sign-in-too-often = Zu viele Versuche. Warte eine Minute und versuch es dann noc
 sign-in-disabled = Dieses Konto ist gesperrt. Bitte melde dich bei uns.
 sign-in-demo = Das ist eine Demo
 sign-in-demo-account = Melde dich mit einem Demo-Konto an. Es wird kein echtes Geld abgebucht.
-sign-in-demo-mails = Mails der Demo ansehen
+sign-in-demo-mails = E-Mails der Demo ansehen
 
 ## Registrieren
 
@@ -385,7 +363,7 @@ sign-up-sells = Ich möchte hier Produkte verkaufen
 sign-up-submit = Registrieren
 sign-up-known = Hast du schon ein Konto? <a href="/sign-in?next={ $next }">Melde dich an</a>.
 sign-up-wrong-name = Gib einen Namen mit höchstens 200 Zeichen ein.
-sign-up-wrong-email = Das sieht nicht wie eine E-Mail-Adresse aus.
+sign-up-wrong-email = Gib eine gültige E-Mail-Adresse ein.
 sign-up-email-taken = Mit dieser Adresse gibt es schon ein Konto. Melde dich damit an.
 sign-up-password-short = Nimm mindestens 8 Zeichen.
 sign-up-password-weak = Zu leicht zu erraten. Nimm drei oder vier ungewöhnliche Wörter.
@@ -431,3 +409,27 @@ preview-by = Von { $creator }.
 demo-buyer = Ada kauft
 demo-creator = Nora verkauft
 demo-operator = Shop betreiben
+
+## Cards, search filters and readable links
+
+handle-label = Nutzername
+home-on-sale = Jetzt im Verkauf
+home-upcoming = Demnächst
+home-view-all = Alle ansehen
+home-browse = Alle Produkte ansehen
+card-restricted = Vorabzugang
+card-not-on-sale = Nicht im Verkauf
+search-filters = Filtern
+search-clear = Filter zurücksetzen
+search-remove-filter = Filter entfernen:
+product-by-creator = von <a href="{ $url }" dir="auto">{ $creator }</a>
+product-follow-creator = Folge <bdi>{ $creator }</bdi>, um von neuen Drops zu erfahren.
+product-draft = Dieses Produkt ist ein Entwurf. Käufer sehen es nicht.
+product-drop-ended = Der Drop ist beendet
+product-last-drop = Letzten Drop ansehen
+creator-unfollow = Nicht mehr folgen
+handle-hint =
+    { $count ->
+        [one] Steht in deinen Links. Alte Links funktionieren weiter. Du kannst noch { $count } neuen Namen wählen.
+       *[other] Steht in deinen Links. Alte Links funktionieren weiter. Du kannst noch { $count } neue Namen wählen.
+    }

@@ -3,7 +3,7 @@
 ## El marco de todas las páginas
 
 shop-claim = Drops limitados que cualquiera puede comprobar.
-shop-more = Ver más
+shop-more = Cargar más
 shop-your-turn = Es tu turno.
 layout-skip = Saltar al contenido
 layout-search-shop = Buscar en la tienda
@@ -14,10 +14,10 @@ layout-dashboard = Panel
 layout-following = Siguiendo
 layout-inbox = Avisos
 layout-unread = (sin leer)
-layout-orders = Pedidos
+layout-orders = Mis pedidos
 layout-account = Tu cuenta: { $name }
 layout-settings = Ajustes
-layout-confirm-address = Confirma tu dirección
+layout-confirm-address = Confirma tu correo electrónico
 layout-sign-in = Iniciar sesión
 layout-sign-out = Cerrar sesión
 layout-contact = Contacto
@@ -29,20 +29,17 @@ layout-opens-in = Empieza en { $minutes } min
 layout-copied = Copiado.
 dialog-close = Cerrar
 error-try-again = Reintentar
-error-to-shop = Ir a la tienda
-error-reload = Vuelve a cargar esta página para enviar el formulario otra vez.
+error-to-shop = Seguir comprando
+error-reload = Vuelve a cargar esta página para enviarlo de nuevo.
 error-cluster-status = En un terminal, <code data-copy>livedropctl status</code> pregunta a todos los servidores.
 error-request-id = Si nos escribes, incluye este número de solicitud: <code data-copy>{ $id }</code>
 
 ## Inicio
 
 home-title = Drops limitados
-home-nothing = Aún no hay nada a la venta
+home-nothing = Ahora mismo no hay nada a la venta
 home-nothing-yet = Los drops aparecen aquí en cuanto un creador programa uno.
 home-start-selling = Empezar a vender
-home-next = Próximo: <b dir="auto">{ $name }</b>
-home-next-opens = empieza en { $time }
-home-filter = Filtros
 
 ## Búsqueda
 
@@ -53,11 +50,11 @@ search-submit = Buscar
 search-order = Orden
 search-best = Más relevantes
 search-newest = Más recientes
-search-opens-first = Empiezan antes
+search-opens-first = Fecha de inicio
 search-cheap-first = Más baratos
 search-dear-first = Más caros
-search-status = Estado
-search-kind = Tipo
+search-status = Disponibilidad
+search-kind = Categoría
 search-creator = Creador
 search-currency = Moneda
 search-price = Precio
@@ -76,11 +73,8 @@ search-advice = Prueba con menos palabras o quita un filtro. <a href="/search">V
 ## Productos y creadores
 
 product-title = { $name } de { $creator }
-product-by = de <a href="/creators/{ $id }" dir="auto">{ $creator }</a>
-product-picture = { $name }, imagen { $number }
 product-retired = Ya no está disponible
 product-no-drop = Aún sin drop programado
-product-follow = Sigue a <bdi>{ $creator }</bdi> para saber cuándo sale a la venta.
 # A product that could not be loaded.
 product-unknown = Un drop
 creator-followers =
@@ -88,15 +82,14 @@ creator-followers =
         [one] { $count } seguidor
        *[other] { $count } seguidores
     }
-creator-no-products = Aún no hay productos. Pulsa «Seguir» para enterarte de los nuevos drops.
+creator-no-products = Aún no hay productos
 # As in English
 creator-drops = Drops
 creator-more = Más de <bdi>{ $creator }</bdi>
 # After "by": the account was closed.
 creator-former = un antiguo creador
 creator-follow = Seguir
-creator-followed = Siguiendo
-creator-open-studio = Abrir estudio
+creator-open-studio = Abrir el estudio
 
 ## Cómo va un drop
 
@@ -106,7 +99,6 @@ drop-ends-in = termina en { $time }
 drop-opens-in = Empieza en { $time }
 drop-paused = En pausa
 drop-paused-note = Este drop está en pausa. Las unidades que estás pagando siguen reservadas.
-drop-resumes = vuelve pronto a la venta
 drop-sold-out = Agotado
 drop-held-by-others =
     { $count ->
@@ -128,11 +120,8 @@ drop-entries-closed = Participación cerrada
 drop-draw-at = Sorteo: { $time }
 stock-entries =
     { $entries ->
-        [one] <strong>{ $entries }</strong> participación
-       *[other] <strong>{ $entries }</strong> participaciones
-    } para { $stock ->
-        [one] { $stock } unidad
-       *[other] { $stock } unidades
+        [one] <strong>{ $entries }</strong> participación · { $stock } a la venta
+       *[other] <strong>{ $entries }</strong> participaciones · { $stock } a la venta
     }
 stock-left =
     { $count ->
@@ -157,7 +146,6 @@ drop-size-left =
     }
 drop-how-many = Cantidad
 drop-reserve = Reservar
-drop-no-limit = Sin límite por persona
 drop-limit = Máximo { $limit } por persona
 drop-minutes = { $minutes } min para pagar
 drop-in-checkout =
@@ -166,7 +154,7 @@ drop-in-checkout =
        *[other] Tienes { $count } unidades por pagar.
     }
 drop-held-until = Puedes pagar hasta { $time }.
-drop-held-for = Te quedan { $time }.
+drop-held-for = Quedan { $time } para pagar
 drop-checkout = Ir a pagar
 drop-open-in-studio = Abrir en el estudio
 drop-wrong-code = Este no es el código de este drop.
@@ -178,31 +166,24 @@ drop-send-link = Enviar el enlace otra vez
 drop-wait = Entrar en lista de espera
 drop-wait-order = Lo que queda libre se ofrece por orden.
 drop-waiting = Estás en la lista de espera.
-drop-waiting-as = Estás en la lista de espera, en el puesto { $position }.
+drop-waiting-as = Estás en la lista de espera, en el puesto { $place }.
 drop-at-your-turn = Cuando sea tu turno, te reservaremos las unidades y te avisaremos.
-drop-pay-in-time = Si no pagas a tiempo, pasan a la siguiente persona.
 drop-leave = Salir de la lista
 
 ## Los sorteos, en la página de un drop
 
 drop-enter = Participar
-drop-pay-if-drawn = Solo pagas { $price } si te toca.
+drop-pay-if-drawn = Participar es gratis. Solo pagas { $price } si ganas.
 drop-entered = Ya participas.
 drop-entered-for = Ya participas en el sorteo de <bdi>{ $sku }</bdi>.
 drop-if-drawn = Si te toca, te reservaremos las unidades y te avisaremos.
 drop-leave-draw = Salir del sorteo
 drop-draw-over = El sorteo ya se ha celebrado.
-drop-see-place = Ver tu puesto
-# { $place } is an ordinal, as "17th", here and below.
-drop-won-until = Tienes el puesto { $place }. Puedes pagar hasta { $time }.
-drop-won-for = Tienes el puesto { $place }. Te quedan { $time } para pagar.
-drop-place-for = Tienes el puesto { $place } para <bdi>{ $sku }</bdi>.
-drop-place-of = Tienes el puesto { $place } de { $entries }.
+drop-see-place = Ver tu resultado
 drop-moves-up = Avanzas cuando otros no pagan.
-drop-moves-up-from = Avanzas cuando otros no pagan. Ahora estás en el puesto { $position } de la lista de espera.
 drop-was-drawn = En el sorteo te tocó el puesto { $place }.
 drop-draw-open = Todos los que participan hasta { $time } tienen las mismas posibilidades. <a href="/drops/{ $drop }/draw">Cómo funciona el sorteo</a>
-drop-draw-closed = Hora del número que decide: { $time }. <a href="/drops/{ $drop }/draw">Comprobar el sorteo</a>
+drop-draw-closed = Sorteo: { $time }. <a href="/drops/{ $drop }/draw">Cómo funciona el sorteo</a>
 drop-drawn = Sorteado: { $time }. <a href="/drops/{ $drop }/draw">Comprobar el sorteo</a>
 drop-draw-failed = No se ha sorteado nada. <a href="/drops/{ $drop }/draw">Ver por qué</a>
 
@@ -213,12 +194,11 @@ drop-tells-by-mail = Cuando empiece, te avisaremos por correo.
 drop-tells-in-inbox = Cuando empiece, te avisaremos en «Avisos».
 drop-tells-by-push = Cuando empiece, te avisaremos <span data-alerts="on" hidden>en este dispositivo y </span>en «Avisos».
 drop-tells-by-push-and-mail = Cuando empiece, te avisaremos <span data-alerts="on" hidden>en este dispositivo y </span>por correo.
-drop-updates-itself = Esta página también se actualiza sola.
 drop-will-follow = Seguirás a <bdi>{ $creator }</bdi>.
 drop-unfollow = Dejar de seguir a <bdi>{ $creator }</bdi>
 drop-calendar = Añadir al calendario
-drop-have-code = Tengo un código
-drop-code = Código
+drop-have-code = Tengo un código de acceso
+drop-code = Código de acceso
 drop-unlock = Acceder
 drop-only-for =
     { $who ->
@@ -233,7 +213,7 @@ drop-early-access =
         [followers] Ya hay <a href="/drops/{ $drop }">acceso anticipado</a> para quienes siguen a <bdi>{ $creator }</bdi> desde el { $since }.
        *[both] Ya hay <a href="/drops/{ $drop }">acceso anticipado</a> con un código, o para quienes siguen a <bdi>{ $creator }</bdi> desde el { $since }.
     }
-alerts-on-this-device = Avisarme en este dispositivo
+alerts-on-this-device = Activar las notificaciones push
 alerts-blocked = Tu navegador bloquea las notificaciones de esta tienda. Puedes permitirlas en sus ajustes.
 # As the phone calls it.
 alerts-iphone = En un iPhone, pulsa Compartir y luego <b>Añadir a pantalla de inicio</b>, y abre la tienda desde ahí.
@@ -275,18 +255,17 @@ terms-other-countries = todos los demás países
 
 ## Lo que dicen los lectores de pantalla cuando cambia una página
 
-live-open = El drop ha empezado. Ya puedes comprar.
+live-open = Ya a la venta.
 live-enter = Ya puedes participar en el sorteo.
 live-entries-closed = Participación cerrada.
 live-drawn = El sorteo ya se ha celebrado.
-live-back = De nuevo a la venta.
 live-sold-out = Agotado.
 live-paused = El drop está en pausa.
 live-ended = El drop ha terminado.
 live-few-left =
     { $count ->
         [one] Solo queda { $count }.
-       *[other] Solo quedan { $count }.
+       *[other] Quedan { $count } o menos.
     }
 live-order-sent = Tu paquete está en camino.
 live-order-paid = Pago recibido.
@@ -298,14 +277,11 @@ live-order-refunded = Reembolsado.
 ## La página de un sorteo
 
 draw-title = El sorteo de { $name }
-draw-heading = El sorteo
+draw-heading = Cómo funciona el sorteo
 draw-entries =
     { $entries ->
-        [one] { $entries } participación
-       *[other] { $entries } participaciones
-    } para { $stock ->
-        [one] { $stock } unidad
-       *[other] { $stock } unidades
+        [one] { $entries } participación · { $stock } a la venta
+       *[other] { $entries } participaciones · { $stock } a la venta
     }
 draw-failed =
     { $reason ->
@@ -313,7 +289,7 @@ draw-failed =
         [no_beacon] No se ha sorteado nada. El número no llegó en un día.
        *[ended] No se ha sorteado nada. El drop terminó antes.
     }
-draw-step-enter = <b>Se participa hasta { $time }.</b> Cada persona participa una vez, y todas tienen las mismas posibilidades.
+draw-step-enter = <b>Se participa hasta { $time }.</b> Cada cuenta participa una vez, y todas tienen las mismas posibilidades.
 draw-known =
     De quienes participan, { $verified ->
         [one] { $verified } ha confirmado su dirección
@@ -327,19 +303,17 @@ draw-left-out =
         [one] { $count } persona ha salido o tiene la cuenta desactivada.
        *[other] { $count } personas han salido o tienen la cuenta desactivada.
     }
-draw-step-list = <b>La lista se cierra.</b> Su raíz es un código corto que cambia con cada letra de la lista.
-draw-step-list-mailed = <b>La lista se cierra.</b> Su raíz es un código corto que cambia con cada letra de la lista. Todos los participantes lo reciben por correo antes de que llegue el número.
+draw-step-list = <b>La lista de participaciones se cierra.</b> Se publica su huella, así que cualquier cambio posterior se notaría.
+draw-step-list-mailed = <b>La lista de participaciones se cierra.</b> Se publica su huella, así que cualquier cambio posterior se notaría. También la enviamos a quienes han confirmado su correo.
 draw-step-number = <b>Llega un número: { $time }.</b>
-draw-beacon-drand = Es el de la ronda { $round } de <a href="https://drand.love">drand</a>, una red pública cuyos números no puede prever nadie, ni siquiera esta tienda.
-draw-beacon-demo = Es el de la ronda { $round } de una fuente de azar de esta demo, cuyos números cualquiera puede saber antes. Los sorteos de verdad usan una pública.
-draw-beacon-other = Es el de la ronda { $round } de una fuente de azar que ha elegido esta tienda. Pregunta quién la gestiona.
+draw-beacon-drand = Procede de <a href="https://drand.love">drand</a>, una red pública. Nadie puede preverlo, ni siquiera esta tienda.
+draw-beacon-demo = Esta demo usa sus propios números, que son previsibles. Los sorteos reales usan una fuente pública.
+draw-beacon-other = Procede de una fuente elegida por esta tienda. Pregúntale quién la gestiona.
 draw-step-order = <b>La lista y el número dan el orden.</b> Todo el que lo calcula obtiene el mismo.
 draw-own-entry = Tu participación
 draw-alias = En la lista te llamas <code data-copy tabindex="0">{ $alias }</code>. Aparte de ti, solo lo sabe esta tienda.
-draw-proof = Prueba de que participas
-draw-proof-use = La tienda ha firmado esto. Guárdalo hasta el sorteo: si tu participación falta en la lista, podrás demostrarlo.
-draw-check = Comprobarlo
-draw-check-here = Comprobar aquí
+draw-proof-use = Este comprobante firmado demuestra tu participación. Guárdalo por si faltara en la lista:
+draw-check-here = Comprobar el sorteo
 draw-get-list = Descargar lista
 draw-progress = Progreso
 draw-own-program = Comprobarlo con tu propio programa
@@ -347,29 +321,29 @@ draw-own-program-use = Guarda <a href="{ $program }" download="draw.py">este pro
 draw-limits = Lo que ningún sorteo puede mostrar
 draw-limits-text = Ninguna lista demuestra que sus participaciones son de personas distintas. Y una tienda podría terminar un sorteo que no le gusta, pero todo el mundo lo vería.
 # What the check on the page finds. It fills in what stands in braces.
-draw-finds-list = Participaciones en la lista: { $count }. Raíz: { $root }. Compárala con la del correo que recibiste al cerrarse la participación.
-draw-finds-other-list = Participaciones en la lista: { $count }. Raíz: { $root }. No es la de arriba.
+draw-finds-list = Participaciones en la lista: { $count }. Coincide con la huella publicada, que puedes comparar con tu correo en Detalles.
+draw-finds-other-list = La lista no coincide con la huella publicada. Su huella es { $root }.
 draw-finds-no-entry = Falta tu participación. Guarda la prueba.
 draw-finds-no-number = El número aún no ha llegado.
-draw-finds-number = El número es el de la ronda { $round } de la red pública de drand, del { $time }. La participación se había cerrado antes.
-draw-finds-early-number = El número es el de la ronda { $round } de la red pública de drand, del { $time }. La participación no se había cerrado antes.
-draw-finds-demo-number = El número es el de la ronda { $round }. Esta demo tiene su propia fuente de azar, cuyos números cualquiera puede saber antes.
-draw-finds-own-number = El número es el de la ronda { $round }. La tienda ha elegido esta fuente de azar. Pregunta quién la gestiona.
-draw-finds-other-number = El número no es el de la ronda { $round }.
+draw-finds-number = El número aleatorio es auténtico. drand lo publicó el { $time }, tras el cierre de las participaciones.
+draw-finds-early-number = drand publicó el número aleatorio el { $time }, antes del cierre de las participaciones.
+draw-finds-demo-number = El número aleatorio procede de la fuente de esta demo, que es previsible.
+draw-finds-own-number = El número aleatorio procede de la fuente elegida por esta tienda. Pregúntale quién la gestiona.
+draw-finds-other-number = El número aleatorio no es el anunciado.
 draw-finds-place = Tienes el puesto { $place }.
 draw-finds-place-for = Tienes el puesto { $place } para { $size }.
 draw-finds-other-place = La tienda dice que tienes el puesto { $place }.
-draw-finds-right = Todo es correcto.
+draw-finds-right = Sorteo verificado
 draw-finds-wrong = Algo no cuadra. Guarda la lista y pregunta a la tienda.
 draw-finds-nothing = La lista no se ha cargado. Inténtalo de nuevo en un momento.
 draw-finds-no-https = Este navegador solo comprueba sorteos en páginas con https.
 
 ## Qué fue de cada unidad: /drops/…/ledger
 
-ledger-title = Qué fue de cada unidad: { $name }
-ledger-heading = Qué fue de cada unidad
-ledger-sum = Hechas: { $stock } · Vendidas: { $sold }
-ledger-sum-set-aside = A la venta: { $stock } · Apartadas: { $aside } · Vendidas: { $sold }
+ledger-title = Registro de ventas: { $name }
+ledger-heading = Registro de ventas
+ledger-sum = A la venta: { $stock } · vendidas: { $sold }
+ledger-sum-set-aside = A la venta: { $stock } · apartadas: { $aside } · vendidas: { $sold }
 ledger-moved = Unidades que han pasado al <a href="/drops/{ $drop }">drop principal</a>: { $count }. En el archivo figuran como apartadas.
 ledger-from-early = Las unidades sin vender del <a href="/drops/{ $drop }/ledger">acceso anticipado</a> pasan a este drop. En el archivo figuran como repuestas.
 ledger-sold =
@@ -380,24 +354,22 @@ ledger-sold =
 ledger-none = Este drop es de antes de que la tienda llevara una lista con cada paso.
 ledger-later = Cuando el drop termine, la tienda publicará una lista con cada paso: quién consiguió una unidad y cuándo, cuáles volvieron y cuáles apartó el creador.
 ledger-list = La lista de la tienda tiene cada paso con su hora: cada unidad que se reservó, volvió, pasó a la lista de espera, se añadió o se apartó. Los compradores tienen un alias que solo conocen ellos y la tienda.
-ledger-get-list = Descargar lista
+ledger-get-list = Descargar el registro de ventas
 ledger-verify = Para comprobar que las cuentas cuadran: <code data-copy tabindex="0">livedropctl draw verify { $drop }-ledger.json</code>
 
 ## Por qué una compra llegó tarde: /drops/…/line
 
 ledger-why-title = Por qué se agotó { $name }
 ledger-why = Por qué se agotó
-ledger-order = La tienda atiende a todos en el orden de su registro.
-ledger-see = Ver qué fue de cada unidad
-ledger-see-later = Cuando el drop termine, todo el mundo podrá ver qué fue de cada unidad.
-ledger-signed = La tienda ha firmado esto
-ledger-signed-use = Con este texto puedes demostrar cuándo lo pediste y compararlo con la lista que la tienda publica al final.
-ledger-asked = Lo pediste en la entrada { $entry }.
-ledger-last = La última unidad se había reservado en la { $entry }.
+ledger-order = Los pedidos se tramitan por orden de llegada.
+ledger-see = Ver el registro de ventas
+ledger-see-later = El registro de ventas se publica cuando termina el drop.
+ledger-signed-use = Este comprobante firmado demuestra cuándo llegó tu solicitud. Puedes compararlo con el registro de ventas:
+ledger-asked = Tu solicitud es la entrada { $entry } del registro.
+ledger-last = La última unidad se reservó antes de que llegara tu solicitud.
 # { $time } is as "0.4 s" or "12 min".
-ledger-last-before = La última unidad se había reservado en la { $entry }, { $time } antes.
-ledger-last-same = La última unidad se había reservado en la misma entrada.
-ledger-none-before = Antes no se había reservado ninguna unidad.
+ledger-last-before = La última unidad se reservó { $time } antes de que llegara tu solicitud.
+ledger-none-before = No había ninguna disponible cuando llegó tu solicitud.
 ledger-at-once = menos de 0,1 s
 # The number in one of the next sentences, if there may be more.
 ledger-at-least = al menos { $count }
@@ -413,7 +385,6 @@ sign-in-title = Iniciar sesión
 sign-in-new-password = Inicia sesión con tu nueva contraseña.
 sign-in-again = ¿Eres tú?
 sign-in-again-why = Vuelve a iniciar sesión para seguir. Así proteges tu cuenta.
-sign-in-welcome = Hola de nuevo
 sign-in-email = Correo electrónico
 sign-in-password = Contraseña
 sign-in-submit = Iniciar sesión
@@ -439,7 +410,7 @@ sign-up-sells = Quiero vender productos aquí
 sign-up-submit = Crear cuenta
 sign-up-known = ¿Ya tienes una cuenta? <a href="/sign-in?next={ $next }">Inicia sesión</a>.
 sign-up-wrong-name = Escribe un nombre de 200 caracteres como máximo.
-sign-up-wrong-email = Esto no parece una dirección de correo.
+sign-up-wrong-email = Escribe un correo electrónico válido.
 sign-up-email-taken = Ya hay una cuenta con esta dirección. Inicia sesión con ella.
 sign-up-password-short = Usa al menos 8 caracteres.
 sign-up-password-weak = Demasiado fácil de adivinar. Usa tres o cuatro palabras poco comunes.
@@ -489,3 +460,27 @@ preview-by = De { $creator }.
 demo-buyer = Ada compra
 demo-creator = Nora vende
 demo-operator = Gestionar la tienda
+
+## Cards, search filters and readable links
+
+handle-label = Nombre de usuario
+home-on-sale = A la venta ahora
+home-upcoming = Próximamente
+home-view-all = Ver todo
+home-browse = Ver todos los productos
+card-restricted = Acceso anticipado
+card-not-on-sale = No está a la venta
+search-filters = Filtrar y ordenar
+search-clear = Borrar filtros
+search-remove-filter = Quitar filtro:
+product-by-creator = de <a href="{ $url }" dir="auto">{ $creator }</a>
+product-follow-creator = Sigue a <bdi>{ $creator }</bdi> para enterarte de sus nuevos drops.
+product-draft = Este producto es un borrador. Los compradores no pueden verlo.
+product-drop-ended = El drop ha terminado
+product-last-drop = Ver el último drop
+creator-unfollow = Dejar de seguir
+handle-hint =
+    { $count ->
+        [one] Aparece en tus enlaces. Los antiguos siguen funcionando. Puedes elegir { $count } nombre nuevo más.
+       *[other] Aparece en tus enlaces. Los antiguos siguen funcionando. Puedes elegir { $count } nombres nuevos más.
+    }

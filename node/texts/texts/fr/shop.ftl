@@ -3,7 +3,7 @@
 ## Le cadre de toutes les pages
 
 shop-claim = Des drops limités, vérifiables par tous.
-shop-more = Voir plus
+shop-more = Afficher plus
 shop-your-turn = C'est votre tour.
 layout-skip = Aller au contenu
 layout-search-shop = Rechercher dans la boutique
@@ -15,10 +15,10 @@ layout-dashboard = Tableau de bord
 layout-following = Suivis
 layout-inbox = Actus
 layout-unread = (non lues)
-layout-orders = Commandes
+layout-orders = Mes commandes
 layout-account = Votre compte : { $name }
 layout-settings = Réglages
-layout-confirm-address = Confirmez votre adresse
+layout-confirm-address = Confirmez votre adresse e-mail
 layout-sign-in = Se connecter
 layout-sign-out = Se déconnecter
 # As in English
@@ -31,7 +31,7 @@ layout-opens-in = Ouverture dans { $minutes } min
 layout-copied = Copié.
 dialog-close = Fermer
 error-try-again = Réessayer
-error-to-shop = Voir la boutique
+error-to-shop = Continuer mes achats
 error-reload = Rechargez cette page pour renvoyer le formulaire.
 error-cluster-status = Dans un terminal, <code data-copy>livedropctl status</code> interroge tous les serveurs.
 error-request-id = Si vous nous contactez, indiquez cet identifiant : <code data-copy>{ $id }</code>
@@ -39,12 +39,9 @@ error-request-id = Si vous nous contactez, indiquez cet identifiant : <code dat
 ## Accueil
 
 home-title = Drops limités
-home-nothing = Rien n'est encore en vente
+home-nothing = Rien n'est en vente pour le moment
 home-nothing-yet = Les drops apparaissent ici dès qu'un créateur en programme un.
 home-start-selling = Commencer à vendre
-home-next = À suivre : <b dir="auto">{ $name }</b>
-home-next-opens = ouverture dans { $time }
-home-filter = Filtrer
 
 ## Recherche
 
@@ -55,16 +52,16 @@ search-submit = Rechercher
 search-order = Tri
 search-best = Les plus pertinents
 search-newest = Les plus récents
-search-opens-first = Prochaines ouvertures
+search-opens-first = Date d'ouverture
 search-cheap-first = Prix croissant
 search-dear-first = Prix décroissant
-search-status = État
+search-status = Disponibilité
 search-kind = Catégorie
 search-creator = Créateur
 search-currency = Devise
 search-price = Prix
 search-live = En vente
-search-upcoming = À venir
+search-upcoming = Bientôt disponible
 search-over = plus de { $price }
 search-results =
     { $count ->
@@ -78,11 +75,8 @@ search-advice = Essayez avec moins de mots, ou retirez un filtre. <a href="/sear
 ## Produits et créateurs
 
 product-title = { $name } par { $creator }
-product-by = par <a href="/creators/{ $id }" dir="auto">{ $creator }</a>
-product-picture = { $name }, image { $number }
 product-retired = N'est plus en vente
 product-no-drop = Pas encore de drop programmé
-product-follow = Suivez <bdi>{ $creator }</bdi> pour savoir quand un drop ouvre.
 # A product that could not be loaded.
 product-unknown = Un drop
 creator-followers =
@@ -90,14 +84,13 @@ creator-followers =
         [one] { $count } abonné
        *[other] { $count } abonnés
     }
-creator-no-products = Pas encore de produit. Suivez ce créateur pour ne manquer aucun drop.
+creator-no-products = Pas encore de produits
 # As in English
 creator-drops = Drops
 creator-more = Autres drops par <bdi>{ $creator }</bdi>
 # After "by": the account was closed.
 creator-former = un ancien créateur
 creator-follow = Suivre
-creator-followed = Vous suivez
 creator-open-studio = Ouvrir le studio
 
 ## Où en est un drop
@@ -108,7 +101,6 @@ drop-ends-in = fin dans { $time }
 drop-opens-in = Ouverture dans { $time }
 drop-paused = En pause
 drop-paused-note = Ce drop est en pause. Ce que vous êtes en train de payer reste réservé.
-drop-resumes = la vente reprend bientôt
 drop-sold-out = Épuisé
 drop-held-by-others =
     { $count ->
@@ -126,8 +118,8 @@ drop-entries-closed = Participations closes
 drop-draw-at = Tirage au sort : { $time }
 stock-entries =
     { $entries ->
-        [one] <strong>{ $entries }</strong> participation pour { $stock }
-       *[other] <strong>{ $entries }</strong> participations pour { $stock }
+        [one] <strong>{ $entries }</strong> participation · { $stock } en vente
+       *[other] <strong>{ $entries }</strong> participations · { $stock } en vente
     }
 stock-left = Encore <strong>{ $count }</strong> sur { $stock }
 stock-sold =
@@ -144,7 +136,6 @@ drop-size-sold-out = épuisé
 drop-size-left = encore { $count }
 drop-how-many = Quantité
 drop-reserve = Réserver
-drop-no-limit = Sans limite par personne
 drop-limit = Au plus { $limit } par personne
 drop-minutes = { $minutes } min pour payer
 drop-in-checkout =
@@ -153,7 +144,7 @@ drop-in-checkout =
        *[other] Vous avez { $count } exemplaires à payer.
     }
 drop-held-until = Date limite : { $time }.
-drop-held-for = Il vous reste { $time }.
+drop-held-for = Il reste { $time } pour payer
 drop-checkout = Passer au paiement
 drop-open-in-studio = Ouvrir dans le studio
 drop-wrong-code = Ce n'est pas le code de ce drop.
@@ -165,31 +156,24 @@ drop-send-link = Renvoyer le lien
 drop-wait = Rejoindre la liste d'attente
 drop-wait-order = Ce qui se libère est proposé dans l'ordre d'arrivée.
 drop-waiting = Vous êtes sur la liste d'attente.
-drop-waiting-as = Vous êtes numéro { $position } sur la liste d'attente.
+drop-waiting-as = Votre rang sur la liste d'attente : { $place }.
 drop-at-your-turn = Quand ce sera votre tour, nous réserverons vos exemplaires et vous préviendrons.
-drop-pay-in-time = Si vous ne payez pas à temps, ce sera le tour de la personne suivante.
 drop-leave = Quitter la liste d'attente
 
 ## Les tirages au sort, sur la page d'un drop
 
 drop-enter = Participer au tirage
-drop-pay-if-drawn = Vous ne payez { $price } que si le sort vous désigne.
+drop-pay-if-drawn = La participation est gratuite. Vous ne payez { $price } que si vous gagnez.
 drop-entered = Vous participez.
 drop-entered-for = Vous participez pour <bdi>{ $sku }</bdi>.
 drop-if-drawn = Si le sort vous désigne, nous réserverons vos exemplaires et vous préviendrons.
 drop-leave-draw = Ne plus participer
 drop-draw-over = Le tirage au sort a eu lieu.
-drop-see-place = Voir votre rang
-# { $place } is an ordinal, as "17th", here and below.
-drop-won-until = Votre rang : { $place }. Date limite pour acheter : { $time }.
-drop-won-for = Votre rang : { $place }. Il vous reste { $time } pour acheter.
-drop-place-for = Votre rang pour <bdi>{ $sku }</bdi> : { $place }.
-drop-place-of = Votre rang : { $place } sur { $entries }.
+drop-see-place = Voir votre résultat
 drop-moves-up = Vous avancez quand d'autres ne paient pas.
-drop-moves-up-from = Vous avancez quand d'autres ne paient pas. Vous êtes maintenant numéro { $position } sur la liste d'attente.
 drop-was-drawn = Votre rang au tirage au sort : { $place }.
 drop-draw-open = Clôture des participations : { $time }. Tous ont la même chance. <a href="/drops/{ $drop }/draw">Comment marche le tirage</a>
-drop-draw-closed = Publication du nombre qui décide : { $time }. <a href="/drops/{ $drop }/draw">Vérifier le tirage</a>
+drop-draw-closed = Tirage au sort : { $time }. <a href="/drops/{ $drop }/draw">Comment marche le tirage</a>
 drop-drawn = Tirage au sort : { $time }. <a href="/drops/{ $drop }/draw">Vérifier le tirage</a>
 drop-draw-failed = Rien n'a été tiré au sort. <a href="/drops/{ $drop }/draw">Voir pourquoi</a>
 
@@ -200,13 +184,11 @@ drop-tells-by-mail = Nous vous préviendrons par e-mail à l'ouverture.
 drop-tells-in-inbox = Nous vous préviendrons dans vos actualités à l'ouverture.
 drop-tells-by-push = À l'ouverture, nous vous préviendrons <span data-alerts="on" hidden>sur cet appareil et </span>dans vos actualités.
 drop-tells-by-push-and-mail = À l'ouverture, nous vous préviendrons <span data-alerts="on" hidden>sur cet appareil et </span>par e-mail.
-drop-updates-itself = Cette page se met aussi à jour toute seule.
 drop-will-follow = Vous suivrez <bdi>{ $creator }</bdi>.
 drop-unfollow = Ne plus suivre <bdi>{ $creator }</bdi>
 drop-calendar = Ajouter au calendrier
-drop-have-code = J'ai un code
-# As in English
-drop-code = Code
+drop-have-code = J'ai un code d'accès
+drop-code = Code d'accès
 drop-unlock = Accéder au drop
 drop-only-for =
     { $who ->
@@ -221,8 +203,8 @@ drop-early-access =
         [followers] <a href="/drops/{ $drop }">L'accès anticipé</a> est ouvert à ceux qui suivent <bdi>{ $creator }</bdi> depuis le { $since }.
        *[both] <a href="/drops/{ $drop }">L'accès anticipé</a> est ouvert à ceux qui ont un code, ou qui suivent <bdi>{ $creator }</bdi> depuis le { $since }.
     }
-alerts-on-this-device = M'alerter sur cet appareil
-alerts-blocked = Votre navigateur bloque les alertes de cette boutique. Vous pouvez les autoriser dans ses réglages.
+alerts-on-this-device = Activer les notifications push
+alerts-blocked = Votre navigateur bloque les notifications de cette boutique. Vous pouvez les autoriser dans ses paramètres.
 # As the phone calls it.
 alerts-iphone = Sur un iPhone, touchez Partager, puis <b>Sur l'écran d'accueil</b>, et ouvrez la boutique depuis cet écran.
 
@@ -263,15 +245,18 @@ terms-other-countries = tous les autres pays
 
 ## Ce que disent les lecteurs d'écran quand une page change
 
-live-open = Le drop est ouvert. Vous pouvez acheter.
+live-open = En vente maintenant.
 live-enter = Vous pouvez participer au tirage au sort.
 live-entries-closed = Les participations sont closes.
 live-drawn = Le tirage au sort a eu lieu.
-live-back = De nouveau en vente.
 live-sold-out = Épuisé.
 live-paused = Le drop est en pause.
 live-ended = Le drop est terminé.
-live-few-left = Il n'en reste que { $count }.
+live-few-left =
+    { $count ->
+        [one] Il n'en reste que { $count }.
+       *[other] Il en reste { $count } au plus.
+    }
 live-order-sent = Votre commande a été expédiée.
 live-order-paid = Paiement reçu.
 live-order-declined = La carte a été refusée. Vous pouvez en essayer une autre.
@@ -282,11 +267,11 @@ live-order-refunded = Remboursé.
 ## La page d'un tirage au sort
 
 draw-title = Le tirage au sort : { $name }
-draw-heading = Le tirage au sort
+draw-heading = Comment marche le tirage au sort
 draw-entries =
     { $entries ->
-        [one] { $entries } participation pour { $stock }
-       *[other] { $entries } participations pour { $stock }
+        [one] { $entries } participation · { $stock } en vente
+       *[other] { $entries } participations · { $stock } en vente
     }
 draw-failed =
     { $reason ->
@@ -294,22 +279,20 @@ draw-failed =
         [no_beacon] Rien n'a été tiré au sort. Le nombre n'a pas été publié dans les 24 heures.
        *[ended] Rien n'a été tiré au sort. Le drop s'est terminé avant.
     }
-draw-step-enter = <b>Clôture des participations : { $time }.</b> Chacun participe une fois, et tous ont la même chance.
+draw-step-enter = <b>Clôture des participations : { $time }.</b> Chaque compte participe une fois, et tous ont la même chance.
 draw-known = Adresses confirmées : { $verified }. Déjà clients ici : { $returning }.
 draw-left-out = Participations retirées ou comptes désactivés : { $count }.
-draw-step-list = <b>La liste est figée.</b> Sa racine est un code court, qui change avec la moindre lettre de la liste.
-draw-step-list-mailed = <b>La liste est figée.</b> Sa racine est un code court, qui change avec la moindre lettre de la liste. Tous les participants le reçoivent par e-mail avant la publication du nombre.
+draw-step-list = <b>La liste des participations est figée.</b> Son empreinte est publiée, et toute modification ultérieure se verrait.
+draw-step-list-mailed = <b>La liste des participations est figée.</b> Son empreinte est publiée, et toute modification ultérieure se verrait. Nous l'envoyons aussi aux participants dont l'adresse e-mail est confirmée.
 draw-step-number = <b>Publication d'un nombre : { $time }.</b>
-draw-beacon-drand = C'est celui du tour { $round } de <a href="https://drand.love">drand</a>, un réseau public dont personne ne connaît les nombres à l'avance, pas même cette boutique.
-draw-beacon-demo = C'est celui du tour { $round } d'une source de hasard propre à cette démo : chacun peut connaître ses nombres à l'avance. Les vrais tirages utilisent une source publique.
-draw-beacon-other = C'est celui du tour { $round } d'une source de hasard choisie par cette boutique. Demandez qui la gère.
+draw-beacon-drand = Il provient de <a href="https://drand.love">drand</a>, un réseau public. Personne ne peut le prévoir, pas même cette boutique.
+draw-beacon-demo = Cette démo utilise ses propres nombres, qui sont prévisibles. Les vrais tirages utilisent une source publique.
+draw-beacon-other = Il provient d'une source choisie par cette boutique. Demandez-lui qui la gère.
 draw-step-order = <b>La liste et le nombre donnent l'ordre.</b> Tous ceux qui le calculent obtiennent le même.
 draw-own-entry = Votre participation
 draw-alias = Dans la liste, vous vous appelez <code data-copy tabindex="0">{ $alias }</code>. Personne d'autre ne le sait, à part cette boutique.
-draw-proof = Preuve de votre participation
-draw-proof-use = La boutique a signé ce texte. Gardez-le jusqu'au tirage : si votre participation manque dans la liste, vous pourrez le prouver.
-draw-check = Vérifier le tirage
-draw-check-here = Vérifier ici
+draw-proof-use = Ce reçu signé prouve votre participation. Gardez-le au cas où elle manquerait dans la liste :
+draw-check-here = Vérifier le tirage
 draw-get-list = Télécharger la liste
 draw-progress = Progression
 draw-own-program = Vérifier avec votre propre programme
@@ -317,29 +300,29 @@ draw-own-program-use = Enregistrez <a href="{ $program }" download="draw.py">ce 
 draw-limits = Ce qu'aucun tirage ne peut prouver
 draw-limits-text = Aucune liste ne prouve que ses participations viennent de personnes différentes. Une boutique pourrait aussi arrêter un tirage qui ne lui plaît pas, mais tout le monde le verrait.
 # What the check on the page finds. It fills in what stands in braces.
-draw-finds-list = Participations dans la liste : { $count }. Sa racine est { $root }. Comparez-la avec celle de l'e-mail que vous avez reçu à la clôture.
-draw-finds-other-list = Participations dans la liste : { $count }. Sa racine est { $root }. Ce n'est pas celle qui figure plus haut.
+draw-finds-list = Participations dans la liste : { $count }. Elle correspond à l'empreinte publiée, à comparer avec votre e-mail sous Détails.
+draw-finds-other-list = La liste ne correspond pas à l'empreinte publiée. Son empreinte est { $root }.
 draw-finds-no-entry = Votre participation n'y est pas. Gardez-en la preuve.
 draw-finds-no-number = Le nombre n'est pas encore publié.
-draw-finds-number = Le nombre est celui du tour { $round } du réseau public de drand, du { $time }. Les participations étaient closes avant.
-draw-finds-early-number = Le nombre est celui du tour { $round } du réseau public de drand, du { $time }. Les participations n'étaient pas closes avant.
-draw-finds-demo-number = Le nombre est celui du tour { $round }. Cette démo a sa propre source de hasard : chacun peut connaître ses nombres à l'avance.
-draw-finds-own-number = Le nombre est celui du tour { $round }. La boutique a choisi cette source de hasard. Demandez qui la gère.
-draw-finds-other-number = Le nombre n'est pas celui du tour { $round }.
+draw-finds-number = Le nombre aléatoire est authentique. drand l'a publié le { $time }, après la clôture des participations.
+draw-finds-early-number = drand a publié le nombre aléatoire le { $time }, avant la clôture des participations.
+draw-finds-demo-number = Le nombre aléatoire provient de la source de cette démo, qui est prévisible.
+draw-finds-own-number = Le nombre aléatoire provient de la source choisie par cette boutique. Demandez-lui qui la gère.
+draw-finds-other-number = Le nombre aléatoire n'est pas celui qui était annoncé.
 draw-finds-place = Votre rang : { $place }.
 draw-finds-place-for = Votre rang pour { $size } : { $place }.
 draw-finds-other-place = Selon la boutique : { $place }.
-draw-finds-right = Tout est en ordre.
+draw-finds-right = Tirage vérifié
 draw-finds-wrong = Quelque chose ne va pas. Gardez la liste et contactez la boutique.
 draw-finds-nothing = La liste ne s'est pas chargée. Réessayez dans un instant.
 draw-finds-no-https = Ce navigateur ne vérifie les tirages que sur les pages en https.
 
 ## Où est allé chaque exemplaire : /drops/…/ledger
 
-ledger-title = Où est allé chaque exemplaire : { $name }
-ledger-heading = Où est allé chaque exemplaire
-ledger-sum = Fabriqués : { $stock }, vendus : { $sold }
-ledger-sum-set-aside = Mis en vente : { $stock }, mis de côté : { $aside }, vendus : { $sold }
+ledger-title = Registre des ventes : { $name }
+ledger-heading = Registre des ventes
+ledger-sum = En vente : { $stock } · vendus : { $sold }
+ledger-sum-set-aside = En vente : { $stock } · mis de côté : { $aside } · vendus : { $sold }
 ledger-moved = Exemplaires transférés au <a href="/drops/{ $drop }">drop principal</a> : { $count }. Le fichier les indique comme mis de côté.
 ledger-from-early = Les invendus de <a href="/drops/{ $drop }/ledger">l'accès anticipé</a> sont transférés à ce drop. Le fichier les indique comme réassort.
 ledger-sold =
@@ -350,24 +333,22 @@ ledger-sold =
 ledger-none = À l'époque de ce drop, la boutique ne notait pas encore chaque étape.
 ledger-later = À la fin du drop, la boutique publiera la liste de toutes les étapes : qui a obtenu un exemplaire et quand, ce qui est revenu, et ce que le créateur a mis de côté.
 ledger-list = La liste de la boutique contient chaque étape avec son heure : les exemplaires pris, revenus, proposés à la liste d'attente, ajoutés ou mis de côté. Les acheteurs y ont un nom d'emprunt, connu d'eux et de la boutique seulement.
-ledger-get-list = Télécharger la liste
+ledger-get-list = Télécharger le registre des ventes
 ledger-verify = Pour vérifier que le compte est bon : <code data-copy tabindex="0">livedropctl draw verify { $drop }-ledger.json</code>
 
 ## Pourquoi un achat est arrivé trop tard : /drops/…/line
 
 ledger-why-title = Pourquoi c'était épuisé : { $name }
 ledger-why = Pourquoi c'était épuisé
-ledger-order = La boutique sert tout le monde dans l'ordre de son journal.
-ledger-see = Voir où est allé chaque exemplaire
-ledger-see-later = À la fin du drop, chacun pourra voir où est allé chaque exemplaire.
-ledger-signed = La boutique a signé ce texte
-ledger-signed-use = Il prouve quand vous avez fait votre demande. Comparez-le à la liste que la boutique publie à la fin du drop.
+ledger-order = Les commandes sont traitées dans leur ordre d'arrivée.
+ledger-see = Voir le registre des ventes
+ledger-see-later = Le registre des ventes sera publié à la fin du drop.
+ledger-signed-use = Ce reçu signé prouve quand votre demande est arrivée. Vous pouvez le comparer au registre des ventes :
 ledger-asked = Votre demande est l'entrée { $entry } du journal.
-ledger-last = Le dernier exemplaire était parti à l'entrée { $entry }.
+ledger-last = Le dernier exemplaire a été réservé avant l'arrivée de votre demande.
 # { $time } is as "0.4 s" or "12 min".
-ledger-last-before = Le dernier exemplaire était parti à l'entrée { $entry }, { $time } plus tôt.
-ledger-last-same = Le dernier exemplaire était parti dans la même entrée.
-ledger-none-before = Aucun n'était parti avant.
+ledger-last-before = Le dernier exemplaire a été réservé { $time } avant l'arrivée de votre demande.
+ledger-none-before = Aucun exemplaire n'était disponible à l'arrivée de votre demande.
 ledger-at-once = moins de 0,1 s
 # The number in one of the next sentences, if there may be more.
 ledger-at-least = au moins { $count }
@@ -387,8 +368,6 @@ sign-in-title = Se connecter
 sign-in-new-password = Connectez-vous avec votre nouveau mot de passe.
 sign-in-again = C'est bien vous ?
 sign-in-again-why = Reconnectez-vous pour continuer. Cela protège votre compte.
-sign-in-welcome = Ravis de vous revoir
-# As in English
 sign-in-email = E-mail
 sign-in-password = Mot de passe
 sign-in-submit = Se connecter
@@ -414,7 +393,7 @@ sign-up-sells = Je veux vendre des produits ici
 sign-up-submit = Créer le compte
 sign-up-known = Vous avez déjà un compte ? <a href="/sign-in?next={ $next }">Connectez-vous</a>.
 sign-up-wrong-name = Saisissez un nom de 200 caractères au plus.
-sign-up-wrong-email = Cela ne ressemble pas à une adresse e-mail.
+sign-up-wrong-email = Saisissez une adresse e-mail valide.
 sign-up-email-taken = Il existe déjà un compte avec cette adresse. Connectez-vous.
 sign-up-password-short = Utilisez au moins 8 caractères.
 sign-up-password-weak = Trop facile à deviner. Choisissez trois ou quatre mots peu courants.
@@ -464,3 +443,27 @@ preview-by = Par { $creator }.
 demo-buyer = Ada achète
 demo-creator = Nora vend
 demo-operator = Gérer la boutique
+
+## Cards, search filters and readable links
+
+handle-label = Nom d'utilisateur
+home-on-sale = En vente maintenant
+home-upcoming = Bientôt disponible
+home-view-all = Tout voir
+home-browse = Voir tous les produits
+card-restricted = Accès anticipé
+card-not-on-sale = Pas en vente
+search-filters = Filtrer et trier
+search-clear = Effacer les filtres
+search-remove-filter = Retirer le filtre :
+product-by-creator = par <a href="{ $url }" dir="auto">{ $creator }</a>
+product-follow-creator = Suivez <bdi>{ $creator }</bdi> pour être au courant des prochains drops.
+product-draft = Ce produit est un brouillon. Les acheteurs ne le voient pas.
+product-drop-ended = Le drop est terminé
+product-last-drop = Voir le dernier drop
+creator-unfollow = Ne plus suivre
+handle-hint =
+    { $count ->
+        [one] Figure dans vos liens. Les anciens restent valables. Vous pouvez encore choisir { $count } nouveau nom.
+       *[other] Figure dans vos liens. Les anciens restent valables. Vous pouvez encore choisir { $count } nouveaux noms.
+    }

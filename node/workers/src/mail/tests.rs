@@ -96,6 +96,23 @@ fn pay(backend: &FakeBackend, n: u128) {
     }
 }
 
+fn config(relay: &Relay, per_second: u32, per_day: u32) -> Config {
+    Config {
+        server: relay.url(),
+        user: String::new(),
+        password_file: String::new(),
+        from: "Live Drops <orders@shop.example>".to_owned(),
+        news_from: "Live Drops <news@shop.example>".to_owned(),
+        per_second,
+        news_server: String::new(),
+        news_user: String::new(),
+        news_password_file: String::new(),
+        news_headers: "X-PM-Message-Stream: broadcast".to_owned(),
+        per_day,
+        reserve_percent: 25,
+    }
+}
+
 /// A node that leads, with its relay.
 struct Shop {
     backend: Arc<FakeBackend>,
@@ -111,15 +128,12 @@ impl Shop {
 
     /// With a relay that takes so many mails a second. A range has twice as many recipients, at least ten.
     async fn start_at(backend: FakeBackend, per_second: u32) -> Shop {
+        Shop::start_with_quota(backend, per_second, 0).await
+    }
+
+    async fn start_with_quota(backend: FakeBackend, per_second: u32, per_day: u32) -> Shop {
         let (backend, relay) = (Arc::new(backend), Relay::start(Upstream::Store).unwrap());
-        let config = Config {
-            server: relay.url(),
-            user: String::new(),
-            password_file: String::new(),
-            from: "Live Drops <orders@shop.example>".to_owned(),
-            news_from: "Live Drops <news@shop.example>".to_owned(),
-            per_second,
-        };
+        let config = config(&relay, per_second, per_day);
         let mailer = Mailer::open(&config, ShopIdentity::new("https://shop.example"), None).unwrap();
         let worker = MailWorker::new(backend.clone(), mailer, AddressKeys::in_memory(), 1);
         let (leadership, leads) = watch::channel(Leadership { is_leader: true, ..Leadership::default() });
@@ -376,8 +390,42 @@ async fn entrants_hear_when_a_draw_is_closed_and_when_it_fails() {
     let mut read: Vec<_> = messages.iter().map(|mail| (mail.header("Subject").unwrap(), mail.to.as_str())).collect();
     read.sort();
     let people = ["ben-1@example.com", "ben-2@example.com", "ben-3@example.com"];
-    let subjects = ["Entries are closed: Lamp", "There is no draw of Lamp"];
+    let subjects = ["Entries are closed: Lamp", "The draw for Lamp won't take place"];
     assert_eq!(read, subjects.map(|subject| people.map(|to| (subject, to))).concat(), "the fourth has left");
+}
+
+#[tokio::test]
+async fn each_entrant_gets_one_mail_with_the_result_of_a_draw() {
+    let backend = backend(3);
+    backend.activate_version(4);
+    let shop = Shop::start(backend).await;
+    let (draw, items) = (Some(testing::terms(NOW, [0; 96])), vec![drops::NewItem { sku: "default".into(), stock: 1 }]);
+    let schedule = Schedule { draw, items, ..livedrop_testing::drop(2) };
+    let drop_id = schedule.drop_id;
+    shop.backend.execute(drops::Command::Schedule(schedule));
+    (1..=3).for_each(|n| testing::enter(&shop.backend, drop_id, buyer(n)));
+    testing::advance_to(&shop.backend, drop_id, testing::OPEN_MS, Stage::Sealed);
+    assert_eq!(shop.finished(drop_id, Kind::Draw).await.mail.sent, 3);
+    shop.backend.advance(testing::GAP_MS);
+    shop.backend.execute(draws::Command::HandIn(draws::HandIn { drop_id, round: testing::ROUND, signature: [7; 48] }));
+    testing::advance_to(&shop.backend, drop_id, 0, Stage::Drawn);
+    shop.wait_for("the results", |shop| (shop.relay.message_count() == 6).then_some(())).await;
+    assert_eq!(shop.finished(drop_id, Kind::Draw).await.mail.sent, 2, "the winner gets an offer instead");
+
+    let results = shop.relay.messages().split_off(3);
+    let mut subjects: Vec<_> = results.iter().map(|mail| mail.header("Subject").unwrap()).collect();
+    subjects.sort();
+    assert_eq!(subjects, ["Not this time: Lamp", "Not this time: Lamp", "You won: Lamp"]);
+    let closing = Broadcast { created_at: NOW, ..shop.finished(drop_id, Kind::Draw).await };
+    let written = |broadcast: &Broadcast| {
+        let now = shop.backend.now();
+        let news = |n| read_state(&*shop.backend, |view| content::news(view, broadcast, buyer(n), now)).unwrap().value;
+        let mut places: Vec<_> = (1..=3).filter_map(news).map(|(_, content)| content.paragraphs[1].clone()).collect();
+        places.sort();
+        places
+    };
+    assert_eq!(written(&shop.finished(drop_id, Kind::Draw).await), ["You are 1st in line.", "You are 2nd in line."]);
+    assert!(written(&closing).is_empty(), "a closing mail that is overtaken by the results would repeat them");
 }
 
 #[tokio::test]
@@ -516,4 +564,35 @@ async fn a_distant_relay_gets_the_connections_that_the_rate_needs() {
     shop.backend.add_drop(drop, 5);
     assert_eq!(shop.finished(drop, Kind::Opening).await.mail.sent, 100);
     assert!((5..=10).contains(&shop.relay.connections()), "{} connections", shop.relay.connections());
+}
+
+#[tokio::test]
+async fn news_leave_the_reserve_of_the_quota_to_receipts() {
+    let backend = backend(90);
+    backend.activate_version(4);
+    follow(&backend, 90);
+    let shop = Shop::start_with_quota(backend, 1_000, 40).await;
+    shop.backend.add_drop(DropId::from_u128(2), 5);
+    shop.wait_for("the news", |shop| (shop.relay.message_count() >= 30).then_some(())).await;
+    shop.buy(1);
+    assert_eq!(shop.tried_mail(1).await.state, MailState::Sent);
+    let messages = shop.relay.messages();
+    let news = messages.iter().filter(|message| message.header("X-PM-Message-Stream") == Some("broadcast")).count();
+    assert_eq!(messages.len(), news + 1, "the receipt has no header of news");
+    // Each of 32 connections may have begun a mail before the count was reached.
+    assert!(news < 30 + 32, "{news}");
+}
+
+#[tokio::test]
+async fn the_test_mail_is_also_sent_as_news() {
+    let relay = Relay::start(Upstream::Store).unwrap();
+    let mailer =
+        Mailer::open(&config(&relay, 10, 0), ShopIdentity::new("https://shop.example"), None).unwrap().unwrap();
+    assert!(mailer.send_test("olga@example.com").await.accepted);
+    let mut senders: Vec<_> = relay.messages().iter().map(|sent| sent.header("From").unwrap().to_owned()).collect();
+    senders.sort();
+    assert!(senders[0].contains("news@") && senders[1].contains("orders@"), "{senders:?}");
+    relay.plan(|plan| plan.next(Step::Text, Fault::Reply("554 Message rejected: Email address is not verified.")));
+    let tested = mailer.send_test("olga@example.com").await;
+    assert!(!tested.accepted && tested.answer.contains("not verified"), "{tested:?}");
 }

@@ -1,0 +1,54 @@
+//! What anybody can read about a drop.
+
+use livedrop_proto::rest::creators::Creator;
+use livedrop_proto::rest::draws::DrawStatus;
+use livedrop_proto::rest::drops::{DropAccess, DropStage, DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::models::{Drop, Product};
+use livedrop_proto::rest::operations as op;
+
+use crate::error_page::PageError;
+use crate::links::Links;
+use crate::request_context::RequestContext;
+use crate::t;
+
+/// A drop with its product and creator. Only insiders can load one that is taken down, so that must not be shared.
+pub struct Listing {
+    pub drop: Drop,
+    pub product: Product,
+    /// Absent once the account is closed; buyers still look at past drops.
+    pub creator: Option<Creator>,
+    /// The id of a drop in which some can buy the same product already, and who they are.
+    pub early_access: Option<(String, DropAccess)>,
+    /// The readable links of the drop and its creator.
+    pub path: String,
+    pub creator_path: String,
+}
+
+impl Listing {
+    pub async fn load(context: &RequestContext, drop: &Drop) -> Result<Self, PageError> {
+        let (product, creator, early_access, links) = tokio::join!(
+            context.api().get(op::ReadProduct::new(&drop.product.id)),
+            context.api().get_optional(op::ReadCreator::new(&drop.creator_id)),
+            find_early_access(context, drop),
+            Links::load(context, [drop.id.as_str(), drop.creator_id.as_str()]),
+        );
+        let (path, creator_path) = (links.path(&drop.id), links.path(&drop.creator_id));
+        Ok(Listing { drop: drop.clone(), product: product?, creator: creator?, early_access, path, creator_path })
+    }
+
+    pub fn creator_name(&self) -> &str {
+        self.creator.as_ref().map_or_else(|| t("creator-former"), |creator| creator.display_name.as_str())
+    }
+}
+
+/// Early access matters only until everybody can buy.
+async fn find_early_access(context: &RequestContext, drop: &Drop) -> Option<(String, DropAccess)> {
+    let takes_entries = drop.draw.as_ref().is_some_and(|draw| draw.status == DrawStatus::Open);
+    if drop.access.is_some() || !(drop.status == DropStatus::Upcoming || takes_entries) {
+        return None;
+    }
+    let live = ListDrops { status: Some(DropStage::Live), limit: Some(100), ..ListDrops::default() };
+    let list = op::ListDrops::new().with_query(live).with_extra_query(OfProduct::new(&drop.product.id));
+    let others = context.api().get(list).await.ok()?.items.into_iter();
+    others.filter(|other| other.status == DropStatus::Live).find_map(|other| Some((other.id, other.access?)))
+}

@@ -1,0 +1,19 @@
+//! The parts of a drop's page. What is the same for everybody is kept apart from what depends on the visitor, so that it
+//! can be shared between requests.
+//!
+//! ```text
+//!  Listing (public reads) ──language, time──► PublicPart ──┐
+//!                                                          ├──► the page
+//!  Visitor (their own reads), Feedback ─────► Panel ───────┘
+//! ```
+
+mod listing;
+mod panel;
+mod public_part;
+mod purchase_form;
+mod visitor;
+
+pub use listing::Listing;
+pub use panel::Panel;
+pub use public_part::PublicPart;
+pub use visitor::Visitor;

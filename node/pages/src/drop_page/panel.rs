@@ -1,0 +1,116 @@
+//! The personal part of a drop's page: where the visitor stands, and what they can do.
+//!
+//! It has the actions for every status of the drop. The class of the status element selects the visible ones, so when a
+//! drop opens or sells out, one small update is enough and what was typed stays.
+
+use askama::Template;
+use askama::filters::HtmlSafe;
+use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::waitlist::WaitlistPlace;
+
+use super::purchase_form::PurchaseForm;
+use super::{Listing, Visitor};
+use crate::draw_result::position_in_line;
+use crate::drop_view::DropView;
+use crate::format;
+use crate::html::{HtmlText, t};
+use crate::layout::Frame;
+use crate::request_context::RequestContext;
+use crate::shop::feedback::Feedback;
+
+#[derive(Template)]
+#[template(path = "drop/panel.html")]
+pub struct Panel<'a> {
+    frame: Frame,
+    listing: &'a Listing,
+    drop: DropView,
+    visitor: &'a Visitor,
+    feedback: &'a Feedback,
+    hold: Option<Hold>,
+    /// The place on the waitlist or the result of the draw.
+    standing: Option<Standing>,
+    form: Option<PurchaseForm<'a>>,
+    asks_for_email: bool,
+    has_access_code: bool,
+}
+
+impl HtmlSafe for Panel<'_> {}
+
+/// Units that are reserved until the visitor pays.
+struct Hold {
+    headline: HtmlText,
+    deadline: HtmlText,
+    checkout_url: String,
+}
+
+struct Standing {
+    headline: HtmlText,
+    explanation: HtmlText,
+    is_waiting: bool,
+}
+
+impl<'a> Panel<'a> {
+    pub fn new(context: &RequestContext, listing: &'a Listing, visitor: &'a Visitor, feedback: &'a Feedback) -> Self {
+        let drop = DropView::new(&listing.drop, context.now());
+        let has_form = drop.is_open() && !visitor.awaits_draw();
+        let has_access_code = listing.drop.access.as_ref().is_some_and(|access| access.code);
+        Panel {
+            frame: context.frame(),
+            listing,
+            visitor,
+            feedback,
+            hold: visitor.unpaid_order.as_ref().map(|order| Hold::new(context, visitor, order)),
+            standing: Standing::new(&drop, visitor),
+            form: has_form.then(|| PurchaseForm::new(context, &listing.drop, &drop, visitor, feedback)),
+            asks_for_email: context.account().is_none() && context.offers_guests(),
+            has_access_code: has_access_code && !visitor.is_creator && feedback.code.is_none(),
+            drop,
+        }
+    }
+}
+
+impl Hold {
+    fn new(context: &RequestContext, visitor: &Visitor, order: &Order) -> Self {
+        let is_offer = visitor.waiting.as_ref().is_some_and(|place| place.order_id.as_ref() == Some(&order.id));
+        let headline = match (is_offer, &visitor.entry) {
+            (true, Some(_)) => t("drop-won"),
+            (true, None) => t("shop-your-turn"),
+            (false, _) => t("drop-in-checkout").with("count", order.quantity),
+        };
+        let (until, now) = (&order.hold_expires_at, context.now());
+        let deadline = match format::deadline(now, until) {
+            Some(date) => t("drop-held-until").with("time", format::near_as(until, &date)),
+            None => t("drop-held-for").with("time", format::timer(until, format::countdown(now, until))),
+        };
+        Hold { headline, deadline, checkout_url: format!("/orders/{}", order.id) }
+    }
+}
+
+impl Standing {
+    fn new(drop: &DropView, visitor: &Visitor) -> Option<Self> {
+        let drawn_as = visitor.entry.as_ref().and_then(|entry| entry.place);
+        let (headline, explanation) = match (&visitor.waiting, drawn_as) {
+            // The hold says it.
+            (Some(WaitlistPlace { order_id: Some(_), .. }), _) => return None,
+            (Some(place), Some(_)) if has_units_to_offer(drop, place) => {
+                (t("drop-draw-over"), t("drop-offers-pending"))
+            }
+            (Some(place), Some(_)) => match position_in_line(place) {
+                Some(position) => (t("drop-lost-in-line").with("place", position), t("drop-moves-up")),
+                None => (t("drop-lost"), t("drop-moves-up")),
+            },
+            (Some(place), None) => match position_in_line(place) {
+                Some(position) => (t("drop-waiting-as").with("place", position), t("drop-at-your-turn")),
+                None => (t("drop-waiting"), t("drop-at-your-turn")),
+            },
+            (None, Some(place)) => (t("drop-draw-over"), t("drop-was-drawn").with("place", format::ordinal(place))),
+            (None, None) => return None,
+        };
+        Some(Standing { headline, explanation, is_waiting: visitor.waiting.is_some() })
+    }
+}
+
+/// Offers take a moment after a large draw, and wait while a drop is paused. Until then an entrant has not lost.
+fn has_units_to_offer(drop: &DropView, place: &WaitlistPlace) -> bool {
+    drop.items.iter().any(|item| item.sku == place.sku && item.held + item.sold < item.stock)
+}

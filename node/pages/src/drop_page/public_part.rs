@@ -1,0 +1,139 @@
+//! The HTML of a drop's page that is the same for all visitors.
+
+use askama::Template;
+use askama::filters::Safe;
+use jiff::Timestamp;
+use livedrop_proto::rest::drops::DropAccess;
+use livedrop_texts::Value;
+
+use super::Listing;
+use crate::branding::Branding;
+use crate::drop_view::{DropView, render};
+use crate::gallery::Gallery;
+use crate::html::{HtmlText, t};
+use crate::link_preview::LinkPreview;
+use crate::product_image::ProductImage;
+use crate::seller::SellerView;
+use crate::{checks, format, live, sale_terms};
+
+/// How often a page without JavaScript reloads while it waits for the opening or the draw, in seconds. Reloading
+/// discards what was typed, so it is rare while there is time.
+const RELOAD_MIN_S: i64 = 5;
+const RELOAD_MAX_S: i64 = 600;
+
+/// Rendered from a [`Listing`], the current language and a time. It has no access to the request.
+///
+/// The time only gives countdowns their first value, which `shop.js` corrects, and decides whether dates have a year.
+pub struct PublicPart {
+    pub title: HtmlText,
+    pub preview: LinkPreview,
+    pub gallery: Safe<String>,
+    /// Status, name, price and stock, above the purchase form.
+    pub summary: Safe<String>,
+    /// Early access and how the draw goes, below the form.
+    pub conditions: Safe<String>,
+    /// The description and the facts.
+    pub details: Safe<String>,
+    /// The URL of the live updates, while the drop can change.
+    pub live: Option<String>,
+    pub reload_after_s: Option<i64>,
+}
+
+#[derive(Template)]
+#[template(path = "drop/summary.html")]
+struct Summary<'a> {
+    listing: &'a Listing,
+    drop: &'a DropView,
+    /// Shipping and tax in one line; empty without them.
+    terms: String,
+    /// Who may buy, if not everybody.
+    access: Option<HtmlText>,
+}
+
+#[derive(Template)]
+#[template(path = "drop/conditions.html")]
+struct Conditions<'a> {
+    listing: &'a Listing,
+    drop: &'a DropView,
+    early_access: Option<HtmlText>,
+}
+
+#[derive(Template)]
+#[template(path = "drop/details.html")]
+struct Details<'a> {
+    listing: &'a Listing,
+    drop: &'a DropView,
+    seller: Option<SellerView>,
+    quantity: HtmlText,
+    /// Units that the creator does not sell.
+    set_aside: u64,
+    /// Destinations with their rates; empty if nothing is shipped.
+    shipping: String,
+    ships_by: Option<String>,
+    /// What the limit applies to.
+    checks: Option<String>,
+}
+
+impl PublicPart {
+    pub fn render(listing: &Listing, branding: &Branding, now: Timestamp) -> Self {
+        let Listing { drop, product, creator, .. } = listing;
+        let view = DropView::new(drop, now);
+        let access = drop.access.as_ref().filter(|_| view.is_open());
+        let access = access.map(|access| who_may_buy("drop-only-for", listing, access));
+        let summary = Summary { listing, drop: &view, terms: sale_terms::summary(drop, now), access };
+        let conditions = Conditions {
+            listing,
+            drop: &view,
+            early_access: listing
+                .early_access
+                .as_ref()
+                .map(|(id, access)| who_may_buy("drop-early-access", listing, access).with("drop", id)),
+        };
+        let quantity = match drop.per_customer_limit {
+            0 => t("drop-quantity-no-limit"),
+            limit => t("drop-quantity-limit").with("limit", limit.to_string()),
+        };
+        let details = Details {
+            listing,
+            drop: &view,
+            seller: SellerView::of(drop),
+            quantity: quantity.with("count", view.stock()),
+            set_aside: drop.set_aside.unwrap_or_default(),
+            shipping: sale_terms::postage_list(&drop.ships_to),
+            ships_by: drop.ships_by.as_ref().map(|day| format::day(now, day)),
+            checks: checks::describe(drop),
+        };
+        PublicPart {
+            title: t("product-title").with("name", &drop.product.name).with("creator", listing.creator_name()),
+            preview: LinkPreview::for_drop(branding, drop, product, creator.as_ref(), now).at(&listing.path),
+            gallery: Safe(Gallery::new(ProductImage::of(product)).to_string()),
+            summary: Safe(render(&summary)),
+            conditions: Safe(render(&conditions)),
+            details: Safe(render(&details)),
+            live: live::stream_url(view.is_open().then_some(drop.id.as_str())),
+            reload_after_s: reload_after_s(&view, now),
+        }
+    }
+}
+
+fn who_may_buy(sentence: &'static str, listing: &Listing, access: &DropAccess) -> HtmlText {
+    let who = match (&access.followers_since, access.code) {
+        (None, _) => "code",
+        (Some(_), false) => "followers",
+        (Some(_), true) => "both",
+    };
+    let since = access.followers_since.as_deref();
+    let since = since.map(|at| format!("<time data-local datetime=\"{at}\">{}</time>", format::date(at)));
+    let sentence = t(sentence).with("who", who).with("creator", listing.creator_name());
+    sentence.with("since", Value::Html(since.unwrap_or_default()))
+}
+
+fn reload_after_s(drop: &DropView, now: Timestamp) -> Option<i64> {
+    let awaited = match drop.class() {
+        "upcoming" => &drop.starts_at,
+        "drawing" => &drop.draw.as_ref()?.round_at,
+        _ => return None,
+    };
+    let left = format::parse_time(awaited)?.as_second() - now.as_second();
+    Some(if left > 0 { (left + 1).min(RELOAD_MAX_S) } else { RELOAD_MIN_S })
+}

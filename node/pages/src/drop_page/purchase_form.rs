@@ -1,0 +1,138 @@
+//! The one form for size, quantity and email address. Its buttons reserve, enter the draw or join the waitlist.
+
+use askama::Template;
+use askama::filters::{HtmlSafe, Safe};
+use livedrop_proto::rest::models::Drop;
+
+use super::Visitor;
+use crate::drop_view::DropView;
+use crate::html::{HtmlText, t};
+use crate::request_context::{RequestContext, random_token};
+use crate::shop::actions::needs_confirmed_email;
+use crate::shop::feedback::{Action, Feedback};
+use crate::text;
+
+/// The most units that can be selected at once.
+const QUANTITY_MAX: u32 = 5;
+
+#[derive(Template)]
+#[template(path = "drop/purchase_form.html")]
+pub struct PurchaseForm<'a> {
+    feedback: &'a Feedback,
+    url: String,
+    sizes: Option<Safe<String>>,
+    /// The quantities to choose from, and whether each is selected; empty if there is no choice.
+    quantities: Vec<(u32, bool)>,
+    asks_for_email: bool,
+    buttons: Vec<Button>,
+    /// Whether to say that the form can be filled in before the opening.
+    can_prepare: bool,
+    /// A visitor who is on the waitlist sees the form only while other sizes are on sale.
+    is_waiting: bool,
+    /// The drop's page with the same choice.
+    restart_url: String,
+    is_signed_in: bool,
+    /// A demo sends no email, so its visitors read the code on a page.
+    has_outbox: bool,
+    hidden: Vec<(&'static str, String)>,
+}
+
+impl HtmlSafe for PurchaseForm<'_> {}
+
+struct Button {
+    /// The CSS classes of the statuses in which it is visible.
+    statuses: &'static str,
+    url: String,
+    label: HtmlText,
+    is_secondary: bool,
+    note: String,
+}
+
+impl<'a> PurchaseForm<'a> {
+    pub fn new(
+        context: &RequestContext,
+        drop: &Drop,
+        view: &DropView,
+        visitor: &Visitor,
+        feedback: &'a Feedback,
+    ) -> Self {
+        let action = feedback.code.as_ref().map_or(Action::Buy, |step| step.action);
+        let has_choice = action != Action::Unlock;
+        let most = if drop.per_customer_limit == 0 { QUANTITY_MAX } else { drop.per_customer_limit.min(QUANTITY_MAX) };
+        let chosen = feedback.choice.quantity.unwrap_or(1);
+        let quantities: Vec<_> = match most > 1 && has_choice && !visitor.is_creator {
+            true => (1..=most).map(|quantity| (quantity, quantity == chosen)).collect(),
+            false => Vec::new(),
+        };
+        let sizes = (view.has_sizes() && has_choice).then(|| Safe(view.sizes_html(feedback.choice.sku.as_deref())));
+        let is_signed_in = context.account().is_some();
+        let asks_for_email = !is_signed_in && context.offers_guests() && feedback.code.is_none();
+        let mut hidden = hidden_fields(context, feedback);
+        if quantities.is_empty() {
+            hidden.push(("quantity", "1".to_owned()));
+        }
+        let buttons = if visitor.is_creator { Vec::new() } else { buttons(context, drop, view, visitor) };
+        let has_fields = sizes.is_some() || asks_for_email || !quantities.is_empty();
+        PurchaseForm {
+            feedback,
+            url: action.url(&drop.id),
+            sizes,
+            quantities,
+            asks_for_email,
+            can_prepare: has_fields && !visitor.is_creator && view.class() == "upcoming",
+            buttons,
+            is_waiting: visitor.waiting.is_some() && feedback.code.is_none(),
+            restart_url: feedback.choice.url(&drop.id),
+            is_signed_in,
+            has_outbox: context.has_outbox(),
+            hidden,
+        }
+    }
+}
+
+/// A page that a stranger has only opened has no token and no key, so that caches can share it. `drop.js` makes the key.
+fn hidden_fields(context: &RequestContext, feedback: &Feedback) -> Vec<(&'static str, String)> {
+    if context.account().is_none() && !context.is_form() {
+        return vec![("key", String::new())];
+    }
+    let mut fields = vec![
+        ("form_token", context.csrf_token().to_owned()),
+        ("press", random_token()),
+        ("key", feedback.key.clone().unwrap_or_else(random_token)),
+    ];
+    if let Some(step) = &feedback.code {
+        fields.push(("email", feedback.email.clone()));
+        fields.extend(step.hidden.iter().cloned());
+    }
+    fields
+}
+
+/// The button of the current status comes first, since the Enter key presses the first one.
+fn buttons(context: &RequestContext, drop: &Drop, view: &DropView, visitor: &Visitor) -> Vec<Button> {
+    let button = |statuses, action: Action, label, note| Button {
+        statuses,
+        url: action.url(&drop.id),
+        label: t(label),
+        is_secondary: action == Action::Verify || visitor.unpaid_order.is_some(),
+        note,
+    };
+    let limit = match drop.per_customer_limit {
+        0 => String::new(),
+        limit => format!("{} · ", text("drop-limit").with("limit", limit.to_string())),
+    };
+    let minutes = text("drop-minutes").with("minutes", drop.hold_seconds.div_ceil(60).to_string());
+    let mut buttons = vec![button("live in-stock", Action::Buy, "drop-reserve", format!("{limit}{minutes}"))];
+    if visitor.waiting.is_none() {
+        buttons.push(button("sold-out waitlist", Action::Wait, "drop-wait", crate::t("drop-wait-order").to_owned()));
+    }
+    if drop.draw.is_some() {
+        let note = text("drop-pay-if-drawn").with("price", view.price_text()).to_string();
+        buttons.push(button("entering", Action::Enter, "drop-enter", note));
+    }
+    let is_confirmed = context.account().is_some_and(|account| account.email_verified_at.is_some());
+    if view.class() == "upcoming" && needs_confirmed_email(drop) && context.offers_guests() && !is_confirmed {
+        buttons.push(button("upcoming", Action::Verify, "drop-verify", crate::t("drop-verify-why").to_owned()));
+    }
+    buttons.sort_by_key(|button| !button.statuses.starts_with(view.class()));
+    buttons
+}

@@ -1,0 +1,56 @@
+//! The photos of a product, uncropped, to swipe through and to zoom into. Its styles are in `drop.css`.
+
+use askama::Template;
+use askama::filters::HtmlSafe;
+use livedrop_proto::input::is_displayable;
+
+use crate::product_image::ProductImage;
+
+/// The gallery is its own popover, so zooming needs neither JavaScript nor a second copy of the photos.
+#[derive(Template)]
+#[template(path = "drop/gallery.html")]
+pub struct Gallery<'a> {
+    image: ProductImage<'a>,
+    /// A photo on another site, for a product without its own.
+    external_url: Option<&'a str>,
+}
+
+impl HtmlSafe for Gallery<'_> {}
+
+impl<'a> Gallery<'a> {
+    pub fn new(image: ProductImage<'a>) -> Self {
+        let external_url = image.image_url.filter(|url| image.pictures.is_empty() && is_displayable(url));
+        Gallery { image, external_url }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn lamp<'a>(pictures: &'a [String], image_url: Option<&'a str>) -> String {
+        Gallery::new(ProductImage { name: "Lamp", pictures, image_url, ..ProductImage::unknown("prd_1") }).to_string()
+    }
+
+    #[test]
+    fn every_photo_is_a_slide_and_only_the_first_is_loaded_at_once() {
+        let html = lamp(&["pic_1", "pic_2", "pic_3"].map(str::to_owned), Some("https://images.example/lamp"));
+        assert_eq!((html.matches("<li id=\"photo-").count(), html.matches("href=\"#photo-").count()), (3, 3), "{html}");
+        assert_eq!(html.matches("fetchpriority=\"high\"").count(), 1, "{html}");
+        assert!(html.contains("/pictures/pic_3/1600 1600w") && !html.contains("images.example"), "{html}");
+    }
+
+    #[test]
+    fn one_photo_can_be_zoomed_and_has_no_thumbnails() {
+        for html in [lamp(&["pic_1".to_owned()], None), lamp(&[], Some("https://images.example/lamp"))] {
+            assert!(html.contains("popovertarget=\"photos\"") && !html.contains("href=\"#photo-"), "{html}");
+        }
+    }
+
+    #[test]
+    fn without_a_photo_that_browsers_show_there_is_nothing_to_zoom() {
+        for html in [lamp(&[], None), lamp(&[], Some("http://images.example/lamp"))] {
+            assert!(!html.contains("popover") && !html.contains("images.example"), "{html}");
+        }
+    }
+}

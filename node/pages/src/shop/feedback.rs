@@ -1,0 +1,89 @@
+//! What the handler of a form tells the drop's page when it renders the page again.
+
+use serde::{Deserialize, Serialize};
+
+/// The outcome of a form. The default is a page that was only opened.
+#[derive(Default)]
+pub struct Feedback {
+    /// Plain text, shown above the form.
+    pub notice: Option<String>,
+    pub choice: Choice,
+    /// The email address as it was typed.
+    pub email: String,
+    pub email_error: Option<String>,
+    /// Set if the form needs a mailed code before it can go on.
+    pub code: Option<CodeStep>,
+    /// The idempotency key of the purchase, if sending the form again must not make a second one.
+    pub key: Option<String>,
+    pub sold_out: Option<LatePress>,
+    /// Whether the drop's early access code is missing or wrong.
+    pub needs_access_code: bool,
+    /// Whether to offer a link that confirms the visitor's email address.
+    pub needs_confirmation: bool,
+}
+
+/// The size and quantity that the visitor has selected.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Choice {
+    pub sku: Option<String>,
+    pub quantity: Option<u32>,
+}
+
+impl Choice {
+    /// The choice in the query of a link. What is invalid there counts as not selected.
+    pub fn from_url(url: &str) -> Self {
+        let query = url.split_once('?').map_or("", |(_, query)| query);
+        let pairs: Vec<(String, String)> = serde_urlencoded::from_str(query).unwrap_or_default();
+        let find = |wanted: &str| pairs.iter().find(|(name, _)| name == wanted).map(|(_, value)| value);
+        Choice { sku: find("sku").cloned(), quantity: find("quantity").and_then(|quantity| quantity.parse().ok()) }
+    }
+
+    /// The link to a drop's page with this choice.
+    pub fn url(&self, drop_id: &str) -> String {
+        match serde_urlencoded::to_string(self).unwrap_or_default() {
+            query if query.is_empty() => format!("/drops/{drop_id}"),
+            query => format!("/drops/{drop_id}?{query}"),
+        }
+    }
+}
+
+/// The form that was sent, shown again with a field for the mailed code.
+pub struct CodeStep {
+    pub action: Action,
+    pub error: Option<String>,
+    /// More fields for the handler, as names and values.
+    pub hidden: Vec<(&'static str, String)>,
+    /// Where to sign in with a password instead; the form is carried out afterwards.
+    pub sign_in_url: String,
+}
+
+/// The forms of a drop's page that a stranger can send.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Action {
+    Buy,
+    Enter,
+    Wait,
+    /// Confirms the email address before the drop opens.
+    Verify,
+    Unlock,
+}
+
+impl Action {
+    pub fn url(self, drop_id: &str) -> String {
+        let name = match self {
+            Action::Buy => "buy",
+            Action::Enter => "enter",
+            Action::Wait => "wait",
+            Action::Verify => "verify",
+            Action::Unlock => "unlock",
+        };
+        format!("/drops/{drop_id}/{name}")
+    }
+}
+
+/// A purchase that came after the last unit was taken.
+pub struct LatePress {
+    pub key: String,
+    pub choice: Choice,
+}

@@ -1,0 +1,19 @@
+// Sends the purchase form for the embed that has opened this window, if that is on one of the creator's sites.
+// Otherwise the visitor sends it.
+(() => {
+  const { sites = "", email: accountEmail } = /** @type {HTMLElement} */ (document.currentScript).dataset;
+  const form = /** @type {HTMLFormElement | null} */ (document.querySelector("form.buy"));
+  if (!form || !window.opener) return;
+
+  addEventListener("message", ({ origin, source, data }) => {
+    if (source !== window.opener || !sites.split(" ").includes(origin) || typeof data?.email !== "string") return;
+    const field = form.elements.namedItem("email");
+    if (field instanceof HTMLInputElement) field.value = data.email;
+    // An order shows the seller who the buyer is. A site must not place one for an account that it does not know.
+    if (accountEmail !== undefined && accountEmail.toLowerCase() !== data.email.toLowerCase()) return;
+    const reserve = /** @type {HTMLButtonElement | null} */ (form.querySelector(".in-stock button"));
+    if (reserve?.offsetParent) reserve.click();
+  });
+
+  window.opener.postMessage("livedrop:ready", "*");
+})();

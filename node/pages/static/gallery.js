@@ -1,0 +1,35 @@
+// Improves the gallery, which also swipes and zooms without it.
+(() => {
+  const photos = /** @type {HTMLElement} */ (document.getElementById("photos"));
+  const slides = /** @type {HTMLElement} */ (photos.querySelector("ul"));
+  const thumbs = document.querySelectorAll(".thumbs a");
+  const current = () => Math.round(slides.scrollLeft / slides.clientWidth);
+
+  const markCurrent = () => {
+    thumbs.forEach((thumb, index) => {
+      thumb.ariaCurrent = index === current() ? "true" : null;
+    });
+  };
+  markCurrent();
+  slides.addEventListener("scroll", markCurrent);
+
+  // Following the link would scroll the page too, and add to the history.
+  thumbs.forEach((thumb, index) => {
+    thumb.addEventListener("click", (event) => {
+      event.preventDefault();
+      slides.scrollTo(index * slides.clientWidth, 0);
+    });
+  });
+
+  photos.addEventListener("toggle", () => {
+    if (!photos.matches(":popover-open")) return;
+    for (const image of photos.querySelectorAll("img")) image.sizes = "1600px";
+    const slide = slides.children[current()];
+    slide.scrollTo((slide.scrollWidth - slide.clientWidth) / 2, (slide.scrollHeight - slide.clientHeight) / 2);
+  });
+
+  // The zoomed photo would hide the focus.
+  document.addEventListener("focusin", (event) => {
+    if (photos.matches(":popover-open") && !event.composedPath().includes(photos)) photos.hidePopover();
+  });
+})();

@@ -1,0 +1,186 @@
+//! The page of a drop: what strangers see, and how its public part is kept apart from the personal one.
+
+use http::{StatusCode, header};
+use livedrop_test_shop::{Shop, euros};
+use serde_json::{Value, json};
+
+use super::browser::{Browser, PageResponse};
+use super::sample_shop::{add_drop, add_drop_of, change_status, sample_shop, shop_with_terms};
+
+const PAGE: &str = "/drops/drp_live";
+/// The HTML budget of a page, less a reserve.
+const HTML_MAX: usize = 27 << 10;
+
+fn sizes() -> Value {
+    json!({"stock": null, "items": [{"sku": "S", "stock": 1}, {"sku": "M & L", "stock": 40}], "per_customer_limit": 3})
+}
+
+/// A visitor of a shop that takes orders from guests.
+fn stranger(shop: &Shop) -> Browser {
+    let mut browser = Browser::new(shop);
+    browser.offers_guests = true;
+    browser
+}
+
+async fn add_upcoming(shop: &Shop, id: &str, mut terms: Value) {
+    terms["starts_at"] = json!("2026-11-23T13:20:00Z");
+    add_drop(shop, id, "Tide Shirt", terms).await;
+}
+
+#[track_caller]
+fn between<'a>(page: &'a PageResponse, start: &str, end: &str) -> &'a str {
+    let part = page.text.split_once(start).and_then(|(_, rest)| rest.split_once(end));
+    part.unwrap_or_else(|| panic!("{start} … {end} in\n{}", page.text)).0
+}
+
+/// Everything that `PublicPart` has rendered.
+fn public_part(page: &PageResponse) -> [&str; 4] {
+    [
+        between(page, "<title", "</title>"),
+        between(page, "<meta property=\"og:site_name\"", "</script>"),
+        between(page, "<section class=\"hero\">", "<div class=\"personal\">"),
+        between(page, "<div class=\"conditions\">", "</main>"),
+    ]
+}
+
+#[tokio::test]
+async fn the_public_part_is_byte_identical_for_all_visitors() {
+    let shop = shop_with_terms(sizes()).await;
+    shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_live", "sku": "S", "quantity": 1})).await;
+    shop.call("ben", "PUT /v1/drops/drp_live/waitlist", json!({"sku": "S"})).await;
+    shop.call("ben", "PUT /v1/me/following/usr_mira", Value::Null).await;
+    let mut visitors = Vec::new();
+    for name in ["ada", "ben", "fan", "nell", "mira", "ops"] {
+        visitors.push((name, Browser::signed_in(&shop, name).await));
+    }
+    for drop in ["live", "soon", "gone", "paused", "over", "off"] {
+        let url = format!("/drops/drp_{drop}");
+        let public = stranger(&shop).get(&url).await;
+        for (name, browser) in &mut visitors {
+            let page = browser.get(&format!("{url}?sku=S&quantity=2")).await;
+            assert_eq!(public_part(&page), public_part(&public), "{name} on {url}");
+            assert_eq!(page.header(header::CACHE_CONTROL), "private, no-store");
+        }
+    }
+
+    let public = stranger(&shop).get(PAGE).await;
+    let refused = visitors[2].1.submit_form(PAGE, "/drops/drp_live/buy", &[("sku", "S")]).await;
+    assert_eq!((refused.status, public_part(&refused)), (StatusCode::CONFLICT, public_part(&public)));
+    for (visitor, personal) in [(0, "You have 1 reserved."), (1, "1st in line."), (4, "Manage in studio")] {
+        let page = visitors[visitor].1.get(PAGE).await;
+        assert!(page.text.contains(personal) && !public.text.contains(personal), "{personal} in\n{}", page.text);
+    }
+    let german = Browser::signed_in(&shop, "greta").await.get(PAGE).await;
+    assert_ne!(public_part(&german), public_part(&public));
+}
+
+#[tokio::test]
+async fn strangers_share_one_page_with_sizes_an_email_field_and_no_token() {
+    let shop = shop_with_terms(sizes()).await;
+    add_upcoming(&shop, "later", sizes()).await;
+    for url in [PAGE, "/drops/drp_later"] {
+        let mut with_cookie = stranger(&shop);
+        with_cookie.get("/sign-in").await;
+        let (page, other) = (stranger(&shop).get(url).await, with_cookie.get(url).await);
+        assert_eq!(page.text, other.text);
+        assert!(page.header(header::CACHE_CONTROL).starts_with("public") && page.header(header::SET_COOKIE).is_empty());
+        let form = between(&page, "<form class=\"buy\"", "</form>");
+        for part in ["<bdi>S</bdi>", "<bdi>M &#38; L</bdi>", "name=\"email\"", "name=\"key\" value=\"\""] {
+            assert!(form.contains(part), "{part} in\n{form}");
+        }
+        assert!(!page.text.contains("form_token") && !form.contains(" checked"), "{form}");
+    }
+    let without_guests = Browser::new(&shop).get(PAGE).await;
+    assert!(without_guests.text.contains("<bdi>S</bdi>") && !without_guests.text.contains("name=\"email\""));
+    change_status(&shop, "drp_live", "end").await;
+    let ended = stranger(&shop).get(PAGE).await.text;
+    assert!(ended.contains("<bdi>S</bdi>, <bdi>M &#38; L</bdi>") && !ended.contains("class=\"buy"), "{ended}");
+}
+
+#[tokio::test]
+async fn a_link_preselects_size_and_quantity() {
+    let shop = shop_with_terms(sizes()).await;
+    let page = stranger(&shop).get("/drops/drp_live?sku=M+%26+L&quantity=2").await.text;
+    assert!(page.contains("value=\"M &#38; L\" required checked>") && page.contains("<option selected>2<"), "{page}");
+    let page = stranger(&shop).get("/drops/drp_live?sku=XXL&quantity=many").await;
+    assert!(page.status == StatusCode::OK && !page.text.contains(" checked>"), "{}", page.text);
+}
+
+#[tokio::test]
+async fn the_countdown_offers_to_confirm_the_email_address_where_that_is_needed() {
+    let shop = sample_shop().await;
+    add_upcoming(&shop, "strict", json!({"verified_email": true})).await;
+    let offers = |page: PageResponse| page.text.contains("/verify\"");
+    assert!(offers(stranger(&shop).get("/drops/drp_strict").await));
+    assert!(offers(stranger(&shop).sign_in("nell").await.get("/drops/drp_strict").await));
+    assert!(!offers(stranger(&shop).sign_in("ada").await.get("/drops/drp_strict").await));
+    assert!(!offers(stranger(&shop).get("/drops/drp_soon").await));
+    // Without JavaScript the page reloads at the opening, and not while the visitor types.
+    let page = stranger(&shop).get("/drops/drp_strict").await.text;
+    assert!(page.contains("<meta http-equiv=\"refresh\" content=\"121\">"), "{page}");
+}
+
+#[tokio::test]
+async fn a_view_makes_no_search_and_asks_no_leader() {
+    let shop = sample_shop().await;
+    for (mut browser, personal) in [(stranger(&shop), 0), (Browser::signed_in(&shop, "ada").await, 5)] {
+        let before = shop.requests().len();
+        browser.get("/drops/drp_gone").await;
+        let requests = shop.requests().split_off(before);
+        // The drop, its product, its creator and their links; account, inbox, orders, waitlist and entry.
+        assert_eq!(requests.len(), 4 + personal, "{requests:?}");
+        for request in requests {
+            assert!(!request.contains("/v1/drops/") || request.contains("consistency=local"), "{request}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_description_keeps_its_lines_and_links() {
+    let shop = sample_shop().await;
+    let description = "S: 48 cm\nM: 52 cm\n\nCare: https://mira.example/care.";
+    shop.add_product("mira", "prd_tee", json!({"name": "Tee", "description": description, "price": euros(900)})).await;
+    add_drop_of(&shop, "tee", "prd_tee", json!({})).await;
+    let page = stranger(&shop).get("/drops/drp_tee").await.text;
+    for part in ["S: 48 cm<br>M: 52 cm</p>", "<a href=\"https://mira.example/care\" rel=\"nofollow ugc noopener\""] {
+        assert!(page.contains(part), "{part} in\n{page}");
+    }
+}
+
+#[tokio::test]
+async fn a_page_with_many_sizes_stays_within_its_budget() {
+    let items: Vec<_> = (30..50).map(|size| json!({"sku": format!("EU {size}"), "stock": 3})).collect();
+    let ships_to = json!([{"country": "DE", "postage": euros(490)}, {"country": "ZZ", "postage": euros(990)}]);
+    let shop = shop_with_terms(json!({"stock": null, "items": items, "ships_to": ships_to})).await;
+    for mut browser in [stranger(&shop), Browser::signed_in(&shop, "greta").await] {
+        let size = browser.get(PAGE).await.size;
+        assert!(size <= HTML_MAX, "{size} bytes");
+    }
+}
+
+#[tokio::test]
+async fn a_page_that_missed_the_sell_out_still_announces_it() {
+    let shop = shop_with_terms(json!({"stock": 2, "per_customer_limit": 0})).await;
+    let browser = stranger(&shop);
+    let mut first = browser.connect("/live?drops=drp_live").await;
+    first.read_until("data-announce=\"On sale now. 5 or fewer left.\"").await;
+    shop.reserve("ada", "ord_1", "drp_live", 2).await;
+    first.read_until("2 in checkout").await;
+    shop.pay("ada", "ord_1").await;
+    first.read_until("Sold out</b>\ndata: </p>").await;
+    // The update that follows the sell-out is all that a slow or reconnecting page gets.
+    browser.connect("/live?drops=drp_live").await.read_until("data-announce=\"Sold out.\"").await;
+}
+
+#[tokio::test]
+async fn the_window_of_an_embed_trusts_the_creators_sites_unless_an_order_is_unpaid() {
+    let shop = sample_shop().await;
+    let url = "/drops/drp_live/express";
+    let public = stranger(&shop).get(url).await.text;
+    assert!(public.contains("data-sites=\"https://mira.example\"></script>"), "{public}");
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    assert!(ada.get(url).await.text.contains("data-sites=\"https://mira.example\" data-email=\"ada@demo.example\""));
+    shop.reserve("ada", "ord_1", "drp_live", 1).await;
+    let page = ada.get(url).await.text;
+    assert!(page.contains("data-sites=\"\"") && page.contains("href=\"/orders/ord_1\""), "{page}");
+}

@@ -1,0 +1,58 @@
+### Die Seite eines Drops: Fotos, das Kaufformular und die Ergebnisse von Verlosungen.
+
+## Fotos
+
+gallery-photos = Fotos
+gallery-photo = Foto { $number }
+gallery-zoom = Vergrößern
+
+## Das Kaufformular
+
+drop-by = von <a href="{ $url }" dir="auto">{ $creator }</a>
+drop-options = Varianten
+drop-email = E-Mail
+drop-prepare = Bereite schon alles vor. Zum Start aktualisiert sich diese Seite.
+drop-verify = E-Mail-Adresse bestätigen
+drop-verify-why = Für diesen Drop brauchst du eine bestätigte E-Mail-Adresse. Bestätige sie jetzt, dann geht es zum Start schneller.
+# As in English
+drop-email-code = Code
+drop-code-sent = Gib den 6-stelligen Code ein, den wir an <bdi>{ $email }</bdi> geschickt haben.
+drop-continue = Weiter
+drop-resend = Code erneut senden
+drop-other-email = Andere E-Mail-Adresse verwenden
+drop-use-password = Mit Passwort anmelden
+drop-signed-in-as = Du bist als <bdi>{ $email }</bdi> angemeldet.
+live-upcoming = Der Drop startet bald.
+
+## Ergebnisse einer Verlosung
+
+drop-won = Du hast gewonnen!
+drop-lost = Diesmal leider nicht. Du stehst auf der Warteliste.
+drop-lost-in-line = Diesmal leider nicht, du stehst an { $place } Stelle der Warteliste.
+drop-offers-pending = Wir benachrichtigen noch, wer gewonnen hat. Schau gleich wieder vorbei.
+inbox-draw-won = Du hast bei der Verlosung von <b dir="auto">{ $product }</b> gewonnen
+inbox-draw-lost = Diesmal leider nicht: Du wurdest für <b dir="auto">{ $product }</b> nicht gezogen
+inbox-draw-in-line = Diesmal leider nicht, du stehst an { $place } Stelle der Warteliste für <b dir="auto">{ $product }</b>
+mail-won-subject = Du hast gewonnen: { $product }
+mail-won-text = Du hast bei der Verlosung von { $product } gewonnen.
+mail-lost-draw-subject = Diesmal leider nicht: { $product }
+mail-lost-draw-text = Du wurdest für { $product } von { $creator } nicht gezogen. Dir wurde nichts berechnet.
+mail-lost-draw-place = Du stehst an { $place } Stelle der Warteliste.
+mail-lost-draw-next = Wer gewonnen hat und nicht rechtzeitig bezahlt, macht Platz für die nächste Person. Wir schreiben dir, wenn du dran bist.
+
+## Details einer Verlosung und eines zu späten Kaufs
+
+draw-round = Die Zufallszahl ist Runde { $round } der Zufallsquelle.
+draw-root = Fingerabdruck (Merkle-Wurzel) der Teilnahmeliste:
+ledger-last-entry = Die letzte Reservierung ist Protokolleintrag { $entry }.
+ledger-back = Zurück zum Drop
+
+## Das Widget
+
+embed-email = E-Mail
+embed-select = Auswählen…
+embed-size-sold-out = { $size } (ausverkauft)
+embed-shipping = Zzgl. { $price } Versand
+embed-shipping-from = Versand ab { $price }
+embed-free-shipping = Kostenloser Versand
+embed-some-free-shipping = Kostenloser Versand in manche Länder

@@ -1,0 +1,57 @@
+### The page of a drop: photos, the purchase form, and the results of draws.
+
+## Photos
+
+gallery-photos = Photos
+gallery-photo = Photo { $number }
+gallery-zoom = Zoom
+
+## The purchase form
+
+drop-by = by <a href="{ $url }" dir="auto">{ $creator }</a>
+drop-options = Options
+drop-email = Email
+drop-prepare = Get ready now. This page updates when the drop opens.
+drop-verify = Confirm email address
+drop-verify-why = This drop needs a confirmed email address. Confirm yours now to save time when it opens.
+drop-email-code = Code
+drop-code-sent = Enter the 6-digit code we sent to <bdi>{ $email }</bdi>.
+drop-continue = Continue
+drop-resend = Resend code
+drop-other-email = Use a different email address
+drop-use-password = Sign in with a password
+drop-signed-in-as = You're signed in as <bdi>{ $email }</bdi>.
+live-upcoming = The drop opens soon.
+
+## Results of a draw. { $place } is an ordinal, as "14th".
+
+drop-won = You won!
+drop-lost = Not this time. You are on the waitlist.
+drop-lost-in-line = Not this time, you are { $place } in line.
+drop-offers-pending = The winners are still being notified. Check back shortly.
+inbox-draw-won = You won the draw for <b dir="auto">{ $product }</b>
+inbox-draw-lost = Not this time: you weren't drawn for <b dir="auto">{ $product }</b>
+inbox-draw-in-line = Not this time, you are { $place } in line for <b dir="auto">{ $product }</b>
+mail-won-subject = You won: { $product }
+mail-won-text = You won the draw for { $product }.
+mail-lost-draw-subject = Not this time: { $product }
+mail-lost-draw-text = You weren't drawn for { $product } by { $creator }, and you haven't been charged.
+mail-lost-draw-place = You are { $place } in line.
+mail-lost-draw-next = If a winner doesn't pay in time, the next in line gets the offer. We'll email you if it's your turn.
+
+## Details of a draw and of a late purchase
+
+draw-round = The random number is round { $round } of the randomness beacon.
+draw-root = Fingerprint (Merkle root) of the entry list:
+ledger-last-entry = The last reservation is log entry { $entry }.
+ledger-back = Back to the drop
+
+## The embed
+
+embed-email = Email
+embed-select = Select…
+embed-size-sold-out = { $size } (sold out)
+embed-shipping = Plus { $price } shipping
+embed-shipping-from = Shipping from { $price }
+embed-free-shipping = Free shipping
+embed-some-free-shipping = Free shipping to some countries

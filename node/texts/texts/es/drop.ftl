@@ -1,0 +1,57 @@
+### La página de un drop: fotos, formulario de compra y resultados de los sorteos.
+
+## Fotos
+
+gallery-photos = Fotos
+gallery-photo = Foto { $number }
+gallery-zoom = Ampliar
+
+## El formulario de compra
+
+drop-by = de <a href="{ $url }" dir="auto">{ $creator }</a>
+drop-options = Opciones
+drop-email = Correo electrónico
+drop-prepare = Prepáralo ya. Esta página se actualiza cuando empiece el drop.
+drop-verify = Confirmar el correo
+drop-verify-why = Este drop requiere un correo confirmado. Confírmalo ahora para ahorrar tiempo cuando empiece.
+drop-email-code = Código
+drop-code-sent = Introduce el código de 6 dígitos que hemos enviado a <bdi>{ $email }</bdi>.
+drop-continue = Continuar
+drop-resend = Reenviar el código
+drop-other-email = Usar otro correo
+drop-use-password = Iniciar sesión con contraseña
+drop-signed-in-as = Has iniciado sesión como <bdi>{ $email }</bdi>.
+live-upcoming = El drop empieza pronto.
+
+## Resultados de un sorteo
+
+drop-won = ¡Has ganado!
+drop-lost = Esta vez no. Estás en la lista de espera.
+drop-lost-in-line = Esta vez no, tienes el puesto { $place } en la lista de espera.
+drop-offers-pending = Aún estamos avisando a los ganadores. Vuelve en un momento.
+inbox-draw-won = Has ganado el sorteo de <b dir="auto">{ $product }</b>
+inbox-draw-lost = Esta vez no te ha tocado <b dir="auto">{ $product }</b>
+inbox-draw-in-line = Esta vez no, tienes el puesto { $place } en la lista de espera de <b dir="auto">{ $product }</b>
+mail-won-subject = Has ganado: { $product }
+mail-won-text = Has ganado el sorteo de { $product }.
+mail-lost-draw-subject = Esta vez no: { $product }
+mail-lost-draw-text = No te ha tocado { $product }, de { $creator }. No te hemos cobrado nada.
+mail-lost-draw-place = Tienes el puesto { $place } en la lista de espera.
+mail-lost-draw-next = Si un ganador no paga a tiempo, la oferta pasa a la siguiente persona. Te escribiremos si llega tu turno.
+
+## Detalles de un sorteo y de una compra tardía
+
+draw-round = El número aleatorio es la ronda { $round } de la fuente de azar.
+draw-root = Huella (raíz de Merkle) de la lista de participaciones:
+ledger-last-entry = La última reserva es la entrada { $entry } del registro.
+ledger-back = Volver al drop
+
+## El widget
+
+embed-email = Correo electrónico
+embed-select = Elegir…
+embed-size-sold-out = { $size } (agotada)
+embed-shipping = Más { $price } de envío
+embed-shipping-from = Envío desde { $price }
+embed-free-shipping = Envío gratis
+embed-some-free-shipping = Envío gratis a algunos países

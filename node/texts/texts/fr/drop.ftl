@@ -1,0 +1,59 @@
+### La page d'un drop : photos, formulaire d'achat et résultats des tirages au sort.
+
+## Photos
+
+# As in English
+gallery-photos = Photos
+gallery-photo = Photo nº { $number }
+gallery-zoom = Agrandir
+
+## Le formulaire d'achat
+
+drop-by = par <a href="{ $url }" dir="auto">{ $creator }</a>
+drop-options = Variantes
+drop-email = E-mail
+drop-prepare = Préparez-vous dès maintenant. Cette page se met à jour à l'ouverture.
+drop-verify = Confirmer l'adresse e-mail
+drop-verify-why = Ce drop exige une adresse e-mail confirmée. Confirmez-la maintenant pour gagner du temps à l'ouverture.
+# As in English
+drop-email-code = Code
+drop-code-sent = Saisissez le code à 6 chiffres envoyé à <bdi>{ $email }</bdi>.
+drop-continue = Continuer
+drop-resend = Renvoyer le code
+drop-other-email = Utiliser une autre adresse e-mail
+drop-use-password = Se connecter avec un mot de passe
+drop-signed-in-as = Vous utilisez le compte <bdi>{ $email }</bdi>.
+live-upcoming = Le drop ouvre bientôt.
+
+## Résultats d'un tirage au sort
+
+drop-won = Vous avez gagné !
+drop-lost = Pas cette fois. Vous êtes sur la liste d'attente.
+drop-lost-in-line = Pas cette fois. Votre rang sur la liste d'attente : { $place }.
+drop-offers-pending = Nous prévenons encore les gagnants. Revenez dans un instant.
+inbox-draw-won = Vous avez gagné le tirage au sort : <b dir="auto">{ $product }</b>
+inbox-draw-lost = Pas cette fois : le sort ne vous a pas désigné pour <b dir="auto">{ $product }</b>
+inbox-draw-in-line = Pas cette fois. Votre rang sur la liste d'attente pour <b dir="auto">{ $product }</b> : { $place }
+mail-won-subject = Vous avez gagné : { $product }
+mail-won-text = Vous avez gagné le tirage au sort pour { $product }.
+mail-lost-draw-subject = Pas cette fois : { $product }
+mail-lost-draw-text = Le sort ne vous a pas désigné pour { $product } de { $creator }. Rien ne vous a été débité.
+mail-lost-draw-place = Votre rang sur la liste d'attente : { $place }.
+mail-lost-draw-next = Si un gagnant ne paie pas à temps, l'offre passe à la personne suivante. Nous vous écrirons si c'est votre tour.
+
+## Détails d'un tirage au sort et d'un achat tardif
+
+draw-round = Le nombre aléatoire est le tour { $round } de la source de hasard.
+draw-root = Empreinte (racine de Merkle) de la liste des participations :
+ledger-last-entry = La dernière réservation est l'entrée { $entry } du journal.
+ledger-back = Retour au drop
+
+## Le widget
+
+embed-email = E-mail
+embed-select = Choisir…
+embed-size-sold-out = { $size } (épuisé)
+embed-shipping = Plus { $price } de frais de port
+embed-shipping-from = Frais de port à partir de { $price }
+embed-free-shipping = Livraison gratuite
+embed-some-free-shipping = Livraison gratuite dans certains pays
