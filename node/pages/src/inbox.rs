@@ -2,10 +2,13 @@
 
 use askama::Template;
 use axum::extract::Query;
+use futures_util::future::join_all;
 use livedrop_proto::rest::notifications::{MarkRead, Notification};
 use livedrop_proto::rest::operations as op;
+use livedrop_texts::Text;
 use serde::Deserialize;
 
+use crate::draw_result;
 use crate::error_page::PageError;
 use crate::form::Form;
 use crate::format;
@@ -40,38 +43,42 @@ struct NotificationView {
 pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     context.require_account()?;
     let list = |page| op::ListNotifications::new().with_query(page);
-    let ListPage { items, more } = from.fetch(&context, list, 30, "/inbox").await?;
+    let ListPage { items, more } = from.fetch(&context, list, 15, "/inbox").await?;
     let products = ProductLookup::for_drops(&context, items.iter().map(|notice| notice.drop_id.as_str())).await;
     let order_ids: Vec<&str> = items.iter().filter_map(|notice| notice.order_id.as_deref()).collect();
     let names = NameLookup::load(&context, &order_ids).await?;
-    let view = |notification: &Notification| {
+    let draw_results = join_all(items.iter().map(|notification| draw_result::inbox_text(&context, notification))).await;
+    let view = |(notification, draw_result): (&Notification, Option<Text>)| {
         let mut product = products.get(&notification.drop_id);
         if let Some(order_id) = &notification.order_id {
             product.name = names.product(order_id, &product.name);
         }
+        let sentence = draw_result.unwrap_or_else(|| text(describe(&notification.kind)));
         NotificationView {
-            text: text(describe(&notification.kind)).with("product", name_of(&product)).html(),
+            text: sentence.with("product", name_of(&product)).html(),
             product,
             reason: notification.reason.clone(),
             address: match &notification.order_id {
                 Some(order) => format!("/orders/{order}"),
+                None if notification.kind == "seller.shipments_due" => {
+                    format!("/studio/shipping?drop={}", notification.drop_id)
+                }
+                None if notification.kind.starts_with("seller.") => format!("/studio/drops/{}", notification.drop_id),
                 None => format!("/drops/{}", notification.drop_id),
             },
             ago: format::ago(context.now(), &notification.created_at),
             read: notification.read,
         }
     };
-    let notices = items.iter().map(view).collect();
+    let notices = items.iter().zip(draw_results).map(view).collect();
     let through = items.first().filter(|newest| !newest.read).map(|newest| newest.id.clone());
     Page::render(&InboxPage { frame: context.frame(), notices, through, more })
 }
 
 /// What becomes of early access is no news of the sale to all.
 fn name_of(product: &ProductSummary) -> String {
-    match product.is_early_access {
-        true => text("inbox-early-access").with("product", &product.name).to_string(),
-        false => product.name.clone(),
-    }
+    let name = format::shorten(&product.name, 90);
+    if product.is_early_access { text("inbox-early-access").with("product", name).to_string() } else { name }
 }
 
 pub async fn mark_read(context: RequestContext, Form(mark): Form<MarkReadForm>) -> Result<Page, PageError> {
@@ -108,7 +115,13 @@ fn describe(kind: &str) -> &'static str {
         "order.refunded" => "inbox-order-refunded",
         "order.partially_refunded" => "inbox-order-partially-refunded",
         "order.shipped" => "inbox-order-shipped",
+        "order.shipment_corrected" => "inbox-shipment-corrected",
+        "order.shipment_undone" => "inbox-shipment-undone",
+        "order.address_corrected" => "inbox-address-corrected",
         "waitlist.offered" => "inbox-waitlist-offered",
+        "seller.first_sale" => "inbox-seller-first-sale",
+        "seller.all_sold" => "inbox-seller-all-sold",
+        "seller.shipments_due" => "inbox-seller-shipments-due",
         _ => "inbox-update",
     }
 }

@@ -138,7 +138,8 @@ async fn a_buyer_who_came_too_late_reads_why() {
     shop.call("ben", "POST /v1/orders/ord_1/cancel", Value::Null).await;
     shop.advance(1);
     let why = Browser::new(&shop).get(asked.location()).await;
-    let text = "The last one was reserved 0.4 s before your request arrived. 1 became available again and went to the waitlist.";
+    let text = "The last one was reserved 0.4 s before your request arrived. 1 became available again and went to \
+                the waitlist.";
     let (plain, details) = why.text.split_once(text).and_then(|(_, rest)| rest.split_once("<details")).expect(text);
     let entries = format!("Your request is log entry {refused_entry}. The last reservation is log entry {last_entry}.");
     assert!(details.contains(&entries) && details.contains(statement) && !plain.contains("log entry"), "{}", why.text);

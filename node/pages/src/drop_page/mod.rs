@@ -1,5 +1,5 @@
-//! The parts of a drop's page. What is the same for everybody is kept apart from what depends on the visitor, so that it
-//! can be shared between requests.
+//! The parts of a drop's page. What is the same for everybody is kept apart from what depends on the visitor, so that
+//! it can be shared between requests.
 //!
 //! ```text
 //!  Listing (public reads) ──language, time──► PublicPart ──┐

@@ -90,7 +90,8 @@ impl<'a> PurchaseForm<'a> {
     }
 }
 
-/// A page that a stranger has only opened has no token and no key, so that caches can share it. `drop.js` makes the key.
+/// A page that a stranger has only opened has no token and no key, so that caches can share it.
+/// `drop.js` makes the key.
 fn hidden_fields(context: &RequestContext, feedback: &Feedback) -> Vec<(&'static str, String)> {
     if context.account().is_none() && !context.is_form() {
         return vec![("key", String::new())];

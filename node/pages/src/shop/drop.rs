@@ -85,8 +85,8 @@ pub async fn express(context: RequestContext, Path(id): Path<String>) -> Result<
     })
 }
 
-/// A drop as this node knows it, so that it can also be seen without a majority. One that this node does not know may be
-/// new.
+/// A drop as this node knows it, so that it can also be seen without a majority. One that this node does not know may
+/// be new.
 pub async fn load_drop(context: &RequestContext, id: &str) -> Result<Drop, PageError> {
     let local = op::ReadDrop::new(id).with_query(ReadDrop::new(Some(Consistency::Local)));
     match context.api().get_optional(local).await? {

@@ -173,8 +173,8 @@ mod tests {
             offered: 2,
             has_more: false,
         };
-        let expected = "The last one was reserved 0.4 s before your request arrived. 2 became available again and went to \
-                        the waitlist.";
+        let expected = "The last one was reserved 0.4 s before your request arrived. 2 became available again and went \
+                        to the waitlist.";
         assert_eq!(describe(&late), expected);
         assert_eq!(log_entries(&late), "Your request is log entry 48,213. The last reservation is log entry 48,190.");
         let forgotten = Moment { log_index: Wide(48_190), at: None };

@@ -1,12 +1,16 @@
 //! The public pages of the shop.
 
+pub mod actions;
 pub mod card;
 pub mod creator;
 pub mod draw;
 pub mod drop;
+pub mod feedback;
+pub mod follow_button;
 pub mod home;
 pub mod ledger;
 pub mod product;
+pub mod readable;
 pub mod report;
 pub mod search;
 pub mod sign_in;
