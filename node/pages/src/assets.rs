@@ -85,16 +85,18 @@ struct Asset {
 
 /// Files that are served as one, so that a page needs fewer requests: the name, and the parts in their order. Their
 /// scripts get no `TEXTS`.
-const BUNDLES: [(&str, [&str; 2]); 3] = [
+const BUNDLES: [(&str, [&str; 2]); 4] = [
     // For live updates. The second script extends the first and must be there when that starts.
     ("live.js", ["vendor/htmx-4.0.1.min.js", "vendor/hx-sse-4.0.1.min.js"]),
-    ("shop.css", ["components.css", "shop.css"]),
+    ("shop.css", ["components.css", "layout.css"]),
+    ("admin.css", ["tables.css", "admin.css"]),
     ("shop.js", ["components.js", "shop.js"]),
 ];
 
 static ASSETS: LazyLock<BTreeMap<String, Asset>> = LazyLock::new(|| {
     let embedded = |name: &str| Some(Embedded::get(name)?.data);
-    let is_part = |name: &str| BUNDLES.iter().any(|(_, parts)| parts.contains(&name));
+    // Some pages load tables.css alone.
+    let is_part = |name: &str| name != "tables.css" && BUNDLES.iter().any(|(_, parts)| parts.contains(&name));
     let alone = Embedded::iter().filter(|name| !is_part(name));
     let files = alone.filter_map(|name| Some((name.to_string(), embedded(&name)?)));
     let bundles = BUNDLES.into_iter().map(|(name, parts)| {
@@ -119,6 +121,9 @@ fn prepare(name: &str, bytes: Cow<'static, [u8]>) -> Option<Asset> {
                 Cow::Borrowed(file) => add_texts(std::str::from_utf8(file).ok()?).into_bytes(),
                 Cow::Owned(joined) => joined,
             };
+            let is_compacted = COMPACTED_SCRIPTS.contains(&name);
+            let script =
+                if is_compacted { compact_script(std::str::from_utf8(&script).ok()?).into_bytes() } else { script };
             ("text/javascript; charset=utf-8", Bytes::from(script))
         }
         "svg" => ("image/svg+xml", Bytes::from(bytes.into_owned())),
@@ -134,7 +139,7 @@ fn prepare(name: &str, bytes: Cow<'static, [u8]>) -> Option<Asset> {
 /// Gives a script what it says, in all languages: `TEXTS(language)` becomes a function of the ids that stand in the
 /// script. Its second argument takes the place of `{}`.
 fn add_texts(script: &'static str) -> String {
-    const VALUES: [&str; 3] = ["count", "price", "time"];
+    const VALUES: [&str; 4] = ["count", "price", "size", "time"];
     let Some((before, after)) = script.split_once("TEXTS") else { return script.to_owned() };
     let ids = after.split('"').filter(|part| part.starts_with("script-") || part.starts_with("embed-"));
     let write = |id| (id, VALUES.into_iter().fold(text(id), |text, name| text.with(name, "{}")).to_string());
@@ -154,6 +159,18 @@ fn gzip(bytes: &[u8]) -> std::io::Result<Bytes> {
     let mut packing = GzEncoder::new(Vec::with_capacity(bytes.len() / 2), Compression::best());
     packing.write_all(bytes)?;
     packing.finish().map(Bytes::from)
+}
+
+/// The scripts of the checkout, which has the most. They must have no `/**` in a string, and no multi-line strings.
+const COMPACTED_SCRIPTS: [&str; 3] = ["pay.js", "push.js", "shop.js"];
+
+/// Removes JSDoc, comments on their own lines and indentation. Line breaks stay, since they can end statements.
+fn compact_script(script: &str) -> String {
+    let mut parts = script.split("/**");
+    let mut code = parts.next().unwrap_or_default().to_owned();
+    parts.for_each(|part| code += part.split_once("*/").map_or("", |(_, after)| after));
+    let lines = code.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with("//"));
+    lines.collect::<Vec<_>>().join("\n")
 }
 
 /// Removes comments, needless whitespace and leading zeros from a stylesheet, also within its strings.
@@ -178,7 +195,7 @@ fn minify_css(css: &str) -> String {
 /// Files that the first release has under another name, which is the one in their URL: while a cluster is upgraded, a
 /// page of either program may ask a node of the other for them.
 const RELEASED_NAMES: [(&str, &str); 3] =
-    [("detail.css", "stand.css"), ("studio.css", "desk.css"), ("ops.css", "room.css")];
+    [("drop.css", "stand.css"), ("studio.css", "desk.css"), ("ops.css", "room.css")];
 
 /// The URL of a static file.
 pub fn url(name: &str) -> String {

@@ -29,7 +29,7 @@ async fn all_viewers_of_a_drop_share_one_event_stream() {
     timeout(Duration::from_secs(60), sampled).await.expect("a new reader gets a sample");
     change_status(&shop, "drp_low", "pause").await;
     for viewer in &mut viewers {
-        let update = viewer.read_until("The drop is paused.").await;
+        let update = viewer.read_until("data-announce=\"The drop is paused.").await;
         assert!(update.contains("state paused"), "{update}");
         assert!(
             update.lines().all(|line| line.is_empty() || line.starts_with("data: ") || line.starts_with("retry: "))
@@ -72,7 +72,7 @@ async fn a_page_shows_what_became_of_its_order_before_it_connected() {
     // The card was declined at once.
     shop.finish_payments().await;
     let mut updates = ada.connect(&address).await;
-    let update = updates.read_until("Held for you").await;
+    let update = updates.read_until("Your card was declined").await;
     assert!(update.contains("\nid: ") || update.starts_with("id: "), "{update}");
 }
 
@@ -81,26 +81,20 @@ async fn a_creator_sees_the_opening_and_the_first_buyer() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = mira.get("/studio/drops/drp_soon").await.text;
-    assert!(page.contains("No buyers yet."), "{page}");
-    // All forms are present: the status changes which of them is visible.
-    for form in ["times", "restock", "rules", "pause", "resume", "end"] {
-        assert!(page.contains(&format!("action=\"/studio/drops/drp_soon/{form}\"")), "{form}");
-    }
-    let address = "/live?drops=drp_soon&numbers=drp_soon";
-    assert!(page.contains(&address.replace('&', "&amp;")), "{page}");
-    let mut updates = mira.connect(address).await;
-    updates.read_until("No buyers yet.").await;
+    assert!(page.contains("Orders appear here") && !page.contains("/drp_soon/pause"), "{page}");
+    let (_, address) = page.split_once("hx-sse:connect=\"").expect("the page is live");
+    let address = address.split('"').next().unwrap_or_default().replace("&amp;", "&");
+    let mut updates = mira.connect(&address).await;
+    let unchanged = updates.read_until("Orders appear here").await;
+    assert!(!unchanged.contains("#heading"), "an open menu stays open: {unchanged}");
 
     shop.advance_to("2026-11-23T13:22:12Z");
     shop.buy("ada", "ord_1", "drp_soon", 1).await;
-    let update = updates.read_until("<tr id=\"ord_1\">").await;
-    // The two come in any order.
-    if !update.contains("class=\"state live\"") {
-        updates.read_until("class=\"state live\"").await;
-    }
+    let update = updates.read_until("/studio/orders/ord_1").await;
+    assert!(update.contains(">Live<") && update.contains("action=\"/studio/drops/drp_soon/pause\""), "{update}");
     // The page was in the background meanwhile, and others look at the drop.
-    let mut again = mira.connect(address).await;
-    again.read_until("<tr id=\"ord_1\">").await;
+    let mut again = mira.connect(&address).await;
+    assert!(again.read_until("/studio/orders/ord_1").await.contains(">Live<"));
 }
 
 #[tokio::test]
@@ -109,10 +103,10 @@ async fn buyers_are_read_when_an_order_has_changed_and_once_a_second() {
     let mira = Browser::signed_in(&shop, "mira").await;
     let began = Instant::now();
     let mut updates = mira.connect("/live?numbers=drp_live").await;
-    updates.read_until("No buyers yet.").await;
+    updates.read_until("Orders appear here").await;
     change_status(&shop, "drp_live", "pause").await;
     updates.read_until("#numbers").await;
-    let count_reads = || shop.count_requests("GET /v1/drops/drp_live/orders");
+    let count_reads = || shop.count_requests("GET /v1/me/sales?");
     assert_eq!(count_reads(), 1);
 
     change_status(&shop, "drp_live", "resume").await;
@@ -121,8 +115,8 @@ async fn buyers_are_read_when_an_order_has_changed_and_once_a_second() {
         shop.buy(buyer, &format!("ord_{sold}"), "drp_live", 1).await;
         seen += &updates.read_until(&format!("<b>{sold}</b>")).await;
     }
-    if !seen.contains("<tr id=\"ord_1\">") {
-        updates.read_until("<tr id=\"ord_1\">").await;
+    if !seen.contains("/studio/orders/ord_1") {
+        updates.read_until("/studio/orders/ord_1").await;
     }
     assert!(count_reads() as u64 <= 1 + began.elapsed().as_secs(), "{} reads", count_reads());
 }

@@ -71,7 +71,7 @@ async fn a_forgotten_password_is_replaced() {
     let shop = sample_shop().await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
     let sent = ada.submit_form("/forgot", "/forgot", &[("email", " ada@demo.example ")]).await.text;
-    assert!(sent.contains("If there is an account with this address, you will get a mail."), "{sent}");
+    assert!(sent.contains("If this address has an account, you"), "{sent}");
     assert_eq!(shop.count_requests(r#"POST /v1/password_resets {"email":"ada@demo.example"}"#), 1);
     shop.name("tok_reset", &shop.link(Purpose::ResetPassword, "ada"));
     for (address, password, status, why) in [
@@ -93,13 +93,7 @@ async fn a_new_address_is_used_or_given_back() {
     shop.call("ada", "PUT /v1/me/email", json!({"email": "new@demo.example"})).await;
     let mut ada = Browser::new(&shop);
     for (purpose, token, address, call, text) in [
-        (
-            Purpose::NewEmail,
-            "tok_new",
-            "/email/tok_new",
-            "PUT /v1/email_changes/tok_new",
-            "We know your new address now.",
-        ),
+        (Purpose::NewEmail, "tok_new", "/email/tok_new", "PUT /v1/email_changes/tok_new", "Email address changed"),
         (
             Purpose::FormerEmail,
             "tok_undo",
@@ -136,7 +130,7 @@ async fn a_code_signs_in() {
     fields.extend([email, ("code", "123456")]);
     let wrong = ada.post("/code", &fields).await;
     assert_eq!(wrong.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(wrong.text.contains("This code is wrong") && wrong.text.contains("value=\"123456\""), "{}", wrong.text);
+    assert!(wrong.text.contains("This code is incorrect") && wrong.text.contains("value=\"123456\""), "{}", wrong.text);
     fields.pop();
     fields.push(("code", &spaced));
     assert_eq!(ada.post("/code", &fields).await.location(), "/orders");
@@ -172,12 +166,12 @@ async fn an_invited_person_answers() {
     let unnamed = ben.submit_form(page, page, &[("answer", "yes"), ("name", " ")]).await;
     assert!(unnamed.status == StatusCode::UNPROCESSABLE_ENTITY && unnamed.text.contains("Enter a name"));
     let follows = ben.submit_form(page, page, &[("answer", "yes"), ("name", "Ben")]).await;
-    assert!(follows.text.contains("You follow them now"), "{}", follows.text);
+    assert!(follows.text.contains("now following them"), "{}", follows.text);
     assert_eq!(shop.count_requests(r#"PUT /v1/invitations/inv_1 {"accept":true,"display_name":"Ben"}"#), 1);
     shop.name("inv_2", &shop.invite("mira", "dora@demo.example").await);
     let page = "/invited/inv_2";
     let declined = ben.submit_form(page, page, &[("answer", "no"), ("name", "Ben")]).await;
-    assert!(declined.text.contains("No creator can ask you again."), "{}", declined.text);
+    assert!(declined.text.contains("any more invitations from creators."), "{}", declined.text);
 }
 
 #[tokio::test]
@@ -194,9 +188,11 @@ async fn an_address_is_confirmed_before_buying() {
     let page = nell.get(sent.location()).await.text;
     assert!(page.contains("We are sending a link to <bdi>nell@demo.example</bdi>"), "{page}");
     assert!(page.contains("<a href=\"/drops/drp_live\">Go back</a>"), "{page}");
-    assert!(nell.submit_form("/confirm/tok_nell", "/confirm/tok_nell", &[]).await.text.contains("Confirmed"));
+    assert!(
+        nell.submit_form("/confirm/tok_nell", "/confirm/tok_nell", &[]).await.text.contains("Email address confirmed")
+    );
     let ended = nell.get("/confirm/old").await;
-    assert!(ended.status == StatusCode::NOT_FOUND && ended.text.contains("Ask for a new one"));
+    assert!(ended.status == StatusCode::NOT_FOUND && ended.text.contains("request a new one"));
 }
 
 #[tokio::test]
@@ -209,7 +205,7 @@ async fn a_link_that_ends_while_its_page_is_open_confirms_nothing() {
     shop.advance(Kind::VerifyEmail.lifetime_ms().expect("the link expires"));
     let ended = nell.post("/confirm/tok_nell", &fields).await;
     assert_eq!(shop.count_requests("PUT /v1/email_verifications/tok_nell"), 1);
-    assert!(ended.status == StatusCode::NOT_FOUND && ended.text.contains("Ask for a new one"), "{}", ended.text);
+    assert!(ended.status == StatusCode::NOT_FOUND && ended.text.contains("request a new one"), "{}", ended.text);
 }
 
 #[tokio::test]
@@ -233,7 +229,7 @@ async fn who_has_not_signed_up_sees_whose_account_it_is_and_ends_it() {
     shop.name("tok_used", &shop.link(Purpose::VerifyEmail, "ada"));
     let mut owner = Browser::new(&shop);
     let page = owner.get("/confirm/tok_nell").await.text;
-    let whose = "<bdi>Nell</bdi> opened it on 17 November 2026 with the address <bdi>nell@demo.example</bdi>";
+    let whose = "<bdi>Nell</bdi> created an account with <bdi>nell@demo.example</bdi> on 17 November 2026";
     assert!(page.contains(whose) && page.contains("That wasn't me</button>"), "{page}");
     let ended = owner.submit_form("/confirm/tok_nell", "/confirm/tok_nell", &[("answer", "no")]).await.text;
     assert!(ended.contains("That person can") && ended.contains("href=\"/forgot\">Choose a password</a>"), "{ended}");
@@ -287,8 +283,8 @@ async fn a_device_is_added_by_a_script_and_removed_without() {
 async fn people_hear_of_an_opening_where_the_page_says() {
     let shop = sample_shop().await;
     let stranger = Browser::new(&shop).get("/drops/drp_soon").await.text;
-    assert!(stranger.contains("href=\"/sign-in?next=/drops/drp_soon\">Tell me when it opens</a>"), "{stranger}");
-    for (name, where_to) in [("ada", "by mail."), ("nell", "in your inbox.")] {
+    assert!(stranger.contains("/follow?next=/drops/drp_soon\">Tell me when it opens</a>"), "{stranger}");
+    for (name, where_to) in [("ada", "by email"), ("nell", "in your inbox")] {
         let mut visitor = Browser::signed_in(&shop, name).await;
         let before = visitor.get("/drops/drp_soon").await.text;
         assert!(before.contains("/follow\" data-push=\"on\"") && before.contains("Tell me when it opens</button>"));
@@ -332,9 +328,9 @@ async fn a_long_hold_says_when_it_ends() {
     let shop = shop_with_terms(json!({"hold_seconds": 86_400, "ends_at": null})).await;
     shop.reserve("ada", "ord_1", "drp_live", 1).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
-    for address in ["/orders/ord_1", "/drops/drp_live"] {
+    for (address, until) in [("/orders/ord_1", "You have until <time"), ("/drops/drp_live", "Pay by <time")] {
         let page = ada.get(address).await.text;
-        assert!(page.contains("You have until <time") && page.contains(">tomorrow, 13:18 UTC</time>"), "{page}");
+        assert!(page.contains(until) && page.contains(">tomorrow, 13:18 UTC</time>"), "{page}");
     }
 }
 
@@ -342,17 +338,18 @@ async fn a_long_hold_says_when_it_ends() {
 async fn a_creator_brings_followers() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let page = "/studio/followers";
+    let (page, form) = ("/studio/followers/invite", "/studio/followers");
     let people: String = (0..1_500).map(|number| format!("fan{number}@example.com,subscribed\r\n")).collect();
     let table = format!("email,status\r\n{people}ben@example.com,unsubscribed\r\nno address,subscribed\r\n");
-    let done = mira.submit_form(page, page, &[("table", &table)]).await.text;
+    let done = mira.submit_form(page, form, &[("table", &table)]).await.text;
     for text in
-        ["Mails on their way: 1500.", "Unsubscribed from your list: 1.", "line 1503", "no address,subscribed", "1,500"]
+        ["Invitations on their way: 1,500.", "Unsubscribed from your list: 1.", "line 1503", "no address,subscribed"]
     {
         assert!(done.contains(text), "{text} in\n{}", done.chars().take(9_000).collect::<String>());
     }
+    assert!(mira.get(form).await.text.contains("<dd>1,500</dd>"), "the page of followers has the results");
     assert_eq!(shop.count_requests("POST /v1/me/invitations"), 2, "the API takes a thousand at a time");
-    let empty = mira.submit_form(page, page, &[("table", " ")]).await;
+    let empty = mira.submit_form(page, form, &[("table", " ")]).await;
     assert!(empty.status == StatusCode::UNPROCESSABLE_ENTITY && empty.text.contains("there is nothing in it"));
 
     let drop_id = shop.with_ids("drp_live").parse().unwrap();
@@ -361,7 +358,7 @@ async fn a_creator_brings_followers() {
     shop.backend().execute(messaging::Command::Enqueue(Enqueue { from: None, through: 1, mails: vec![], broadcasts }));
     // No push service is there to take them.
     shop.inject(Fault::Replace(r#""channel":"push","sent":0"#, r#""channel":"push","sent":1203"#));
-    assert!(mira.get("/studio/drops/drp_live").await.text.contains("Reached: 1,203 devices"));
+    assert!(mira.get("/studio/drops/drp_live").await.text.contains("<dd>1,203 devices"));
 }
 
 #[tokio::test]
@@ -372,7 +369,7 @@ async fn a_channel_of_discord_is_an_endpoint() {
     let refused = mira.submit_form(page, page, &[("url", "http://shop.example/"), ("format", "discord")]).await.text;
     assert!(refused.contains("value=\"http://shop.example/\"") && refused.contains("value=\"discord\" selected"));
     let added = mira.submit_form(page, page, &[("url", "https://discord.example/1"), ("format", "discord")]).await.text;
-    assert!(added.contains("Your channel hears of your next drop.") && !added.contains("whsec_"), "{added}");
+    assert!(added.contains("Your next drop will be posted in this channel.") && !added.contains("whsec_"), "{added}");
     assert_eq!(shop.count_requests("POST /v1/webhook_endpoints {\"url\":\"https://discord.example/1\""), 1);
 }
 
@@ -384,9 +381,10 @@ async fn a_demo_shows_its_mails() {
     let mail = mails.iter().find(|mail| mail["link"].as_str().is_some_and(|link| link.starts_with("/reset/")));
     let mail = mail.unwrap_or_else(|| panic!("{mails:?}"));
     let page = Browser::new(&shop).get("/outbox").await.text;
-    let link = format!("href=\"{}\">Open its link</a>", text_at(mail, "link"));
-    for text in [&text_at(mail, "subject"), "<bdi>Hello Ada,</bdi>", &link] {
+    let link = format!("href=\"{}\">Open link</a>", text_at(mail, "link"));
+    for text in [&text_at(mail, "subject"), "Hi Ada,", &link] {
         assert!(page.contains(text), "{text} in\n{page}");
     }
-    assert!(page.contains("<meta http-equiv=\"refresh\" content=\"5\">"));
+    assert!(page.contains("href=\"/outbox\">Check for new emails</a>"));
+    assert!(Browser::new(&shop).get("/outbox?to=nobody@demo.example").await.text.contains("No emails yet"));
 }

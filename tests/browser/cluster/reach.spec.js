@@ -25,7 +25,7 @@ test.use({ launchOptions: launchOptions("chromium") });
 
 async function followEmailLink(page, recipient, path) {
   const email = await openEmail(page, recipient, path);
-  await email.getByRole("link", { name: "Open its link" }).click();
+  await email.getByRole("link", { name: "Open link" }).click();
 }
 
 async function signUpAndConfirm(page) {
@@ -33,16 +33,16 @@ async function signUpAndConfirm(page) {
   await submitSignUp(page, FIRST, PASSWORD);
   await expectSignedIn(page);
   await followEmailLink(page, FIRST, "/confirm/");
-  await page.getByRole("button", { name: "Confirm this address" }).click();
-  await expect(page.getByRole("heading", { name: "Confirmed" })).toBeVisible();
+  await page.getByRole("button", { name: "Confirm email address" }).click();
+  await expect(page.getByRole("heading", { name: "Email address confirmed" })).toBeVisible();
 }
 
 async function resetPassword(page) {
   await signInLink(page).click();
   await page.getByRole("link", { name: "Forgot your password?" }).click();
-  await page.getByLabel("E-mail").fill(FIRST);
-  await page.getByRole("button", { name: "Send the link" }).click();
-  await expect(page.getByRole("heading", { name: "Check your mail" })).toBeVisible();
+  await page.getByLabel("Email").fill(FIRST);
+  await page.getByRole("button", { name: "Send link" }).click();
+  await expect(page.getByRole("heading", { name: "Check your email" })).toBeVisible();
   await followEmailLink(page, FIRST, "/reset/");
   await page.getByLabel("New password").fill(NEW_PASSWORD);
   await page.getByRole("button", { name: "Save" }).click();
@@ -51,14 +51,14 @@ async function resetPassword(page) {
 
 async function signInWithCode(page) {
   await page.getByRole("link", { name: "Sign in with a code" }).click();
-  await page.getByLabel("E-mail").fill(FIRST);
-  await page.getByRole("button", { name: "Send the code" }).click();
-  await expect(page.getByLabel("Code")).toBeVisible();
+  await page.getByLabel("Email").fill(FIRST);
+  await page.getByRole("button", { name: "Send code" }).click();
+  await expect(page.getByLabel("Verification code")).toBeVisible();
   const outbox = await page.context().newPage();
   const email = await openEmail(outbox, FIRST, "/code");
   const [code] = (await email.innerText()).match(/\b\d{3} \d{3}\b/);
   await outbox.close();
-  await page.getByLabel("Code").fill(code);
+  await page.getByLabel("Verification code").fill(code);
   await signInButton(page).click();
   await expectSignedIn(page);
 }
@@ -114,7 +114,7 @@ test("a buyer who has left is notified of the drop", async ({ page, context }) =
   await signInWithCode(page);
   await page.goto(`/drops/${DROP}`);
   await page.getByRole("button", { name: "Tell me when it opens" }).click();
-  await expect(page.getByText("We'll tell you when it opens")).toBeVisible();
+  await expect(page.getByText("when it opens.")).toBeVisible();
   const tab = await context.newPage();
   await page.close();
 
@@ -131,9 +131,9 @@ test("a buyer who has left is notified of the drop", async ({ page, context }) =
 
 test("another buyer joins the waitlist and the first one cancels", async ({ page, newVisitor }) => {
   await page.goto(`/drops/${DROP}`);
-  await signUpFromDrop(page, SECOND, PASSWORD, "Join the waiting list");
-  await page.getByRole("button", { name: "Join the waiting list" }).click();
-  await expect(page.getByText("You are on the waiting list")).toBeVisible();
+  await signUpFromDrop(page, SECOND, PASSWORD);
+  await page.getByRole("button", { name: "Join the waitlist" }).click();
+  await expect(page.getByText("You're on the waitlist")).toBeVisible();
 
   const api = await apiClient(FIRST, NEW_PASSWORD);
   const unpaid = (await api("GET", "/v1/me/orders")).items.find((order) => order.status === "reserved");
