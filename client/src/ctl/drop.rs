@@ -1,18 +1,15 @@
 //! `drop`
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, Subcommand, ValueEnum};
-use livedrop_proto::input::{
-    InputError, country, format_timestamp, moment_with_zone, parse_count, parse_ships_to, parse_timestamp,
-};
-use livedrop_proto::rest::Money;
+use livedrop_proto::input::{InputError, format_timestamp, moment_with_zone, parse_count, parse_timestamp};
 use livedrop_proto::rest::checks::LedgerFile;
 use livedrop_proto::rest::delivery::Destination;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::{DelayDrop, DropStage, DropStatus, Item, ListDrops, NewItem, Restock, Withdraw};
 use livedrop_proto::rest::models::{ChangeDrop, Drop, NewDrop};
+use livedrop_proto::rest::studio::OwnDrops;
 
 use super::cert::clock;
 use super::context::Context;
@@ -25,6 +22,8 @@ use super::{checks, delivery, draw, money, prompt, shared_addresses};
 pub enum Command {
     /// Schedule a drop of a product (its creator)
     Create(Box<CreateDropArgs>),
+    /// Run a drop again, with its product, stock and terms (its creator)
+    Duplicate(Box<super::duplicate::DuplicateDropArgs>),
     /// Show a drop and its stock
     #[command(aliases = ["s", "sh"])]
     Show { id: String },
@@ -39,6 +38,7 @@ pub enum Command {
     /// Take available units off sale (its creator)
     Withdraw(UnitsArgs),
     /// Promise a later day for the parcels, and notify all who wait for one (its creator)
+    #[command(alias = "d")]
     Delay {
         id: String,
         /// The new day by which everything is sent
@@ -105,6 +105,12 @@ pub struct CreateDropArgs {
     /// parcel]
     #[arg(long, value_name = "LIST")]
     ships_to: Option<String>,
+    /// The tax rate of one destination of --ships-to, as CH=0, EU=21 or other=0; can be repeated
+    #[arg(long, value_name = "COUNTRY=PERCENT", requires = "ships_to")]
+    country_tax: Vec<String>,
+    /// Use your defaults where --ships-to, --tax or --seller is absent; --ships-to "" is for a drop that is not shipped
+    #[arg(long)]
+    defaults: bool,
     /// The day by which everything is sent, as 2027-03-14
     #[arg(long, value_name = "DATE")]
     ships_by: Option<String>,
@@ -184,6 +190,9 @@ pub struct ListDropsArgs {
     /// Only drops of this creator
     #[arg(long, value_name = "ID")]
     creator: Option<String>,
+    /// Only your own drops whose product has these words in its name or tags, in any status unless one is given
+    #[arg(long, value_name = "WORDS", conflicts_with = "creator")]
+    matching: Option<String>,
     #[command(flatten)]
     page: PageFlags,
 }
@@ -206,6 +215,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .signed_in("the drop cannot be created", async |client| client.sales().create_drop(&request).await)
                 .await?
         }
+        Command::Duplicate(args) => super::duplicate::run(context, *args).await?,
         Command::Show { id } => {
             context
                 .public(&format!("the drop {id} cannot be shown"), async |client| client.sales().drop(&id, None).await)
@@ -298,7 +308,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 }
 
 /// A start in the past opens the drop at once, and is usually a mistake, such as last year's date in January.
-fn confirm_start(context: &Context, starts_at: &str) -> Result<(), CommandError> {
+pub(super) fn confirm_start(context: &Context, starts_at: &str) -> Result<(), CommandError> {
     let at = parse_timestamp(starts_at, None).map_err(|why| no_time("--starts-at", &why))?;
     match at.as_second() < clock::now() as i64 {
         true => prompt::confirm_if_interactive(
@@ -315,7 +325,7 @@ fn no_time(flag: &str, why: &InputError) -> CommandError {
 }
 
 /// A time as it is sent; one without a time zone or offset is in `zone`.
-fn planned(text: String, zone: Option<&str>, flag: &str) -> Result<String, CommandError> {
+pub(super) fn planned(text: String, zone: Option<&str>, flag: &str) -> Result<String, CommandError> {
     let at = parse_timestamp(&text, zone).map_err(|why| no_time(flag, &why))?;
     Ok(match zone {
         Some(zone) if parse_timestamp(&text, None).is_err() => moment_with_zone(at, zone),
@@ -330,9 +340,14 @@ async fn list(context: &Context, args: ListDropsArgs) -> Result<Exit, CommandErr
         StatusFilter::Ended => DropStage::Ended,
     });
     let PageFlags { limit, cursor } = args.page;
-    let request = ListDrops { status, creator_id: args.creator, limit: Some(limit), cursor, consistency: None };
-    let list =
-        context.as_user("the drops cannot be listed", async |client| client.sales().drops(&request).await).await?;
+    let what = "the drops cannot be listed";
+    let list = if let Some(words) = args.matching {
+        let query = OwnDrops::builder().maybe_status(status).q(words).limit(limit).maybe_cursor(cursor).build();
+        context.signed_in(what, async |client| client.own_drops(&query).await).await?
+    } else {
+        let request = ListDrops { status, creator_id: args.creator, limit: Some(limit), cursor, consistency: None };
+        context.as_user(what, async |client| client.sales().drops(&request).await).await?
+    };
     let row = |drop: &Drop| {
         let sum = |count: fn(&Item) -> u64| -> String { drop.items.iter().map(count).sum::<u64>().to_string() };
         vec![
@@ -380,15 +395,7 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(drop.early_drop_id.iter().map(|id| ("early access", id.clone())));
     fields.extend(drop.main_drop_id.iter().map(|id| ("main drop", id.clone())));
     fields.extend(drop.moved_units.map(|units| ("moved to main drop", units.to_string())));
-    let mut countries: BTreeMap<u64, Vec<&str>> = BTreeMap::new();
-    for Destination { country: code, postage, .. } in &drop.ships_to {
-        let name = if code == country::OTHER { "other" } else { code.as_str() };
-        countries.entry(postage.amount).or_default().push(name);
-    }
-    for (amount, countries) in countries {
-        let postage = Money { amount, currency: drop.product.price.currency.clone() };
-        fields.push(("ships to", format!("{} for {}", countries.join(" "), money::show(&postage))));
-    }
+    fields.extend(super::shipping_rates::fields(&drop.ships_to));
     fields.extend(drop.ships_by.iter().map(|day| ("ships by", day.clone())));
     fields.extend(drop.delay_reason.iter().map(|reason| ("delayed", reason.clone())));
     fields.extend(drop.tax_percent.iter().map(|percent| ("tax", format!("{percent} % included"))));
@@ -424,7 +431,7 @@ fn status_word(status: DropStatus) -> &'static str {
     }
 }
 
-fn parse_item(text: &str) -> Result<NewItem, String> {
+pub(super) fn parse_item(text: &str) -> Result<NewItem, String> {
     let (sku, stock) = text.rsplit_once('=').ok_or("use the format L=100")?;
     let stock = parse_count(stock).map_err(|why| why.to_string())?;
     Ok(NewItem { sku: sku.to_owned(), stock })
@@ -433,7 +440,11 @@ fn parse_item(text: &str) -> Result<NewItem, String> {
 impl CreateDropArgs {
     async fn into_request(self, context: &Context) -> Result<NewDrop, CommandError> {
         let ships_to = match &self.ships_to {
-            Some(typed) => Some(destinations(context, typed, &self.product).await?),
+            Some(typed) => {
+                let mut rates = destinations(context, typed, &self.product).await?;
+                super::shipping_rates::set_taxes(&mut rates, &self.country_tax)?;
+                Some(rates)
+            }
             None => None,
         };
         Ok(NewDrop::builder()
@@ -457,6 +468,7 @@ impl CreateDropArgs {
             .maybe_access_code(self.access_code)
             .maybe_followers_since(self.followers_since)
             .maybe_main_drop_id(self.main_drop)
+            .maybe_use_defaults(self.defaults.then_some(true))
             .build())
     }
 }
@@ -465,8 +477,5 @@ impl CreateDropArgs {
 async fn destinations(context: &Context, typed: &str, product: &str) -> Result<Vec<Destination>, CommandError> {
     let product =
         context.public("the drop cannot be created", async |client| client.sales().product(product).await).await?.body;
-    parse_ships_to(typed, &product.price.currency).map_err(|why| {
-        let advice = "use the format --ships-to \"DE 4.90, EU 14.90, other 24.90\"";
-        CommandError::new(Exit::Usage, "--ships-to is invalid", why.to_string(), advice)
-    })
+    super::shipping_rates::parse(typed, &product.price.currency)
 }

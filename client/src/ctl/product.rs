@@ -4,10 +4,11 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use clap::{Args, Subcommand};
+use clap::{Args, Subcommand, ValueEnum};
 use livedrop_proto::rest::api_keys::Sites;
 use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
+use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
 use livedrop_proto::rest::products::ListProducts;
 
 use super::context::Context;
@@ -28,6 +29,7 @@ pub enum Command {
     #[command(alias = "s")]
     Show { id: String },
     /// Replace the pictures of a product; without files it has none (creators)
+    #[command(alias = "p")]
     Pictures {
         id: String,
         /// JPEG, PNG or WebP files, at most 8; the first one stands for the product
@@ -40,8 +42,14 @@ pub enum Command {
         /// The manufacturer's name and contact, and any warnings; "" removes the text
         text: String,
     },
-    /// List products, newest first
+    /// Make a draft public; scheduling a drop does that too (creators)
+    Publish { id: String },
+    /// Make a product a draft again, unless it has ever had a drop (creators)
+    Unpublish { id: String },
+    /// List published products, newest first
     List(ListProductsArgs),
+    /// List or search your own products, drafts included (creators)
+    Mine(OwnProductsArgs),
     /// Import products from a file; safe to repeat (creators)
     Import(catalog::ImportProductsArgs),
     /// Export your products as a table for spreadsheets, or with -o json for programs (creators)
@@ -78,6 +86,27 @@ pub struct CreateProductArgs {
     /// The manufacturer's name and contact, and any warnings
     #[arg(long, value_name = "TEXT")]
     safety_information: Option<String>,
+    /// Keep it hidden until you publish it or schedule a drop
+    #[arg(long)]
+    draft: bool,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum Status {
+    Draft,
+    Published,
+}
+
+#[derive(Debug, Args)]
+pub struct OwnProductsArgs {
+    /// Beginnings of words in the name or the tags
+    #[arg(value_name = "WORD")]
+    words: Vec<String>,
+    /// Only drafts, or only published products
+    #[arg(long)]
+    status: Option<Status>,
+    #[command(flatten)]
+    page: PageFlags,
 }
 
 #[derive(Debug, Args)]
@@ -143,6 +172,15 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             context.output.list(&list, &["PRODUCT", "NAME", "PRICE", "TAGS"], rows)?;
             print_next_cursor(list.next_cursor.as_deref());
         }
+        Command::Publish { id } => {
+            let change = ChangeProduct::builder().draft(false).build();
+            edit(context, &id, &change, &format!("the product {id} cannot be published")).await?;
+        }
+        Command::Unpublish { id } => {
+            let change = ChangeProduct::builder().draft(true).build();
+            edit(context, &id, &change, &format!("the product {id} cannot be unpublished")).await?;
+        }
+        Command::Mine(args) => list_own(context, args).await?,
         Command::Import(args) => return catalog::import(context, args).await,
         Command::Export(args) => return catalog::export(context, args).await,
         Command::Site { origins } if origins.is_empty() => {
@@ -156,6 +194,28 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
     }
     Ok(Exit::Ok)
+}
+
+async fn list_own(context: &Context, args: OwnProductsArgs) -> Result<(), CommandError> {
+    let status = args.status.map(|status| match status {
+        Status::Draft => ProductStatus::Draft,
+        Status::Published => ProductStatus::Published,
+    });
+    let query = ListOwnProducts::builder()
+        .maybe_q(Some(args.words.join(" ")).filter(|words| !words.is_empty()))
+        .maybe_status(status)
+        .limit(args.page.limit)
+        .maybe_cursor(args.page.cursor)
+        .build();
+    let what = "your products cannot be listed";
+    let list = context.signed_in(what, async |client| client.sales().own_products(&query).await).await?;
+    let row = |product: &Product| {
+        let status = if product.draft { "draft" } else { "published" };
+        vec![product.id.clone(), product.name.clone(), money::show(&product.price), status.to_owned()]
+    };
+    context.output.list(&list, &["PRODUCT", "NAME", "PRICE", "STATUS"], list.items.iter().map(row).collect())?;
+    print_next_cursor(list.next_cursor.as_deref());
+    Ok(())
 }
 
 /// Changes the current version of a product, and shows the result.
@@ -203,7 +263,7 @@ fn read_picture(file: &Path) -> Result<Vec<u8>, CommandError> {
 }
 
 fn parse_product(args: CreateProductArgs) -> Result<NewProduct, CommandError> {
-    let CreateProductArgs { name, price, currency, description, image_url, tags, safety_information, .. } = args;
+    let CreateProductArgs { name, price, currency, description, image_url, tags, safety_information, draft, .. } = args;
     let price = money::read(&price, &currency).map_err(|why| {
         CommandError::new(Exit::Usage, "--price is invalid", why, "use a number, for example --price 49.99")
     })?;
@@ -214,6 +274,7 @@ fn parse_product(args: CreateProductArgs) -> Result<NewProduct, CommandError> {
         .price(price)
         .tags(tags)
         .maybe_safety_information(safety_information)
+        .draft(draft)
         .build())
 }
 
@@ -236,5 +297,6 @@ fn show(context: &Context, product: &Product) -> Result<(), CommandError> {
         ("description", product.description.clone()),
     ];
     fields.extend(product.safety_information.clone().map(|text| ("safety information", text)));
+    fields.extend(product.draft.then(|| ("status", "draft".to_owned())));
     Ok(context.output.record(product, fields)?)
 }

@@ -76,6 +76,22 @@ impl Validator {
         Some(postage.amount)
     }
 
+    /// A shipping rate that belongs to no product yet, in minor units. `currency` is that of the other rates.
+    pub fn shipping_rate(
+        &mut self,
+        input: &rest::Money,
+        pointer: &str,
+        currency: Option<Currency>,
+        terms: &PaymentConfig,
+    ) -> Option<u64> {
+        let rate = self.money(input, pointer)?;
+        self.ensure(Some(rate.currency) == currency, &format!("{pointer}/currency"), text("field-one-currency"));
+        if let Err(unfit) = terms.ensure_divisible(rate) {
+            self.ensure(false, pointer, amount_detail(&unfit));
+        }
+        Some(rate.amount)
+    }
+
     fn money(&mut self, input: &rest::Money, pointer: &str) -> Option<Money> {
         self.ensure(input.amount <= PRICE_MAX, &format!("{pointer}/amount"), from_to(0, PRICE_MAX));
         let currency: Option<Currency> = input.currency.parse().ok();

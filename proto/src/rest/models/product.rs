@@ -41,6 +41,10 @@ pub struct NewProduct {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 2_000)]
     pub safety_information: Option<String>,
+    /// `true` hides the product from everybody but its creator and operators, until it is published or gets a drop.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub draft: bool,
 }
 
 /// `PATCH /v1/products/{id}` with `If-Match`: what is given changes, the rest stays.
@@ -71,6 +75,8 @@ pub struct ChangeProduct {
     /// At most 2,000 characters; an empty text removes it.
     #[schema(max_length = 2_000)]
     pub safety_information: Option<String>,
+    /// `false` publishes a draft. `true` makes a product a draft again, unless it has ever had a drop.
+    pub draft: Option<bool>,
 }
 
 /// A product. Its `ETag` is the value for `If-Match`.
@@ -101,4 +107,8 @@ pub struct Product {
     /// The manufacturer's name and contact, and safety warnings.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub safety_information: Option<String>,
+    /// `true` until it is published; absent afterwards. Only its creator and operators can read a draft.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub draft: bool,
 }

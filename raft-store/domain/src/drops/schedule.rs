@@ -13,7 +13,8 @@ use crate::{
     ApplyError, Entry, FatalError, PRICE_MAX, Timestamp, View, connect, length, seller_details, state_version,
 };
 
-/// Schedules a drop of a product at the product's current price; it is live at once if it starts now or earlier.
+/// Schedules a drop of a product at the product's current price; it is live at once if it starts now or earlier. A product
+/// that is a draft is published.
 ///
 /// Rejects, in this order: `products::NotFound`, `products::Retired`, `BadField`, `BadTerms`, `EndsTooEarly`,
 /// `BadDraw`, `IdTaken`, `connect::Inactive`, `BadEarlyAccess`, `TakenDown`. Emits `Scheduled` or `Live`.
@@ -76,6 +77,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     };
     super::early::link(tx, entry, &mut drop, &stock)?;
     // No rejections from here on.
+    products::publish(tx, entry, &product)?;
     if starts_at == entry.now {
         transitions::open(tx, entry, &mut drop);
     } else {
@@ -172,7 +174,7 @@ pub(super) fn is_foreseeable(entry: &Entry, day: u32) -> bool {
 }
 
 /// Few enough destinations, each country once, with amounts, rates and texts in range.
-fn terms_are_well_formed(view: &dyn View, terms: &SaleTerms) -> Result<bool, FatalError> {
+pub(crate) fn terms_are_well_formed(view: &dyn View, terms: &SaleTerms) -> Result<bool, FatalError> {
     let ships_to = &terms.ships_to;
     let mut tax_rates = ships_to.iter().filter_map(|destination| destination.tax_rate).chain(terms.tax_rate);
     let is_valid = ships_to.len() <= DESTINATIONS_MAX

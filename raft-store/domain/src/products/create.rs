@@ -24,13 +24,14 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
         retired: false,
         pictures: given_pictures(tx, command.pictures)?.filter(|pictures| !pictures.is_empty()),
         safety_information: storable_safety_information(tx, command.safety_information, None)?,
+        draft: super::draft::storable(tx, command.draft, None)?,
     };
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;
     ensure(table::get(tx, product.id)?.is_none(), Rejection::IdTaken)?;
     let are_found = pictures::change_uses(tx, entry, product.creator_id, &[], product.pictures())?;
     ensure(are_found, Rejection::PictureNotFound)?;
     // No rejections from here on.
-    table::put(tx, &product, None);
+    table::put(tx, &product, None)?;
     tx.emit(Event::Created { product_id: product.id });
     Ok(Reply::Created(product))
 }

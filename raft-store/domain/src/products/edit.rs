@@ -1,12 +1,15 @@
-use super::{Edit, Event, Product, Rejection, Reply, for_sale_by, given_pictures, storable_safety_information, table};
+use super::{
+    Edit, Event, Product, Rejection, Reply, WasInDrop, draft, for_sale_by, given_pictures, storable_safety_information,
+    table,
+};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, pictures};
 
 /// Edits a product, if its version is the expected one.
 ///
-/// Rejects, in this order: `NotFound`, `Retired`, `Changed`, `BadField`, `PictureNotFound`. Emits `Edited`.
-pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, ApplyError> {
+/// Rejects, in this order: `NotFound`, `Retired`, `Changed`, `BadField`, `InDrop`, `PictureNotFound`. Emits `Edited`.
+pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasInDrop) -> Result<Reply, ApplyError> {
     let before = for_sale_by(tx, command.product_id, command.creator_id)?;
     ensure(before.version == command.expected_version, Rejection::Changed { version: before.version })?;
     let Product { name, description, image_url, price, tags, pictures, safety_information, .. } = before.clone();
@@ -18,14 +21,17 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
         tags: command.tags.unwrap_or(tags),
         pictures: given_pictures(tx, command.pictures)?.or(pictures).filter(|pictures| !pictures.is_empty()),
         safety_information: storable_safety_information(tx, command.safety_information, safety_information)?,
+        draft: draft::storable(tx, command.draft, before.draft)?,
         version: entry.index,
         ..before
     };
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;
+    // Drops are public and show their product, also after they were cancelled.
+    ensure(!product.is_draft() || !was_in_drop(tx, product.id)?, Rejection::InDrop)?;
     let are_found = pictures::change_uses(tx, entry, product.creator_id, before.pictures(), product.pictures())?;
     ensure(are_found, Rejection::PictureNotFound)?;
     // No rejections from here on.
-    table::put(tx, &product, Some(&before));
+    table::put(tx, &product, Some(&before))?;
     tx.emit(Event::Edited { product_id: product.id });
     Ok(Reply::Edited(product))
 }
@@ -49,6 +55,7 @@ mod tests {
             tags: None,
             pictures: None,
             safety_information: None,
+            draft: None,
         }
     }
 

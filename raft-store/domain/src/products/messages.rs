@@ -39,6 +39,9 @@ pub struct Create {
     /// Since state version 4.
     #[n(8)]
     pub safety_information: Option<String>,
+    /// Since state version 4.
+    #[n(9)]
+    pub draft: Option<bool>,
 }
 
 /// Edits a product. Absent fields do not change. Drops keep the price from when they were scheduled.
@@ -68,6 +71,9 @@ pub struct Edit {
     /// Empty: removes it. Since state version 4.
     #[n(9)]
     pub safety_information: Option<String>,
+    /// `false` publishes the product, `true` makes it a draft again. Since state version 4.
+    #[n(10)]
+    pub draft: Option<bool>,
 }
 
 /// Retires a product. Its drops and orders do not change, but show only the first of its pictures.
@@ -121,6 +127,9 @@ pub enum Rejection {
     /// No such picture of this creator, or it is not stored yet.
     #[n(6)]
     PictureNotFound,
+    /// A product that has a drop cannot become a draft. Since state version 4.
+    #[n(7)]
+    InDrop,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

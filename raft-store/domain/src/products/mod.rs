@@ -1,16 +1,26 @@
 //! Products of creators.
 //!
 //! ```text
-//!  create ──► for sale ──edit──► for sale ──retire──► retired
+//!  create ──► draft ──edit, or schedule a drop──► published ──retire──► retired
+//!               ▲                                     │
+//!               └────────edit, if it has no drop──────┘
 //! ```
+//!
+//! A product can also be created as published, and a draft be retired.
 
+mod catalog;
 mod create;
+mod draft;
 mod edit;
 mod messages;
 mod retire;
 mod table;
 mod types;
+mod word_index;
+mod words;
 
+pub use catalog::{CatalogPosition, CatalogQuery, catalog};
+pub(crate) use draft::publish;
 pub use messages::{Command, Create, Edit, Event, Rejection, Reply, Retire};
 pub(crate) use retire::forget;
 pub(crate) use table::all;
@@ -18,6 +28,7 @@ pub use table::{Filter, created_by, get, list};
 pub use types::{
     DESCRIPTION_MAX, IMAGE_URL_MAX, NAME_MAX, PICTURES_MAX, Product, SAFETY_INFORMATION_MAX, TAG_MAX, TAGS_MAX, is_tag,
 };
+pub(crate) use word_index::{backfill, is_complete as is_word_index_complete, keys_of as word_keys, needs_backfill};
 
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -29,7 +40,7 @@ pub(crate) type WasInDrop = fn(&dyn View, ProductId) -> Result<bool, FatalError>
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command, was_in_drop: WasInDrop) -> Result<Reply, ApplyError> {
     match command {
         Command::Create(command) => create::create(tx, entry, command),
-        Command::Edit(command) => edit::edit(tx, entry, command),
+        Command::Edit(command) => edit::edit(tx, entry, command, was_in_drop),
         Command::Retire(command) => retire::retire(tx, entry, command, was_in_drop),
     }
 }

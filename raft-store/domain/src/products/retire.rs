@@ -18,7 +18,7 @@ pub(super) fn retire(tx: &mut Tx, entry: &Entry, command: Retire, was_in_drop: W
     pictures::change_uses(tx, entry, before.creator_id, before.pictures(), &shown)?;
     let pictures = Some(shown).filter(|shown| !shown.is_empty());
     let product = Product { retired: true, pictures, version: entry.index, ..before.clone() };
-    table::put(tx, &product, Some(&before));
+    table::put(tx, &product, Some(&before))?;
     tx.emit(Event::Retired { product_id: product.id });
     Ok(Reply::Retired(product))
 }
@@ -26,11 +26,14 @@ pub(super) fn retire(tx: &mut Tx, entry: &Entry, command: Retire, was_in_drop: W
 /// Retires at most `limit` products of a closed account, and returns how many. Their names stay, since orders refer to
 /// them; their pictures are removed like others that nothing shows. Emits `Retired` for each.
 pub(crate) fn forget(tx: &mut Tx, entry: &Entry, account: AccountId, limit: usize) -> Result<usize, FatalError> {
-    let listed = table::list(tx, Filter::ByCreator(account), None, limit)?;
+    let mut listed = table::list(tx, Filter::ByCreator(account), None, limit)?;
+    for id in table::ids_of_creator(tx, account, true, None, limit - listed.len())? {
+        listed.extend(table::get(tx, id)?);
+    }
     for before in &listed {
         pictures::change_uses(tx, entry, account, before.pictures(), &[])?;
         let product = Product { retired: true, pictures: None, version: entry.index, ..before.clone() };
-        table::put(tx, &product, Some(before));
+        table::put(tx, &product, Some(before))?;
         tx.emit(Event::Retired { product_id: product.id });
         tx.flush();
     }

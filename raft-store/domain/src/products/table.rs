@@ -1,10 +1,10 @@
 //! Row keys and typed reads.
 
-use super::Product;
+use super::{Product, word_index};
 use crate::keys::{self, key};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{AccountId, FatalError, ProductId, Timestamp, View, accounts, codec, transaction};
+use crate::{AccountId, FatalError, ProductId, Timestamp, View, accounts, codec, state_version, transaction};
 
 /// The most that the clocks of nodes differ, by which ids are made.
 const CLOCKS_MS: u64 = 24 * 60 * 60 * 1_000;
@@ -17,17 +17,27 @@ fn creator_prefix(creator: AccountId) -> Vec<u8> {
     key(keys::PRODUCT_BY_CREATOR, &[&creator.bytes()])
 }
 
+fn draft_prefix(creator: AccountId) -> Vec<u8> {
+    key(keys::DRAFT_BY_CREATOR, &[&creator.bytes()])
+}
+
 fn tag_prefix(tag: &str) -> Vec<u8> {
     key(keys::PRODUCT_BY_TAG, &[tag.as_bytes(), &[0]])
 }
 
 /// Stores a product and its index rows; `before` is the stored version.
-pub(super) fn put(tx: &mut Tx, product: &Product, before: Option<&Product>) {
+pub(super) fn put(tx: &mut Tx, product: &Product, before: Option<&Product>) -> Result<(), FatalError> {
     tx.put(product_key(product.id), product);
     let listed = |product: &Product| {
-        let mut rows = vec![[creator_prefix(product.creator_id), product.id.bytes().to_vec()].concat()];
-        rows.extend(product.tags.iter().map(|tag| [tag_prefix(tag), product.id.bytes().to_vec()].concat()));
-        if product.retired { Vec::new() } else { rows }
+        let prefixes = if product.retired {
+            Vec::new()
+        } else if product.is_draft() {
+            vec![draft_prefix(product.creator_id)]
+        } else {
+            let tags = product.tags.iter().map(|tag| tag_prefix(tag));
+            [creator_prefix(product.creator_id)].into_iter().chain(tags).collect()
+        };
+        prefixes.into_iter().map(|prefix| [prefix, product.id.bytes().to_vec()].concat()).collect::<Vec<_>>()
     };
     let rows = listed(product);
     for row in before.map(listed).unwrap_or_default() {
@@ -38,6 +48,29 @@ pub(super) fn put(tx: &mut Tx, product: &Product, before: Option<&Product>) {
     for row in rows {
         tx.put_empty(row);
     }
+    if state_version::current(tx)? >= 4 {
+        word_index::put(tx, product, before);
+    }
+    Ok(())
+}
+
+fn listed_id(row: &[u8], prefix: &[u8]) -> Result<ProductId, FatalError> {
+    let id = keys::id_at(row, prefix.len()).map(ProductId::from_bytes);
+    id.ok_or_else(|| FatalError::new("listing products", "a key without a product id"))
+}
+
+/// At most `limit` of a creator's drafts or published products, newest first, older than `before`.
+pub(super) fn ids_of_creator(
+    view: &dyn View,
+    creator: AccountId,
+    is_draft: bool,
+    before: Option<ProductId>,
+    limit: usize,
+) -> Result<Vec<ProductId>, FatalError> {
+    let prefix = if is_draft { draft_prefix(creator) } else { creator_prefix(creator) };
+    let before = before.map(|id| id.bytes());
+    let rows = transaction::rows_before(view, &prefix, before.as_ref().map(|id| &id[..]), limit)?;
+    rows.iter().map(|(row, _)| listed_id(row, &prefix)).collect()
 }
 
 /// The product with this id, retired or not.
@@ -59,7 +92,7 @@ pub enum Filter<'a> {
     ByTag(&'a str),
 }
 
-/// At most `limit` products that are for sale, newest first, older than `before`.
+/// At most `limit` published products, newest first, older than `before`.
 pub fn list(
     view: &dyn View,
     filter: Filter,
@@ -74,16 +107,15 @@ pub fn list(
     let mut products = Vec::new();
     let mut before = before;
     while products.len() < limit {
-        // Retired products are in between, so a page may take more than one scan.
+        // Drafts and retired products are in between, so a page may take more than one scan.
         let remaining = limit - products.len();
         let rows =
             transaction::rows_before(view, &prefix, before.map(|id| id.bytes()).as_ref().map(|id| &id[..]), remaining)?;
         let found = rows.len();
         for (row, _) in rows {
-            let id = keys::id_at(&row, prefix.len()).map(ProductId::from_bytes);
-            let id = id.ok_or_else(|| FatalError::new("listing products", "a key without a product id"))?;
+            let id = listed_id(&row, &prefix)?;
             before = Some(id);
-            products.extend(get(view, id)?.filter(|product| !product.retired));
+            products.extend(get(view, id)?.filter(|product| !product.retired && !product.is_draft()));
         }
         if found < remaining {
             break;

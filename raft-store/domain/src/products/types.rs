@@ -49,9 +49,17 @@ pub struct Product {
     /// The manufacturer and safety warnings. Since state version 4.
     #[n(11)]
     pub safety_information: Option<String>,
+    /// Absent for `false`. Since state version 4.
+    #[n(12)]
+    pub draft: Option<bool>,
 }
 
 impl Product {
+    /// Whether it is hidden because it has not been published.
+    pub fn is_draft(&self) -> bool {
+        self.draft == Some(true)
+    }
+
     /// The first one stands for it.
     pub fn pictures(&self) -> &[PictureId] {
         self.pictures.as_deref().unwrap_or_default()

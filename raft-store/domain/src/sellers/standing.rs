@@ -14,8 +14,13 @@ pub fn is_creator_hidden(view: &dyn View, id: AccountId) -> Result<bool, FatalEr
     Ok(seller.is_suspended || !seller.is_approved() || table::has_takedown(view, Subject::Creator(id))?)
 }
 
-/// Whether a product is taken down, or its creator is hidden.
+/// Whether a product is a draft or taken down, or its creator is hidden.
 pub fn is_product_hidden(view: &dyn View, product: &Product) -> Result<bool, FatalError> {
+    Ok(product.is_draft() || is_product_blocked(view, product)?)
+}
+
+/// Whether a product would be hidden even if it were published.
+pub(crate) fn is_product_blocked(view: &dyn View, product: &Product) -> Result<bool, FatalError> {
     Ok(table::has_takedown(view, Subject::Product(product.id))? || is_creator_hidden(view, product.creator_id)?)
 }
 
@@ -40,6 +45,9 @@ pub(super) fn update(
     change(&mut seller);
     if seller != before {
         table::put_seller(tx, id, &seller, &before);
+    }
+    if seller.name_keys.is_some() && before.name_keys.is_none() {
+        crate::handles::assign_handle(tx, id)?;
     }
     if (seller.is_suspended, seller.is_approved()) != (before.is_suspended, before.is_approved()) {
         sweep::begin(tx, entry, Subject::Creator(id))?;

@@ -4,14 +4,14 @@
 use crate::error::ensure;
 use crate::messages::Command;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, DropId, draws, drops, follows, messaging, products, sellers, waitlist};
+use crate::{AccountId, ApplyError, DropId, draws, drops, follows, handles, messaging, products, sellers, waitlist};
 
 pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
     match command {
         Command::Drops(drops::Command::Schedule(it)) => {
             ensure_may_sell(tx, it.creator_id)?;
             match products::get(tx, it.product_id)?.filter(|product| product.creator_id == it.creator_id) {
-                Some(product) => ensure(!sellers::is_product_hidden(tx, &product)?, drops::Rejection::TakenDown),
+                Some(product) => ensure(!sellers::is_product_blocked(tx, &product)?, drops::Rejection::TakenDown),
                 None => Ok(()),
             }
         }
@@ -24,7 +24,19 @@ pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
         Command::Follows(follows::Command::Follow(it)) => {
             ensure(!sellers::is_creator_hidden(tx, it.creator_id)?, follows::Rejection::CreatorNotFound)
         }
+        Command::Handles(handles::Command::Set(it)) => ensure_may_choose_handle(tx, it),
         _ => Ok(()),
+    }
+}
+
+fn ensure_may_choose_handle(tx: &Tx, command: &handles::Set) -> Result<(), ApplyError> {
+    let id = command.creator_id;
+    // Only approved creators have name keys, and only since state version 4.
+    let may_sell = sellers::seller(tx, id)?.name_keys.is_some() && !sellers::is_creator_hidden(tx, id)?;
+    ensure(may_sell, handles::Rejection::NotAllowed)?;
+    match command.name_keys {
+        Some(keys) => ensure(sellers::is_name_free(tx, id, keys)?, handles::Rejection::Taken),
+        None => Ok(()),
     }
 }
 

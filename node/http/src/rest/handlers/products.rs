@@ -44,26 +44,7 @@ pub async fn create(
     context: Context,
     Json(body): Json<models::NewProduct>,
 ) -> Result<ApiResponse, Problem> {
-    let mut validator = Validator::default();
-    validator.line(&body.name, 1..=NAME_MAX, "/name");
-    validator.length(&body.description, 0..=DESCRIPTION_MAX, "/description");
-    let image_url = body.image_url.map(|url| validate_image_url(&mut validator, &url));
-    validate_tags(&mut validator, &body.tags);
-    let price = validator.price(&body.price, "/price", &state.payments);
-    let pictures = checked_pictures(&state, &mut validator, &body.pictures)?;
-    let safety_information = checked_safety_information(&state, &mut validator, body.safety_information)?;
-    validator.finish()?;
-    let command = Create {
-        product_id: ids::product(state.now()),
-        creator_id,
-        name: body.name,
-        description: body.description,
-        image_url,
-        price: price.expect("invalid prices were rejected"),
-        tags: body.tags,
-        pictures: Some(pictures).filter(|pictures| !pictures.is_empty()),
-        safety_information,
-    };
+    let command = checked_create(&state, creator_id, ids::product(state.now()), body)?;
     let (product, index) = idempotency.propose(&state, &context, creator_id, command).await?;
     let response = ApiResponse::json(StatusCode::CREATED, &product_shape(&product)).at(index);
     let response = response.with(header::ETAG, etag(product.version));
@@ -71,6 +52,8 @@ pub async fn create(
 }
 
 /// Read a product, retired or not.
+///
+/// A draft is not found, except by its creator and operators.
 #[utoipa::path(get, path = "/v1/products/{id}", operation_id = "read_product", tag = "products", params(("id" = String, Path, description = "`prd_…`")), responses(
     (status = 200, description = "The product.", body = models::Product),
     (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
@@ -105,7 +88,7 @@ pub async fn read(
     Ok(response.at(read.index))
 }
 
-/// List the products that are for sale, newest first.
+/// List the published products, newest first.
 #[utoipa::path(get, path = "/v1/products", operation_id = "list_products", tag = "products", params(api::ListProducts), responses(
     (status = 200, description = "A page.", body = rest::List<models::Product>),
     Problems,
@@ -170,28 +153,7 @@ pub async fn edit(
             return Err(Problem::new(&error_codes::IF_MATCH_REQUIRED, text("detail-product-etag")));
         }
     };
-    let mut validator = Validator::default();
-    validator.line(body.name.as_deref().unwrap_or("-"), 1..=NAME_MAX, "/name");
-    validator.length(body.description.as_deref().unwrap_or_default(), 0..=DESCRIPTION_MAX, "/description");
-    let image_url =
-        body.image_url.map(|url| if url.is_empty() { url } else { validate_image_url(&mut validator, &url) });
-    validate_tags(&mut validator, body.tags.as_deref().unwrap_or_default());
-    let price = body.price.as_ref().and_then(|price| validator.price(price, "/price", &state.payments));
-    let pictures = body.pictures.map(|ids| checked_pictures(&state, &mut validator, &ids)).transpose()?;
-    let safety_information = checked_safety_information(&state, &mut validator, body.safety_information)?;
-    validator.finish()?;
-    let command = Edit {
-        product_id,
-        creator_id,
-        expected_version,
-        name: body.name,
-        description: body.description,
-        image_url,
-        price,
-        tags: body.tags,
-        pictures,
-        safety_information,
-    };
+    let command = checked_edit(&state, creator_id, (product_id, expected_version), body)?;
     let (product, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::ok(&product_shape(&product)).at(index).with(header::ETAG, etag(product.version)))
 }
@@ -235,6 +197,72 @@ pub async fn list_with_retired(
         // Lets other tasks, such as applying, run between two reads.
         tokio::task::yield_now().await;
     }
+}
+
+pub(super) fn checked_create(
+    state: &AppState,
+    creator_id: AccountId,
+    product_id: ProductId,
+    body: models::NewProduct,
+) -> Result<Create, Problem> {
+    let mut validator = Validator::default();
+    validator.line(&body.name, 1..=NAME_MAX, "/name");
+    validator.length(&body.description, 0..=DESCRIPTION_MAX, "/description");
+    let image_url = body.image_url.map(|url| validate_image_url(&mut validator, &url));
+    validate_tags(&mut validator, &body.tags);
+    let price = validator.price(&body.price, "/price", &state.payments);
+    let pictures = checked_pictures(state, &mut validator, &body.pictures)?;
+    let safety_information = checked_safety_information(state, &mut validator, body.safety_information)?;
+    validator.finish()?;
+    if body.draft {
+        state.require_version(4)?;
+    }
+    Ok(Create {
+        product_id,
+        creator_id,
+        name: body.name,
+        description: body.description,
+        image_url,
+        price: price.expect("invalid prices were rejected"),
+        tags: body.tags,
+        pictures: Some(pictures).filter(|pictures| !pictures.is_empty()),
+        safety_information,
+        draft: body.draft.then_some(true),
+    })
+}
+
+pub(super) fn checked_edit(
+    state: &AppState,
+    creator_id: AccountId,
+    (product_id, expected_version): (ProductId, u64),
+    body: models::ChangeProduct,
+) -> Result<Edit, Problem> {
+    let mut validator = Validator::default();
+    validator.line(body.name.as_deref().unwrap_or("-"), 1..=NAME_MAX, "/name");
+    validator.length(body.description.as_deref().unwrap_or_default(), 0..=DESCRIPTION_MAX, "/description");
+    let image_url =
+        body.image_url.map(|url| if url.is_empty() { url } else { validate_image_url(&mut validator, &url) });
+    validate_tags(&mut validator, body.tags.as_deref().unwrap_or_default());
+    let price = body.price.as_ref().and_then(|price| validator.price(price, "/price", &state.payments));
+    let pictures = body.pictures.map(|ids| checked_pictures(state, &mut validator, &ids)).transpose()?;
+    let safety_information = checked_safety_information(state, &mut validator, body.safety_information)?;
+    validator.finish()?;
+    if body.draft == Some(true) {
+        state.require_version(4)?;
+    }
+    Ok(Edit {
+        product_id,
+        creator_id,
+        expected_version,
+        name: body.name,
+        description: body.description,
+        image_url,
+        price,
+        tags: body.tags,
+        pictures,
+        safety_information,
+        draft: body.draft,
+    })
 }
 
 async fn current_version(state: &AppState, headers: &HeaderMap, id: ProductId) -> Result<u64, Problem> {
@@ -301,7 +329,7 @@ fn checked_safety_information(
     Ok(Some(trimmed.to_owned()))
 }
 
-fn product_shape(product: &Product) -> models::Product {
+pub(super) fn product_shape(product: &Product) -> models::Product {
     models::Product::builder()
         .id(product.id.to_string())
         .creator_id(product.creator_id.to_string())
@@ -314,5 +342,6 @@ fn product_shape(product: &Product) -> models::Product {
         .created_at(format::time(product.created_at))
         .pictures(product.pictures().iter().map(ToString::to_string).collect())
         .maybe_safety_information(product.safety_information.clone())
+        .draft(product.is_draft())
         .build()
 }

@@ -3,9 +3,9 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::drops::{
-    self, DrawTerms, Edit, HOLD_MS_RANGE, ITEMS_MAX, NewItem, OFFER_MS_RANGE, SKU_MAX, STOCK_MAX, Schedule,
+    self, DrawTerms, Edit, HOLD_MS_RANGE, ITEMS_MAX, NewItem, NewTerms, OFFER_MS_RANGE, SKU_MAX, STOCK_MAX, Schedule,
 };
-use livedrop_domain::{DropId, Timestamp};
+use livedrop_domain::{AccountId, DropId, Timestamp};
 use livedrop_proto::input::zone;
 use livedrop_proto::rest;
 use livedrop_proto::rest::draws::DropMode;
@@ -40,7 +40,7 @@ const OFFER_MS: u64 = 86_400_000;
 
 /// Schedule a drop of one of the caller's products.
 ///
-/// It is live at once unless it has a later start. With `mode` `draw`, people enter until `draw_at`, and a public number
+/// It is live at once unless it has a later start, and it publishes a product that is a draft. With `mode` `draw`, people enter until `draw_at`, and a public number
 /// that comes ten minutes later decides in which order they may buy.
 #[utoipa::path(post, path = "/v1/drops", operation_id = "create_drop", tag = "drops", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = models::NewDrop, responses(
     (status = 201, description = "The drop. `Location` has its address.", body = models::Drop),
@@ -55,14 +55,26 @@ pub async fn create(
     context: Context,
     Json(body): Json<models::NewDrop>,
 ) -> Result<ApiResponse, Problem> {
+    schedule(&state, creator_id, idempotency, &context, body, None).await
+}
+
+/// Validates and schedules a drop. `code` is the digest of an access code that is copied from another drop.
+pub(super) async fn schedule(
+    state: &AppState,
+    creator_id: AccountId,
+    idempotency: OptionalIdempotencyKey,
+    context: &Context,
+    mut body: models::NewDrop,
+    code: Option<[u8; 16]>,
+) -> Result<ApiResponse, Problem> {
     let product_id = body.product_id.parse().map_err(|_| Problem::not_found("product"))?;
     let mut validator = Validator::default();
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
-    let time_zone = zone_of(&state, &[&body.starts_at, &body.ends_at, &body.draw_at]);
-    let time_zone = time_zone.or_else(|| since_upgrade(&state, state.time_zone.clone()));
-    let draw = checked_draw(&state, &mut validator, (body.mode, body.draw_at.as_deref()), ends_at);
-    let items = match (body.items, body.stock) {
+    let time_zone = zone_of(state, &[&body.starts_at, &body.ends_at, &body.draw_at]);
+    let time_zone = time_zone.or_else(|| since_upgrade(state, state.time_zone.clone()));
+    let draw = checked_draw(state, &mut validator, (body.mode, body.draw_at.as_deref()), ends_at);
+    let items = match (body.items.take(), body.stock) {
         (Some(items), None) => checked_items(&mut validator, items),
         (None, Some(stock)) => {
             validator.ensure((1..=STOCK_MAX).contains(&stock), "/stock", from_to(1, STOCK_MAX));
@@ -78,8 +90,10 @@ pub async fn create(
     let offer_ms = body.offer_seconds.map(|seconds| checked_offer(&mut validator, seconds));
     let offer_ms = offer_ms.or(state.mailer.is_some().then_some(OFFER_MS));
     check_threshold(&mut validator, body.low_stock_threshold);
-    let main_drop_id: Option<DropId> =
-        body.main_drop_id.and_then(|id| validator.require(id.parse().ok(), "/main_drop_id", text("field-main-drop")));
+    let main_drop_id: Option<DropId> = body
+        .main_drop_id
+        .take()
+        .and_then(|id| validator.require(id.parse().ok(), "/main_drop_id", text("field-main-drop")));
     validator.finish()?;
     if main_drop_id.is_some() {
         state.require_version(4)?;
@@ -89,7 +103,14 @@ pub async fn create(
         state.require_version(3)?;
     }
     // Loaded first, because the response contains it and a missing product is rejected early.
-    let product = load_product(&state, product_id).await?;
+    let product = load_product(state, product_id).await?;
+    // The errors below would reveal that another creator's draft exists, and its currency.
+    if product.creator_id != creator_id {
+        return Err(Problem::not_found("product"));
+    }
+    if body.use_defaults == Some(true) {
+        super::defaults::fill_in(state, creator_id, product.price.currency, &mut body).await?;
+    }
     if let Err(unfit) = state.payments.ensure_chargeable(product.price) {
         let detail = text("field-price-of-product").with("why", amount_detail(&unfit));
         return Err(Problem::field("/product_id", detail));
@@ -104,8 +125,11 @@ pub async fn create(
         access_code: body.access_code,
         followers_since: body.followers_since,
     };
-    let terms = terms.checked(&state, product.price)?;
-    let seller_terms = connect::seller_terms(&state, creator_id).await?;
+    let mut terms = terms.checked(state, product.price)?;
+    if code.is_some() {
+        terms = Some(NewTerms { code, ..terms.unwrap_or_default() });
+    }
+    let seller_terms = connect::seller_terms(state, creator_id).await?;
     let command = Schedule {
         drop_id: ids::drop(state.now()),
         creator_id,
@@ -118,12 +142,12 @@ pub async fn create(
         low_stock_threshold: body.low_stock_threshold,
         time_zone,
         terms,
-        offer_ms: since_upgrade(&state, offer_ms),
+        offer_ms: since_upgrade(state, offer_ms),
         draw,
         seller_terms,
         main_drop_id,
     };
-    let ((drop, stock), index) = idempotency.propose(&state, &context, creator_id, command).await?;
+    let ((drop, stock), index) = idempotency.propose(state, context, creator_id, command).await?;
     let checks = read_state(&*state.backend, |view| checks::load(view, &drop))?.value;
     let details = DropDetails { drop, stock, product, draw: None, checks };
     let response = ApiResponse::json(StatusCode::CREATED, &details.shape(state.now())).at(index);

@@ -70,18 +70,9 @@ impl RequestedTerms {
         let is_contradictory = (self.protected, self.verified_email) == (Some(true), Some(false));
         validator.ensure(!is_contradictory, "/verified_email", text("field-protected-needs-email"));
         let ships_to = self.ships_to.map(|destinations| {
-            let fits = destinations.len() <= DESTINATIONS_MAX;
-            validator.ensure(fits, "/ships_to", text("field-destinations").with("most", DESTINATIONS_MAX));
-            let mut checked: Vec<Destination> = Vec::with_capacity(destinations.len());
-            for (at, destination) in destinations.iter().enumerate().take(DESTINATIONS_MAX) {
-                let pointer = format!("/ships_to/{at}");
-                let found = checked_destination(state, &mut validator, destination, &pointer, price);
-                let is_new = |new: &Destination| checked.iter().all(|known| known.country != new.country);
-                let once = found.as_ref().is_none_or(is_new);
-                validator.ensure(once, &format!("{pointer}/country"), text("field-unique"));
-                checked.extend(found);
-            }
-            checked
+            checked_destinations(&mut validator, &destinations, |validator, postage, pointer| {
+                validator.postage(postage, pointer, price, &state.payments)
+            })
         });
         let ships_by = self.ships_by.and_then(|text| match text.is_empty() {
             // Removes the day.
@@ -109,18 +100,37 @@ impl RequestedTerms {
     }
 }
 
+/// Checks the field `/ships_to`. `check_postage` checks one price, and returns it in minor units.
+pub(super) fn checked_destinations(
+    validator: &mut Validator,
+    destinations: &[api::Destination],
+    check_postage: impl Fn(&mut Validator, &rest::Money, &str) -> Option<u64>,
+) -> Vec<Destination> {
+    let fits = destinations.len() <= DESTINATIONS_MAX;
+    validator.ensure(fits, "/ships_to", text("field-destinations").with("most", DESTINATIONS_MAX));
+    let mut checked: Vec<Destination> = Vec::with_capacity(destinations.len());
+    for (at, destination) in destinations.iter().enumerate().take(DESTINATIONS_MAX) {
+        let pointer = format!("/ships_to/{at}");
+        let found = checked_destination(validator, destination, &pointer, &check_postage);
+        let is_new = |new: &Destination| checked.iter().all(|known| known.country != new.country);
+        let once = found.as_ref().is_none_or(is_new);
+        validator.ensure(once, &format!("{pointer}/country"), text("field-unique"));
+        checked.extend(found);
+    }
+    checked
+}
+
 fn checked_destination(
-    state: &AppState,
     validator: &mut Validator,
     destination: &api::Destination,
     pointer: &str,
-    price: Money,
+    check_postage: &impl Fn(&mut Validator, &rest::Money, &str) -> Option<u64>,
 ) -> Option<Destination> {
     let api::Destination { country: code, postage, tax_percent } = destination;
     let country: Option<Country> = code.parse().ok();
     let country = country.filter(|found| *found == Country::OTHER || country::name(code).is_some());
     let country = validator.require(country, &format!("{pointer}/country"), text("field-destination"));
-    let postage = validator.postage(postage, &format!("{pointer}/postage"), price, &state.payments);
+    let postage = check_postage(validator, postage, &format!("{pointer}/postage"));
     let tax_rate =
         tax_percent.as_deref().and_then(|text| checked_rate(validator, text, &format!("{pointer}/tax_percent")));
     Some(Destination { country: country?, postage: postage?, tax_rate })
@@ -134,7 +144,7 @@ pub fn checked_day(validator: &mut Validator, typed: &str, now: Timestamp) -> Op
     Some(day)
 }
 
-fn checked_rate(validator: &mut Validator, typed: &str, pointer: &str) -> Option<u32> {
+pub(super) fn checked_rate(validator: &mut Validator, typed: &str, pointer: &str) -> Option<u32> {
     validator.require(input::parse_percent(typed).ok(), pointer, text("field-percent"))
 }
 

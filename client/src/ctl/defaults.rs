@@ -1,0 +1,87 @@
+//! `defaults`
+
+use clap::{ArgGroup, Args, Subcommand};
+use livedrop_proto::rest::planning::{DropDefaults, NewDropDefaults};
+
+use super::context::Context;
+use super::error::{CommandError, Exit};
+use super::output::print_note;
+use super::{prompt, shipping_rates};
+
+#[derive(Debug, Subcommand)]
+pub enum Command {
+    /// Show your defaults
+    Show,
+    /// Change some of your defaults; `drop create --defaults` and the studio use them
+    Set(SetArgs),
+    /// Remove all your defaults; existing drops do not change
+    Clear,
+}
+
+#[derive(Debug, Args)]
+#[command(group = ArgGroup::new("change").required(true).multiple(true))]
+pub struct SetArgs {
+    /// The countries with their shipping rates, as "DE 4.90, EU 14.90, other 24.90"; replaces all, and "" removes them
+    #[arg(long, value_name = "LIST", group = "change")]
+    ships_to: Option<String>,
+    /// The ISO 4217 currency of --ships-to [default: the currency of your current rates, or EUR]
+    #[arg(long, value_name = "CODE", requires = "ships_to")]
+    currency: Option<String>,
+    /// The tax rate of one destination, as CH=0, EU=21 or other=0; can be repeated
+    #[arg(long, value_name = "COUNTRY=PERCENT", group = "change")]
+    country_tax: Vec<String>,
+    /// The tax that prices and shipping include in all other countries, as 19; 0 removes it
+    #[arg(long, value_name = "PERCENT", group = "change")]
+    tax: Option<String>,
+    /// A text for receipts, after your seller details; "" removes it
+    #[arg(long, value_name = "TEXT", group = "change")]
+    seller: Option<String>,
+}
+
+pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
+    let what = "your defaults cannot be read";
+    let current = context.signed_in(what, async |client| client.sales().drop_defaults().await).await?;
+    let request = match command {
+        Command::Show => return show(context, &current),
+        Command::Set(args) => args.applied_to(current)?,
+        Command::Clear => {
+            prompt::confirm(context, "Remove your default shipping rates, tax and seller text?")?;
+            NewDropDefaults::default()
+        }
+    };
+    let what = "your defaults cannot be saved";
+    show(context, &context.signed_in(what, async |client| client.sales().set_drop_defaults(&request).await).await?)
+}
+
+impl SetArgs {
+    fn applied_to(self, current: DropDefaults) -> Result<NewDropDefaults, CommandError> {
+        let currency = self.currency.or_else(|| Some(current.ships_to.first()?.postage.currency.clone()));
+        let mut ships_to = match &self.ships_to {
+            Some(typed) => shipping_rates::parse(typed, &currency.as_deref().unwrap_or("EUR").to_uppercase())?,
+            None => current.ships_to.clone(),
+        };
+        // New prices do not change the tax of a country.
+        for to in &mut ships_to {
+            let known = current.ships_to.iter().find(|known| known.country == to.country);
+            to.tax_percent = known.and_then(|known| known.tax_percent.clone());
+        }
+        shipping_rates::set_taxes(&mut ships_to, &self.country_tax)?;
+        Ok(NewDropDefaults::builder()
+            .ships_to(ships_to)
+            .maybe_tax_percent(self.tax.or(current.tax_percent))
+            .maybe_seller(self.seller.or(current.seller))
+            .build())
+    }
+}
+
+fn show(context: &Context, defaults: &DropDefaults) -> Result<Exit, CommandError> {
+    let mut fields = shipping_rates::fields(&defaults.ships_to);
+    fields.extend(defaults.tax_percent.iter().map(|percent| ("tax", format!("{percent} % included"))));
+    fields.extend(defaults.seller.iter().map(|seller| ("seller", seller.clone())));
+    if fields.is_empty() && context.output.is_table() {
+        print_note("you have no defaults: see `defaults set --help`");
+    } else {
+        context.output.record(defaults, fields)?;
+    }
+    Ok(Exit::Ok)
+}

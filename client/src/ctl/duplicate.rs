@@ -1,0 +1,59 @@
+//! `drop duplicate`
+
+use clap::Args;
+use livedrop_proto::rest::drops::{DEFAULT_SKU, NewItem};
+use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::planning::DuplicateDrop;
+
+use super::context::Context;
+use super::drop::{confirm_start, parse_item, planned};
+use super::error::CommandError;
+use super::output::print_note;
+
+#[derive(Debug, Args)]
+pub struct DuplicateDropArgs {
+    /// The drop to run again
+    id: String,
+    /// The start time; without a time zone, in the zone of the original [default: now]
+    #[arg(long, value_name = "TIME")]
+    starts_at: Option<String>,
+    /// The end time, in the same format [default: none]
+    #[arg(long, value_name = "TIME")]
+    ends_at: Option<String>,
+    /// When entries close; required if the original is a draw
+    #[arg(long, value_name = "TIME")]
+    draw_at: Option<String>,
+    /// The day by which everything is sent, as 2027-03-14
+    #[arg(long, value_name = "DATE")]
+    ships_by: Option<String>,
+    /// Units of a single variant [default: all units of the original]
+    #[arg(long, conflicts_with = "items")]
+    stock: Option<u64>,
+    /// A variant and its units, in place of the original's; can be repeated
+    #[arg(long = "item", value_name = "SKU=UNITS", value_parser = parse_item)]
+    items: Vec<NewItem>,
+}
+
+pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, CommandError> {
+    let DuplicateDropArgs { id, starts_at, ends_at, draw_at, ships_by, stock, mut items } = args;
+    let what = format!("the drop {id} cannot be duplicated");
+    let original = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
+    let zone = original.time_zone.as_deref();
+    let time = |typed: Option<String>, flag| typed.map(|typed| planned(typed, zone, flag)).transpose();
+    items.extend(stock.map(|stock| NewItem { sku: DEFAULT_SKU.to_owned(), stock }));
+    let request = DuplicateDrop::builder()
+        .maybe_starts_at(time(starts_at, "--starts-at")?)
+        .maybe_ends_at(time(ends_at, "--ends-at")?)
+        .maybe_draw_at(time(draw_at, "--draw-at")?)
+        .maybe_ships_by(ships_by)
+        .maybe_items(Some(items).filter(|items| !items.is_empty()))
+        .build();
+    if let Some(starts_at) = &request.starts_at {
+        confirm_start(context, starts_at)?;
+    }
+    let drop = context.signed_in(&what, async |client| client.sales().duplicate_drop(&id, &request).await).await?;
+    if original.early_drop_id.is_some() {
+        print_note("early access was not copied: see `drop create --main-drop`");
+    }
+    Ok(drop)
+}

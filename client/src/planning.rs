@@ -1,0 +1,33 @@
+//! Preparing drops: a creator's own products, the defaults of new drops, and duplicating a drop.
+
+use livedrop_proto::rest::List;
+use livedrop_proto::rest::models::{Drop, Product};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::planning::{DropDefaults, DuplicateDrop, ListOwnProducts, NewDropDefaults};
+
+use crate::request::Call;
+use crate::{Error, IdempotencyKey, Sales};
+
+impl Sales<'_> {
+    /// One page of this creator's products, drafts included.
+    pub async fn own_products(self, query: &ListOwnProducts) -> Result<List<Product>, Error> {
+        Ok(self.client.execute(Call::new(op::ListOwnProducts::new().with_query(query.clone()))).await?.body)
+    }
+
+    /// The terms that this creator's new drops start from; empty if none were set.
+    pub async fn drop_defaults(self) -> Result<DropDefaults, Error> {
+        Ok(self.client.execute(Call::new(op::ReadDropDefaults::new())).await?.body)
+    }
+
+    /// Replaces all defaults. They apply to drops that are created with `use_defaults`.
+    pub async fn set_drop_defaults(self, defaults: &NewDropDefaults) -> Result<DropDefaults, Error> {
+        Ok(self.client.execute(Call::new(op::SetDropDefaults::new(defaults.clone()))).await?.body)
+    }
+
+    /// Schedules a new drop like the drop `id`, exactly once even if the request is retried.
+    pub async fn duplicate_drop(self, id: &str, dates: &DuplicateDrop) -> Result<Drop, Error> {
+        let key = IdempotencyKey::random();
+        let call = Call::new(op::DuplicateDrop::new(id, dates.clone())).with_new_key(&key);
+        Ok(self.client.execute(call).await?.body)
+    }
+}

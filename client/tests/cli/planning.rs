@@ -1,0 +1,63 @@
+//! Drafts, defaults and duplicates.
+
+use crate::support::Cluster;
+
+#[tokio::test]
+async fn a_draft_is_found_exported_and_published() {
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
+    let created = shell.run("product create --token ada --name Heron --price 5 --draft --safety-information Hot").await;
+    assert!(created.stdout.contains("draft"), "{created:?}");
+    assert!(!shell.run("product list").await.stdout.contains("Heron"));
+    let found = shell.run("product mine her --status draft --token ada").await;
+    assert!(found.stdout.contains("Heron"), "{found:?}");
+    let exported = shell.run("product export --token ada").await;
+    assert!(exported.stdout.contains("Heron,,5.00,EUR,,,Hot,true"), "{exported:?}");
+    for (command, is_listed) in [("publish", true), ("unpublish", false)] {
+        let changed = shell.run(&format!("product {command} prd_1 --token ada")).await;
+        assert_eq!(changed.code, 0, "{changed:?}");
+        assert_eq!(shell.run("product list").await.stdout.contains("Heron"), is_listed);
+    }
+}
+
+#[tokio::test]
+async fn an_import_keeps_drafts_hidden() {
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
+    let folder = tempfile::tempdir().expect("a folder");
+    let import = async |table: &str, flags: &str| {
+        let file = folder.path().join("products.csv");
+        std::fs::write(&file, table).expect("the folder exists");
+        let command = format!("product import --token ada --currency EUR {flags}");
+        let imported = shell.run_with(command.trim(), &[file.to_str().expect("the path is UTF-8")]).await;
+        assert_eq!(imported.code, 0, "{imported:?}");
+        let listed = shell.run("product list").await.stdout;
+        ["Heron", "Otter", "Wren"].map(|name| listed.contains(name))
+    };
+    assert_eq!(import("name,price,draft\nHeron,5,yes\nOtter,5,no\n", "").await, [false, true, false]);
+    assert_eq!(import("name,price\nHeron,6\nWren,5\n", "--update --draft").await, [false, true, false]);
+    assert_eq!(import("name,price,draft\nHeron,6,false\n", "--update").await, [true, true, false]);
+}
+
+#[tokio::test]
+async fn a_drop_starts_from_the_defaults_and_is_duplicated() {
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
+    let set = "defaults set --token ada --country-tax CH=0 --ships-to";
+    let refused = shell.run_with(set, &["DE 4.90"]).await;
+    assert!(refused.code == 2 && refused.stderr.contains("no shipping rate for CH"), "{refused:?}");
+    assert_eq!(shell.run_with(set, &["DE 4.90, CH 9"]).await.code, 0);
+    shell.run("defaults set --token ada --tax 19").await;
+    shell.run("product create --token ada --name Heron --price 5").await;
+    for command in ["defaults show", "drop create --product prd_1 --stock 7 --defaults", "drop duplicate drp_1"] {
+        let shown = shell.run(&format!("{command} --token ada")).await;
+        assert!(
+            shown.stdout.contains("CH for 9.00 EUR, tax 0 %") && shown.stdout.contains("19 % included"),
+            "{shown:?}"
+        );
+    }
+    let more = shell.run("drop duplicate drp_1 --stock 9 --token ada").await;
+    assert!(more.stdout.contains("9 available"), "{more:?}");
+    assert_eq!(shell.run("defaults clear --yes --token ada").await.code, 0);
+    assert!(shell.run("defaults show --token ada").await.stderr.contains("you have no defaults"));
+}

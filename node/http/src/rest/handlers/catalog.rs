@@ -1,0 +1,70 @@
+//! A creator's own products, drafts included.
+
+use axum::extract::{OriginalUri, State};
+use http::HeaderMap;
+use livedrop_domain::products::{self, CatalogPosition, CatalogQuery, NAME_MAX};
+use livedrop_domain::{ProductId, View};
+use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
+use livedrop_proto::rest::{self, Consistency, models};
+
+use super::products::product_shape;
+use crate::rest::body::Params;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::pagination::{Cursor, PageRequest};
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use crate::rest::visibility::private;
+use crate::rest::{AppState, consistency};
+
+/// List or search the caller's products, drafts included.
+///
+/// Newest first; with `q`, by the matching word and then newest first. A page of a search can be short or empty although
+/// `has_more` is true.
+#[utoipa::path(get, path = "/v1/me/products", operation_id = "list_own_products", tag = "products", security(("bearer" = [])), params(ListOwnProducts), responses(
+    (status = 200, description = "A page.", body = rest::List<models::Product>),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    Seller(creator): Seller,
+    Params(query): Params<ListOwnProducts>,
+    OriginalUri(uri): OriginalUri,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let page = PageRequest::<CatalogPosition>::new(query.limit, query.cursor.as_deref())?;
+    let text = query.q.as_deref().unwrap_or_default();
+    let mut validator = Validator::default();
+    validator.length(text, 0..=NAME_MAX, "q");
+    validator.finish()?;
+    let wanted = CatalogQuery { creator, is_draft: query.status.map(|status| status == ProductStatus::Draft), text };
+    let find = |view: &dyn View| products::catalog(view, wanted, page.after.as_ref(), page.limit);
+    let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, find).await?;
+    let (found, next) = read.value;
+    Ok(private(page.respond_until(&uri, found.iter().map(product_shape).collect(), next)).at(read.index))
+}
+
+impl Cursor for CatalogPosition {
+    const KIND: u8 = b'~';
+
+    fn to_bytes(&self) -> Vec<u8> {
+        match self {
+            CatalogPosition::Product(id) => id.bytes().to_vec(),
+            CatalogPosition::Word { term, word, product } => {
+                [&product.bytes()[..], &[*term as u8], word.as_bytes()].concat()
+            }
+        }
+    }
+
+    fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        let (id, rest) = bytes.split_first_chunk::<16>()?;
+        let product = ProductId::from_bytes(*id);
+        Some(match rest.split_first() {
+            None => CatalogPosition::Product(product),
+            Some((term, word)) => {
+                CatalogPosition::Word { term: usize::from(*term), word: str::from_utf8(word).ok()?.to_owned(), product }
+            }
+        })
+    }
+}

@@ -1,0 +1,95 @@
+//! The terms that a creator's new drops start from.
+
+use axum::extract::State;
+use http::HeaderMap;
+use livedrop_domain::drop_defaults::{self, DropDefaults, Set};
+use livedrop_domain::drops::{SaleTerms, TERMS_TEXT_MAX};
+use livedrop_domain::{AccountId, Currency, Money, View};
+use livedrop_proto::rest::{Consistency, models, planning as api};
+use livedrop_proto::{input, rest};
+use livedrop_texts::text;
+
+use super::terms::{checked_destinations, checked_rate, destination_shapes};
+use crate::rest::body::Json;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+use crate::rest::{AppState, consistency};
+
+/// Read the terms that the caller's new drops start from.
+#[utoipa::path(get, path = "/v1/me/drop_defaults", operation_id = "read_drop_defaults", tag = "drops", security(("bearer" = [])), responses(
+    (status = 200, description = "The defaults; empty if none were set.", body = api::DropDefaults),
+    Problems,
+))]
+pub async fn read(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| drop_defaults::get(view, creator_id);
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    Ok(ApiResponse::ok(&shape(read.value)).at(read.index))
+}
+
+/// Set the terms that the caller's new drops start from.
+///
+/// The studio fills them in, and `POST /v1/drops` applies them with `use_defaults`. Existing drops do not change.
+#[utoipa::path(put, path = "/v1/me/drop_defaults", operation_id = "set_drop_defaults", tag = "drops", security(("bearer" = [])), request_body = api::NewDropDefaults, responses(
+    (status = 200, description = "The new defaults.", body = api::DropDefaults),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn set(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    context: Context,
+    Json(body): Json<api::NewDropDefaults>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(4)?;
+    let mut validator = Validator::default();
+    let currency: Option<Currency> = body.ships_to.iter().find_map(|to| to.postage.currency.parse().ok());
+    let ships_to = checked_destinations(&mut validator, &body.ships_to, |validator, rate, pointer| {
+        validator.shipping_rate(rate, pointer, currency, &state.payments)
+    });
+    let tax_rate = body.tax_percent.and_then(|typed| checked_rate(&mut validator, &typed, "/tax_percent"));
+    let seller = input::trim_invisible(body.seller.as_deref().unwrap_or_default());
+    validator.length(seller, 0..=TERMS_TEXT_MAX, "/seller");
+    validator.finish()?;
+    let seller = Some(seller.to_owned()).filter(|seller| !seller.is_empty());
+    let defaults = DropDefaults { ships_to, currency, tax_rate: tax_rate.filter(|rate| *rate > 0), seller };
+    let (defaults, index) = state.propose(&context.request_id, Set { creator_id, defaults }).await?;
+    Ok(ApiResponse::ok(&shape(defaults)).at(index))
+}
+
+/// Fills the terms that a new drop leaves out with its creator's defaults. `currency` is the product's.
+pub(super) async fn fill_in(
+    state: &AppState,
+    creator_id: AccountId,
+    currency: Currency,
+    drop: &mut models::NewDrop,
+) -> Result<(), Problem> {
+    // A stale read would sell with the rates from before the creator's last change.
+    let get = |view: &dyn View| drop_defaults::get(view, creator_id);
+    let defaults = consistency::read(state, &HeaderMap::new(), None, Consistency::Linearizable, get).await?.value;
+    if let Some(other) = defaults.currency.filter(|other| drop.ships_to.is_none() && *other != currency) {
+        return Err(Problem::field("/ships_to", text("field-defaults-currency").with("currency", other.to_string())));
+    }
+    let api::DropDefaults { ships_to, tax_percent, seller, .. } = shape(defaults);
+    drop.ships_to = drop.ships_to.take().or(Some(ships_to).filter(|rates| !rates.is_empty()));
+    drop.tax_percent = drop.tax_percent.take().or(tax_percent);
+    drop.seller = drop.seller.take().or(seller);
+    Ok(())
+}
+
+fn shape(DropDefaults { ships_to, currency, tax_rate, seller }: DropDefaults) -> api::DropDefaults {
+    let terms = SaleTerms { ships_to, ..SaleTerms::default() };
+    let ships_to = currency.map(|currency| destination_shapes(&terms, Money { amount: 0, currency }));
+    api::DropDefaults::builder()
+        .ships_to(ships_to.unwrap_or_default())
+        .maybe_tax_percent(tax_rate.map(input::format_percent))
+        .maybe_seller(seller)
+        .build()
+}

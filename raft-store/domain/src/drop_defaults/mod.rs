@@ -1,0 +1,117 @@
+//! The terms that a creator's new drops start from: shipping rates, tax and the seller text. Since state version 4.
+//!
+//! They are only a template. A drop gets its terms in its `Schedule` command, so later changes do not alter it.
+
+mod messages;
+
+pub use messages::{Command, Rejection, Reply, Set};
+use minicbor::{Decode, Encode};
+
+use crate::drops::{self, Destination, SaleTerms};
+use crate::error::ensure;
+use crate::transaction::{self, Tx};
+use crate::{AccountId, ApplyError, Currency, Entry, FatalError, View, keys, state_version};
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct DropDefaults {
+    /// Each country once, ordered by country.
+    #[n(0)]
+    pub ships_to: Vec<Destination>,
+    /// The currency of the shipping rates. Present exactly if there are any.
+    #[n(1)]
+    pub currency: Option<Currency>,
+    /// The included tax in thousandths of a percent, where a destination has none of its own.
+    #[n(2)]
+    pub tax_rate: Option<u32>,
+    /// The seller text on receipts.
+    #[n(3)]
+    pub seller: Option<String>,
+}
+
+fn key(creator: AccountId) -> [u8; 17] {
+    keys::of_id(keys::DROP_DEFAULTS, creator.bytes())
+}
+
+/// The defaults of a creator; empty if none were set.
+pub fn get(view: &dyn View, creator: AccountId) -> Result<DropDefaults, FatalError> {
+    Ok(transaction::read_row(view, &key(creator), "drop defaults")?.unwrap_or_default())
+}
+
+/// Rejects: `BadField`, also before state version 4.
+pub(crate) fn apply(tx: &mut Tx, command: Command) -> Result<Reply, ApplyError> {
+    let Command::Set(Set { creator_id, mut defaults }) = command;
+    defaults.ships_to.sort_by_key(|destination| destination.country);
+    let DropDefaults { ships_to, currency, tax_rate, seller } = defaults.clone();
+    let has_currency = currency.is_some() != ships_to.is_empty();
+    let terms = SaleTerms { ships_to, tax_rate, seller, ..SaleTerms::default() };
+    let is_valid = has_currency && drops::terms_are_well_formed(tx, &terms)?;
+    ensure(is_valid && state_version::current(tx)? >= 4, Rejection::BadField)?;
+    if defaults == DropDefaults::default() {
+        tx.delete(key(creator_id));
+    } else {
+        tx.put(key(creator_id), &defaults);
+    }
+    Ok(Reply::Set(defaults))
+}
+
+/// Deletes the defaults of a closed account, and returns how many rows that were.
+pub(crate) fn forget(tx: &mut Tx, _entry: &Entry, account: AccountId, limit: usize) -> Result<usize, FatalError> {
+    if limit == 0 || get(tx, account)? == DropDefaults::default() {
+        return Ok(0);
+    }
+    tx.delete(key(account));
+    tx.flush();
+    Ok(1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state_machine::testing::Machine;
+    use crate::{accounts, scheduler};
+
+    const CREATOR: AccountId = AccountId::from_u128(1);
+
+    fn defaults(countries: &[&str]) -> DropDefaults {
+        let to =
+            |code: &&str| Destination { country: code.parse().expect("two letters"), postage: 490, tax_rate: None };
+        let ships_to = countries.iter().map(to).collect();
+        DropDefaults { ships_to, currency: Some(Currency::EUR), tax_rate: Some(19_000), seller: Some("Ada".into()) }
+    }
+
+    fn set(machine: &mut Machine, defaults: DropDefaults) -> Result<DropDefaults, crate::Rejection> {
+        machine.run(Command::Set(Set { creator_id: CREATOR, defaults }))?;
+        Ok(get(&machine.view, CREATOR).expect("in-memory reads do not fail"))
+    }
+
+    #[test]
+    fn defaults_are_checked_like_the_terms_of_a_drop() {
+        let mut machine = Machine::with_creator();
+        assert_eq!(set(&mut machine, defaults(&["DE"])), Err(Rejection::BadField.into()), "before state version 4");
+        machine.activate_latest_version();
+        assert_eq!(set(&mut machine, defaults(&["DE", "AT"])), Ok(defaults(&["AT", "DE"])));
+        for invalid in [
+            defaults(&["DE", "DE"]),
+            defaults(&[]),
+            DropDefaults { currency: None, ..defaults(&["DE"]) },
+            DropDefaults { tax_rate: Some(100_001), ..defaults(&["DE"]) },
+        ] {
+            assert_eq!(set(&mut machine, invalid), Err(Rejection::BadField.into()));
+        }
+        assert_eq!(set(&mut machine, DropDefaults::default()), Ok(DropDefaults::default()));
+        assert!(!machine.view.0.contains_key(&key(CREATOR)[..]));
+    }
+
+    #[test]
+    fn defaults_end_with_their_account() {
+        let mut machine = Machine::with_creator();
+        machine.activate_latest_version();
+        set(&mut machine, defaults(&["DE"])).expect("they are valid");
+        machine.run(accounts::Command::Close(accounts::Close { account_id: CREATOR })).expect("it exists");
+        while scheduler::is_due(&machine.view, machine.now).expect("in-memory reads do not fail") {
+            machine.tick();
+        }
+        assert!(set(&mut machine, defaults(&["DE"])).is_err());
+        assert!(!machine.view.0.contains_key(&key(CREATOR)[..]));
+    }
+}

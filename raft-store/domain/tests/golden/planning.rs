@@ -1,0 +1,63 @@
+//! One value of each type of the `drop_defaults` module, and the rows of drafts and of the word index.
+
+use livedrop_domain::batch::BatchBuilder;
+use livedrop_domain::drop_defaults::{self, DropDefaults, Set};
+use livedrop_domain::drops::Destination;
+use livedrop_domain::products::{self, Create, Edit, Product};
+use livedrop_domain::scheduler::Tick;
+use livedrop_domain::{Command, Currency, MemView, Rejection, Reply, WriteBuffer, accounts, apply, keys, members};
+
+use super::file::{check, check_bytes, hex};
+use super::state::request;
+use super::values::{self, CREATOR};
+
+pub fn commands() -> Vec<Command> {
+    vec![drop_defaults::Command::Set(Set { creator_id: CREATOR, defaults: defaults() }).into()]
+}
+
+pub fn replies() -> Vec<Reply> {
+    vec![drop_defaults::Reply::Set(defaults()).into()]
+}
+
+pub fn rejections() -> Vec<Rejection> {
+    vec![drop_defaults::Rejection::BadField.into(), products::Rejection::InDrop.into()]
+}
+
+fn defaults() -> DropDefaults {
+    DropDefaults {
+        ships_to: vec![Destination { country: "CH".parse().expect("two letters"), postage: 900, tax_rate: Some(0) }],
+        currency: Some(Currency::EUR),
+        tax_rate: Some(19_000),
+        seller: Some("Small business".into()),
+    }
+}
+
+/// A state with the defaults and a draft of one creator.
+pub fn shop() -> MemView {
+    let creator = livedrop_domain::sample_shop::account(1, accounts::Role::Creator);
+    let draft = Create { draft: Some(true), creator_id: creator.account_id, ..values::create() };
+    let setup = [
+        members::Command::ActivateVersion(members::ActivateVersion { version: 4 }).into(),
+        accounts::Command::Register(creator).into(),
+        products::Command::Create(draft).into(),
+        Command::Scheduler(Tick::new(100).with_backfill()),
+    ];
+    let mut entry = BatchBuilder::new();
+    for command in setup.into_iter().chain(commands()) {
+        entry.push(&request(command, None));
+    }
+    let (mut view, mut writes) = (MemView::default(), WriteBuffer::default());
+    apply(&view, &mut writes, 1, &entry.finish(values::NOW)).expect("no fault");
+    view.apply_writes(&mut writes);
+    view
+}
+
+#[test]
+fn defaults_and_drafts_keep_their_bytes() {
+    let prefixes = [keys::DROP_DEFAULTS, keys::DRAFT_BY_CREATOR, keys::PRODUCT_BY_WORD, keys::PRODUCT_WORD_BACKFILL];
+    let rows = shop().0.into_iter().filter(|(key, _)| prefixes.contains(&key[0]));
+    check_bytes("rows-of-defaults-and-drafts.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
+    check("drafts.txt", vec![("product", Product { draft: Some(true), ..values::product() })]);
+    check("new-drafts.txt", vec![("new product", Create { draft: Some(true), ..values::create() })]);
+    check("edits-of-drafts.txt", vec![("edit", Edit { draft: Some(false), ..values::edit_with_pictures() })]);
+}
