@@ -79,7 +79,7 @@
   };
 
   const addButton = (item, textContent, className, act) => {
-    const button = make("button", { type: "button", textContent, className: `second small ${className}` });
+    const button = make("button", { type: "button", textContent, className: `plain ${className}` });
     button.addEventListener("click", () => { act(); choice.focus({ preventScroll: true }); });
     item.append(button);
   };
@@ -107,7 +107,7 @@
         if (!choice.multiple) list.replaceChildren(item);
         keep(item, id);
       } catch ({ message }) {
-        Object.assign(note, { className: "wrong", textContent: message });
+        Object.assign(note, { className: "error", textContent: message });
         announce(message);
         addButton(item, t("script-picture-remove"), "", () => item.remove());
       }
@@ -138,11 +138,11 @@
   document.addEventListener("submit", async (event) => {
     if (event.target !== form || waiting === 0) return;
     event.preventDefault();
-    const button = form.querySelector("button.big");
+    const button = event.submitter ?? form.querySelector("button:not([type=button])");
     button.disabled = true;
     announce(t("script-pictures-sending"));
     await sent;
     button.disabled = false;
-    if (!list.querySelector(".wrong")) form.requestSubmit();
+    if (!list.querySelector(".error")) form.requestSubmit(button);
   }, true);
 })();

@@ -1,7 +1,7 @@
 // From a photo on a phone to a live drop. tests/external/pictures.rs runs these tests.
 import { TIMEOUT_MS } from "../support/environment.js";
 import { expect, test } from "../support/fixtures.js";
-import { idInUrl, signIn } from "../support/steps.js";
+import { idInUrl, publishDrop, signIn } from "../support/steps.js";
 
 const { CREATOR, PASSWORD, PHOTO, BUCKET } = process.env;
 /** Nodes convert photos at a low priority, which takes long on a busy machine. */
@@ -10,18 +10,15 @@ const CONVERSION = { timeout: 5 * TIMEOUT_MS };
 test.use({ viewport: { width: 390, height: 844 }, deviceScaleFactor: 3, hasTouch: true, isMobile: true });
 
 async function sellPhoto(page) {
-  await signIn(page, CREATOR, PASSWORD, "/studio");
-  await page.getByRole("link", { name: "New product" }).click();
+  await signIn(page, CREATOR, PASSWORD, "/studio/products");
+  await page.getByRole("link", { name: "Add product" }).click();
   // The upload script must have run before a file is chosen.
   await page.waitForURL("**/studio/products/new");
   await page.locator("input[name=picture]").setInputFiles(PHOTO);
   await page.getByLabel("Name", { exact: true }).fill("Bottle Lamp");
   await page.getByLabel("Price").fill("24.50");
-  await page.getByRole("button", { name: "Save and schedule a drop" }).click(CONVERSION);
-  await page.getByLabel("How many are there?").fill("12", CONVERSION);
-  await page.getByRole("button", { name: "Next" }).click();
-  await page.getByRole("button", { name: "Start the drop" }).click();
-  await page.waitForURL(/studio\/drops\/drp_/);
+  await page.getByRole("button", { name: "Continue to drop" }).click(CONVERSION);
+  await publishDrop(page, { quantity: 12 }, CONVERSION);
 
   await page.goto(`/drops/${idInUrl(page)}`, CONVERSION);
   await expect(page.locator("main img[src*='/pictures/']").first()).toBeVisible();

@@ -7,6 +7,7 @@
 //! ```
 
 use askama::Template;
+use askama::filters::HtmlSafe;
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
@@ -22,7 +23,7 @@ use crate::error_page::PageError;
 use crate::form::{UploadForm, field_error_text};
 use crate::request_context::RequestContext;
 
-/// The part of a form that shows its pictures and takes more; insert it unescaped.
+/// The part of a form that shows its pictures and takes more.
 #[derive(Template)]
 #[template(path = "studio/pictures.html")]
 pub struct PictureField {
@@ -32,16 +33,37 @@ pub struct PictureField {
     ids: Vec<String>,
     /// Whether `pictures.js` sends the files into a bucket.
     has_bucket: bool,
+    label: &'static str,
+    hint: Option<&'static str>,
+    error: Option<String>,
 }
 
+impl HtmlSafe for PictureField {}
+
 impl PictureField {
-    pub fn for_product(context: &RequestContext, ids: Vec<String>) -> Self {
-        PictureField { name: "pictures", is_portrait: false, ids, has_bucket: context.bucket().is_some() }
+    pub fn for_product(context: &RequestContext, ids: Vec<String>, error: Option<&str>) -> Self {
+        PictureField {
+            name: "pictures",
+            is_portrait: false,
+            ids,
+            has_bucket: context.bucket().is_some(),
+            label: t("catalog-photos"),
+            hint: Some(t("catalog-photos-hint")),
+            error: error.map(str::to_owned),
+        }
     }
 
     pub fn for_portrait(context: &RequestContext, id: &str) -> Self {
         let ids = Some(id.to_owned()).filter(|id| !id.is_empty()).into_iter().collect();
-        PictureField { name: "keep", is_portrait: true, ids, has_bucket: context.bucket().is_some() }
+        PictureField {
+            name: "keep",
+            is_portrait: true,
+            ids,
+            has_bucket: context.bucket().is_some(),
+            label: t("catalog-portrait"),
+            hint: None,
+            error: None,
+        }
     }
 }
 

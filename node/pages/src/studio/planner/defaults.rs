@@ -1,0 +1,95 @@
+//! The shipping rates, tax and receipt note that new drops start from.
+
+use askama::Template;
+use axum::extract::Query;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::planning::NewDropDefaults;
+use serde::Deserialize;
+
+use super::check::{Checker, field_of};
+use super::form::{PlanForm, submitted};
+use super::rates::place_names;
+use super::rows::RowsView;
+use crate::error_page::PageError;
+use crate::form::UploadForm;
+use crate::layout::{Frame, Page};
+use crate::request_context::RequestContext;
+use crate::studio::field_errors::FieldErrors;
+use crate::studio::product::{currencies, usual_currency};
+
+#[derive(Template)]
+#[template(path = "studio/planner/defaults.html")]
+struct DefaultsPage<'a> {
+    frame: Frame,
+    form: &'a PlanForm,
+    errors: &'a FieldErrors,
+    /// With whether each is selected.
+    currencies: Vec<(&'a str, bool)>,
+    rates: RowsView,
+    places: Vec<&'static str>,
+    /// The legal name in the creator's seller details.
+    legal_name: Option<String>,
+    is_saved: bool,
+}
+
+#[derive(Deserialize)]
+pub struct DefaultsParams {
+    saved: Option<String>,
+}
+
+pub async fn show(context: RequestContext, Query(params): Query<DefaultsParams>) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let defaults = context.api().get(op::ReadDropDefaults::new()).await?;
+    let currency = match defaults.ships_to.first() {
+        Some(to) => to.postage.currency.clone(),
+        None => usual_currency(&context).await?,
+    };
+    let mut form = PlanForm::empty();
+    form.set_terms(&defaults.ships_to, defaults.tax_percent.as_deref(), defaults.seller.as_deref(), &currency);
+    render(&context, &form, &currency, &FieldErrors::default(), params.saved.is_some()).await
+}
+
+pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let (mut form, currency) = (PlanForm::empty(), submitted(&fields, "currency").unwrap_or("EUR"));
+    form.receive(&fields, currency, &[]);
+    if form.press(&fields) {
+        return render(&context, &form, currency, &FieldErrors::default(), false).await;
+    }
+    let mut checker = Checker::new(&form, currency, context.now());
+    let rates = checker.rates();
+    let defaults = NewDropDefaults::builder()
+        .ships_to(rates.ships_to.clone())
+        .maybe_tax_percent(checker.tax())
+        .maybe_seller(checker.given("seller"))
+        .build();
+    let mut errors = checker.errors;
+    if errors.is_empty() {
+        match context.api().request(op::SetDropDefaults::new(defaults)).execute().await {
+            Ok(()) => return Ok(Page::redirect("/studio/defaults?saved=1")),
+            Err(error) => errors.add_refusal(error, |pointer| field_of(&form, &[], &rates, pointer))?,
+        }
+    }
+    render(&context, &form, currency, &errors, false).await
+}
+
+async fn render(
+    context: &RequestContext,
+    form: &PlanForm,
+    currency: &str,
+    errors: &FieldErrors,
+    is_saved: bool,
+) -> Result<Page, PageError> {
+    let details = context.api().get_optional(op::ReadSellerDetails::new()).await?;
+    let page = DefaultsPage {
+        frame: context.frame().with_linked_styles(),
+        form,
+        errors,
+        currencies: currencies(currency),
+        rates: form.rates.view(errors),
+        places: place_names(),
+        legal_name: details.map(|details| details.legal_name),
+        is_saved,
+    };
+    Page::render_with_status(errors.status(), &page)
+}

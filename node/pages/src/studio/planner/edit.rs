@@ -1,0 +1,192 @@
+//! Editing a drop: everything before it opens, and its rules while it sells.
+//!
+//! Only what was changed is sent, because the fields cannot express every value that a drop may have. A form that is
+//! submitted twice therefore changes nothing the second time.
+
+use axum::extract::Path;
+use jiff::Timestamp;
+use livedrop_proto::rest::drops::{DropStatus, NewItem};
+use livedrop_proto::rest::models::{ChangeDrop, Drop};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::problem::code;
+use livedrop_texts::t;
+
+use super::check::{Checker, field_of};
+use super::form::{PlanForm, submitted};
+use super::page::{self, Purpose};
+use super::rates::Rates;
+use super::stock::units;
+use crate::error_page::PageError;
+use crate::form::UploadForm;
+use crate::layout::Page;
+use crate::request_context::RequestContext;
+use crate::studio::field_errors::FieldErrors;
+
+pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
+    let (drop, form) = load(&context, &id).await?;
+    if is_over(&drop) {
+        return Ok(Page::redirect(&format!("/studio/drops/{id}")));
+    }
+    render(&context, &drop, &form, &FieldErrors::default()).await
+}
+
+/// Also takes the released forms, each of which had some of the fields.
+pub async fn save(
+    context: RequestContext,
+    Path(id): Path<String>,
+    UploadForm { mut fields, .. }: UploadForm,
+) -> Result<Page, PageError> {
+    let (drop, current) = load(&context, &id).await?;
+    if is_over(&drop) {
+        return Ok(Page::redirect(&format!("/studio/drops/{id}")));
+    }
+    // In the released forms, these were empty to stay as they are.
+    if submitted(&fields, "product").is_none() {
+        fields
+            .retain(|(name, value)| !value.is_empty() || !["ends", "limit", "hold", "offer"].contains(&name.as_str()));
+    }
+    let (mut form, currency) = (current.clone(), &drop.product.price.currency);
+    form.receive(&fields, currency, &drop.ships_to);
+    if form.press(&fields) {
+        return render(&context, &drop, &form, &FieldErrors::default()).await;
+    }
+    let mut checker = Checker::new(&form, currency, context.now());
+    let (mut change, rates) = changes(&mut checker, &current, &drop, context.sends_mail());
+    // Another time zone must not move an end that the form did not show.
+    if submitted(&fields, "ends").is_some() {
+        change.ends_at = new_end(&mut checker, &current);
+    }
+    let mut errors = checker.errors;
+    let saved = Page::redirect(&format!("/studio/drops/{id}?saved=1"));
+    // The form was loaded before the drop opened, and has fields that the page no longer shows.
+    let is_outdated = drop.status != DropStatus::Upcoming && submitted(&fields, "start").is_some();
+    if is_outdated && (!errors.is_empty() || change != ChangeDrop::default()) {
+        errors.add_general(t("planner-error-opened"));
+        form.set("version", current.get("version"));
+    }
+    if !errors.is_empty() {
+        return render(&context, &drop, &form, &errors).await;
+    }
+    if change == ChangeDrop::default() {
+        return Ok(saved);
+    }
+    // Setting units aside changes the ETag, but not the part of it that the API compares.
+    let has_stale_stock = change.items.is_some() && form.get("version") != current.get("version");
+    let items = change.items.clone().unwrap_or_default();
+    // A value that the drop had when the form was filled in would look like a change.
+    let call = context.api().request(op::EditDrop::new(&id, change)).header("if-match", form.get("version"));
+    let result = if has_stale_stock { None } else { Some(call.execute().await) };
+    match result {
+        Some(Ok(())) => return Ok(saved),
+        Some(Err(error)) if error.code() != Some(code::CHANGED_SINCE) => {
+            // The editor has no field for the time of a draw.
+            let field = |pointer: &[&str]| field_of(&form, &items, &rates, pointer).filter(|field| field != "draws");
+            errors.add_refusal(error, field)?;
+        }
+        _ => {
+            errors.add_general(t("planner-error-changed"));
+            form.set("version", current.get("version"));
+        }
+    }
+    render(&context, &drop, &form, &errors).await
+}
+
+fn is_over(drop: &Drop) -> bool {
+    matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled)
+}
+
+/// A drop of this creator, and the form with its values.
+async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), PageError> {
+    context.require_creator()?;
+    let found = context.api().request(op::ReadDrop::new(id)).send_unless_known("").await?;
+    let (version, drop) = found.ok_or_else(PageError::not_found)?;
+    context.require_owner(&drop.creator_id)?;
+    let mut form = PlanForm::of(&drop, &drop.product.price.currency);
+    form.set("version", version);
+    Ok((drop, form))
+}
+
+async fn render(
+    context: &RequestContext,
+    drop: &Drop,
+    form: &PlanForm,
+    errors: &FieldErrors,
+) -> Result<Page, PageError> {
+    let product = context.api().get(op::ReadProduct::new(&drop.product.id)).await?;
+    page::render(context, Purpose::Edit(drop), &product, form, errors)
+}
+
+/// What differs from `current`, which is the form of `drop` as it is stored.
+fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: bool) -> (ChangeDrop, Rates) {
+    let form = checker.form;
+    let is_new = |name: &str| form.get(name) != current.get(name);
+    let (limit, hold_seconds) = (checker.limit(), checker.hold_seconds());
+    let mut change = ChangeDrop::default();
+    change.per_customer_limit = is_new("limit").then_some(limit);
+    change.hold_seconds = is_new("hold").then_some(hold_seconds);
+    if is_new("offer") {
+        let usual = if has_mail { 86_400 } else { hold_seconds.max(600) };
+        change.offer_seconds = Some(checker.offer_seconds().unwrap_or(usual));
+    }
+    let is_upcoming = drop.status == DropStatus::Upcoming;
+    // "Now" asks for nothing if the drop has opened in the meantime.
+    if form.is("start", "now") && is_upcoming
+        || form.is("start", "later") && is_new("starts")
+        || is_upcoming && is_new("zone")
+    {
+        // The editor filled in the time, so unlike in a new drop it does not contradict "Now".
+        let starts = if form.is("start", "now") { Some(Timestamp::UNIX_EPOCH) } else { checker.start() };
+        change.starts_at = checker.with_zone(starts);
+    }
+    if is_new("has_sizes") || is_new("stock") || form.sizes.rows != current.sizes.rows {
+        change_stock(&mut change, checker.stock().main, drop);
+    }
+    let mut rates = Rates::default();
+    if is_new("ships") || form.rates.rows != current.rates.rows {
+        rates = checker.shipping();
+        change.ships_to = Some(rates.ships_to.clone()).filter(|ships_to| *ships_to != drop.ships_to);
+    }
+    if is_new("ships_by") || form.is("ships", "no") && is_new("ships") {
+        let ships_by = checker.ships_by();
+        change.ships_by = (ships_by != drop.ships_by).then(|| ships_by.unwrap_or_default());
+    }
+    change.tax_percent = is_new("tax").then(|| checker.tax().unwrap_or_else(|| "0".to_owned()));
+    change.seller = is_new("seller").then(|| form.get("seller").to_owned());
+    // Removing the limit ends the protection, too. A shop without mail offers no choice.
+    let is_protected = checker.is_protected(limit);
+    if has_mail && is_upcoming && (is_new("protection") || is_protected != (drop.protected == Some(true))) {
+        change.protected = Some(is_protected);
+        change.verified_email = form.is("protection", "email").then_some(true);
+    }
+    if let Some(access) = &drop.access {
+        change.access_code = checker.code();
+        change.followers_since = is_new("since").then(|| checker.followers_since().unwrap_or_default());
+        if !access.code && !form.has("code") && !form.has("since") {
+            checker.errors.add("code", t("planner-error-no-access"));
+        }
+    }
+    (change, rates)
+}
+
+fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<String> {
+    let form = checker.form;
+    if form.is("ends", current.get("ends")) && form.zone() == current.zone() {
+        return None;
+    }
+    if !form.has("ends") && current.has("ends") {
+        checker.errors.add("ends", t("planner-error-end-stays"));
+    }
+    let ends = checker.future_time("ends");
+    checker.with_zone(ends)
+}
+
+fn change_stock(change: &mut ChangeDrop, items: Vec<NewItem>, drop: &Drop) {
+    let stocked = drop.items.iter().filter(|item| item.stock > 0);
+    let before: Vec<NewItem> = stocked.map(|item| NewItem { sku: item.sku.clone(), stock: item.stock }).collect();
+    if items != before {
+        // A threshold that was chosen elsewhere stays.
+        let follows_stock = drop.low_stock_threshold == units(&before) / 10;
+        change.low_stock_threshold = follows_stock.then(|| units(&items) / 10);
+        change.items = Some(items);
+    }
+}

@@ -1,0 +1,153 @@
+//! Lists of rows in a form: sizes and shipping rates.
+//!
+//! A long list shows some rows at a time and carries the others in one hidden field, so that the page stays small.
+
+use std::collections::BTreeMap;
+
+use askama::Template;
+use askama::filters::HtmlSafe;
+
+use crate::studio::field_errors::FieldErrors;
+
+/// The cells of a row, as they were typed.
+pub type Row = [String; 3];
+
+pub struct Column {
+    /// A cell's field has this name, followed by the row's index.
+    pub name: &'static str,
+    /// The id of its label.
+    pub label: &'static str,
+    pub attribute: (&'static str, &'static str),
+}
+
+pub struct Layout {
+    pub id: &'static str,
+    pub columns: [Column; 3],
+    /// The id of the label of the button that adds a row.
+    pub add_label: &'static str,
+    /// How many rows are shown at a time.
+    pub page_rows: usize,
+    pub rows_max: usize,
+}
+
+#[derive(Clone)]
+pub struct Rows {
+    layout: &'static Layout,
+    pub rows: Vec<Row>,
+    /// The row that a button has asked for.
+    focus: Option<usize>,
+}
+
+impl Rows {
+    pub fn new(layout: &'static Layout, rows: Vec<Row>) -> Self {
+        Rows { layout, rows, focus: None }
+    }
+
+    /// The name of a cell's field.
+    pub fn field(&self, row: usize, column: usize) -> String {
+        format!("{}{row}", self.layout.columns[column].name)
+    }
+
+    /// The rows that are not blank, with their indices and trimmed cells.
+    pub fn filled(&self) -> impl Iterator<Item = (usize, [&str; 3])> {
+        let trimmed = self.rows.iter().map(|row| row.each_ref().map(|cell| cell.trim())).enumerate();
+        trimmed.filter(|(_, cells)| cells.iter().any(|cell| !cell.is_empty()))
+    }
+
+    /// Replaces the rows with the submitted ones, and returns whether the form had this list.
+    pub fn receive(&mut self, fields: &[(String, String)]) -> bool {
+        let carried_name = format!("other_{}", self.layout.id);
+        let Some((_, carried)) = fields.iter().find(|(name, _)| *name == carried_name) else { return false };
+        let mut rows = BTreeMap::<usize, Row>::new();
+        for line in carried.lines() {
+            let mut cells = line.split('\t');
+            if let Some(index) = cells.next().and_then(|index| index.parse().ok()) {
+                rows.insert(index, std::array::from_fn(|_| cells.next().unwrap_or_default().to_owned()));
+            }
+        }
+        for (name, value) in fields {
+            for (column, Column { name: prefix, .. }) in self.layout.columns.iter().enumerate() {
+                if let Some(index) = name.strip_prefix(prefix).and_then(|index| index.parse().ok()) {
+                    rows.entry(index).or_default()[column] = value.replace(['\t', '\r', '\n'], " ");
+                }
+            }
+        }
+        self.rows = rows.into_values().collect();
+        true
+    }
+
+    /// Carries out the button with this value, if it belongs to this list.
+    pub fn press(&mut self, intent: &str) {
+        match intent.strip_prefix(self.layout.id).and_then(|rest| rest.strip_prefix('-')) {
+            Some("add") if self.rows.len() < self.layout.rows_max => {
+                self.focus = Some(self.rows.len());
+                self.rows.push(Row::default());
+            }
+            Some(index) => self.focus = index.parse().ok().filter(|index| *index < self.rows.len()),
+            None => {}
+        }
+    }
+
+    /// The page with the row that was asked for, or else with the first error.
+    pub fn view(&self, errors: &FieldErrors) -> RowsView {
+        let layout = self.layout;
+        let blank = [Row::default()];
+        let rows = if self.rows.is_empty() { &blank[..] } else { &self.rows };
+        let error_of = |row, column| errors.of(&self.field(row, column));
+        let first_invalid = (0..rows.len()).find(|row| (0..3).any(|column| error_of(*row, column).is_some()));
+        let first = self.focus.or(first_invalid).unwrap_or(0) / layout.page_rows * layout.page_rows;
+        let shown = first..rows.len().min(first + layout.page_rows);
+        let row_view = |row: usize| {
+            let cell = |column: usize| CellView {
+                column: &layout.columns[column],
+                value: rows[row][column].clone(),
+                is_invalid: error_of(row, column).is_some(),
+                has_focus: self.focus == Some(row) && column == 0,
+            };
+            let reasons: Vec<&str> = (0..3).filter_map(|column| error_of(row, column)).collect();
+            RowView { index: row, cells: std::array::from_fn(cell), error: reasons.join(" ") }
+        };
+        let others = rows.iter().enumerate().filter(|(index, _)| !shown.contains(index));
+        RowsView {
+            layout,
+            carried: others.map(|(index, row)| format!("{index}\t{}\n", row.join("\t"))).collect(),
+            total: rows.len(),
+            previous: first.checked_sub(layout.page_rows),
+            next: Some(shown.end).filter(|next| *next < rows.len()),
+            position: format!("{}–{} / {}", first + 1, shown.end, rows.len()),
+            rows: shown.map(row_view).collect(),
+            error: errors.of(layout.id).map(str::to_owned),
+        }
+    }
+}
+
+#[derive(Template)]
+#[template(path = "studio/planner/rows.html")]
+pub struct RowsView {
+    layout: &'static Layout,
+    rows: Vec<RowView>,
+    /// The rows that are not shown: a line each, with its index and cells between tabs.
+    carried: String,
+    total: usize,
+    /// The first rows of the neighboring pages.
+    previous: Option<usize>,
+    next: Option<usize>,
+    position: String,
+    /// An error of the list as a whole.
+    error: Option<String>,
+}
+
+impl HtmlSafe for RowsView {}
+
+struct RowView {
+    index: usize,
+    cells: [CellView; 3],
+    error: String,
+}
+
+struct CellView {
+    column: &'static Column,
+    value: String,
+    is_invalid: bool,
+    has_focus: bool,
+}

@@ -1,0 +1,109 @@
+//! The units of a drop: one quantity or a row for each size, and the part that is for early access.
+
+use livedrop_proto::rest::drops::{DEFAULT_SKU, NewItem};
+use livedrop_texts::{t, text};
+
+use super::check::Checker;
+use super::form::PlanForm;
+use super::rows::{Column, Layout, Row};
+
+pub static SIZES: Layout = Layout {
+    id: "sizes",
+    columns: [
+        Column { name: "size", label: "planner-size", attribute: ("maxlength", "64") },
+        Column { name: "units", label: "planner-quantity", attribute: ("inputmode", "numeric") },
+        Column { name: "early", label: "planner-early-part", attribute: ("inputmode", "numeric") },
+    ],
+    add_label: "planner-add-size",
+    page_rows: 12,
+    rows_max: 100,
+};
+
+/// A new form has rows for these. They are left out unless they get a quantity.
+const SUGGESTED: [&str; 4] = ["S", "M", "L", "XL"];
+const STOCK_MAX: u64 = 1_000_000_000;
+
+pub fn suggested_rows() -> Vec<Row> {
+    SUGGESTED.map(|size| [size.to_owned(), String::new(), String::new()]).into()
+}
+
+#[derive(Default)]
+pub struct Stock {
+    /// What everyone can buy.
+    pub main: Vec<NewItem>,
+    pub early: Vec<NewItem>,
+}
+
+pub fn units(items: &[NewItem]) -> u64 {
+    items.iter().map(|item| item.stock).sum()
+}
+
+impl Checker<'_> {
+    pub fn stock(&mut self) -> Stock {
+        let (form, mut stock) = (self.form, Stock::default());
+        if !form.has("has_sizes") {
+            if let Some(total) = self.quantity("stock", form.get("stock"), 1) {
+                self.split(&mut stock, DEFAULT_SKU, total, ("early", form.get("early")));
+            }
+            self.check_parts(&stock, "early");
+            return stock;
+        }
+        let mut names = Vec::new();
+        for (row, [name, quantity, early]) in form.sizes.filled() {
+            let [name_field, quantity_field, early_field] = [0, 1, 2].map(|column| form.sizes.field(row, column));
+            if SUGGESTED.contains(&name) && quantity.is_empty() && early.is_empty() {
+                continue;
+            }
+            if name.is_empty() {
+                self.errors.add(&name_field, t("planner-error-size-name"));
+            } else if names.contains(&name) {
+                self.errors.add(&name_field, t("planner-error-size-twice"));
+            }
+            names.push(name);
+            if let Some(total) = self.quantity(&quantity_field, quantity, 0) {
+                self.split(&mut stock, name, total, (&early_field, early));
+            }
+        }
+        if stock.main.is_empty() && stock.early.is_empty() {
+            self.errors.add(SIZES.id, t("planner-error-no-sizes"));
+        }
+        self.check_parts(&stock, SIZES.id);
+        stock
+    }
+
+    fn quantity(&mut self, field: &str, typed: &str, least: u64) -> Option<u64> {
+        if typed.is_empty() {
+            self.errors.add(field, t("planner-error-quantity"));
+        }
+        self.count(field, typed, least..=STOCK_MAX)
+    }
+
+    /// Adds a variant to the main drop and to early access, wherever it has units.
+    fn split(&mut self, stock: &mut Stock, sku: &str, total: u64, (early_field, early): (&str, &str)) {
+        let is_split = self.form.is("access", "early") && !early.is_empty();
+        let early = if is_split { self.count(early_field, early, 0..=total).unwrap_or(0) } else { 0 };
+        for (items, units) in [(&mut stock.main, total - early), (&mut stock.early, early)] {
+            if units > 0 {
+                items.push(NewItem { sku: sku.to_owned(), stock: units });
+            }
+        }
+    }
+
+    fn check_parts(&mut self, stock: &Stock, field: &str) {
+        if self.form.is("access", "early") && stock.main.is_empty() != stock.early.is_empty() {
+            let total = units(&stock.main) + units(&stock.early);
+            self.errors.add(field, text("planner-error-early-part").with("count", total));
+        }
+    }
+}
+
+/// The field for the rest of a pointer into `/items`, which had these variants.
+pub fn field_of(form: &PlanForm, items: &[NewItem], pointer: &[&str]) -> String {
+    if !form.has("has_sizes") {
+        return "stock".to_owned();
+    }
+    let item = pointer.first().and_then(|index| items.get(index.parse::<usize>().ok()?));
+    let row = item.and_then(|item| form.sizes.filled().find(|(_, [name, ..])| *name == item.sku));
+    let column = usize::from(pointer.get(1) == Some(&"stock"));
+    row.map_or_else(|| SIZES.id.to_owned(), |(row, _)| form.sizes.field(row, column))
+}

@@ -1,0 +1,46 @@
+//! What a planned drop will be, in a few lines. `planner.js` reloads them while the creator types.
+
+use askama::Template;
+use askama::filters::HtmlSafe;
+use jiff::Timestamp;
+use livedrop_texts::{t, text};
+
+use super::check::Checker;
+use super::form::PlanForm;
+use super::stock::units;
+use crate::studio::wording::local_time;
+
+#[derive(Template)]
+#[template(path = "studio/planner/summary.html")]
+pub struct Summary {
+    lines: Vec<String>,
+}
+
+impl HtmlSafe for Summary {}
+
+impl Summary {
+    /// Leaves out what is missing or invalid so far.
+    pub fn of(form: &PlanForm, currency: &str, now: Timestamp) -> Self {
+        let mut checker = Checker::new(form, currency, now);
+        let (stock, rates, times, limit) = (checker.stock(), checker.shipping(), checker.times(), checker.limit());
+        let counted = |id, count: u64| (count > 0).then(|| text(id).with("count", count).to_string());
+        let when = |is_so: bool, id| is_so.then(|| t(id).to_owned());
+        let at = |id, at: Option<Timestamp>| Some(text(id).with("time", local_time(at?, form.zone())).to_string());
+        let is_worldwide = rates.ships_to.iter().any(|to| to.country == livedrop_proto::input::country::OTHER);
+        let lines = [
+            counted("planner-summary-units", units(&stock.main) + units(&stock.early)),
+            counted("planner-summary-early", units(&stock.early)),
+            counted("planner-summary-limit", limit.into()).filter(|_| checker.errors.of("limit").is_none()),
+            when(checker.is_protected(limit), "planner-summary-protected"),
+            when(form.is("access", "only"), "planner-access-only"),
+            when(form.is("ships", "no"), "planner-summary-no-shipping"),
+            when(is_worldwide, "planner-summary-worldwide")
+                .or_else(|| counted("planner-summary-countries", rates.ships_to.len() as u64)),
+            when(form.is("start", "now"), "planner-summary-now"),
+            at("planner-summary-opens", times.starts),
+            at("planner-summary-draw", times.draws),
+            at("planner-summary-ends", times.ends),
+        ];
+        Summary { lines: lines.into_iter().flatten().collect() }
+    }
+}

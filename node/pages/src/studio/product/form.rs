@@ -1,0 +1,115 @@
+//! The input of the product form, and the requests that it stands for.
+
+use livedrop_proto::input;
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
+use livedrop_texts::t;
+use serde::Deserialize;
+
+use crate::format;
+use crate::studio::field_errors::FieldErrors;
+
+/// The fields as they were typed. Their names are the API's.
+#[derive(Clone, Default, Deserialize)]
+#[serde(default)]
+pub struct ProductForm {
+    pub name: String,
+    pub description: String,
+    pub price: String,
+    pub currency: String,
+    pub tags: String,
+    pub image_url: String,
+    pub safety_information: String,
+    /// `draft` or `published`. Empty if the form offers no choice.
+    pub status: String,
+    /// The ids, which are several fields of one name.
+    #[serde(skip)]
+    pub pictures: Vec<String>,
+    /// The ETag of the version that was edited.
+    pub version: String,
+    /// `stay` for the button that saves a new product without planning a drop.
+    pub then: String,
+}
+
+impl ProductForm {
+    pub fn of(product: &Product, version: String) -> Self {
+        ProductForm {
+            name: product.name.clone(),
+            description: product.description.clone(),
+            price: format::plain_amount(&product.price),
+            currency: product.price.currency.clone(),
+            tags: product.tags.join(", "),
+            image_url: product.image_url.clone().unwrap_or_default(),
+            safety_information: product.safety_information.clone().unwrap_or_default(),
+            status: if product.draft { "draft" } else { "published" }.to_owned(),
+            pictures: product.pictures.clone(),
+            version,
+            then: String::new(),
+        }
+    }
+
+    pub fn is_draft(&self) -> bool {
+        self.status == "draft"
+    }
+
+    /// The new product, unless the price is invalid.
+    pub fn request(&self, errors: &mut FieldErrors) -> Option<NewProduct> {
+        let product = NewProduct::builder()
+            .name(self.name(errors))
+            .price(self.price(errors)?)
+            .description(self.description.replace("\r\n", "\n"))
+            .maybe_image_url(Some(self.image_url.trim()).filter(|url| !url.is_empty()))
+            .tags(self.tags())
+            .pictures(self.pictures.clone())
+            .safety_information(self.safety_information.replace("\r\n", "\n"))
+            .draft(self.is_draft());
+        Some(product.build())
+    }
+
+    /// Only the fields that differ: the form cannot represent every value that a product may have.
+    pub fn changes(&self, before: &ProductForm, errors: &mut FieldErrors) -> ChangeProduct {
+        // Browsers strip line breaks from single-line fields and send CRLF in multi-line ones.
+        let line = |text: &str| text.replace(['\r', '\n'], "");
+        let lines = |text: &str| text.replace("\r\n", "\n").trim_matches('\n').to_owned();
+        let is_new = |field: fn(&ProductForm) -> &str| line(field(before)) != line(field(self));
+        let has_new_description = lines(&before.description) != lines(&self.description);
+        let has_new_safety = lines(&before.safety_information) != lines(&self.safety_information);
+        let has_new_price = is_new(|form| &form.price) || is_new(|form| &form.currency);
+        let price = if has_new_price { self.price(errors) } else { None };
+        ChangeProduct::builder()
+            .maybe_name(is_new(|form| &form.name).then(|| self.name(errors)))
+            .maybe_description(has_new_description.then(|| self.description.replace("\r\n", "\n")))
+            .maybe_image_url(is_new(|form| &form.image_url).then(|| self.image_url.trim()))
+            .maybe_price(price)
+            .maybe_tags(is_new(|form| &form.tags).then(|| self.tags()))
+            .maybe_safety_information(has_new_safety.then(|| lines(&self.safety_information)))
+            .maybe_pictures((before.pictures != self.pictures).then(|| self.pictures.clone()))
+            .maybe_draft((!self.status.is_empty() && self.status != before.status).then(|| self.is_draft()))
+            .build()
+    }
+
+    fn name(&self, errors: &mut FieldErrors) -> String {
+        if self.name.trim().is_empty() {
+            errors.add("name", t("catalog-error-name"));
+        }
+        self.name.trim().to_owned()
+    }
+
+    fn price(&self, errors: &mut FieldErrors) -> Option<Money> {
+        if self.currency.is_empty() {
+            errors.add("price", t("catalog-error-currency"));
+            return None;
+        }
+        errors.parsed("price", input::parse_amount(&self.price, &self.currency))
+    }
+
+    fn tags(&self) -> Vec<String> {
+        self.tags.split(',').map(str::trim).filter(|tag| !tag.is_empty()).map(str::to_owned).collect()
+    }
+}
+
+/// The field for a JSON pointer of the API.
+pub fn field_of(pointer: &[&str]) -> Option<String> {
+    let fields = ["name", "description", "price", "tags", "image_url", "pictures", "safety_information"];
+    pointer.first().filter(|name| fields.contains(name)).map(|name| (*name).to_owned())
+}

@@ -1,0 +1,129 @@
+//! The list of a creator's products, and the same list as the planner's picker.
+
+use askama::Template;
+use axum::extract::Query;
+use livedrop_proto::rest::models::Product;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
+use livedrop_texts::t;
+use serde::{Deserialize, Serialize};
+
+use crate::error_page::PageError;
+use crate::format;
+use crate::layout::{Frame, Page};
+use crate::product_image::ProductImage;
+use crate::request_context::RequestContext;
+
+const LIST: &str = "/studio/products";
+const PICKER: &str = "/studio/drops/new";
+const PAGE_SIZE: u32 = 15;
+/// Longer image URLs are not shown, since a page of them would exceed the size limit.
+const THUMBNAIL_URL_MAX: usize = 250;
+
+#[derive(Clone, Default, Deserialize, Serialize)]
+#[serde(default)]
+pub struct ProductParams {
+    #[serde(skip_serializing_if = "String::is_empty")]
+    q: String,
+    /// `draft` or `published`; all if it is neither.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    status: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    cursor: String,
+    /// In the picker: the drop whose terms are copied.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    from: String,
+    /// Present after a product was deleted.
+    #[serde(skip_serializing)]
+    deleted: Option<String>,
+}
+
+impl ProductParams {
+    fn url(&self, path: &str) -> String {
+        match serde_urlencoded::to_string(self).unwrap_or_default() {
+            query if query.is_empty() => path.to_owned(),
+            query => format!("{path}?{query}"),
+        }
+    }
+
+    /// The first page of the list with this status.
+    fn tab_url(&self, status: &str) -> String {
+        ProductParams { status: status.to_owned(), cursor: String::new(), ..self.clone() }.url(LIST)
+    }
+
+    fn is_unfiltered(&self) -> bool {
+        self.q.is_empty() && self.status.is_empty() && self.cursor.is_empty()
+    }
+}
+
+#[derive(Template)]
+#[template(path = "studio/products.html")]
+struct ProductsPage {
+    frame: Frame,
+    is_picker: bool,
+    path: &'static str,
+    params: ProductParams,
+    notice: Option<&'static str>,
+    rows: Vec<ProductRow>,
+    more: Option<String>,
+}
+
+struct ProductRow {
+    url: String,
+    name: String,
+    thumbnail: String,
+    price: String,
+    is_draft: bool,
+}
+
+pub async fn list(context: RequestContext, Query(params): Query<ProductParams>) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let notice = params.deleted.as_ref().map(|_| t("catalog-deleted"));
+    Page::render(&ProductsPage { notice, ..load(&context, params, LIST).await? })
+}
+
+/// Asks which product a new drop sells, unless there is no choice. `was_deleted`: the requested one is gone.
+pub async fn pick(context: &RequestContext, params: ProductParams, was_deleted: bool) -> Result<Page, PageError> {
+    let page = load(context, params, PICKER).await?;
+    match &page.rows[..] {
+        _ if was_deleted => Page::render(&ProductsPage { notice: Some(t("catalog-pick-another")), ..page }),
+        [] if page.params.is_unfiltered() => Ok(Page::redirect("/studio/products/new")),
+        [only] if page.params.is_unfiltered() => Ok(Page::redirect(&only.url)),
+        _ => Page::render(&page),
+    }
+}
+
+async fn load(context: &RequestContext, params: ProductParams, path: &'static str) -> Result<ProductsPage, PageError> {
+    let given = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
+    let status = match params.status.as_str() {
+        "draft" => Some(ProductStatus::Draft),
+        "published" => Some(ProductStatus::Published),
+        _ => None,
+    };
+    let query = ListOwnProducts::builder()
+        .maybe_q(given(&params.q))
+        .maybe_status(status)
+        .maybe_cursor(given(&params.cursor))
+        .limit(PAGE_SIZE)
+        .build();
+    let found = context.api().get(op::ListOwnProducts::new().with_query(query)).await?;
+    let is_picker = path == PICKER;
+    let from = given(&params.from).map(|id| format!("&from={}", format::percent_encode(&id))).unwrap_or_default();
+    let row = |product: Product| {
+        let thumbnail = Some(ProductImage::of(&product).url(160)).filter(|url| url.len() <= THUMBNAIL_URL_MAX);
+        ProductRow {
+            url: if is_picker {
+                format!("{PICKER}?product={}{from}", product.id)
+            } else {
+                format!("{LIST}/{}", product.id)
+            },
+            thumbnail: thumbnail.unwrap_or_else(|| ProductImage::unknown(&product.id).url(160)),
+            price: format::money(&product.price),
+            is_draft: product.draft,
+            name: product.name,
+        }
+    };
+    let rows = found.items.into_iter().map(row).collect();
+    let more = found.next_cursor.map(|cursor| ProductParams { cursor, ..params.clone() }.url(path));
+    Ok(ProductsPage { frame: context.frame(), is_picker, path, params, notice: None, rows, more })
+}

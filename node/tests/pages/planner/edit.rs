@@ -1,0 +1,120 @@
+//! Editing drops that are planned or sell.
+
+use http::StatusCode;
+use livedrop_test_shop::euros;
+use serde_json::json;
+
+use super::super::browser::Browser;
+use super::super::sample_shop::{add_drop, sample_shop};
+use super::{assert_error, fields_of, fill, submit, value_of};
+
+const PLANNED: &str = "/studio/drops/drp_soon/edit";
+const LIVE: &str = "/studio/drops/drp_live/edit";
+
+#[tokio::test]
+async fn only_what_was_changed_is_sent_and_only_once() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let (page, saved) = (mira.get(PLANNED).await, "/studio/drops/drp_soon?saved=1");
+    assert_eq!(fill(&mut mira, &page, PLANNED, &[]).await.location(), saved);
+    assert_eq!(shop.count_requests("PATCH"), 0, "nothing has changed");
+    let typed = [("stock", "40"), ("ships", "yes"), ("country0", "Germany"), ("postage0", "4.90"), ("tax", "7")];
+    for _ in 0..2 {
+        assert_eq!(fill(&mut mira, &page, PLANNED, &typed).await.location(), saved);
+    }
+    let sent = r#"PATCH /v1/drops/drp_soon {"items":[{"sku":"default","stock":40}],"low_stock_threshold":4,"ships_to":[{"country":"DE","postage":{"amount":490,"currency":"EUR"}}],"tax_percent":"7"}"#;
+    assert_eq!((shop.count_requests(sent), shop.count_requests("PATCH")), (1, 1), "{:?}", shop.requests());
+
+    let refused = submit(&mut mira, PLANNED, &[("stock", "100"), ("country0", "Atlantis")]).await;
+    assert_error(&refused, "country0", "Choose a country");
+    assert_eq!((value_of(&refused, PLANNED, "stock"), shop.count_requests("PATCH")), ("100".to_owned(), 1));
+}
+
+#[tokio::test]
+async fn an_outdated_form_is_refused_once_and_keeps_its_input() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let page = mira.get(PLANNED).await;
+    shop.call("mira", "PATCH /v1/drops/drp_soon", json!({"hold_seconds": 120})).await;
+    let refused = fill(&mut mira, &page, PLANNED, &[("limit", "3")]).await;
+    assert!(refused.text.contains("changed while you were editing"), "{}", refused.text);
+    assert_eq!(shop.get("", "/v1/drops/drp_soon").await["per_customer_limit"], 1);
+    assert_eq!(fill(&mut mira, &refused, PLANNED, &[]).await.status, StatusCode::SEE_OTHER);
+    assert_eq!(shop.get("", "/v1/drops/drp_soon").await["per_customer_limit"], 3);
+
+    let page = mira.get(PLANNED).await;
+    shop.advance_to("2026-11-23T13:30:00Z");
+    let late = fill(&mut mira, &page, PLANNED, &[("stock", "7")]).await;
+    assert!(
+        late.status == StatusCode::UNPROCESSABLE_ENTITY && late.text.contains("has opened in the"),
+        "{}",
+        late.text
+    );
+}
+
+#[tokio::test]
+async fn the_protection_of_a_planned_drop_can_be_changed() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert_eq!(value_of(&mira.get(PLANNED).await, PLANNED, "protection"), "open");
+    for (choice, expected) in
+        [("protected", json!([true, true])), ("email", json!([null, true])), ("open", json!([null, null]))]
+    {
+        assert_eq!(submit(&mut mira, PLANNED, &[("protection", choice)]).await.status, StatusCode::SEE_OTHER);
+        let drop = shop.get("", "/v1/drops/drp_soon").await;
+        assert_eq!(json!([drop["protected"], drop["verified_email"]]), expected);
+        assert_eq!(value_of(&mira.get(PLANNED).await, PLANNED, "protection"), choice);
+    }
+}
+
+#[tokio::test]
+async fn a_rescheduled_drop_keeps_its_time_zone() {
+    let shop = sample_shop().await;
+    add_drop(&shop, "june", "Sundial", json!({"starts_at": "2027-06-15T18:00[Europe/Berlin]", "ends_at": null})).await;
+    let (mut mira, url) = (Browser::signed_in(&shop, "mira").await, "/studio/drops/drp_june/edit");
+    assert_eq!(value_of(&mira.get(url).await, url, "starts"), "2027-06-15T18:00");
+    assert_error(&submit(&mut mira, url, &[("starts", "")]).await, "starts", "Enter a date and time");
+    submit(&mut mira, url, &[("starts", "2027-12-15T18:00")]).await;
+    let sent = r#"PATCH /v1/drops/drp_june {"starts_at":"2027-12-15T17:00:00Z[Europe/Berlin]"}"#;
+    assert_eq!((shop.count_requests(sent), shop.count_requests("PATCH")), (1, 1));
+    submit(&mut mira, url, &[("start", "now")]).await;
+    shop.advance(1_000);
+    assert_eq!(shop.get("", "/v1/drops/drp_june").await["status"], "live");
+}
+
+#[tokio::test]
+async fn a_drop_that_sells_offers_only_its_rules() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert!(fields_of(&mira.get(LIVE).await, LIVE).iter().all(|(name, _)| name != "stock" && name != "ships"));
+    let lowered = submit(&mut mira, LIVE, &[("limit", "0"), ("hold", "20")]).await;
+    assert_error(&lowered, "limit", "while the drop sells");
+    assert_eq!(value_of(&lowered, LIVE, "hold"), "20");
+    assert_error(&submit(&mut mira, LIVE, &[("ends", "")]).await, "ends", "not removed");
+    let saved = submit(&mut mira, LIVE, &[("limit", "4"), ("hold", "15"), ("ends", "2026-11-23T18:00")]).await;
+    assert_eq!(saved.location(), "/studio/drops/drp_live?saved=1", "{}", saved.text);
+    let sent =
+        r#"PATCH /v1/drops/drp_live {"ends_at":"2026-11-23T18:00:00Z[UTC]","per_customer_limit":4,"hold_seconds":900}"#;
+    assert_eq!(shop.count_requests(sent), 1, "{:?}", shop.requests());
+    assert_eq!(mira.get("/studio/drops/drp_over/edit").await.location(), "/studio/drops/drp_over");
+}
+
+#[tokio::test]
+async fn the_released_forms_change_only_their_own_fields() {
+    let shop = sample_shop().await;
+    let ships_to = json!([{"country": "CH", "postage": euros(900), "tax_percent": "0"}]);
+    shop.call("mira", "PATCH /v1/drops/drp_soon", json!({"ships_to": ships_to})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let token = mira.get(PLANNED).await.hidden(PLANNED, "form_token");
+    let plan = [("stock", "40"), ("sizes", ""), ("ships_to", "CH 12"), ("limit", "1"), ("offer", "")];
+    let times = [("start", "later"), ("starts", "2026-11-23T14:30"), ("ends", ""), ("zone", "Europe/Berlin")];
+    for (form, fields) in [("plan", &plan[..]), ("times", &times)] {
+        let fields = [fields, &[("form_token", &token)]].concat();
+        let saved = mira.post(&format!("/studio/drops/drp_soon/{form}"), &fields).await;
+        assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
+    }
+    let drop = shop.get("", "/v1/drops/drp_soon").await;
+    assert_eq!(drop["ships_to"], json!([{"country": "CH", "postage": euros(1_200), "tax_percent": "0"}]));
+    let found = json!([drop["items"][0]["stock"], drop["starts_at"], drop["ends_at"]]);
+    assert_eq!(found, json!([40, "2026-11-23T13:30:00.000Z", "2026-11-23T14:00:00.000Z"]));
+}

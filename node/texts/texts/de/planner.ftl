@@ -1,0 +1,216 @@
+### Produkte, der Drop-Planer und die Vorgaben im Studio.
+
+## The drop planner and editor
+
+planner-title = Drop erstellen
+planner-edit-title = Drop bearbeiten
+planner-back = Zurück zum Drop
+planner-copied = Das ist eine Kopie deines Drops. Termine und Zugangscodes werden nicht übernommen.
+planner-check-fields = Es wurde nichts gespeichert. Prüfe die markierten Felder.
+planner-publish = Drop veröffentlichen
+planner-publish-hint = Beim Veröffentlichen werden deine Follower benachrichtigt.
+planner-publishes-draft = Damit wird auch dein Produktentwurf öffentlich.
+planner-save = Speichern
+planner-edit-main = Limit, Schutz und Ende folgen dem Haupt-Drop
+planner-edit-early = Vorabzugang bearbeiten
+
+planner-step-stock = Bestand
+planner-has-sizes = Dieses Produkt hat Größen oder Varianten
+planner-size = Größe
+planner-quantity = Menge
+planner-early-part = Vorab
+planner-add-size = Größe hinzufügen
+planner-clear-row = Leere eine Zeile, um sie zu entfernen.
+planner-previous-rows = Vorherige Zeilen
+planner-next-rows = Weitere Zeilen
+script-planner-remove = { $count } entfernen
+planner-limit = Limit pro Person
+planner-limit-hint = 0 bedeutet kein Limit.
+planner-limit-raise = Im Verkauf lässt es sich nur erhöhen.
+
+planner-step-shipping = Versand und Steuer
+planner-ships = Versendest du es?
+planner-ships-yes = Ja, nach einer Adresse fragen
+planner-ships-no = Nein: digital, Ticket oder Abholung
+planner-rates = Versandkosten in { $currency }
+planner-rates-hint = Die Preise gelten pro Bestellung. Die Zeile eines Landes geht seiner Region vor.
+planner-destination = Land
+planner-rate = Preis
+planner-rate-tax = USt. %
+planner-add-rate = Land hinzufügen
+planner-region-eu = Europäische Union
+planner-region-other = Rest der Welt
+planner-ships-by = Versand bis (optional)
+planner-tax = Steuersatz in % (optional)
+planner-tax-hint = Im Preis enthalten. Gilt, wo ein Land keinen eigenen Satz hat.
+planner-save-defaults = Als Vorgabe für weitere Drops speichern
+
+planner-step-schedule = Zeitplan
+planner-start = Wann startet er?
+planner-start-now = Sofort
+planner-start-later = Später, mit Countdown
+planner-starts = Startzeitpunkt
+planner-end = Ende festlegen
+planner-ends = Endzeitpunkt
+planner-ends-hint = Sonst läuft er, bis du ihn beendest.
+planner-zone = Zeitzone
+planner-zone-hint = Zum Beispiel Europe/Berlin
+
+planner-options = Weitere Optionen
+planner-draw = Verlosung
+planner-use-draw = Käufer unter allen Teilnehmenden auslosen
+planner-draws = Teilnahmeschluss
+planner-draws-hint = Ausgelost wird { $time } später.
+planner-access = Vorabzugang und private Drops
+planner-who = Wer kann kaufen?
+planner-access-all = Alle
+planner-access-early = Alle, nach einem Vorabzugang
+planner-access-early-hint = Der Rest geht in den Hauptverkauf.
+planner-access-only = Nur Personen mit Zugang
+planner-code = Zugangscode
+planner-code-keep = Leer lassen, um nichts zu ändern.
+planner-since = Oder Follower seit
+planner-early-units = Stückzahl für den Vorabzugang
+planner-early-sizes = Trage die Vorab-Menge bei jeder Größe ein.
+planner-early-starts = Start des Vorabzugangs
+planner-early-starts-hint = Leer lassen, um sofort zu starten.
+planner-protection = Schutz vor Wiederverkäufern
+planner-protection-level = Stufe
+planner-protected = Geschützt
+planner-protected-hint = Mit einem Limit bestätigen Käufer ihre E-Mail-Adresse, und es gilt auch pro Postfach und Karte.
+planner-email-only = Nur bestätigte E-Mail-Adresse
+planner-email-hint = Das Limit gilt pro Postfach, nicht pro Karte.
+planner-open = Offen
+planner-open-hint = Der schnellste Kauf, aber weitere Konten umgehen das Limit.
+planner-protection-needs-mail = Der Schutz braucht bestätigte E-Mail-Adressen, und dieser Shop verschickt keine E-Mails.
+planner-timing = Reservierungen und Warteliste
+planner-hold = Zeit zum Bezahlen (Minuten)
+planner-hold-hint = Unbezahltes geht danach zurück in den Verkauf.
+planner-offer = Wartelisten-Angebot gilt (Stunden)
+planner-offer-day = Leer bedeutet 24 Stunden.
+planner-offer-hold = Leer bedeutet wie die Zeit zum Bezahlen.
+planner-receipts = Belege
+planner-receipt-note = Verkäuferhinweis auf Belegen (optional)
+planner-receipt-note-hint = Steht nach deinen Verkäuferangaben, ohne sie statt deines Namens.
+planner-rules = Verkaufsregeln
+planner-rules-hint = Dieser Drop ist gestartet, daher stehen Preis, Versand und Steuer fest. Den Bestand änderst du auf seiner Seite.
+
+planner-summary-units = { $count } Stück
+planner-summary-early = { $count } für den Vorabzugang
+planner-summary-limit = Höchstens { $count } pro Person
+planner-summary-protected = Käufer bestätigen ihre E-Mail-Adresse
+planner-summary-no-shipping = Kein Versand
+planner-summary-worldwide = Weltweiter Versand
+planner-summary-countries = { $count ->
+    [one] Versand in { $count } Land
+   *[other] Versand in { $count } Länder
+}
+planner-summary-now = Startet sofort
+planner-summary-opens = Start: { $time }
+planner-summary-draw = Teilnahmeschluss: { $time }
+planner-summary-ends = Ende: { $time }
+
+planner-error-range = Gib eine ganze Zahl von { $least } bis { $most } ein.
+planner-error-quantity = Gib die Menge ein.
+planner-error-size-name = Gib dieser Größe einen Namen.
+planner-error-size-twice = Diese Größe steht schon in der Liste.
+planner-error-no-sizes = Gib für mindestens eine Größe eine Menge ein.
+planner-error-early-part = Der Vorabzugang braucht einen Teil der { $count } Stück, aber nicht alle.
+planner-error-ships = Wähle, ob du dieses Produkt versendest.
+planner-error-no-rates = Füge mindestens ein Land hinzu.
+planner-error-country = Wähle ein Land oder eine Region aus der Liste.
+planner-error-country-twice = Dieses Ziel steht schon in der Liste.
+planner-error-rate = Gib einen Preis ein, oder 0 für kostenlosen Versand.
+planner-error-many-rates = Es sind höchstens { $most } Länder möglich, die Europäische Union zählt als 27. Nutze „Rest der Welt“ für die übrigen.
+planner-error-past-day = Dieses Datum liegt in der Vergangenheit.
+planner-error-past = { $time } liegt in der Vergangenheit.
+planner-error-no-start = Wähle, wann der Drop startet.
+planner-error-no-time = Gib Datum und Uhrzeit ein.
+planner-error-now-and-time = Du hast „Sofort“ gewählt. Wähle „Später“ oder leere dieses Feld.
+planner-error-time-without-draw = Schalte die Verlosung ein oder leere dieses Feld.
+planner-error-before-start = Wähle einen Zeitpunkt nach dem Start.
+planner-error-before-draw = Wähle einen Zeitpunkt nach der Verlosung.
+planner-error-early-needs-later = Der Vorabzugang liegt vor dem Hauptverkauf. Wähle daher „Später“.
+planner-error-early-too-late = Der Vorabzugang muss vor dem Hauptverkauf starten.
+planner-error-end-stays = Ein Ende lässt sich verschieben, aber nicht entfernen.
+planner-error-zone = Gib eine Zeitzone wie Europe/Berlin oder UTC ein.
+planner-error-code = Verwende 6 bis 64 Zeichen.
+planner-error-no-access = Gib einen Zugangscode oder ein Datum für Follower ein.
+planner-error-sent-before = Dieses Formular wurde schon mit anderen Angaben gesendet. Prüfe deine Drops und veröffentliche erneut, wenn du einen weiteren willst.
+planner-error-changed = Dieser Drop wurde inzwischen geändert. Speichere erneut, um seine Angaben durch diese zu ersetzen.
+planner-error-opened = Es wurde nichts gespeichert: Dieser Drop ist inzwischen gestartet, daher lassen sich nur diese Regeln ändern.
+
+## Defaults
+
+defaults-intro = Neue Drops beginnen mit diesen Angaben. Bestehende Drops ändern sich nicht.
+defaults-saved = Vorgaben gespeichert.
+defaults-seller = Verkäufer
+defaults-sold-by = Neue Drops verkauft <bdi>{ $name }</bdi>.
+defaults-no-seller = Du hast noch keine Verkäuferangaben.
+defaults-edit-seller = Verkäuferangaben bearbeiten
+
+## Products
+
+catalog-add = Produkt hinzufügen
+catalog-pick = Produkt auswählen
+catalog-pick-another = Das Produkt wurde gelöscht. Wähle ein anderes.
+catalog-empty = Füge dein erstes Produkt hinzu
+catalog-empty-hint = Lass es als Entwurf, bis du den Drop ankündigen willst.
+# As in English
+catalog-status = Status
+catalog-all = Alle
+catalog-tab-published = Öffentlich
+catalog-tab-drafts = Entwürfe
+catalog-draft = Entwurf
+catalog-draft-hint = Verborgen, bis du es oder seinen ersten Drop veröffentlichst.
+catalog-published = Öffentlich
+catalog-published-hint = Auf deiner Seite und in der Suche zu sehen.
+catalog-was-announced = Ein Drop hat dieses Produkt angekündigt, daher kann es kein Entwurf mehr werden.
+catalog-search = Name oder Tag
+catalog-search-button = Suchen
+catalog-search-continues = Bisher keine Treffer. Die Suche geht auf der nächsten Seite weiter.
+catalog-no-results = Keine Produkte gefunden
+catalog-no-results-hint = Versuche eine andere Suche oder einen anderen Filter.
+catalog-view = Ansehen
+catalog-saved = Produkt gespeichert.
+# As in English
+catalog-name = Name
+catalog-description = Beschreibung (optional)
+catalog-photos = Fotos
+catalog-photos-hint = Bis zu 8. Das erste ist das Titelbild.
+catalog-portrait = Profilfoto
+catalog-photo = Foto { $number }
+catalog-photo-keep = Behalten
+catalog-price = Preis
+catalog-currency = Währung
+catalog-price-hint = Ein neuer Preis gilt für neue Drops. Diese behalten ihren:
+catalog-more-drops = Alle Drops ansehen
+catalog-details = Tags, Sicherheitshinweise und mehr
+# As in English
+catalog-tags = Tags
+catalog-tags-hint = Trenne sie mit Kommas.
+catalog-safety = Hersteller und Sicherheitshinweise
+catalog-safety-hint = Name, Anschrift und E-Mail-Adresse des Herstellers sowie Warnhinweise.
+catalog-image-url = Bild-URL
+catalog-image-url-hint = Ein Bild auf einer anderen Website, falls es keine Fotos gibt.
+catalog-save-and-plan = Weiter zum Drop
+catalog-save-only = Für später speichern
+catalog-delete = Produkt löschen
+catalog-delete-title = Dieses Produkt löschen?
+catalog-delete-hint = Es verschwindet von deiner Seite und aus der Suche und lässt sich in neuen Drops nicht verkaufen. Bestellungen behalten Name und Titelbild. Das lässt sich nicht rückgängig machen.
+catalog-delete-drops = Diese Drops verkaufen weiter, wenn du sie nicht absagst:
+catalog-deleted = Produkt gelöscht.
+catalog-is-deleted = Dieses Produkt wurde gelöscht. Seine Drops und Bestellungen bleiben unverändert.
+catalog-error-name = Gib einen Namen ein.
+catalog-error-currency = Wähle die Währung des Preises.
+catalog-error-changed = Dieses Produkt wurde inzwischen geändert. Speichere erneut, um seine Angaben durch diese zu ersetzen.
+catalog-error-sent-before = Dieses Formular wurde schon gesendet. Prüfe deine Produkte und speichere erneut, wenn du ein weiteres willst.
+catalog-error-no-drafts = Entwürfe gibt es erst, wenn das Update dieses Shops abgeschlossen ist. Wähle „Öffentlich“ oder versuche es später.
+
+## Errors of the API
+
+field-draft-in-drop = ist nicht möglich, weil das Produkt schon einen Drop hatte
+field-one-currency = muss bei allen Versandkosten gleich sein
+field-defaults-currency = ist nötig, weil die vorgegebenen Versandkosten in { $currency } sind und das Produkt nicht
+detail-duplicate-early-access = Das ist der Vorabzugang von { $drop }. Dupliziere stattdessen diesen Drop.
+detail-duplicate-currency = Das Produkt hat jetzt eine andere Währung, daher lassen sich die Versandkosten nicht kopieren. Erstelle einen neuen Drop.

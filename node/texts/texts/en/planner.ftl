@@ -1,0 +1,216 @@
+### Products, the drop planner and the defaults in the studio.
+
+## The drop planner and editor
+
+planner-title = Create drop
+planner-edit-title = Edit drop
+planner-back = Back to the drop
+planner-copied = This is a copy of your drop. Dates and access codes aren't copied.
+planner-check-fields = Nothing was saved. Check the highlighted fields.
+planner-publish = Publish drop
+planner-publish-hint = Your followers are notified when you publish.
+planner-publishes-draft = This also makes your draft product public.
+planner-save = Save
+planner-edit-main = Limit, protection and end follow the main drop
+planner-edit-early = Edit early access
+
+planner-step-stock = Stock
+planner-has-sizes = This product has sizes or variants
+planner-size = Size
+planner-quantity = Quantity
+planner-early-part = Early
+planner-add-size = Add size
+planner-clear-row = Clear a row to remove it.
+planner-previous-rows = Previous rows
+planner-next-rows = Next rows
+script-planner-remove = Remove { $count }
+planner-limit = Limit per customer
+planner-limit-hint = Enter 0 for no limit.
+planner-limit-raise = It can only be raised during the sale.
+
+planner-step-shipping = Shipping and tax
+planner-ships = Do you ship it?
+planner-ships-yes = Yes, ask buyers for an address
+planner-ships-no = No, it's digital, a ticket or a pickup
+planner-rates = Shipping rates in { $currency }
+planner-rates-hint = Rates are per order. A country's own row overrides its region.
+planner-destination = Country
+planner-rate = Rate
+planner-rate-tax = Tax %
+planner-add-rate = Add country
+planner-region-eu = European Union
+planner-region-other = Rest of world
+planner-ships-by = Ships by (optional)
+planner-tax = Tax rate in % (optional)
+planner-tax-hint = Included in the price. Applies unless a country has its own rate.
+planner-save-defaults = Save as defaults for my next drops
+
+planner-step-schedule = Schedule
+planner-start = When does it open?
+planner-start-now = Now
+planner-start-later = Later, with a countdown
+planner-starts = Start date and time
+planner-end = Set an end date
+planner-ends = End date and time
+planner-ends-hint = Without one, it runs until you end it.
+planner-zone = Time zone
+planner-zone-hint = For example Europe/London
+
+planner-options = More options
+planner-draw = Draw
+planner-use-draw = Pick buyers at random from all who enter
+planner-draws = Entries close
+planner-draws-hint = The draw takes place { $time } later.
+planner-access = Early access and private drops
+planner-who = Who can buy?
+planner-access-all = Everyone
+planner-access-early = Everyone, after early access
+planner-access-early-hint = Unsold units move to the main sale.
+planner-access-only = Only people with access
+planner-code = Access code
+planner-code-keep = Leave empty to keep it as it is.
+planner-since = Or followers since
+planner-early-units = Units for early access
+planner-early-sizes = Enter the early units next to each size.
+planner-early-starts = Early access starts
+planner-early-starts-hint = Leave empty to start now.
+planner-protection = Reseller protection
+planner-protection-level = Level
+planner-protected = Protected
+planner-protected-hint = With a limit, buyers confirm their email address, and the limit also applies per mailbox and card.
+planner-email-only = Confirmed email address only
+planner-email-hint = The limit applies per mailbox, but not per card.
+planner-open = Open
+planner-open-hint = The fastest checkout, but extra accounts get around the limit.
+planner-protection-needs-mail = Protection needs confirmed email addresses, and this shop sends no email.
+planner-timing = Reservations and waitlist
+planner-hold = Time to pay (minutes)
+planner-hold-hint = Unpaid units then go back on sale.
+planner-offer = Waitlist offer expires after (hours)
+planner-offer-day = 24 hours if empty.
+planner-offer-hold = Same as the time to pay if empty.
+planner-receipts = Receipts
+planner-receipt-note = Seller note on receipts (optional)
+planner-receipt-note-hint = Follows your seller details, or replaces your name if you have none.
+planner-rules = Sale rules
+planner-rules-hint = This drop has opened, so its price, shipping and tax are fixed. Change its stock on the drop's page.
+
+planner-summary-units = { $count ->
+    [one] { $count } unit
+   *[other] { $count } units
+}
+planner-summary-early = { $count } for early access
+planner-summary-limit = Limit { $count } per customer
+planner-summary-protected = Buyers confirm their email address
+planner-summary-no-shipping = No shipping
+planner-summary-worldwide = Ships worldwide
+planner-summary-countries = { $count ->
+    [one] Ships to { $count } country
+   *[other] Ships to { $count } countries
+}
+planner-summary-now = Opens immediately
+planner-summary-opens = Opens { $time }
+planner-summary-draw = Entries close { $time }
+planner-summary-ends = Ends { $time }
+
+planner-error-range = Enter a whole number from { $least } to { $most }.
+planner-error-quantity = Enter the quantity.
+planner-error-size-name = Enter a name for this size.
+planner-error-size-twice = This size is already listed.
+planner-error-no-sizes = Enter a quantity for at least one size.
+planner-error-early-part = Early access needs some of the { $count } units, but not all.
+planner-error-ships = Choose whether you ship this product.
+planner-error-no-rates = Add at least one country.
+planner-error-country = Choose a country or region from the list.
+planner-error-country-twice = This destination is already listed.
+planner-error-rate = Enter a rate, or 0 for free shipping.
+planner-error-many-rates = At most { $most } countries can be listed, and the European Union counts as 27. Use “Rest of world” for the others.
+planner-error-past-day = This date is in the past.
+planner-error-past = { $time } is in the past.
+planner-error-no-start = Choose when the drop opens.
+planner-error-no-time = Enter a date and time.
+planner-error-now-and-time = You chose to open now. Choose “Later”, or clear this time.
+planner-error-time-without-draw = Turn on the draw, or clear this time.
+planner-error-before-start = Choose a time after the start.
+planner-error-before-draw = Choose a time after the draw.
+planner-error-early-needs-later = Early access comes before the main sale, so choose “Later”.
+planner-error-early-too-late = Early access must start before the main sale.
+planner-error-end-stays = An end date can be moved, but not removed.
+planner-error-zone = Enter a time zone such as Europe/London or UTC.
+planner-error-code = Use 6 to 64 characters.
+planner-error-no-access = Enter an access code or a follow date.
+planner-error-sent-before = This form was submitted before with other values. Check your drops, then publish again if you want another one.
+planner-error-changed = This drop changed while you were editing. Save again to replace its values with these.
+planner-error-opened = Nothing was saved: this drop has opened in the meantime, so only these rules can change.
+
+## Defaults
+
+defaults-intro = New drops start with these terms. Existing drops don't change.
+defaults-saved = Defaults saved.
+defaults-seller = Seller
+defaults-sold-by = New drops are sold by <bdi>{ $name }</bdi>.
+defaults-no-seller = You haven't added seller details yet.
+defaults-edit-seller = Edit seller details
+
+## Products
+
+catalog-add = Add product
+catalog-pick = Choose a product
+catalog-pick-another = That product was deleted. Choose another one.
+catalog-empty = Add your first product
+catalog-empty-hint = Keep it as a draft until you're ready to announce its drop.
+catalog-status = Status
+catalog-all = All
+catalog-tab-published = Published
+catalog-tab-drafts = Drafts
+catalog-draft = Draft
+catalog-draft-hint = Hidden until you publish it or its first drop.
+catalog-published = Published
+catalog-published-hint = Shown on your page and in search.
+catalog-was-announced = A drop has announced this product, so it can't become a draft again.
+catalog-search = Name or tag
+catalog-search-button = Search
+catalog-search-continues = No matches so far. The search continues on the next page.
+catalog-no-results = No products found
+catalog-no-results-hint = Try another search or filter.
+catalog-view = View
+catalog-saved = Product saved.
+catalog-name = Name
+catalog-description = Description (optional)
+catalog-photos = Photos
+catalog-photos-hint = Up to 8. The first one is the cover.
+catalog-portrait = Profile photo
+catalog-photo = Photo { $number }
+catalog-photo-keep = Keep
+catalog-price = Price
+catalog-currency = Currency
+catalog-price-hint = A new price applies to new drops. These keep theirs:
+catalog-more-drops = View all drops
+catalog-details = Tags, safety information and more
+catalog-tags = Tags
+catalog-tags-hint = Separate them with commas.
+catalog-safety = Manufacturer and safety information
+catalog-safety-hint = The manufacturer's name, postal and email address, and any warnings.
+catalog-image-url = Image URL
+catalog-image-url-hint = An image on another site, used if there are no photos.
+catalog-save-and-plan = Continue to drop
+catalog-save-only = Save for later
+catalog-delete = Delete product
+catalog-delete-title = Delete this product?
+catalog-delete-hint = It disappears from your page and from search, and can't be sold in new drops. Existing orders keep its name and cover photo. This can't be undone.
+catalog-delete-drops = These drops keep selling unless you cancel them:
+catalog-deleted = Product deleted.
+catalog-is-deleted = This product was deleted. Its drops and orders are unchanged.
+catalog-error-name = Enter a name.
+catalog-error-currency = Choose the currency of the price.
+catalog-error-changed = This product changed while you were editing. Save again to replace its values with these.
+catalog-error-sent-before = This form was submitted before. Check your products, then save again if you want another one.
+catalog-error-no-drafts = Drafts aren't available until this shop's upgrade is finished. Choose “Published”, or try again later.
+
+## Errors of the API
+
+field-draft-in-drop = cannot be set, because the product has had a drop
+field-one-currency = must be the same in all shipping rates
+field-defaults-currency = is needed, because the default shipping rates are in { $currency } and the product is not
+detail-duplicate-early-access = This is the early access of { $drop }. Duplicate that drop instead.
+detail-duplicate-currency = The product has another currency now, so the shipping rates cannot be copied. Create a new drop instead.

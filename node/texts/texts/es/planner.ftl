@@ -1,0 +1,216 @@
+### Productos, el planificador de drops y los valores predeterminados del estudio.
+
+## The drop planner and editor
+
+planner-title = Crear drop
+planner-edit-title = Editar drop
+planner-back = Volver al drop
+planner-copied = Es una copia de tu drop. Las fechas y los códigos de acceso no se copian.
+planner-check-fields = No se guardó nada. Revisa los campos marcados.
+planner-publish = Publicar drop
+planner-publish-hint = Al publicar se avisa a tus seguidores.
+planner-publishes-draft = Tu borrador de producto también se hará público.
+planner-save = Guardar
+planner-edit-main = El límite, la protección y el final siguen al drop principal
+planner-edit-early = Editar el acceso anticipado
+
+planner-step-stock = Existencias
+planner-has-sizes = Este producto tiene tallas o variantes
+planner-size = Talla
+planner-quantity = Cantidad
+planner-early-part = Anticip.
+planner-add-size = Añadir talla
+planner-clear-row = Vacía una fila para quitarla.
+planner-previous-rows = Filas anteriores
+planner-next-rows = Filas siguientes
+script-planner-remove = Quitar { $count }
+planner-limit = Límite por persona
+planner-limit-hint = Escribe 0 para no limitar.
+planner-limit-raise = Durante la venta solo se puede subir.
+
+planner-step-shipping = Envío e impuestos
+planner-ships = ¿Lo envías?
+planner-ships-yes = Sí, pedir una dirección
+planner-ships-no = No: es digital, una entrada o se recoge
+planner-rates = Tarifas de envío en { $currency }
+planner-rates-hint = Las tarifas son por pedido. La fila de un país prevalece sobre su región.
+planner-destination = País
+planner-rate = Tarifa
+planner-rate-tax = IVA %
+planner-add-rate = Añadir país
+planner-region-eu = Unión Europea
+planner-region-other = Resto del mundo
+planner-ships-by = Envío antes del (opcional)
+planner-tax = Impuesto en % (opcional)
+planner-tax-hint = Incluido en el precio. Se aplica si un país no tiene tipo propio.
+planner-save-defaults = Guardar para mis próximos drops
+
+planner-step-schedule = Calendario
+planner-start = ¿Cuándo empieza?
+planner-start-now = Ahora
+planner-start-later = Más tarde, con cuenta atrás
+planner-starts = Fecha y hora de inicio
+planner-end = Fijar una fecha de fin
+planner-ends = Fecha y hora de fin
+planner-ends-hint = Si no, sigue hasta que lo termines.
+planner-zone = Zona horaria
+planner-zone-hint = Por ejemplo, Europe/Madrid
+
+planner-options = Más opciones
+planner-draw = Sorteo
+planner-use-draw = Sortear entre todos los que participen
+planner-draws = Cierre de inscripciones
+planner-draws-hint = El sorteo es { $time } después.
+planner-access = Acceso anticipado y drops privados
+planner-who = ¿Quién puede comprar?
+planner-access-all = Todo el mundo
+planner-access-early = Todo el mundo, tras un acceso anticipado
+planner-access-early-hint = Lo no vendido pasa a la venta general.
+planner-access-only = Solo personas con acceso
+planner-code = Código de acceso
+planner-code-keep = Déjalo vacío para no cambiarlo.
+planner-since = O seguidores desde el
+planner-early-units = Unidades para el acceso anticipado
+planner-early-sizes = Indica las unidades anticipadas junto a cada talla.
+planner-early-starts = Inicio del acceso anticipado
+planner-early-starts-hint = Déjalo vacío para empezar ya.
+planner-protection = Protección contra la reventa
+planner-protection-level = Nivel
+planner-protected = Protegido
+planner-protected-hint = Con un límite, los compradores confirman su correo, y se aplica también por buzón y tarjeta.
+planner-email-only = Solo correo confirmado
+planner-email-hint = El límite se aplica por buzón, no por tarjeta.
+planner-open = Abierto
+planner-open-hint = La compra más rápida, pero con más cuentas se elude el límite.
+planner-protection-needs-mail = La protección necesita correos confirmados, y esta tienda no envía correos.
+planner-timing = Reservas y lista de espera
+planner-hold = Tiempo para pagar (minutos)
+planner-hold-hint = Lo no pagado vuelve después a la venta.
+planner-offer = La oferta de la lista de espera dura (horas)
+planner-offer-day = Vacío equivale a 24 horas.
+planner-offer-hold = Vacío equivale al tiempo para pagar.
+planner-receipts = Recibos
+planner-receipt-note = Nota del vendedor en los recibos (opcional)
+planner-receipt-note-hint = Va tras tus datos de vendedor o, si no tienes, en lugar de tu nombre.
+planner-rules = Reglas de venta
+planner-rules-hint = Este drop ya empezó, así que precio, envío e impuestos son fijos. Cambia las existencias en su página.
+
+planner-summary-units = { $count ->
+    [one] { $count } unidad
+   *[other] { $count } unidades
+}
+planner-summary-early = { $count } para el acceso anticipado
+planner-summary-limit = Máximo { $count } por persona
+planner-summary-protected = Los compradores confirman su correo
+planner-summary-no-shipping = Sin envío
+planner-summary-worldwide = Envío a todo el mundo
+planner-summary-countries = { $count ->
+    [one] Envío a { $count } país
+   *[other] Envío a { $count } países
+}
+planner-summary-now = Empieza de inmediato
+planner-summary-opens = Empieza: { $time }
+planner-summary-draw = Cierre de inscripciones: { $time }
+planner-summary-ends = Termina: { $time }
+
+planner-error-range = Escribe un número entero de { $least } a { $most }.
+planner-error-quantity = Escribe la cantidad.
+planner-error-size-name = Ponle un nombre a esta talla.
+planner-error-size-twice = Esta talla ya está en la lista.
+planner-error-no-sizes = Escribe la cantidad de al menos una talla.
+planner-error-early-part = El acceso anticipado necesita parte de las { $count } unidades, pero no todas.
+planner-error-ships = Elige si envías este producto.
+planner-error-no-rates = Añade al menos un país.
+planner-error-country = Elige un país o una región de la lista.
+planner-error-country-twice = Este destino ya está en la lista.
+planner-error-rate = Escribe una tarifa, o 0 para envío gratis.
+planner-error-many-rates = Caben como máximo { $most } países, y la Unión Europea cuenta como 27. Usa «Resto del mundo» para los demás.
+planner-error-past-day = Esta fecha ya pasó.
+planner-error-past = { $time } ya pasó.
+planner-error-no-start = Elige cuándo empieza el drop.
+planner-error-no-time = Escribe una fecha y una hora.
+planner-error-now-and-time = Elegiste empezar ahora. Elige «Más tarde» o borra esta hora.
+planner-error-time-without-draw = Activa el sorteo o borra esta hora.
+planner-error-before-start = Elige una hora posterior al inicio.
+planner-error-before-draw = Elige una hora posterior al sorteo.
+planner-error-early-needs-later = El acceso anticipado va antes de la venta general, así que elige «Más tarde».
+planner-error-early-too-late = El acceso anticipado debe empezar antes de la venta general.
+planner-error-end-stays = La fecha de fin se puede mover, pero no quitar.
+planner-error-zone = Escribe una zona horaria como Europe/Madrid o UTC.
+planner-error-code = Usa de 6 a 64 caracteres.
+planner-error-no-access = Escribe un código de acceso o una fecha para seguidores.
+planner-error-sent-before = Este formulario ya se envió con otros datos. Revisa tus drops y publica de nuevo si quieres otro.
+planner-error-changed = Este drop cambió mientras lo editabas. Guarda de nuevo para sustituir sus datos por estos.
+planner-error-opened = No se guardó nada: este drop ya empezó, así que solo se pueden cambiar estas reglas.
+
+## Defaults
+
+defaults-intro = Los drops nuevos parten de estas condiciones. Los existentes no cambian.
+defaults-saved = Valores predeterminados guardados.
+defaults-seller = Vendedor
+defaults-sold-by = Los drops nuevos los vende <bdi>{ $name }</bdi>.
+defaults-no-seller = Aún no has añadido tus datos de vendedor.
+defaults-edit-seller = Editar datos de vendedor
+
+## Products
+
+catalog-add = Añadir producto
+catalog-pick = Elige un producto
+catalog-pick-another = Ese producto se eliminó. Elige otro.
+catalog-empty = Añade tu primer producto
+catalog-empty-hint = Déjalo como borrador hasta que quieras anunciar su drop.
+catalog-status = Estado
+catalog-all = Todos
+catalog-tab-published = Publicados
+catalog-tab-drafts = Borradores
+catalog-draft = Borrador
+catalog-draft-hint = Oculto hasta que lo publiques o publiques su primer drop.
+catalog-published = Publicado
+catalog-published-hint = Visible en tu página y en la búsqueda.
+catalog-was-announced = Un drop ya anunció este producto, así que no puede volver a ser un borrador.
+catalog-search = Nombre o etiqueta
+catalog-search-button = Buscar
+catalog-search-continues = Sin resultados por ahora. La búsqueda sigue en la página siguiente.
+catalog-no-results = No se encontraron productos
+catalog-no-results-hint = Prueba con otra búsqueda u otro filtro.
+catalog-view = Ver
+catalog-saved = Producto guardado.
+catalog-name = Nombre
+catalog-description = Descripción (opcional)
+catalog-photos = Fotos
+catalog-photos-hint = Hasta 8. La primera es la portada.
+catalog-portrait = Foto de perfil
+catalog-photo = Foto { $number }
+catalog-photo-keep = Conservar
+catalog-price = Precio
+catalog-currency = Moneda
+catalog-price-hint = Un precio nuevo se aplica a los drops nuevos. Estos conservan el suyo:
+catalog-more-drops = Ver todos los drops
+catalog-details = Etiquetas, seguridad y más
+catalog-tags = Etiquetas
+catalog-tags-hint = Sepáralas con comas.
+catalog-safety = Fabricante e información de seguridad
+catalog-safety-hint = Nombre, dirección y correo del fabricante, y las advertencias.
+catalog-image-url = URL de la imagen
+catalog-image-url-hint = Una imagen de otro sitio, que se usa si no hay fotos.
+catalog-save-and-plan = Continuar con el drop
+catalog-save-only = Guardar para más tarde
+catalog-delete = Eliminar producto
+catalog-delete-title = ¿Eliminar este producto?
+catalog-delete-hint = Desaparece de tu página y de la búsqueda, y no se podrá vender en drops nuevos. Los pedidos conservan su nombre y su portada. No se puede deshacer.
+catalog-delete-drops = Estos drops siguen vendiendo si no los cancelas:
+catalog-deleted = Producto eliminado.
+catalog-is-deleted = Este producto se eliminó. Sus drops y pedidos no cambian.
+catalog-error-name = Escribe un nombre.
+catalog-error-currency = Elige la moneda del precio.
+catalog-error-changed = Este producto cambió mientras lo editabas. Guarda de nuevo para sustituir sus datos por estos.
+catalog-error-sent-before = Este formulario ya se envió. Revisa tus productos y guarda de nuevo si quieres otro.
+catalog-error-no-drafts = Los borradores no estarán disponibles hasta que termine la actualización de la tienda. Elige «Publicado» o inténtalo más tarde.
+
+## Errors of the API
+
+field-draft-in-drop = no es posible, porque el producto ya tuvo un drop
+field-one-currency = debe ser la misma en todas las tarifas de envío
+field-defaults-currency = es necesario, porque las tarifas predeterminadas están en { $currency } y el producto no
+detail-duplicate-early-access = Este es el acceso anticipado de { $drop }. Duplica ese drop.
+detail-duplicate-currency = El producto tiene ahora otra moneda, así que las tarifas de envío no se pueden copiar. Crea un drop nuevo.

@@ -1,0 +1,217 @@
+### Les produits, le planificateur de drops et les valeurs par défaut du studio.
+
+## The drop planner and editor
+
+planner-title = Créer un drop
+planner-edit-title = Modifier le drop
+planner-back = Retour au drop
+planner-copied = Ceci est une copie de votre drop. Les dates et les codes d'accès ne sont pas copiés.
+planner-check-fields = Rien n'a été enregistré. Vérifiez les champs signalés.
+planner-publish = Publier le drop
+planner-publish-hint = Vos abonnés sont prévenus dès la publication.
+planner-publishes-draft = Votre brouillon de produit devient aussi public.
+planner-save = Enregistrer
+planner-edit-main = La limite, la protection et la fin suivent le drop principal
+planner-edit-early = Modifier l'accès anticipé
+
+# As in English
+planner-step-stock = Stock
+planner-has-sizes = Ce produit a des tailles ou des variantes
+planner-size = Taille
+planner-quantity = Quantité
+planner-early-part = Anticipé
+planner-add-size = Ajouter une taille
+planner-clear-row = Videz une ligne pour la supprimer.
+planner-previous-rows = Lignes précédentes
+planner-next-rows = Lignes suivantes
+script-planner-remove = Supprimer { $count }
+planner-limit = Limite par personne
+planner-limit-hint = Saisissez 0 pour aucune limite.
+planner-limit-raise = Pendant la vente, elle peut seulement augmenter.
+
+planner-step-shipping = Livraison et taxes
+planner-ships = L'expédiez-vous ?
+planner-ships-yes = Oui, demander une adresse
+planner-ships-no = Non : numérique, billet ou retrait
+planner-rates = Tarifs de livraison en { $currency }
+planner-rates-hint = Les tarifs sont par commande. La ligne d'un pays prime sur sa région.
+planner-destination = Pays
+planner-rate = Tarif
+planner-rate-tax = TVA %
+planner-add-rate = Ajouter un pays
+planner-region-eu = Union européenne
+planner-region-other = Reste du monde
+planner-ships-by = Expédition avant le (facultatif)
+planner-tax = Taux de taxe en % (facultatif)
+planner-tax-hint = Inclus dans le prix. S'applique si un pays n'a pas son propre taux.
+planner-save-defaults = Enregistrer pour mes prochains drops
+
+planner-step-schedule = Calendrier
+planner-start = Quand ouvre-t-il ?
+planner-start-now = Maintenant
+planner-start-later = Plus tard, avec compte à rebours
+planner-starts = Date et heure de début
+planner-end = Définir une date de fin
+planner-ends = Date et heure de fin
+planner-ends-hint = Sinon, il dure jusqu'à ce que vous le terminiez.
+planner-zone = Fuseau horaire
+planner-zone-hint = Par exemple Europe/Paris
+
+planner-options = Plus d'options
+planner-draw = Tirage au sort
+planner-use-draw = Tirer les acheteurs au sort parmi les inscrits
+planner-draws = Clôture des inscriptions
+planner-draws-hint = Le tirage a lieu { $time } plus tard.
+planner-access = Accès anticipé et drops privés
+planner-who = Qui peut acheter ?
+planner-access-all = Tout le monde
+planner-access-early = Tout le monde, après un accès anticipé
+planner-access-early-hint = Les invendus passent à la vente principale.
+planner-access-only = Seulement les personnes ayant accès
+planner-code = Code d'accès
+planner-code-keep = Laissez vide pour ne rien changer.
+planner-since = Ou abonnés depuis le
+planner-early-units = Unités pour l'accès anticipé
+planner-early-sizes = Indiquez les unités anticipées à côté de chaque taille.
+planner-early-starts = Début de l'accès anticipé
+planner-early-starts-hint = Laissez vide pour commencer maintenant.
+planner-protection = Protection contre la revente
+planner-protection-level = Niveau
+planner-protected = Protégé
+planner-protected-hint = Avec une limite, les acheteurs confirment leur e-mail, et elle vaut aussi par boîte mail et par carte.
+planner-email-only = E-mail confirmé uniquement
+planner-email-hint = La limite vaut par boîte mail, pas par carte.
+planner-open = Ouvert
+planner-open-hint = L'achat le plus rapide, mais d'autres comptes contournent la limite.
+planner-protection-needs-mail = La protection exige des e-mails confirmés, et cette boutique n'en envoie pas.
+planner-timing = Réservations et liste d'attente
+planner-hold = Délai de paiement (minutes)
+planner-hold-hint = Les unités impayées sont ensuite remises en vente.
+planner-offer = Durée d'une offre de liste d'attente (heures)
+planner-offer-day = 24 heures si vide.
+planner-offer-hold = Comme le délai de paiement si vide.
+planner-receipts = Reçus
+planner-receipt-note = Mention du vendeur sur les reçus (facultatif)
+planner-receipt-note-hint = Suit vos informations de vendeur ou, à défaut, remplace votre nom.
+planner-rules = Règles de vente
+planner-rules-hint = Ce drop est ouvert : son prix, sa livraison et ses taxes sont fixés. Modifiez le stock sur sa page.
+
+planner-summary-units = { $count ->
+    [one] { $count } unité
+   *[other] { $count } unités
+}
+planner-summary-early = { $count } pour l'accès anticipé
+planner-summary-limit = { $count } par personne au plus
+planner-summary-protected = Les acheteurs confirment leur e-mail
+planner-summary-no-shipping = Sans livraison
+planner-summary-worldwide = Livraison dans le monde entier
+planner-summary-countries = Livraison dans { $count } pays
+planner-summary-now = Ouvre immédiatement
+planner-summary-opens = Ouverture : { $time }
+planner-summary-draw = Clôture des inscriptions : { $time }
+planner-summary-ends = Fin : { $time }
+
+planner-error-range = Saisissez un nombre entier de { $least } à { $most }.
+planner-error-quantity = Saisissez la quantité.
+planner-error-size-name = Donnez un nom à cette taille.
+planner-error-size-twice = Cette taille figure déjà dans la liste.
+planner-error-no-sizes = Saisissez une quantité pour au moins une taille.
+planner-error-early-part = L'accès anticipé doit recevoir une partie des { $count } unités, mais pas toutes.
+planner-error-ships = Indiquez si vous expédiez ce produit.
+planner-error-no-rates = Ajoutez au moins un pays.
+planner-error-country = Choisissez un pays ou une région dans la liste.
+planner-error-country-twice = Cette destination figure déjà dans la liste.
+planner-error-rate = Saisissez un tarif, ou 0 pour la livraison gratuite.
+planner-error-many-rates = { $most } pays au plus sont possibles, et l'Union européenne compte pour 27. Utilisez « Reste du monde » pour les autres.
+planner-error-past-day = Cette date est passée.
+planner-error-past = { $time } est dans le passé.
+planner-error-no-start = Indiquez quand le drop ouvre.
+planner-error-no-time = Saisissez une date et une heure.
+planner-error-now-and-time = Vous avez choisi d'ouvrir maintenant. Choisissez « Plus tard » ou effacez cette heure.
+planner-error-time-without-draw = Activez le tirage au sort ou effacez cette heure.
+planner-error-before-start = Choisissez une heure après le début.
+planner-error-before-draw = Choisissez une heure après le tirage.
+planner-error-early-needs-later = L'accès anticipé précède la vente principale : choisissez « Plus tard ».
+planner-error-early-too-late = L'accès anticipé doit commencer avant la vente principale.
+planner-error-end-stays = Une date de fin peut être déplacée, mais pas supprimée.
+planner-error-zone = Saisissez un fuseau horaire comme Europe/Paris ou UTC.
+planner-error-code = Utilisez de 6 à 64 caractères.
+planner-error-no-access = Saisissez un code d'accès ou une date d'abonnement.
+planner-error-sent-before = Ce formulaire a déjà été envoyé avec d'autres valeurs. Vérifiez vos drops, puis publiez à nouveau si vous en voulez un autre.
+planner-error-changed = Ce drop a changé entre-temps. Enregistrez à nouveau pour remplacer ses valeurs par celles-ci.
+planner-error-opened = Rien n'a été enregistré : ce drop a ouvert entre-temps, seules ces règles sont donc modifiables.
+
+## Defaults
+
+defaults-intro = Les nouveaux drops partent de ces conditions. Les drops existants ne changent pas.
+defaults-saved = Valeurs par défaut enregistrées.
+defaults-seller = Vendeur
+defaults-sold-by = Les nouveaux drops sont vendus par <bdi>{ $name }</bdi>.
+defaults-no-seller = Vous n'avez pas encore d'informations de vendeur.
+defaults-edit-seller = Modifier les informations de vendeur
+
+## Products
+
+catalog-add = Ajouter un produit
+catalog-pick = Choisir un produit
+catalog-pick-another = Ce produit a été supprimé. Choisissez-en un autre.
+catalog-empty = Ajoutez votre premier produit
+catalog-empty-hint = Gardez-le en brouillon jusqu'à l'annonce de son drop.
+catalog-status = Statut
+catalog-all = Tous
+catalog-tab-published = Publiés
+catalog-tab-drafts = Brouillons
+catalog-draft = Brouillon
+catalog-draft-hint = Masqué jusqu'à sa publication ou celle de son premier drop.
+catalog-published = Publié
+catalog-published-hint = Visible sur votre page et dans la recherche.
+catalog-was-announced = Un drop a annoncé ce produit : il ne peut plus redevenir un brouillon.
+catalog-search = Nom ou tag
+catalog-search-button = Rechercher
+catalog-search-continues = Aucun résultat pour l'instant. La recherche continue à la page suivante.
+catalog-no-results = Aucun produit trouvé
+catalog-no-results-hint = Essayez une autre recherche ou un autre filtre.
+catalog-view = Voir
+catalog-saved = Produit enregistré.
+catalog-name = Nom
+catalog-description = Description (facultatif)
+# As in English
+catalog-photos = Photos
+catalog-photos-hint = 8 au plus. La première sert de couverture.
+catalog-portrait = Photo de profil
+# As in English
+catalog-photo = Photo { $number }
+catalog-photo-keep = Garder
+catalog-price = Prix
+catalog-currency = Devise
+catalog-price-hint = Un nouveau prix vaut pour les nouveaux drops. Ceux-ci gardent le leur :
+catalog-more-drops = Voir tous les drops
+catalog-details = Tags, sécurité et plus
+# As in English
+catalog-tags = Tags
+catalog-tags-hint = Séparez-les par des virgules.
+catalog-safety = Fabricant et informations de sécurité
+catalog-safety-hint = Nom, adresse et e-mail du fabricant, et avertissements éventuels.
+catalog-image-url = URL de l'image
+catalog-image-url-hint = Une image d'un autre site, utilisée en l'absence de photos.
+catalog-save-and-plan = Continuer vers le drop
+catalog-save-only = Enregistrer pour plus tard
+catalog-delete = Supprimer le produit
+catalog-delete-title = Supprimer ce produit ?
+catalog-delete-hint = Il disparaît de votre page et de la recherche, et ne peut plus être vendu dans de nouveaux drops. Les commandes gardent son nom et sa couverture. Cette action est irréversible.
+catalog-delete-drops = Ces drops continuent de vendre si vous ne les annulez pas :
+catalog-deleted = Produit supprimé.
+catalog-is-deleted = Ce produit a été supprimé. Ses drops et ses commandes sont inchangés.
+catalog-error-name = Saisissez un nom.
+catalog-error-currency = Choisissez la devise du prix.
+catalog-error-changed = Ce produit a changé entre-temps. Enregistrez à nouveau pour remplacer ses valeurs par celles-ci.
+catalog-error-sent-before = Ce formulaire a déjà été envoyé. Vérifiez vos produits, puis enregistrez à nouveau si vous en voulez un autre.
+catalog-error-no-drafts = Les brouillons ne seront disponibles qu'après la mise à jour de la boutique. Choisissez « Publié » ou réessayez plus tard.
+
+## Errors of the API
+
+field-draft-in-drop = n'est pas possible, car le produit a déjà eu un drop
+field-one-currency = doit être la même dans tous les tarifs de livraison
+field-defaults-currency = est nécessaire, car les tarifs par défaut sont en { $currency } et pas le produit
+detail-duplicate-early-access = Ceci est l'accès anticipé de { $drop }. Dupliquez plutôt ce drop.
+detail-duplicate-currency = Le produit a maintenant une autre devise, les tarifs de livraison ne peuvent donc pas être copiés. Créez un nouveau drop.
