@@ -260,3 +260,16 @@ pub struct Suggestion {
     /// `prd_…`, the best product of this name.
     pub product_id: String,
 }
+
+/// `GET /v1/me/followed_products`: live products of followed creators, then upcoming ones.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[non_exhaustive]
+pub struct FollowedProducts {
+    pub items: Vec<FoundProduct>,
+}
+
+impl FollowedProducts {
+    pub fn new(items: Vec<FoundProduct>) -> Self {
+        FollowedProducts { items }
+    }
+}

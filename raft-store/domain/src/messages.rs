@@ -4,9 +4,9 @@
 use minicbor::{Decode, Encode};
 
 use crate::{
-    AccountId, accounts, cdn, connect, draws, drops, earnings, follows, members, messaging, notifications, orders,
-    payments, pictures, products, profiles, reports, sandbox, scheduler, seller_details, sellers, shipping, waitlist,
-    webhooks, withdrawals,
+    AccountId, accounts, cdn, connect, draws, drop_defaults, drops, earnings, follows, handles, members, messaging,
+    notifications, orders, payments, pictures, products, profiles, reports, sandbox, scheduler, seller_details,
+    sellers, shipping, waitlist, webhooks, withdrawals,
 };
 
 /// A request: a command with its context. Encoded once, by the node that took it.
@@ -155,6 +155,12 @@ pub enum Command {
     /// Since state version 4.
     #[n(28)]
     Earnings(#[n(0)] earnings::Command),
+    /// Since state version 4.
+    #[n(44)]
+    Handles(#[n(0)] handles::Command),
+    /// Since state version 4.
+    #[n(48)]
+    DropDefaults(#[n(0)] drop_defaults::Command),
 }
 
 /// The reply to a successful command.
@@ -213,6 +219,12 @@ pub enum Reply {
     /// Since state version 4.
     #[n(28)]
     Earnings(#[n(0)] earnings::Reply),
+    /// Since state version 4.
+    #[n(44)]
+    Handles(#[n(0)] handles::Reply),
+    /// Since state version 4.
+    #[n(48)]
+    DropDefaults(#[n(0)] drop_defaults::Reply),
 }
 
 /// The reason why a command was rejected. It wrote nothing.
@@ -272,6 +284,12 @@ pub enum Rejection {
     /// Since state version 4.
     #[n(28)]
     Earnings(#[n(0)] earnings::Rejection),
+    /// Since state version 4.
+    #[n(44)]
+    Handles(#[n(0)] handles::Rejection),
+    /// Since state version 4.
+    #[n(48)]
+    DropDefaults(#[n(0)] drop_defaults::Rejection),
 }
 
 impl Rejection {
@@ -322,6 +340,9 @@ pub enum Event {
     /// Since state version 4.
     #[n(25)]
     Sellers(#[n(0)] sellers::Event),
+    /// Since state version 4.
+    #[n(50)]
+    Notifications(#[n(0)] notifications::Event),
 }
 
 macro_rules! impl_from {
@@ -344,7 +365,7 @@ impl_from!(
     sandbox => Sandbox: Command Reply Rejection,
     webhooks => Webhooks: Command Reply Rejection Event,
     follows => Follows: Command Reply Rejection Event,
-    notifications => Notifications: Command Reply Rejection,
+    notifications => Notifications: Command Reply Rejection Event,
     waitlist => Waitlist: Command Reply Rejection Event,
     cdn => Cdn: Command Reply Rejection,
     connect => Connect: Command Reply Rejection,
@@ -356,8 +377,10 @@ impl_from!(
     seller_details => SellerDetails: Command Reply Rejection,
     draws => Draws: Command Reply Rejection Event,
     sellers => Sellers: Command Reply Rejection Event,
+    handles => Handles: Command Reply Rejection,
     reports => Reports: Command Reply Rejection,
     withdrawals => Withdrawals: Command Reply Rejection,
+    drop_defaults => DropDefaults: Command Reply Rejection,
 );
 
 /// The encoding of a result: CBOR has no `Result`.

@@ -39,6 +39,13 @@ operations! {
         response: models::Product,
     }
 
+    /// Create and change many products.
+    ApplyProductBatch {
+        POST "/v1/me/product_batches",
+        body: crate::rest::product_batches::ProductBatch,
+        response: crate::rest::product_batches::ProductBatchResult,
+    }
+
     /// Read a product, retired or not.
     ReadProduct(id) {
         GET "/v1/products/{id}",
@@ -71,6 +78,12 @@ operations! {
         query: search::SearchProducts,
         extra_query: search::SearchAlso,
         response: search::SearchPage,
+    }
+
+    /// List live and upcoming products of the creators that the caller follows.
+    ListFollowedProducts {
+        GET "/v1/me/followed_products",
+        response: search::FollowedProducts,
     }
 
     /// Suggest product names for a prefix.

@@ -12,15 +12,18 @@ use crate::{
 type Forget = fn(&mut Tx, &Entry, AccountId, usize) -> Result<usize, FatalError>;
 
 /// What closed accounts leave, besides follow relationships.
-const MODULES: [Forget; 8] = [
+const MODULES: [Forget; 11] = [
     accounts::forget,
     notifications::forget,
     messaging::forget,
     webhooks::forget,
     profiles::forget,
+    crate::handles::forget,
     crate::orders::forget,
     seller_details::forget,
+    crate::drop_defaults::forget,
     products::forget,
+    follows::forget_history,
 ];
 
 /// Does at most `limit` operations for the first account that is due. Returns their number, 0 if none is due. When
@@ -32,7 +35,7 @@ pub(super) fn forget(tx: &mut Tx, entry: &Entry, limit: usize) -> Result<usize, 
         accounts::delete_due(tx, due.at, due.id);
         return Ok(1);
     }
-    let (mut done, after) = follows::forget(tx, due.id, due.after, limit)?;
+    let (mut done, after) = follows::forget(tx, entry, due.id, due.after, limit)?;
     if after != due.after {
         accounts::put_due(tx, DueAccount { after, ..due });
     }
@@ -82,6 +85,9 @@ mod tests {
         };
         let set = seller_details::Set { creator_id: CREATOR, details };
         machine.run(seller_details::Command::Set(set)).expect("the details are valid");
+        let defaults = crate::drop_defaults::DropDefaults { tax_rate: Some(19_000), ..Default::default() };
+        let set = crate::drop_defaults::Set { creator_id: CREATOR, defaults };
+        machine.run(crate::drop_defaults::Command::Set(set)).expect("the defaults are valid");
         machine.run(drops::Command::Schedule(drop(1))).expect("the creator is allowed");
         for n in 2..=6 {
             machine.run(Command::Register(account(n, Role::Creator))).expect("the address is free");

@@ -29,7 +29,8 @@ pub use messages::{
     Apply, CancelDrop, Command, CreatorName, Decide, Event, IndexNames, Register, Rejection, Rename, Reply, Restore,
     TakeDown,
 };
-pub(crate) use standing::apply_to_account;
+pub(crate) use names::is_name_free;
+pub(crate) use standing::{apply_to_account, is_product_blocked};
 pub use standing::{is_creator_hidden, is_picture_hidden, is_product_hidden};
 pub(crate) use sweep::{has_work, must_be_down, sweep};
 pub(crate) use table::{all_sellers, index_rows};

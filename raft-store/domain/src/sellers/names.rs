@@ -11,8 +11,12 @@ use crate::{AccountId, ApplyError, Entry, FatalError};
 /// Rejects, in this order: `BadField`, `NameTaken`. A creator may respell its name although an older one looks like it.
 pub(super) fn ensure_free(tx: &Tx, id: AccountId, keys: NameKeys) -> Result<(), ApplyError> {
     ensure(!keys.contains(&UNINDEXED[0]), Rejection::BadField)?;
-    let is_own = table::seller(tx, id)?.name_keys == Some(keys);
-    ensure(is_own || !table::is_name_taken(tx, id, keys)?, Rejection::NameTaken)
+    ensure(is_name_free(tx, id, keys)?, Rejection::NameTaken)
+}
+
+/// Whether a name looks like the creator's own, or like that of no other creator.
+pub(crate) fn is_name_free(tx: &Tx, id: AccountId, keys: NameKeys) -> Result<bool, FatalError> {
+    Ok(table::seller(tx, id)?.name_keys == Some(keys) || !table::is_name_taken(tx, id, keys)?)
 }
 
 /// Rejects `BadField` without a name, then like [`ensure_free`], then like editing an account.

@@ -5,6 +5,7 @@
 
 use axum::extract::State;
 use http::{HeaderMap, StatusCode};
+use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::EMAIL_MAX;
 use livedrop_domain::claims::canonical_mailbox;
 use livedrop_domain::reports::{self, RETENTION_DAYS, Submit};
@@ -49,7 +50,10 @@ pub async fn create(
     Json(body): Json<api::NewAbuseReport>,
 ) -> Result<ApiResponse, Problem> {
     state.require_version(4)?;
-    let details = checked(body, requested_language(&headers))?;
+    let mut details = checked(body, requested_language(&headers))?;
+    if details.subject_id.is_none() {
+        details.subject_id = read_state(&*state.backend, |view| super::links::subject_at(view, &details.url))?.value;
+    }
     // Rejected reports are log entries too, so floods are stopped before the quotas.
     state.count_mail_request(context.client).await?;
     let now = state.now();

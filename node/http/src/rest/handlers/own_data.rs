@@ -19,7 +19,7 @@ use livedrop_proto::rest::list::LIMIT_MAX;
 use serde::Serialize;
 use serde_json::value::RawValue;
 
-use super::delivery::decrypt;
+use super::delivery::decrypt_with_phone;
 use super::{
     accounts, api_keys, drops, follows, inbox, messaging, own_account, products, profiles, second_factor,
     seller_details, webhooks,
@@ -39,7 +39,7 @@ use livedrop_schema::order_json::embedded_order;
 type Read = fn(InternalCall) -> BoxFuture<'static, Result<ApiResponse, Problem>>;
 
 /// The parts of the document by their names.
-static PARTS: [(&str, Read); 20] = [
+static PARTS: [(&str, Read); 22] = [
     ("account", |call| accounts::me(call.state(), call.caller(), HeaderMap::new()).boxed()),
     ("sessions", |call| own_account::sessions(call.state(), call.caller(), HeaderMap::new()).boxed()),
     ("api_keys", |call| api_keys::list(call.state(), call.caller(), HeaderMap::new()).boxed()),
@@ -54,7 +54,9 @@ static PARTS: [(&str, Read); 20] = [
     ("orders", |call| own_orders(call).boxed()),
     ("sites", |call| api_keys::sites(call.state(), call.seller(), HeaderMap::new()).boxed()),
     ("profile", |call| profiles::read(call.state(), call.seller(), HeaderMap::new()).boxed()),
+    ("handle", |call| super::links::read_handle(call.state(), call.seller(), HeaderMap::new()).boxed()),
     ("seller_details", |call| seller_details::read_or_null(call.state, call.identity.account_id).boxed()),
+    ("drop_defaults", |call| drops::defaults::read(call.state(), call.seller(), HeaderMap::new()).boxed()),
     ("payments", |call| super::connect::read(call.state(), call.seller(), HeaderMap::new()).boxed()),
     ("products", |call| {
         async move { products::list_with_retired(&call.state, call.identity.account_id, call.page().await?).await }
@@ -80,7 +82,7 @@ const PARTS_OF_ALL: usize = 10;
 ///
 /// One object: `account`, `sessions`, `api_keys`, `sign_in_methods`, `channels`, `push_subscriptions`,
 /// `notification_preferences`, `following`, `notifications` and `orders`, each with its address and its parcels; for
-/// creators also `sites`, `profile`, `seller_details`, `payments`, `products`, `drops`, `payouts`,
+/// creators also `sites`, `profile`, `seller_details`, `drop_defaults`, `payments`, `products`, `drops`, `payouts`,
 /// `seller_application`, `takedowns` and `webhook_endpoints`.
 /// All have the fields that they have elsewhere in this API. Places in waiting lists and draws are not in it: `GET /v1/drops/{id}/waitlist` and
 /// `GET /v1/drops/{id}/entry` have them.
@@ -197,7 +199,7 @@ struct OwnOrder {
     order: Box<RawValue>,
     /// Absent if there is none, or if it was deleted.
     #[serde(skip_serializing_if = "Option::is_none")]
-    address: Option<api::Address>,
+    address: Option<rest::models::ShippingAddress>,
     shipments: Vec<api::Shipment>,
     #[serde(skip_serializing_if = "Option::is_none")]
     withdrawal_notice: Option<rest::withdrawals::WithdrawalNotice>,
@@ -226,7 +228,7 @@ async fn own_orders(call: InternalCall) -> Result<ApiResponse, Problem> {
         };
         let own = OwnOrder {
             order: embedded_order(&order, payment.as_ref()),
-            address: decrypt(&call.state, order.id, address).await?,
+            address: decrypt_with_phone(&call.state, order.id, address).await?,
             shipments: shipments.into_iter().map(shipment).collect(),
             withdrawal_notice: super::withdrawals::decrypt(&call.state, &order, notice).await?,
         };

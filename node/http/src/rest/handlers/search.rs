@@ -1,5 +1,6 @@
 //! Search. The index selects the products; their current data is read from the state.
 
+pub mod followed;
 mod join;
 mod params;
 

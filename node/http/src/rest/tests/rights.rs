@@ -15,12 +15,13 @@ use crate::rest::middleware::rights;
 use livedrop_consensus::raft::OperatorAuth;
 
 /// Routes that need a token and that no key may use, besides those of operators.
-const CLOSED: [&str; 45] = [
+const CLOSED: [&str; 51] = [
     "PATCH /v1/me",
     "DELETE /v1/me",
     "GET /v1/me/data",
     "PUT /v1/me/seller_application",
     "PUT /v1/me/email",
+    "PUT /v1/me/unconfirmed_email",
     "POST /v1/me/email/verify",
     "PUT /v1/me/password",
     "DELETE /v1/me/password",
@@ -47,10 +48,15 @@ const CLOSED: [&str; 45] = [
     "POST /v1/me/seller/payments/refresh",
     "POST /v1/me/seller/onboarding",
     "PUT /v1/me/seller/sandbox_account",
+    "GET /v1/me/handle",
+    "PUT /v1/me/handle",
     "GET /v1/me/seller_details",
     "PUT /v1/me/seller_details",
     "GET /v1/me/channels",
+    "GET /v1/me/email_status",
     "PUT /v1/me/channels",
+    "GET /v1/me/seller/alerts",
+    "PUT /v1/me/seller/alerts",
     "GET /v1/me/push_subscriptions",
     "PUT /v1/me/push_subscriptions",
     "DELETE /v1/me/push_subscriptions",

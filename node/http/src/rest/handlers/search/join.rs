@@ -18,7 +18,7 @@ use livedrop_workers::search::{Filters, Highlighter, SearchResults, Status, curr
 const PRODUCTS_PER_READ: usize = 20;
 
 /// The current data of a product.
-struct ProductDetails {
+pub struct ProductDetails {
     product: Product,
     creator_name: String,
     drop: Option<(Drop, Stock)>,
@@ -38,12 +38,12 @@ pub fn join(
         let read = read_state(&*state.backend, wholes)?;
         joined.index = joined.index.min(read.index);
         let matching = read.value.into_iter().flatten().filter(|whole| whole.matches(&search.filters));
-        joined.value.extend(matching.map(|whole| whole.shape(&found.highlighter)));
+        joined.value.extend(matching.map(|whole| whole.shape(Some(&found.highlighter))));
     }
     Ok(joined)
 }
 
-fn load_details(view: &dyn View, id: ProductId) -> Result<Option<ProductDetails>, FatalError> {
+pub fn load_details(view: &dyn View, id: ProductId) -> Result<Option<ProductDetails>, FatalError> {
     let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { return Ok(None) };
     if livedrop_domain::sellers::is_product_hidden(view, &product)? {
         return Ok(None);
@@ -79,7 +79,7 @@ impl ProductDetails {
             && filters.currency.is_none_or(|wanted| wanted == currency)
     }
 
-    fn shape(self, highlighter: &Highlighter) -> FoundProduct {
+    pub fn shape(self, highlighter: Option<&Highlighter>) -> FoundProduct {
         let drop = self.drop.as_ref().map(|(drop, stock)| FoundDrop {
             id: drop.id.to_string(),
             status: status_shape(Status::of(drop)),
@@ -92,12 +92,12 @@ impl ProductDetails {
         });
         let ProductDetails { product, creator_name, .. } = self;
         let pictures = product.pictures().iter().map(ToString::to_string).collect();
-        let highlights = Highlights {
+        let highlights = highlighter.map(|highlighter| Highlights {
             name: highlighter.mark(&product.name),
             description: highlighter.excerpt(&product.description),
             creator_name: highlighter.mark(&creator_name),
             tags: product.tags.iter().filter_map(|tag| highlighter.mark(tag)).collect(),
-        };
+        });
         FoundProduct {
             id: product.id.to_string(),
             creator_id: product.creator_id.to_string(),
@@ -109,7 +109,7 @@ impl ProductDetails {
             tags: product.tags,
             created_at: format::time(product.created_at),
             drop,
-            highlights,
+            highlights: highlights.unwrap_or_default(),
             pictures,
         }
     }

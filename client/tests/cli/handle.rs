@@ -1,0 +1,16 @@
+//! A creator's handle.
+
+use crate::support::Cluster;
+
+#[tokio::test]
+async fn a_creator_changes_the_handle() {
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
+    let refused = shell.run_with("handle set --token ada", &["Ada's Lamps"]).await;
+    assert!(refused.code != 0 && refused.stderr.contains("for example adas-lamps"), "{refused:?}");
+    assert_eq!(shell.run("handle set adas-lamps --token ada").await.code, 0);
+    let shown = shell.run("handle show --token ada").await;
+    assert!(shown.stdout.contains("adas-lamps") && shown.stdout.contains("former"), "{shown:?}");
+    let link = cluster.client("ada").find_creator_link("ada").await.expect("the node responds");
+    assert_eq!(link.map(|link| link.path).as_deref(), Some("/@adas-lamps"));
+}

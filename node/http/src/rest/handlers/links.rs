@@ -1,0 +1,239 @@
+//! Readable links: handles of creators and slugs of products.
+
+use axum::extract::{Path, State};
+use http::{HeaderMap, HeaderValue, header};
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::accounts::{self, Role};
+use livedrop_domain::drops::{self, Phase};
+use livedrop_domain::handles::{self, HANDLE_MAX, HANDLE_MIN, HANDLES_MAX, Handles, Rejection, Set};
+use livedrop_domain::sellers::{self, Subject};
+use livedrop_domain::{AccountId, DropId, FatalError, ProductId, View, products};
+use livedrop_proto::input;
+use livedrop_proto::rest::links::{self as api, IDS_MAX, Link};
+use livedrop_proto::rest::{self, Consistency};
+use livedrop_texts::text;
+use livedrop_workers::name_keys::look_alike;
+use livedrop_workers::search::current_drop;
+
+use crate::rest::body::{Json, Params};
+use crate::rest::caching::CACHE_SECOND;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::visibility::{Viewer, ensure_insider, private};
+use crate::rest::{AppState, consistency};
+
+/// List the canonical links of creators, products and drops.
+#[utoipa::path(get, path = "/v1/links", operation_id = "list_links", tag = "creators", params(api::ListLinks), responses(
+    (status = 200, description = "The links.", body = api::Links),
+    Problems,
+))]
+pub async fn list(
+    State(state): State<AppState>,
+    Params(query): Params<api::ListLinks>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let subjects: Option<Vec<Subject>> = query.ids.split(',').take(IDS_MAX + 1).map(|id| id.parse().ok()).collect();
+    let subjects = subjects.filter(|subjects| subjects.len() <= IDS_MAX);
+    let subjects = subjects.ok_or_else(|| Problem::field("ids", text("field-link-ids").with("most", IDS_MAX)))?;
+    let get = |view: &dyn View| {
+        subjects.iter().filter_map(|subject| find(view, *subject).transpose()).collect::<Result<Vec<_>, _>>()
+    };
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let mut found = read.value;
+    if found.iter().any(|found| found.is_hidden) {
+        let viewer = Viewer::of(&state, &headers).await?;
+        found.retain(|found| !found.is_hidden || viewer.is_insider(found.creator_id));
+    }
+    // The same ids give a creator more than others, so no response may be shared.
+    let links = api::Links::new(found.into_iter().map(|found| found.link).collect());
+    Ok(private(ApiResponse::ok(&links)).at(read.index))
+}
+
+/// Find a creator by a current or former handle.
+#[utoipa::path(get, path = "/v1/links/{handle}", operation_id = "find_creator_link", tag = "creators", params(("handle" = String, Path, description = "Without `@`.")), responses(
+    (status = 200, description = "The creator's link.", body = Link),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn find_creator(
+    State(state): State<AppState>,
+    Path(handle): Path<String>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| handles::creator_with(view, &handle)?.map_or(Ok(None), |id| of_creator(view, id));
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    respond(&state, &headers, read.value, "creator", read.index).await
+}
+
+/// Find a product by current or former handle and slug.
+#[utoipa::path(get, path = "/v1/links/{handle}/{slug}", operation_id = "find_product_link", tag = "products", params(("handle" = String, Path, description = "Without `@`."), ("slug" = String, Path, description = "As in `heron-tee`.")), responses(
+    (status = 200, description = "The product's link.", body = Link),
+    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn find_product(
+    State(state): State<AppState>,
+    Path((handle, slug)): Path<(String, String)>,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| {
+        let Some(creator) = handles::creator_with(view, &handle)? else { return Ok(None) };
+        handles::product_with(view, creator, &slug)?.map_or(Ok(None), |id| of_product(view, id))
+    };
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    respond(&state, &headers, read.value, "product", read.index).await
+}
+
+async fn respond(
+    state: &AppState,
+    headers: &HeaderMap,
+    found: Option<Found>,
+    what: &str,
+    index: u64,
+) -> Result<ApiResponse, Problem> {
+    let found = found.ok_or_else(|| Problem::not_found(what).at(index))?;
+    let response = ApiResponse::ok(&found.link).at(index);
+    if found.is_hidden {
+        ensure_insider(state, headers, found.creator_id, what).await.map_err(|problem| problem.at(index))?;
+        return Ok(private(response));
+    }
+    Ok(response.with(header::CACHE_CONTROL, HeaderValue::from_static(CACHE_SECOND)))
+}
+
+/// The id of the product or creator at a readable link, hidden or not.
+pub fn subject_at(view: &dyn View, url: &str) -> Result<Option<String>, FatalError> {
+    let Some((handle, slug)) = api::split_path(url) else { return Ok(None) };
+    let Some(creator) = handles::creator_with(view, &handle)? else { return Ok(None) };
+    let product = slug.map(|slug| handles::product_with(view, creator, &slug)).transpose()?.flatten();
+    Ok(Some(product.map_or(creator.to_string(), |id| id.to_string())))
+}
+
+struct Found {
+    link: Link,
+    creator_id: AccountId,
+    /// Whether only its creator and operators may know of it.
+    is_hidden: bool,
+}
+
+fn find(view: &dyn View, subject: Subject) -> Result<Option<Found>, FatalError> {
+    match subject {
+        Subject::Creator(id) => of_creator(view, id),
+        Subject::Product(id) => of_product(view, id),
+        Subject::Drop(id) => of_drop(view, id),
+    }
+}
+
+fn of_creator(view: &dyn View, id: AccountId) -> Result<Option<Found>, FatalError> {
+    if accounts::get(view, id)?.is_none_or(|account| account.role != Role::Creator) {
+        return Ok(None);
+    }
+    let handle = handles::handles(view, id)?.map(|handles| handles.current);
+    let path = handle.as_ref().map_or_else(|| format!("/creators/{id}"), |handle| format!("/@{handle}"));
+    let link = Link::builder().id(id.to_string()).path(path).creator_id(id.to_string()).maybe_handle(handle).build();
+    Ok(Some(Found { link, creator_id: id, is_hidden: sellers::is_creator_hidden(view, id)? }))
+}
+
+fn of_product(view: &dyn View, id: ProductId) -> Result<Option<Found>, FatalError> {
+    let Some(product) = products::get(view, id)? else { return Ok(None) };
+    let creator_id = product.creator_id;
+    let handle = handles::handles(view, creator_id)?.map(|handles| handles.current);
+    let slug = handles::slug(view, creator_id, id)?;
+    let path = match (&handle, &slug) {
+        (Some(handle), Some(slug)) => format!("/@{handle}/{slug}"),
+        _ => format!("/products/{id}"),
+    };
+    let drop = current_drop(view, id)?.filter(|drop| drop.phase != Phase::Ended);
+    let link = Link::builder()
+        .id(id.to_string())
+        .path(path)
+        .creator_id(creator_id.to_string())
+        .maybe_handle(handle)
+        .maybe_slug(slug)
+        .restricted(drop.as_ref().is_some_and(drops::Drop::is_early_access))
+        .maybe_drop_id(drop.map(|drop| drop.id.to_string()))
+        .build();
+    Ok(Some(Found { link, creator_id, is_hidden: sellers::is_product_hidden(view, &product)? }))
+}
+
+fn of_drop(view: &dyn View, id: DropId) -> Result<Option<Found>, FatalError> {
+    let Some(drop) = drops::get(view, id)? else { return Ok(None) };
+    let Some(mut found) = of_product(view, drop.product_id)? else { return Ok(None) };
+    let link = &mut found.link;
+    link.id = id.to_string();
+    link.restricted = false;
+    let is_shown = link.drop_id.take().is_some_and(|shown| shown == link.id);
+    if !is_shown || link.handle.is_none() || link.slug.is_none() {
+        link.path = format!("/drops/{id}");
+    }
+    found.is_hidden |= sellers::is_drop_hidden(view, &drop)?;
+    Ok(Some(found))
+}
+
+/// Read the caller's handle.
+#[utoipa::path(get, path = "/v1/me/handle", operation_id = "read_handle", tag = "creators", security(("bearer" = [])), responses(
+    (status = 200, description = "The handle.", body = api::Handle),
+    Problems,
+))]
+pub async fn read_handle(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| handles::handles(view, creator_id);
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    Ok(ApiResponse::ok(&shape(read.value)).at(read.index))
+}
+
+/// Change the caller's handle.
+///
+/// Links with former handles keep working, and nobody else can ever take them. So a creator can have five handles in
+/// all, and return to any of them.
+#[utoipa::path(put, path = "/v1/me/handle", operation_id = "set_handle", tag = "creators", security(("bearer" = [])), request_body = api::NewHandle, responses(
+    (status = 200, description = "The new handle.", body = api::Handle),
+    (status = 422, description = "`invalid_request`, also if the handle is taken or no changes are left", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn set_handle(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    context: Context,
+    Json(body): Json<api::NewHandle>,
+) -> Result<ApiResponse, Problem> {
+    state.require_version(4)?;
+    let handle = input::trim_invisible(&body.handle).trim_start_matches('@').to_ascii_lowercase();
+    if !handles::is_handle(&handle) {
+        // Changes are few, so none is spent on a spelling that the creator has not seen.
+        let suggestion = handles::slugify(&handle);
+        return Err(match handles::is_handle(&suggestion) {
+            true => Problem::field("/handle", text("field-handle-spelling").with("suggestion", suggestion)),
+            false => problem(&Rejection::BadField),
+        });
+    }
+    // A creator can go back to a handle even if it looks like the name of the shop or of a newer creator.
+    let is_own = read_state(&*state.backend, |view| handles::creator_with(view, &handle))?.value == Some(creator_id);
+    if !is_own && look_alike(&handle, state.branding.name()) {
+        return Err(problem(&Rejection::Taken));
+    }
+    let name_keys = if is_own { None } else { super::sellers::required_name_keys(&state, &context, &handle).await? };
+    let (handles, index) = state.propose(&context.request_id, Set { creator_id, handle, name_keys }).await?;
+    Ok(ApiResponse::ok(&shape(Some(handles))).at(index))
+}
+
+fn shape(handles: Option<Handles>) -> api::Handle {
+    let changes_left = handles.as_ref().map_or(0, Handles::changes_left) as u32;
+    let (handle, former) = handles.map(|handles| (Some(handles.current), handles.former)).unwrap_or_default();
+    api::Handle::builder().maybe_handle(handle).former(former).changes_left(changes_left).build()
+}
+
+pub fn problem(rejection: &Rejection) -> Problem {
+    let detail = match rejection {
+        Rejection::BadField => text("field-handle").with("least", HANDLE_MIN).with("most", HANDLE_MAX),
+        Rejection::NotAllowed => text("field-handle-not-allowed"),
+        Rejection::Taken => text("field-handle-taken"),
+        Rejection::TooManyChanges => text("field-handle-changes").with("most", HANDLES_MAX),
+    };
+    Problem::field("/handle", detail)
+}

@@ -1,0 +1,68 @@
+//! What the creators whom an account follows are selling. Read from the state, without the search index.
+
+use axum::extract::State;
+use http::HeaderMap;
+use livedrop_domain::drops::{self, Stage, Status};
+use livedrop_domain::{AccountId, FatalError, View, follows};
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::search::{FollowedProducts, FoundProduct, FoundStatus};
+
+use super::join::load_details;
+use crate::rest::middleware::identity::Caller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, consistency};
+
+/// Applying waits for the read, so it looks at no more creators than this.
+const CREATORS_MAX: usize = 200;
+/// The newest drops of each creator and stage that are looked at.
+const DROPS_PER_CREATOR: usize = 4;
+/// Of live products, and of upcoming ones.
+const PRODUCTS_PER_STAGE: usize = 8;
+
+/// List live and upcoming products of the creators that the caller follows.
+///
+/// At most 8 that are live, the latest opening first, then at most 8 that are upcoming, the earliest first. They are
+/// chosen from the newest drops of the first 200 followed creators.
+#[utoipa::path(get, path = "/v1/me/followed_products", operation_id = "list_followed_products", tag = "creators", security(("bearer" = [])), responses(
+    (status = 200, description = "The products with their drops.", body = FollowedProducts),
+    Problems,
+))]
+pub async fn followed(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| {
+        let followed = follows::following(view, caller.account_id(), None, CREATORS_MAX)?;
+        let creators: Vec<AccountId> = followed.into_iter().map(|(creator, _)| creator).collect();
+        Ok([in_stage(view, &creators, Stage::Live)?, in_stage(view, &creators, Stage::Upcoming)?].concat())
+    };
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    Ok(ApiResponse::ok(&FollowedProducts::new(read.value)).at(read.index))
+}
+
+fn in_stage(view: &dyn View, creators: &[AccountId], stage: Stage) -> Result<Vec<FoundProduct>, FatalError> {
+    let mut open = Vec::new();
+    for creator in creators {
+        open.extend(drops::list_of_creator(view, *creator, Some(stage), None, DROPS_PER_CREATOR)?);
+    }
+    open.retain(|drop| matches!(drop.status(), Status::Live | Status::Upcoming));
+    open.sort_by_key(|drop| (drop.starts_at, drop.id));
+    let status = if stage == Stage::Live { FoundStatus::Live } else { FoundStatus::Upcoming };
+    if stage == Stage::Live {
+        open.reverse();
+    }
+    let mut products = Vec::new();
+    // Twice as many, because some are hidden or are not the drop that their product shows.
+    for drop in open.iter().take(2 * PRODUCTS_PER_STAGE) {
+        let product = load_details(view, drop.product_id)?.map(|details| details.shape(None));
+        let is_shown = |product: &FoundProduct| {
+            product.drop.as_ref().is_some_and(|shown| shown.status == status && shown.id == drop.id.to_string())
+        };
+        products.extend(product.filter(is_shown));
+    }
+    products.truncate(PRODUCTS_PER_STAGE);
+    Ok(products)
+}

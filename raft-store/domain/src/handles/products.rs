@@ -1,0 +1,71 @@
+//! Slugs of products, and their backfill for products from before state version 4.
+
+use minicbor::{Decode, Encode};
+
+use super::slug::candidates;
+use super::table;
+use super::types::{ProductSlug, SLUG_MAX, SLUGS_MAX};
+use crate::products::Product;
+use crate::transaction::{self, Tx};
+use crate::view::ScanOrder;
+use crate::{FatalError, ProductId, View, accounts, codec, keys, state_version};
+
+/// Gives a product the slug of its name, unless another product of its creator has had that.
+pub(crate) fn follow_product(tx: &mut Tx, product: &Product) -> Result<(), FatalError> {
+    let (creator, id) = (product.creator_id, product.id);
+    if state_version::current(tx)? < 4 || !accounts::is_open(tx, creator)? {
+        return Ok(());
+    }
+    let before = table::product_slug(tx, creator, id)?;
+    let count = before.as_ref().map_or(0, |before| before.count);
+    for current in candidates(&product.name, "item", id.bytes(), SLUG_MAX) {
+        let count = match table::product_with(tx, creator, &current)? {
+            Some(holder) if holder == id => count,
+            Some(_) => continue,
+            None if count < SLUGS_MAX => count + 1,
+            None => break,
+        };
+        let slug = ProductSlug { current, count };
+        if before.as_ref() != Some(&slug) {
+            table::put_slug(tx, creator, id, &slug);
+        }
+        break;
+    }
+    Ok(())
+}
+
+#[derive(Debug, Default, Encode, Decode)]
+struct Progress {
+    /// The product that was processed last.
+    #[n(0)]
+    after: Option<ProductId>,
+    #[n(1)]
+    is_done: bool,
+}
+
+fn progress(view: &dyn View) -> Result<Progress, FatalError> {
+    Ok(transaction::read_row(view, &keys::SLUG_BACKFILL, "the backfill of slugs")?.unwrap_or_default())
+}
+
+pub(crate) fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
+    Ok(state_version::current(view)? >= 4 && !progress(view)?.is_done)
+}
+
+/// Processes at most `limit` products, oldest first, and returns their number, at least 1. Earlier writes are flushed:
+/// only for ticks. Handles need no step here: creators get them with their standing (`sellers/backfill.rs`).
+pub(crate) fn backfill(tx: &mut Tx, limit: usize) -> Result<usize, FatalError> {
+    let from = progress(tx)?.after.map_or(vec![keys::PRODUCT], |id| keys::key(keys::PRODUCT, &[&id.bytes(), &[0]]));
+    let rows = tx.scan(&from, &[keys::PRODUCT + 1], ScanOrder::Forward, limit)?;
+    let mut after = None;
+    for (_, bytes) in &rows {
+        let product: Product = codec::decode(bytes, "a product")?;
+        after = Some(product.id);
+        // A retired product would take the plain slug from the product that replaced it.
+        if !product.retired {
+            follow_product(tx, &product)?;
+            tx.flush();
+        }
+    }
+    tx.put(keys::SLUG_BACKFILL, &Progress { after, is_done: rows.len() < limit });
+    Ok(rows.len().max(1))
+}

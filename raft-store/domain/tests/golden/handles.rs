@@ -1,0 +1,38 @@
+//! One value of each type of the `handles` module, and its rows.
+
+use livedrop_domain::handles::{self, Handles, Set};
+use livedrop_domain::scheduler::Tick;
+use livedrop_domain::{AccountId, Command, MemView, Rejection, Reply, keys};
+
+use super::file::{check_bytes, hex};
+use super::values::CREATOR;
+use crate::state_machine::testing::Machine;
+
+pub fn commands() -> Vec<Command> {
+    vec![Set { creator_id: CREATOR, handle: "ada".into(), name_keys: Some([1, 2]) }.into()]
+}
+
+pub fn replies() -> Vec<Reply> {
+    vec![handles::Reply::Set(Handles { current: "ada".into(), former: vec!["lamps".into()] }).into()]
+}
+
+pub fn rejections() -> Vec<Rejection> {
+    use handles::Rejection::*;
+    [BadField, NotAllowed, Taken, TooManyChanges].map(Into::into).into()
+}
+
+/// A creator who has changed the handle, and a product with a slug.
+pub fn shop() -> MemView {
+    let mut machine = Machine::with_product();
+    machine.activate_latest_version();
+    machine.run(Tick::new(1_000).with_backfill()).expect("ticks succeed");
+    let set = Set { creator_id: AccountId::from_u128(1), handle: "ada".into(), name_keys: None };
+    machine.run(set).expect("the handle is free");
+    machine.view
+}
+
+#[test]
+fn rows_of_handles_keep_their_keys_and_bytes() {
+    let rows = shop().0.into_iter().filter(|(key, _)| (keys::HANDLE..=keys::SLUG_OF_PRODUCT[0]).contains(&key[0]));
+    check_bytes("rows-of-handles.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
+}
