@@ -225,6 +225,9 @@ async fn serve(
     let dispatcher = Dispatcher::new(backend.clone(), sender, config.webhooks.concurrency, &public_url);
     tokio::spawn(dispatcher.run(consensus.leadership(), stop.clone()));
     let identity = settings::shop_identity(branding);
+    if settings::is_demo(config) {
+        livedrop_pages::draw_products(crate::demo::product_names());
+    }
     let mailer = Mailer::open(&config.mail, identity, settings::outbox(config)).context("preparing mail")?;
     let mail_worker = MailWorker::new(backend.clone(), mailer.clone(), address_keys.clone(), config.node.id);
     tokio::spawn(mail_worker.run(consensus.leadership(), stop.clone()));

@@ -7,6 +7,7 @@ use livedrop_proto::rest::operations as op;
 
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
+use crate::links::Links;
 use crate::pagination::{ListPage, PageParams};
 use crate::request_context::RequestContext;
 
@@ -15,12 +16,14 @@ use crate::request_context::RequestContext;
 struct FollowingPage {
     frame: Frame,
     followed: Vec<Followed>,
+    links: Links,
     more: Option<String>,
 }
 
 pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     context.require_account()?;
     let list = |page| op::ListFollowing::new().with_query(page);
-    let ListPage { items, more } = from.fetch(&context, list, 50, "/following").await?;
-    Page::render(&FollowingPage { frame: context.frame(), followed: items, more })
+    let ListPage { items, more } = from.fetch(&context, list, 15, "/following").await?;
+    let links = Links::load(&context, items.iter().map(|creator| creator.id.as_str())).await;
+    Page::render(&FollowingPage { frame: context.frame(), followed: items, links, more })
 }

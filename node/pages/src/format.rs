@@ -10,7 +10,7 @@ use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::money::minor_digits;
 pub use livedrop_texts::decimal;
-use livedrop_texts::{Language, TimeStyle, Value, t, text, time};
+use livedrop_texts::{TimeStyle, Value, t, text, time};
 
 /// `€49`, `€49.50`, `¥5,000`, `CHF 20`.
 pub fn money(money: &Money) -> String {
@@ -65,14 +65,6 @@ pub fn ago(now: Timestamp, then: &str) -> String {
         seconds @ 3_600..86_400 => text("ago-hours").with("count", seconds / 3_600).to_string(),
         86_400..172_800 => t("ago-yesterday").to_owned(),
         _ => time(&then.to_zoned(TimeZone::UTC), TimeStyle::ShortDay),
-    }
-}
-
-/// [`ago`] as it follows "since". Only English can say "since 12 min ago"; other languages need the day.
-pub fn since(now: Timestamp, then: &str) -> String {
-    match Language::current() {
-        Language::English => ago(now, then),
-        _ => date(then),
     }
 }
 
@@ -144,6 +136,11 @@ pub fn initial(name: &str) -> String {
     name.trim().chars().next().map(|letter| letter.to_uppercase().collect()).unwrap_or_default()
 }
 
+/// At most `max` bytes of a text, followed by an ellipsis if it is longer.
+pub fn shorten(text: &str, max: usize) -> String {
+    if text.len() <= max { text.to_owned() } else { format!("{}…", text[..text.floor_char_boundary(max)].trim_end()) }
+}
+
 /// Percent-encodes a query parameter.
 pub fn percent_encode(text: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b'~');
@@ -201,8 +198,6 @@ mod tests {
         assert_eq!(ago("2026-11-23T13:06:00.000Z"), "12 min ago");
         assert_eq!(ago("2026-11-22T12:00:00.000Z"), "yesterday");
         assert_eq!(ago("2026-11-17T12:00:00.000Z"), "17 Nov");
-        let since = Language::ALL.map(|language| language.within(|| since(now, "2026-11-23T13:06:00.000Z")));
-        assert_eq!(since, ["12 min ago", "23. November 2026", "23 novembre 2026", "23 de noviembre de 2026"]);
     }
 
     #[test]

@@ -96,7 +96,7 @@ mod tests {
 
     #[test]
     fn a_text_without_variables_keeps_its_markup_and_has_the_current_language() {
-        assert_eq!(t("settings-name").to_string(), "Name <small>others see it</small>");
+        assert!(t("account-close-data").to_string().contains("<a href=\"/settings/data\">download your data</a>"));
         assert_eq!(Language::German.within(|| t("month-3").to_string()), "März");
     }
 

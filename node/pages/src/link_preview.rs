@@ -6,13 +6,12 @@ use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{Drop, Product};
-use livedrop_proto::rest::search::FoundProduct;
 use serde_json::{Value, json};
 
 use crate::branding::Branding;
+use crate::drop_view::DropView;
 use crate::product_image::ProductImage;
-use crate::purchase_panel::PurchasePanel;
-use crate::{format, t, text};
+use crate::{format, links, t, text};
 
 /// Descriptions are cut off after so many characters.
 const DESCRIPTION_MAX: usize = 200;
@@ -20,58 +19,92 @@ const DESCRIPTION_MAX: usize = 200;
 pub struct LinkPreview {
     pub title: String,
     pub description: String,
-    /// The one address of the page, absolute.
-    pub url: String,
+    /// The shop's public URL.
+    origin: String,
+    /// The canonical path, percent-encoded.
+    path: String,
     pub image: Option<String>,
-    /// Whether the image is one of ours, which all have the same size.
-    pub has_our_size: bool,
     /// What the image shows.
     pub alt: String,
     /// As Open Graph calls it.
     pub kind: &'static str,
-    /// For search engines; insert it unescaped.
-    pub data: Option<String>,
+    /// For search engines, without the page's URL.
+    data: Option<Value>,
 }
 
 impl LinkPreview {
     fn new(branding: &Branding, path: &str, kind: &'static str, title: String, description: String) -> Self {
-        LinkPreview {
-            alt: title.clone(),
-            title,
-            description,
-            url: format!("{}{path}", branding.public_url()),
-            image: None,
-            has_our_size: false,
-            kind,
-            data: None,
+        let (origin, path) = (branding.public_url().to_owned(), links::encode(path));
+        LinkPreview { alt: title.clone(), title, description, origin, path, image: None, kind, data: None }
+    }
+
+    /// Sets the canonical path, which is not percent-encoded.
+    pub fn at(self, path: &str) -> Self {
+        LinkPreview { path: links::encode(path), ..self }
+    }
+
+    /// Shows the first of these products that has a photo.
+    fn with_photo<'a>(self, products: impl IntoIterator<Item = ProductImage<'a>>) -> Self {
+        match products.into_iter().find_map(|image| Some((image.preview_url(&self.origin)?, image.name))) {
+            Some((url, name)) => LinkPreview { image: Some(url), alt: name.to_owned(), ..self },
+            None => self,
         }
     }
 
-    fn with_image(mut self, branding: &Branding, image: String, alt: &str) -> Self {
-        self.has_our_size = image.starts_with(&format!("{}/", branding.public_url()));
-        (self.image, self.alt) = (Some(image), alt.to_owned());
-        self
+    /// The canonical URL.
+    pub fn url(&self) -> String {
+        format!("{}{}", self.origin, self.path)
+    }
+
+    /// Whether the image is one of ours, which all have the same size.
+    pub fn has_our_size(&self) -> bool {
+        self.image.as_ref().is_some_and(|image| image.starts_with(&format!("{}/", self.origin)))
+    }
+
+    /// The data for search engines; insert it unescaped.
+    pub fn json_ld(&self) -> Option<String> {
+        let mut data = self.data.clone()?;
+        data["@context"] = json!("https://schema.org");
+        data["url"] = json!(self.url());
+        for part in ["offers", "mainEntity"] {
+            if let Some(part) = data.get_mut(part) {
+                part["url"] = json!(self.url());
+            }
+        }
+        Some(script_text(&data))
     }
 
     /// Chats keep it for days, so it says nothing that changes by the minute, such as how many are left.
-    pub fn for_drop(branding: &Branding, drop: &Drop, panel: &PurchasePanel, now: Timestamp) -> Self {
-        let (name, creator, stock) = (&panel.name, &panel.creator, panel.drop.stock());
+    pub fn for_drop(
+        branding: &Branding,
+        drop: &Drop,
+        product: &Product,
+        creator: Option<&Creator>,
+        now: Timestamp,
+    ) -> Self {
+        let view = DropView::new(drop, now);
+        let (name, stock) = (&drop.product.name, view.stock());
+        let creator = creator.map_or(t("creator-former"), |creator| creator.display_name.as_str());
         let pieces = text("preview-pieces").with("count", stock).with("creator", creator);
         let named = |id| text(id).with("name", name).to_string();
-        let priced = format!("{name} · {}", panel.drop.price_text());
+        let priced = format!("{name} · {}", format::money(&drop.product.price));
+        // `PreOrder` would claim that it can be ordered now.
         let (title, description, availability) = match drop.status {
             DropStatus::Upcoming => {
                 let opens = text("preview-opens").with("time", moment(drop, &drop.starts_at, now));
-                (priced, format!("{opens} {pieces}"), "PreOrder")
+                (priced, format!("{opens} {pieces}"), "OutOfStock")
             }
-            DropStatus::Live => match panel.drop.awaited_draw() {
+            DropStatus::Live => match view.awaited_draw() {
                 Some(draw) => {
                     let closes = text("preview-draw").with("time", moment(drop, &draw.closes_at, now));
-                    (priced, format!("{closes} {pieces}"), "PreOrder")
+                    (priced, format!("{closes} {pieces}"), "LimitedAvailability")
                 }
-                None => (priced, format!("{} {pieces}", t("preview-on-sale")), "InStock"),
+                None => {
+                    let availability = if drop.access.is_some() { "LimitedAvailability" } else { "InStock" };
+                    (priced, format!("{} {pieces}", t("preview-on-sale")), availability)
+                }
             },
-            DropStatus::Paused => (named("preview-paused"), format!("{pieces} {}", t("preview-resumes")), "SoldOut"),
+            DropStatus::Paused => (named("preview-paused"), format!("{pieces} {}", t("preview-resumes")), "OutOfStock"),
             DropStatus::SoldOut => {
                 let gone = text("preview-gone").with("count", stock).with("creator", creator);
                 (named("preview-sold-out"), gone.to_string(), "SoldOut")
@@ -83,65 +116,61 @@ impl LinkPreview {
             DropStatus::Cancelled => (named("preview-cancelled"), t("preview-called-off").to_owned(), "Discontinued"),
         };
         let preview = LinkPreview::new(branding, &format!("/drops/{}", drop.id), "product", title, description);
-        let mut data = product_data(name, &panel.description, &panel.preview_image, &preview.url);
-        data["offers"] = json!({
+        let preview = preview.with_photo([ProductImage::of(product)]);
+        let offer = json!({
             "@type": "Offer",
-            "price": format::plain_amount(&panel.drop.price),
-            "priceCurrency": panel.drop.price.currency,
+            "price": format::plain_amount(&drop.product.price),
+            "priceCurrency": drop.product.price.currency,
             "availability": format!("https://schema.org/{availability}"),
             "availabilityStarts": drop.starts_at,
-            "url": preview.url,
             "seller": {"@type": "Person", "name": creator},
         });
-        let preview = preview.with_image(branding, panel.preview_image.clone(), name);
-        LinkPreview { data: Some(script_text(&data)), ..preview }
+        let mut data =
+            json!({"@type": "Product", "name": name, "description": beginning(&product.description), "offers": offer});
+        if let Some(end) = &drop.ends_at {
+            data["offers"]["availabilityEnds"] = json!(end);
+        }
+        if let Some(image) = &preview.image {
+            data["image"] = json!(image);
+        }
+        LinkPreview { data: Some(data), ..preview }
     }
 
+    /// Without data for search engines: they reject a product that has no offer.
     pub fn for_product(branding: &Branding, product: &Product, creator: &str) -> Self {
         let title = format!("{} · {}", product.name, format::money(&product.price));
         let description = Some(beginning(&product.description)).filter(|text| !text.is_empty());
         let description = description.unwrap_or_else(|| text("preview-by").with("creator", creator).to_string());
         let preview = LinkPreview::new(branding, &format!("/products/{}", product.id), "product", title, description);
-        let image = ProductImage::of(product).preview_url(branding.public_url());
-        let data = product_data(&product.name, &product.description, &image, &preview.url);
-        LinkPreview { data: Some(script_text(&data)), ..preview.with_image(branding, image, &product.name) }
+        preview.with_photo([ProductImage::of(product)])
     }
 
-    /// `newest`: the newest product, whose picture stands for a creator without a portrait.
-    pub fn for_creator(branding: &Branding, creator: &Creator, newest: Option<&FoundProduct>) -> Self {
+    /// A photo of one of the `products` stands for a creator without a portrait.
+    pub fn for_creator<'a>(
+        branding: &Branding,
+        creator: &Creator,
+        path: &str,
+        products: impl IntoIterator<Item = ProductImage<'a>>,
+    ) -> Self {
         let own_words = creator.text.as_deref().map(beginning).filter(|text| !text.is_empty());
         let followers = || text("creator-followers").with("count", creator.follower_count).to_string();
-        let description = own_words.unwrap_or_else(followers);
-        let (path, name) = (format!("/creators/{}", creator.id), &creator.display_name);
-        let preview = LinkPreview::new(branding, &path, "profile", name.clone(), description);
-        let mut person = json!({"@type": "Person", "name": name, "url": preview.url, "sameAs": creator.links});
-        let portrait = creator.picture.as_ref().map(|id| format!("{}/pictures/{id}/preview", branding.public_url()));
-        let image = match (portrait, newest) {
-            (Some(portrait), _) => {
-                person["image"] = json!(portrait);
-                Some((portrait, name))
+        let name = &creator.display_name;
+        let mut preview =
+            LinkPreview::new(branding, path, "profile", name.clone(), own_words.unwrap_or_else(followers));
+        let mut person = json!({"@type": "Person", "name": name, "sameAs": creator.links});
+        match &creator.picture {
+            Some(id) => {
+                preview.image = Some(format!("{}/pictures/{id}/preview", preview.origin));
+                person["image"] = json!(preview.image);
             }
-            (None, Some(product)) => {
-                Some((ProductImage::found(product).preview_url(branding.public_url()), &product.name))
-            }
-            (None, None) => None,
-        };
-        let data = json!({"@context": "https://schema.org", "@type": "ProfilePage", "mainEntity": person});
-        let preview = LinkPreview { data: Some(script_text(&data)), ..preview };
-        match image {
-            Some((image, alt)) => preview.with_image(branding, image, alt),
-            None => preview,
+            None => preview = preview.with_photo(products),
         }
+        LinkPreview { data: Some(json!({"@type": "ProfilePage", "mainEntity": person})), ..preview }
     }
 
-    /// `first`: the drop at the top of the page.
-    pub fn for_home(branding: &Branding, first: Option<&PurchasePanel>) -> Self {
+    pub fn for_home<'a>(branding: &Branding, products: impl IntoIterator<Item = ProductImage<'a>>) -> Self {
         let (name, description) = (branding.name().to_owned(), t("shop-claim").to_owned());
-        let preview = LinkPreview::new(branding, "/", "website", name, description);
-        match first {
-            Some(panel) => preview.with_image(branding, panel.preview_image.clone(), &panel.name),
-            None => preview,
-        }
+        LinkPreview::new(branding, "/", "website", name, description).with_photo(products)
     }
 }
 
@@ -155,18 +184,6 @@ fn moment(drop: &Drop, at: &str, now: Timestamp) -> String {
     let (day, clock) = (format::day(now, &at.date().to_string()), at.strftime("%H:%M").to_string());
     let moment = text("preview-moment").with("weekday", weekday).with("day", day);
     moment.with("time", clock).with("place", place).to_string()
-}
-
-fn product_data(name: &str, description: &str, image: &str, url: &str) -> Value {
-    let description = beginning(description);
-    json!({
-        "@context": "https://schema.org",
-        "@type": "Product",
-        "name": name,
-        "description": description,
-        "image": image,
-        "url": url,
-    })
 }
 
 /// JSON inside a `script` element: it must not contain the end of that.

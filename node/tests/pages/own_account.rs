@@ -33,14 +33,14 @@ async fn people_change_their_name_and_address() {
 
     let email = "/settings/email";
     let sent = ada.submit_form("/settings", email, &[("email", " new@demo.example ")]).await.text;
-    assert!(sent.contains("We have mailed a link to <bdi>new@demo.example</bdi>"), "{sent}");
+    assert!(sent.contains("We sent a link to <bdi>new@demo.example</bdi>"), "{sent}");
     assert_eq!(shop.count_requests(r#"PUT /v1/me/email {"email":"new@demo.example"}"#), 1);
 
     // A shop that sends no mail decides at once.
     let shop = shop_with_options(Options { mail: false, ..Options::default() }).await;
     let mut ada = Browser::with_settings(&shop, Settings { mail: false, ..settings() }).sign_in("ada").await;
     let taken = ada.submit_form("/settings", email, &[("email", "ben@demo.example")]).await;
-    assert_refused(&taken, &["Another account has this address.", "value=\"ben@demo.example\""]);
+    assert_refused(&taken, &["Another account uses this email address.", "value=\"ben@demo.example\""]);
     let changed = ada.submit_form("/settings", email, &[("email", "now@demo.example")]).await;
     assert_eq!(changed.location(), "/settings?saved=yes");
     assert_eq!(ada.get(email).await.location(), "/settings");
@@ -60,7 +60,7 @@ async fn who_signed_in_long_ago_does_so_again_and_comes_back() {
         let again = sent.location();
         assert_eq!(again, format!("/sign-in?again=yes&next={}", action.replace('/', "%2F")));
         let form = ada.get(again).await.text;
-        assert!(form.contains("Is that you?") && form.contains("value=\"ada@demo.example\""), "{form}");
+        assert!(form.contains("sign in again to continue") && form.contains("value=\"ada@demo.example\""), "{form}");
         let fields = [("email", "ada@demo.example"), ("password", PASSWORD)];
         assert_eq!(ada.submit_form(again, "/sign-in", &fields).await.location(), action);
     }
@@ -89,7 +89,7 @@ async fn sessions_are_seen_and_ended() {
     let address = "/settings/sessions";
     let page = ada.get(address).await.text;
     for text in
-        ["Firefox on Linux", "Safari on iPhone", "Unknown device", "Since 23 November 2026 · last used 12 min ago"]
+        ["Firefox on Linux", "Safari on iPhone", "Unknown device", "Since 23 November 2026 ·\nlast used 12 min ago"]
     {
         assert!(page.contains(text), "{text} in\n{page}");
     }
@@ -119,13 +119,13 @@ async fn a_new_key_is_shown_once() {
     let sent = r#"POST /v1/me/api_keys {"name":"Till","rights":["read","buy"],"expires_in_days":30}"#;
     assert_eq!(shop.count_requests(sent), 1, "{:?}", shop.requests());
     let list = ada.get(page).await.text;
-    assert!(list.contains(">Till</h2>") && !list.contains(&key) && !list.contains("value=\"sell\""), "{list}");
+    assert!(list.contains(">Till</h3>") && !list.contains(&key) && !list.contains("value=\"sell\""), "{list}");
     assert!(Browser::signed_in(&shop, "mira").await.get(page).await.text.contains("value=\"sell\""));
 
     let refused = ada.submit_form(page, page, &[("name", "Till")]).await;
-    assert_refused(&refused, &["Choose what it may do.", "value=\"Till\""]);
+    assert_refused(&refused, &["Select at least one permission.", "value=\"Till\""]);
     let refused = ada.submit_form(page, page, &[("name", "Till"), ("right", "buy"), ("days", "two")]).await;
-    assert_refused(&refused, &["`two` is not a whole number", "value=\"buy\" checked"]);
+    assert_refused(&refused, &["`two` is not a whole number", "id=\"field-days-error\"", "value=\"buy\" checked"]);
     assert_eq!(ada.submit_form(page, "/settings/keys/key_1/revoke", &[]).await.location(), page);
     assert_eq!(shop.count_requests("DELETE /v1/me/api_keys/key_1"), 1);
 }
@@ -141,7 +141,7 @@ async fn people_take_their_data_along_and_close_the_account() {
     assert_eq!(data.header(header::CACHE_CONTROL), "no-store");
 
     let page = "/settings/close";
-    assert_refused(&ada.submit_form(page, page, &[]).await, &["Check the box if you are sure."]);
+    assert_refused(&ada.submit_form(page, page, &[]).await, &["Check this box to confirm."]);
     assert_eq!(shop.count_requests("DELETE /v1/me"), 0);
     let closed = ada.submit_form(page, page, &[("sure", "on")]).await;
     assert!(!ada.cookies.contains_key("livedrop_session"));

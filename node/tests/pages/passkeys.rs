@@ -51,7 +51,7 @@ async fn a_passkey_signs_in() {
     let right = answer_challenge(&shop, &device).await;
     forged["response"]["signature"] = right["response"]["signature"].clone();
     for wrong in ["", &forged.to_string()] {
-        assert_refused(&otto.submit_form(page, action, &[("answer", wrong)]).await, "This passkey did not work.");
+        assert_refused(&otto.submit_form(page, action, &[("answer", wrong)]).await, "Try another way to sign in.");
     }
     assert_eq!(shop.count_requests("POST /v1/sessions/by_passkey"), 1);
     assert_eq!(otto.submit_form(page, action, &[("answer", &right.to_string())]).await.location(), "/orders");
@@ -73,7 +73,7 @@ async fn the_second_step_takes_a_code_or_a_passkey() {
 
     let action = "/second-step";
     let wrong = otto.submit_form(&step, action, &[("code", "123456")]).await;
-    assert_refused(&wrong, "This code is wrong.");
+    assert_refused(&wrong, "This code is incorrect.");
     assert_eq!(wrong.hidden(action, "ticket"), ticket);
     assert_refused(&otto.submit_form(&step, action, &[("answer", "")]).await, "This passkey did not work.");
     let code = shop.next_code(&app);
@@ -107,7 +107,7 @@ async fn the_second_step_comes_after_a_wait_in_line() {
     let end = String::from_utf8(page.collect().await.unwrap().to_bytes().to_vec()).unwrap();
     let link = end.split_once("href=\"").unwrap().1.split('"').next().unwrap().replace("&#38;", "&");
     let step = otto.get(&link).await.text;
-    assert!(step.contains("One more step"), "{link} in\n{end}");
+    assert!(step.contains("<h1>Two-factor authentication</h1>"), "{link} in\n{end}");
 }
 
 #[tokio::test]
@@ -116,7 +116,7 @@ async fn a_lost_second_step_is_switched_off_by_mail() {
     let mut otto = Browser::new(&shop);
     let step = otto.submit_form("/sign-in", "/sign-in", &OTTO).await.location().to_owned();
     let lost = "/second-step/lost";
-    assert!(otto.submit_form(&step, lost, &[]).await.text.contains("We have mailed you a link"));
+    assert!(otto.submit_form(&step, lost, &[]).await.text.contains("emailed you a link"));
     let ticket = otto.get(&step).await.hidden(lost, "ticket");
     assert_eq!(shop.count_requests(&format!(r#"POST /v1/second_factor_resets {{"ticket":"{ticket}"}}"#)), 1);
     shop.name("tok_lost", &shop.link(Purpose::LostFactor, "otto"));
@@ -125,7 +125,10 @@ async fn a_lost_second_step_is_switched_off_by_mail() {
     assert_refused(&otto.submit_form(&step, lost, &[]).await, "Sign in with your password first.");
 
     assert!(
-        otto.submit_form("/lost/tok_lost", "/lost/tok_lost", &[]).await.text.contains("Your password is enough now.")
+        otto.submit_form("/lost/tok_lost", "/lost/tok_lost", &[])
+            .await
+            .text
+            .contains("You can now sign in with your password.")
     );
     assert_eq!(shop.count_requests("DELETE /v1/second_factor_resets/tok_lost"), 1);
     let ended = otto.submit_form("/lost/old", "/lost/old", &[]).await;
@@ -141,7 +144,7 @@ async fn passkeys_are_added_and_removed() {
     shop.call("", "POST /v1/sessions/by_passkey", answer_challenge(&shop, &phone).await).await;
     shop.advance(12 * 60_000);
     let page = ada.get(METHODS).await.text;
-    assert!(page.contains("Since 23 November 2026 · last used 12 min ago"), "{page}");
+    assert!(page.contains("Added 23 November 2026") && page.contains("last used 12 min ago"), "{page}");
 
     let add = "/settings/sign-in/passkeys";
     let register = async |ada: &mut Browser, origin, name| {
@@ -159,7 +162,7 @@ async fn passkeys_are_added_and_removed() {
 
     // The script has no passkey: the browser gave none, or the challenge needs a newer session.
     let none = [("name", "Laptop")];
-    assert_refused(&ada.submit_form(METHODS, add, &none).await, "Your browser gave us no passkey.");
+    assert_refused(&ada.submit_form(METHODS, add, &none).await, "The passkey could not be created.");
     shop.advance(LONG_AGO_MS);
     let again = ada.submit_form(METHODS, add, &none).await;
     assert_eq!(again.location(), "/sign-in?again=yes&next=%2Fsettings%2Fsign-in%2Fpasskeys");
@@ -172,12 +175,12 @@ async fn passkeys_are_added_and_removed() {
 }
 
 #[tokio::test]
-async fn a_creator_adds_a_second_lock() {
+async fn a_creator_turns_on_two_factor_authentication() {
     let shop = sample_shop().await;
     shop.sign_in("mira").await;
     shop.add_passkey("mira").await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let hint = "Your shop is worth a second lock.";
+    let hint = "Turn on two-factor authentication";
     for address in ["/studio", METHODS] {
         assert!(mira.get(address).await.text.contains(hint), "{address}");
     }
@@ -185,9 +188,9 @@ async fn a_creator_adds_a_second_lock() {
 
     let app = "/settings/sign-in/app";
     let wrong = mira.submit_form(app, app, &[("code", "123456")]).await;
-    assert_refused(&wrong, "This code is wrong.");
+    assert_refused(&wrong, "This code is incorrect.");
     let secret = wrong.hidden(app, "secret");
-    for part in [format!(">{secret}</code>").as_str(), "<svg role=\"img\"", "href=\"otpauth://totp/"] {
+    for part in [format!(">{secret}</code>").as_str(), "aria-label=\"QR code\"", "href=\"otpauth://totp/"] {
         assert!(wrong.text.contains(part), "{part} in\n{}", wrong.text);
     }
     let code = App::new(&secret).code(shop.now());

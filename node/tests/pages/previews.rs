@@ -32,55 +32,65 @@ async fn read(browser: &mut Browser, address: &str) -> (BTreeMap<String, String>
 #[tokio::test]
 async fn every_page_that_is_shared_has_a_preview() {
     let shop = sample_shop().await;
+    shop.add_picture("mira", "pic_1").await;
+    for product in ["soon", "live", "paused", "gone", "over", "off"] {
+        shop.call("mira", &format!("PATCH /v1/products/prd_{product}"), json!({"pictures": ["pic_1"]})).await;
+    }
     shop.inject(Fault::Replace("\"follower_count\":0", "\"follower_count\":1284"));
     let mut browser = Browser::new(&shop);
     let on_sale = "https://schema.org/InStock";
     let gone = "https://schema.org/SoldOut";
+    let not_now = "https://schema.org/OutOfStock";
     let over = "https://schema.org/Discontinued";
-    for (address, title, description, picture, availability) in [
+    for (address, title, description, canonical, availability) in [
         (
             "/drops/drp_soon",
             "Tide Clock · €49",
             "Opens Monday, 23 November, 13:22 (UTC). 100 pieces by Mira.",
-            "prd_soon",
-            "https://schema.org/PreOrder",
+            "/@mira/tide-clock",
+            not_now,
         ),
-        ("/drops/drp_live", "Ceramic Moon Lamp · €49", "On sale now. 37 pieces by Mira.", "prd_live", on_sale),
+        (
+            "/drops/drp_live",
+            "Ceramic Moon Lamp · €49",
+            "On sale now. 37 pieces by Mira.",
+            "/@mira/ceramic-moon-lamp",
+            on_sale,
+        ),
         (
             "/drops/drp_paused",
             "Paused: Salt Glaze Mug",
             "100 pieces by Mira. Sales will resume soon.",
-            "prd_paused",
-            gone,
+            "/@mira/salt-glaze-mug",
+            not_now,
         ),
         (
             "/drops/drp_gone",
             "Sold out: Harbor Lantern",
             "All 10 pieces by Mira are gone. There is a waiting list.",
-            "prd_gone",
+            "/@mira/harbor-lantern",
             gone,
         ),
-        ("/drops/drp_over", "Ended: Last Summer's Map", "This drop by Mira has ended.", "prd_over", over),
-        ("/drops/drp_off", "Cancelled: Dock Worker Jacket", "This drop was cancelled.", "prd_off", over),
+        ("/drops/drp_over", "Ended: Last Summer's Map", "This drop by Mira has ended.", "/drops/drp_over", over),
+        ("/drops/drp_off", "Cancelled: Dock Worker Jacket", "This drop was cancelled.", "/drops/drp_off", over),
         (
             "/products/prd_off",
             "Dock Worker Jacket · €49",
             "Hand-thrown, glazed twice. <script>alert(1)</script>",
-            "prd_off",
+            "/@mira/dock-worker-jacket",
             "",
         ),
-        ("/creators/usr_mira", "Mira", "1,284 followers", "prd_live", ""),
-        ("/", "Live Drops", "Limited drops that anybody can check.", "prd_live", ""),
+        ("/creators/usr_mira", "Mira", "1,284 followers", "/@mira", ""),
+        ("/", "Live Drops", "Limited drops that anybody can check.", "/", ""),
     ] {
         let (tags, data) = read(&mut browser, address).await;
-        let (url, picture) =
-            (format!("https://shop.example{address}"), format!("https://shop.example/art/preview/{picture}"));
+        let url = format!("https://shop.example{canonical}");
         for (name, content) in [
             ("og:site_name", "Live Drops"),
             ("og:title", title),
             ("og:description", description),
             ("og:url", url.as_str()),
-            ("og:image", picture.as_str()),
+            ("og:image", "https://shop.example/pictures/pic_1/preview"),
             ("og:image:width", "1200"),
             ("og:image:height", "630"),
             ("twitter:card", "summary_large_image"),
@@ -89,6 +99,8 @@ async fn every_page_that_is_shared_has_a_preview() {
         }
         let offer = data.as_ref().map(|data| &data["offers"]).filter(|offer| !offer.is_null());
         assert_eq!(offer.map_or(&Value::from(""), |offer| &offer["availability"]), availability, "{address}");
+        assert!(offer.is_none_or(|offer| offer["url"] == url), "{address}");
+        assert!(offer.is_some() || data.as_ref().is_none_or(|data| data["@type"] != "Product"), "{address}");
         assert!(offer.is_none_or(|offer| offer["price"] == "49" && offer["priceCurrency"] == "EUR"), "{address}");
     }
 }
@@ -117,7 +129,7 @@ async fn uploaded_pictures_are_shown_on_pages_and_in_previews() {
     let (tags, _) = read(&mut browser, "/drops/drp_live").await;
     assert_eq!(tags["og:image"], "https://shop.example/pictures/pic_1/preview");
     let page = browser.get("/drops/drp_live").await.text;
-    assert!(page.contains("<img src=\"/pictures/pic_1/960\"") && page.contains("<a href=\"/pictures/pic_2/1600\">"));
+    assert!(page.contains("src=\"/pictures/pic_1/960\"") && page.contains("/pictures/pic_2/1600"));
     assert!(browser.get("/search").await.text.contains("<img src=\"/pictures/pic_1/480\""));
 
     let profile = json!({
@@ -141,9 +153,12 @@ async fn uploaded_pictures_are_shown_on_pages_and_in_previews() {
 }
 
 #[tokio::test]
-async fn products_without_a_picture_have_a_drawing_that_chats_show() {
+async fn a_product_without_a_photo_has_no_preview_image_but_former_ones_still_load() {
     let shop = sample_shop().await;
     let mut browser = Browser::new(&shop);
+    let (tags, data) = read(&mut browser, "/drops/drp_live").await;
+    assert_eq!((tags.get("og:image"), tags["twitter:card"].as_str()), (None, "summary"));
+    assert_eq!(data.expect("drops have data").get("image"), None);
     for _ in 0..2 {
         let drawing = browser.get("/art/preview/prd_live").await;
         assert_eq!((drawing.status, drawing.header(header::CONTENT_TYPE)), (StatusCode::OK, "image/png"));

@@ -68,16 +68,16 @@ test("a seller signs in with two factors", async ({ page }) => {
   const codeField = page.getByRole("textbox", { name: "Code" });
   await page.goto("/sign-in?next=/studio");
   await submitSignIn(page, CREATOR, PASSWORD);
-  await expect(page.getByText("Your shop is worth a second lock")).toBeVisible();
+  await expect(page.getByRole("link", { name: "Turn on two-factor authentication" })).toBeVisible();
   await page.goto("/settings/sign-in/app");
   const nextCode = authenticatorApp(await page.locator("code[data-copy]").innerText());
   await codeField.fill(nextCode());
-  await page.getByRole("button", { name: "Use this app" }).click();
+  await page.getByRole("button", { name: "Verify and turn on" }).click();
   await page.waitForURL("**/settings/sign-in");
 
   await returnToSignIn(page);
   await submitSignIn(page, CREATOR, PASSWORD);
-  await expect(page.getByRole("heading", { name: "One more step" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Two-factor authentication" })).toBeVisible();
   await codeField.fill(nextCode());
   await signInButton(page).click();
   await expectSignedIn(page);

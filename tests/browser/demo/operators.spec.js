@@ -4,6 +4,17 @@ import { nodes } from "../support/environment.js";
 import { expect, test } from "../support/fixtures.js";
 import { signInAs } from "../support/steps.js";
 
+test("the Find button stays on one line", async ({ page }) => {
+  await signInAs(page, "operator");
+  await page.setViewportSize({ width: 320, height: 700 });
+  const lines = await page.getByRole("button", { name: "Find" }).evaluate((button) => {
+    const text = document.createRange();
+    text.selectNodeContents(button);
+    return text.getClientRects().length;
+  });
+  expect(lines).toBe(1);
+});
+
 test("an operator transfers leadership", async ({ page }) => {
   await signInAs(page, "operator");
   await expect(page.getByRole("heading", { name: "3 of 3 voters healthy; survives 1 failure" })).toBeVisible();

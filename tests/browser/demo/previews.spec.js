@@ -1,9 +1,9 @@
 // Link previews in chat apps. With SCREENSHOTS=DIR it saves mock-ups of them and screenshots of the pages. With
-// PHOTOS="FILE …" the products have these photos instead of drawings.
+// PHOTOS="FILE …" the products have these photos.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { expectDropStatus, fromNow, placeOrder } from "../support/api.js";
+import { expectDropStatus, fromNow, harborLantern, placeOrder } from "../support/api.js";
 import { saveChatMockups } from "../support/chats.js";
 import { expect, test } from "../support/fixtures.js";
 import { signInAs } from "../support/steps.js";
@@ -14,10 +14,14 @@ const DAY_MS = 86_400_000;
 const MAX_IMAGE_BYTES = 300_000;
 
 /** Links of all kinds, each with the start of its title and a part of its description. */
-async function createLinks(seller, buyer) {
+async function createLinks(seller, buyer, request) {
   const photos = [];
   for (const file of PHOTOS.split(" ").filter(Boolean)) {
     photos.push((await seller("POST", "/v1/pictures", readFileSync(file))).id);
+  }
+  if (!photos.length) {
+    const drawing = await request.get(`/art/preview/${(await harborLantern(seller)).product.id}`);
+    photos.push((await seller("POST", "/v1/pictures", await drawing.body())).id);
   }
   const create = async (name, fields) => {
     const price = { amount: 4_900, currency: "EUR" };
@@ -99,7 +103,7 @@ async function saveScreenshots(newVisitor, links, productId) {
 }
 
 test("links have previews in chat apps", async ({ page, request, newVisitor, nora, ben }) => {
-  const links = await createLinks(nora, ben);
+  const links = await createLinks(nora, ben, request);
   const previews = [];
   for (const [kind, { path, title, description }] of Object.entries(links)) {
     await test.step(kind, async () => {
@@ -107,7 +111,8 @@ test("links have previews in chat apps", async ({ page, request, newVisitor, nor
       expect(tags.title.slice(0, title.length)).toBe(title);
       expect(tags.description).toContain(description);
       expect(tags.site_name).toBeTruthy();
-      expect(new URL(tags.url).pathname).toBe(path);
+      // The canonical link shows the same page.
+      expect(await readTags(page, request, tags.url)).toMatchObject({ url: tags.url, title: tags.title });
       await expectPreviewImage(page, request, tags.image);
       previews.push(tags);
     });

@@ -1,7 +1,7 @@
 //! API keys: what programs may do for the visitor.
 
 use askama::Template;
-use axum::extract::Path;
+use axum::extract::{Path, Query};
 use http::StatusCode;
 use livedrop_proto::input;
 use livedrop_proto::rest::accounts::Role;
@@ -10,24 +10,29 @@ use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
 use super::delete;
+use super::navigation::Offset;
+use super::refusal::Refusal;
 use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form, UploadForm, refusal};
+use crate::form::{EmptyForm, Form, UploadForm};
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::studio::wording::wrong_input;
 use crate::t;
 
+const PAGE_SIZE: usize = 6;
+
 #[derive(Template)]
 #[template(path = "account/keys.html")]
 struct KeysPage {
     frame: Frame,
+    /// Newest first.
     keys: Vec<KeyRow>,
+    more: Option<String>,
     /// A new key, which is shown only once.
     fresh: Option<ApiKey>,
     choices: Vec<Choice>,
     typed: KeyForm,
-    /// Why the form was refused.
-    wrong: String,
+    refusal: Refusal,
 }
 
 struct KeyRow {
@@ -77,35 +82,28 @@ impl KeyRow {
     }
 }
 
-pub async fn show(context: RequestContext) -> Result<Page, PageError> {
-    render_page(&context, None, &[], KeyForm::default(), String::new()).await
+impl KeysPage {
+    /// The page with an empty form.
+    async fn load(context: &RequestContext, offset: &Offset) -> Result<Self, PageError> {
+        let offered = if context.require_account()?.role == Role::Creator { RIGHTS.len() } else { 2 };
+        let mut all = context.api().get(op::ListApiKeys::new()).await?.items;
+        all.sort_by(|one, other| other.id.cmp(&one.id));
+        let (keys, more) = offset.page(all, PAGE_SIZE, "/settings/keys");
+        let choices = RIGHTS.iter().take(offered).map(|&(_, name, id)| Choice { name, text: t(id), is_on: false });
+        Ok(KeysPage {
+            frame: context.frame(),
+            keys: keys.into_iter().map(KeyRow::new).collect(),
+            more,
+            fresh: None,
+            choices: choices.collect(),
+            typed: KeyForm::default(),
+            refusal: Refusal::default(),
+        })
+    }
 }
 
-/// `chosen` and `typed` are what was refused, because of `wrong`.
-async fn render_page(
-    context: &RequestContext,
-    fresh: Option<ApiKey>,
-    chosen: &[Right],
-    typed: KeyForm,
-    wrong: String,
-) -> Result<Page, PageError> {
-    let offered = if context.require_account()?.role == Role::Creator { RIGHTS.len() } else { 2 };
-    let keys = context.api().get(op::ListApiKeys::new()).await?;
-    let choice = |&(right, name, id): &(Right, &'static str, &'static str)| Choice {
-        name,
-        text: t(id),
-        is_on: chosen.contains(&right),
-    };
-    let status = if wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let page = KeysPage {
-        frame: context.frame(),
-        keys: keys.items.into_iter().map(KeyRow::new).collect(),
-        fresh,
-        choices: RIGHTS.iter().take(offered).map(choice).collect(),
-        typed,
-        wrong,
-    };
-    Page::render_with_status(status, &page)
+pub async fn show(context: RequestContext, Query(offset): Query<Offset>) -> Result<Page, PageError> {
+    Page::render(&KeysPage::load(&context, &offset).await?)
 }
 
 pub async fn create(context: RequestContext, form: UploadForm) -> Result<Page, PageError> {
@@ -113,37 +111,45 @@ pub async fn create(context: RequestContext, form: UploadForm) -> Result<Page, P
     let typed: KeyForm = form.parse()?;
     let is_chosen = |name: &str| form.fields.iter().any(|(field, value)| field == "right" && value == name);
     let rights: Vec<Right> = RIGHTS.iter().filter(|(_, name, _)| is_chosen(name)).map(|(right, ..)| *right).collect();
-    let wrong = match typed.new_key(rights.clone()) {
+    let created = match typed.new_key(rights) {
         Ok(new) => match context.api().request(op::CreateApiKey::new(new)).send().await {
-            Ok(fresh) => return render_page(&context, Some(fresh), &[], KeyForm::default(), String::new()).await,
-            Err(error) => refusal(error, &LABELS)?,
+            Ok(fresh) => Ok(fresh),
+            Err(error) => Err(Refusal::of_error(error, &LABELS)?),
         },
-        Err(wrong) => wrong,
+        Err(refusal) => Err(refusal),
     };
-    render_page(&context, None, &rights, typed, wrong).await
+    let mut page = KeysPage::load(&context, &Offset::default()).await?;
+    match created {
+        Ok(fresh) => Page::render(&KeysPage { fresh: Some(fresh), ..page }),
+        Err(refusal) => {
+            page.choices.iter_mut().for_each(|choice| choice.is_on = is_chosen(choice.name));
+            Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &KeysPage { typed, refusal, ..page })
+        }
+    }
 }
 
 impl KeyForm {
-    fn new_key(&self, rights: Vec<Right>) -> Result<NewApiKey, String> {
+    fn new_key(&self, rights: Vec<Right>) -> Result<NewApiKey, Refusal> {
         if rights.is_empty() {
-            return Err(t("account-keys-no-right").to_owned());
+            return Err(Refusal::of_field("rights", t("account-keys-no-right").to_owned()));
         }
+        let [_, days, per_minute] = LABELS;
         Ok(NewApiKey {
             name: Some(self.name.trim().to_owned()),
             rights,
-            expires_in_days: parse_number(&self.days, "account-field-days")?,
-            per_minute: parse_number(&self.per_minute, "account-field-per-minute")?,
+            expires_in_days: parse_number(&self.days, days)?,
+            per_minute: parse_number(&self.per_minute, per_minute)?,
             site: None,
         })
     }
 }
 
 /// A number that may be left out. The API knows which ones are too large.
-fn parse_number(typed: &str, field: &'static str) -> Result<Option<u32>, String> {
+fn parse_number(typed: &str, (field, label): (&'static str, &'static str)) -> Result<Option<u32>, Refusal> {
     if typed.trim().is_empty() {
         return Ok(None);
     }
-    let number = input::parse_count(typed).map_err(wrong_input(field))?;
+    let number = input::parse_count(typed).map_err(|error| Refusal::of_field(field, wrong_input(label)(error)))?;
     Ok(Some(u32::try_from(number).unwrap_or(u32::MAX)))
 }
 

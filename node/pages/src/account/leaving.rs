@@ -8,6 +8,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
+use super::refusal::Refusal;
 use super::{notice, to_the_shop};
 use crate::error_page::PageError;
 use crate::form::Form;
@@ -32,8 +33,7 @@ pub async fn download(context: RequestContext) -> Result<Response, PageError> {
 #[template(path = "account/close.html")]
 struct ClosePage {
     frame: Frame,
-    /// Why the account was not closed.
-    wrong: Option<String>,
+    refusal: Refusal,
 }
 
 #[derive(Deserialize)]
@@ -46,7 +46,7 @@ pub async fn show(context: RequestContext, Query(params): Query<CloseParams>) ->
         return notice(&context, t("account-closed"), t("account-closed-text"), to_the_shop());
     }
     context.require_account()?;
-    Page::render(&ClosePage { frame: context.frame(), wrong: None })
+    Page::render(&ClosePage { frame: context.frame(), refusal: Refusal::default() })
 }
 
 #[derive(Deserialize)]
@@ -60,15 +60,15 @@ pub async fn close(
     Form(form): Form<CloseForm>,
 ) -> Result<Page, PageError> {
     context.require_account()?;
-    let wrong = match form.sure {
+    let refusal = match form.sure {
         Some(_) => match context.api().request(op::CloseAccount::new()).execute().await {
             Ok(()) => return Ok(end_session(&context, &headers, "/settings/close?done=yes").await),
             // A drop has not ended, or a parcel was not sent.
-            Err(error) if error.code() == Some(code::WRONG_STATUS) => error.message(),
+            Err(error) if error.code() == Some(code::WRONG_STATUS) => Refusal::of_form(error.message()),
             Err(error) => return Err(error),
         },
-        None => t("account-close-check").to_owned(),
+        None => Refusal::of_field("sure", t("account-close-check").to_owned()),
     };
-    let page = ClosePage { frame: context.frame(), wrong: Some(wrong) };
+    let page = ClosePage { frame: context.frame(), refusal };
     Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
 }

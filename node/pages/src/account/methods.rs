@@ -9,8 +9,9 @@ use livedrop_proto::rest::passkeys::{NewPasskey, SignInMethods};
 use serde::Deserialize;
 
 use super::delete;
+use super::refusal::Refusal;
 use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form, refusal};
+use crate::form::{EmptyForm, Form};
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::t;
@@ -20,14 +21,19 @@ use crate::t;
 struct MethodsPage {
     frame: Frame,
     methods: SignInMethods,
-    /// Why something was not changed.
-    wrong: Option<String>,
+    /// The name of a passkey that was refused.
+    passkey_name: String,
+    refusal: Refusal,
 }
 
 /// The API's fields, and the ids of what the form calls them.
 const LABELS: [(&str, &str); 2] = [("name", "account-field-name"), ("credential", "account-field-passkey")];
 
 impl MethodsPage {
+    fn shop_name(&self) -> &'static str {
+        self.frame.branding().name()
+    }
+
     /// Creators and operators have more to lose than their own orders.
     fn needs_second_step(&self) -> bool {
         (self.frame.is_creator() || self.frame.is_operator()) && !self.methods.second_factor
@@ -41,14 +47,15 @@ impl MethodsPage {
 }
 
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
-    render_page(&context, None).await
+    render_page(&context, Refusal::default(), "").await
 }
 
-async fn render_page(context: &RequestContext, wrong: Option<String>) -> Result<Page, PageError> {
+async fn render_page(context: &RequestContext, refusal: Refusal, passkey_name: &str) -> Result<Page, PageError> {
     context.require_account()?;
     let methods = context.api().get(op::ReadSignInMethods::new()).await?;
-    let status = if wrong.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-    Page::render_with_status(status, &MethodsPage { frame: context.frame(), methods, wrong })
+    let status = if refusal.summary.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
+    let passkey_name = passkey_name.to_owned();
+    Page::render_with_status(status, &MethodsPage { frame: context.frame(), methods, passkey_name, refusal })
 }
 
 /// The address of a form, opened as a page.
@@ -60,7 +67,7 @@ pub async fn back() -> Page {
 async fn finish(context: &RequestContext, outcome: Result<(), PageError>) -> Result<Page, PageError> {
     match outcome {
         Ok(()) => Ok(back().await),
-        Err(error) => render_page(context, Some(refusal(error, &LABELS)?)).await,
+        Err(error) => render_page(context, Refusal::of_error(error, &[])?, "").await,
     }
 }
 
@@ -82,7 +89,7 @@ pub async fn add_passkey(context: RequestContext, Form(form): Form<PasskeyForm>)
     let Ok(credential) = serde_json::from_str(&form.answer) else {
         // The script got no challenge, or the browser no passkey. The API knows whether the visitor has to sign in again.
         return match context.api().request(op::CreateNewPasskeyChallenge::new()).execute().await {
-            Ok(()) => render_page(&context, Some(t("account-passkey-missing").to_owned())).await,
+            Ok(()) => render_page(&context, Refusal::of_form(t("account-passkey-missing").into()), &form.name).await,
             refused => finish(&context, refused).await,
         };
     };
@@ -91,7 +98,17 @@ pub async fn add_passkey(context: RequestContext, Form(form): Form<PasskeyForm>)
         name => name,
     };
     let new = NewPasskey { name: name.to_owned(), credential };
-    finish(&context, context.api().request(op::AddPasskey::new(new)).execute().await).await
+    match context.api().request(op::AddPasskey::new(new)).execute().await {
+        Ok(()) => Ok(back().await),
+        Err(error) => {
+            let mut refusal = Refusal::of_error(error, &LABELS)?;
+            // It has no field on the page.
+            if let Some(sentence) = refusal.of("credential") {
+                refusal = Refusal::of_form(sentence.to_owned());
+            }
+            render_page(&context, refusal, &form.name).await
+        }
+    }
 }
 
 pub async fn remove_passkey(

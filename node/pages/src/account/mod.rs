@@ -10,8 +10,10 @@ pub mod keys;
 pub mod leaving;
 pub mod links;
 pub mod methods;
+pub mod navigation;
 pub mod outbox;
 pub mod password;
+mod refusal;
 pub mod second_step;
 pub mod sell;
 pub mod sessions;
@@ -32,13 +34,13 @@ use crate::t;
 /// What became of a form or a link.
 #[derive(Template)]
 #[template(path = "account/notice.html")]
-struct NoticePage {
+struct NoticePage<'a> {
     frame: Frame,
     title: &'static str,
     text: &'static str,
     /// The text of the link to go on, and its address.
     button: &'static str,
-    next: &'static str,
+    next: &'a str,
 }
 
 /// The text of a link, and its address.
@@ -52,7 +54,7 @@ fn notice(
     context: &RequestContext,
     title: &'static str,
     text: &'static str,
-    (button, next): Button,
+    (button, next): (&'static str, &str),
 ) -> Result<Page, PageError> {
     Page::render(&NoticePage { frame: context.frame(), title, text, button, next })
 }

@@ -8,10 +8,11 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sellers::{Application, ApplicationStatus, NewApplication};
 use serde::Deserialize;
 
+use super::refusal::Refusal;
 use crate::Pages;
 use crate::cookies::CookieJar;
 use crate::error_page::PageError;
-use crate::form::{self, Form};
+use crate::form::Form;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::session::{RefreshOutcome, Tokens};
@@ -24,7 +25,7 @@ struct SellPage {
     frame: Frame,
     application: Application,
     typed: SellForm,
-    refusal: Option<String>,
+    refusal: Refusal,
 }
 
 #[derive(Deserialize)]
@@ -42,7 +43,7 @@ pub async fn show(context: RequestContext) -> Result<Page, PageError> {
     }
     let typed =
         SellForm { name: application.display_name.clone(), message: application.message.clone().unwrap_or_default() };
-    Page::render(&SellPage { frame: context.frame(), application, typed, refusal: None })
+    Page::render(&SellPage { frame: context.frame(), application, typed, refusal: Refusal::default() })
 }
 
 pub async fn apply(
@@ -54,7 +55,7 @@ pub async fn apply(
     let was_buyer = context.require_account()?.role == Role::Buyer;
     let body = NewApplication::builder().display_name(typed.name.trim()).message(typed.message.as_str()).build();
     if let Err(error) = context.api().request(op::ApplyToSell::new(body)).execute().await {
-        let refusal = Some(form::refusal(error, &LABELS)?);
+        let refusal = Refusal::of_error(error, &LABELS)?;
         let application = context.api().get(op::ReadOwnApplication::new()).await?;
         let page = SellPage { frame: context.frame(), application, typed, refusal };
         return Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);

@@ -1,26 +1,35 @@
 //! Where the visitor is signed in.
 
 use askama::Template;
-use axum::extract::Path;
+use axum::extract::{Path, Query};
 use livedrop_proto::rest::accounts::OpenSession;
 use livedrop_proto::rest::operations as op;
 
 use super::delete;
+use super::navigation::Offset;
 use crate::error_page::PageError;
 use crate::form::{EmptyForm, Form};
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
+
+const PAGE_SIZE: usize = 15;
 
 #[derive(Template)]
 #[template(path = "account/sessions.html")]
 struct SessionsPage {
     frame: Frame,
     sessions: Vec<OpenSession>,
+    has_others: bool,
+    more: Option<String>,
 }
 
-pub async fn show(context: RequestContext) -> Result<Page, PageError> {
+pub async fn show(context: RequestContext, Query(offset): Query<Offset>) -> Result<Page, PageError> {
     context.require_account()?;
-    Page::render(&SessionsPage { frame: context.frame(), sessions: sessions(&context).await? })
+    let mut all = sessions(&context).await?;
+    all.sort_by_key(|session| !session.current);
+    let has_others = all.iter().any(|session| !session.current);
+    let (sessions, more) = offset.page(all, PAGE_SIZE, "/settings/sessions");
+    Page::render(&SessionsPage { frame: context.frame(), sessions, has_others, more })
 }
 
 async fn sessions(context: &RequestContext) -> Result<Vec<OpenSession>, PageError> {

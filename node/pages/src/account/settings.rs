@@ -148,7 +148,11 @@ pub struct EmailForm {
 
 /// Sends a link to the new address, which is used when the link is. A shop without mail uses it at once.
 pub async fn change_email(context: RequestContext, Form(form): Form<EmailForm>) -> Result<Page, PageError> {
-    context.require_account()?;
+    let account = context.require_account()?;
+    // A change needs a new sign-in by mail, which a guest with a mistyped address cannot do.
+    if account.is_guest() && account.email_verified_at.is_none() && context.offers_guests() {
+        return crate::shop::actions::correct_email::correct(&context, &form.email, "/settings?saved=yes").await;
+    }
     let new_email = form.email.trim().to_owned();
     let call = context.api().request(op::ChangeEmail::new(NewEmail { email: new_email.clone() }));
     let (status, wrong_email) = match call.full_response().await {

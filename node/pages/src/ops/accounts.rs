@@ -42,7 +42,7 @@ pub async fn show(
     let account = context.api().get(op::ReadAnyAccount::new(&id)).await?;
     let application = context.api().get(op::ReadApplication::new(&id)).await?;
     let list = |page| op::ListAccountOrders::new(&id).with_query(page);
-    let ListPage { items: orders, more } = from.fetch(&context, list, 50, &format!("/ops/accounts/{id}")).await?;
+    let ListPage { items: orders, more } = from.fetch(&context, list, 30, &format!("/ops/accounts/{id}")).await?;
     Page::render(&AccountPage { frame: context.frame(), section: "/ops/find", account, application, orders, more })
 }
 

@@ -2,7 +2,8 @@
 
 use std::fmt::Write;
 
-const WIDTH: f64 = 300.0;
+/// Two for each step, so that coordinates are whole numbers.
+const WIDTH: f64 = 296.0;
 const HEIGHT: f64 = 60.0;
 /// The number of samples in five minutes; the newest is at the right.
 const POINTS: usize = 149;
@@ -38,10 +39,14 @@ impl Chart {
 fn path(line: &[f64], max: f64) -> String {
     let (step, first) = (WIDTH / (POINTS - 1) as f64, POINTS.saturating_sub(line.len()));
     let mut path = format!("<path d=\"M-9 {}", HEIGHT + 9.0);
-    let _ = write!(path, "V{}H{:.0}", HEIGHT - 1.0, first as f64 * step);
+    let _ = write!(path, "V{}H{:.0}l0 0", HEIGHT - 1.0, first as f64 * step);
+    // Relative coordinates are shorter, and the page has a size budget.
+    let mut before = 0;
     for (place, value) in line.iter().enumerate() {
         let high = if max > 0.0 { value / max * (HEIGHT - 6.0) } else { 0.0 };
-        let _ = write!(path, "L{:.0} {:.0}", (first + place) as f64 * step, HEIGHT - 1.0 - high);
+        let high = high.round() as i32;
+        let _ = write!(path, " {} {}", if place == 0 { 0.0 } else { step }, before - high);
+        before = high;
     }
     let _ = write!(path, "H{}V{}z\"/>", WIDTH + 9.0, HEIGHT + 9.0);
     path
@@ -64,7 +69,7 @@ mod tests {
     fn the_newest_value_is_at_the_right_and_the_highest_at_the_top() {
         let chart = Chart::new("Errors", "a second", vec![vec![0.0, 4.0, 2.0]]);
         assert_eq!(chart.now, "2.0");
-        assert!(chart.svg.contains("L298 5L300 32H309"), "{}", chart.svg);
+        assert!(chart.svg.contains("H292l0 0 0 0 2 -54 2 27H305"), "{}", chart.svg);
         assert!(chart.svg.contains("now 2.0, at most 4.0 in five minutes"));
     }
 

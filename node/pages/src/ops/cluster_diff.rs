@@ -24,8 +24,8 @@ pub fn describe_changes(before: Option<&Cluster>, now: &Cluster) -> Vec<String> 
             continue;
         };
         match (was.reachable, node.reachable) {
-            (true, false) => events.push(format!("Node {id} does not answer")),
-            (false, true) => events.push(format!("Node {id} answers again")),
+            (true, false) => events.push(format!("Node {id} is not responding")),
+            (false, true) => events.push(format!("Node {id} is responding again")),
             _ => {}
         }
         if was.role == NodeRole::Learner && node.role != NodeRole::Learner {
@@ -64,12 +64,12 @@ mod tests {
         let leaderless = cluster(4, None, &[("1", Follower, false), ("2", Follower, true), ("4", Learner, true)]);
         assert_eq!(
             describe_changes(Some(&first), &leaderless),
-            ["No leader: an election is on", "Node 1 does not answer"]
+            ["No leader: an election is on", "Node 1 is not responding"]
         );
         let next = cluster(4, Some("2"), &[("1", Follower, true), ("2", Leader, true), ("4", Follower, true)]);
         assert_eq!(
             describe_changes(Some(&leaderless), &next),
-            ["Node 2 leads, term 4", "Node 1 answers again", "Node 4 votes now"]
+            ["Node 2 leads, term 4", "Node 1 is responding again", "Node 4 votes now"]
         );
         let fewer = cluster(4, Some("2"), &[("2", Leader, true), ("4", Follower, true), ("5", Learner, true)]);
         assert_eq!(describe_changes(Some(&next), &fewer), ["Node 5 has joined", "Node 1 has left"]);

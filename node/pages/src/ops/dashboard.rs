@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use askama::Template;
+use askama::filters::HtmlSafe;
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt};
 use livedrop_proto::rest::admin::{Member, MemberState, Nodes};
@@ -34,6 +35,8 @@ pub struct Dashboard {
     charts: Vec<Chart>,
     news: Vec<EventView>,
 }
+
+impl HtmlSafe for Dashboard {}
 
 /// One node and its action.
 struct NodeCard {
@@ -127,6 +130,16 @@ fn format_bytes(bytes: u64) -> String {
 }
 
 impl NodeCard {
+    /// The tone of the badge with its role.
+    fn tone(&self) -> &'static str {
+        match self.node.role {
+            _ if self.details.is_empty() => "bad",
+            _ if !self.alarms.is_empty() => "warning",
+            NodeRole::Leader => "good",
+            NodeRole::Follower | NodeRole::Learner => "",
+        }
+    }
+
     fn new(node: Member, seen: &ClusterHealth) -> Self {
         let id = &node.id;
         let alarms = seen.node(id).map(|seen| seen.alarms.clone()).unwrap_or_default();

@@ -54,7 +54,7 @@ pub async fn orders(
     require_operator(&context)?;
     let drop = context.api().get(op::ReadDrop::new(&id)).await?;
     let list = |page| op::ListDropOrders::new(&id).with_query(page);
-    let ListPage { items: orders, more } = from.fetch(&context, list, 50, &format!("/ops/drops/{id}/orders")).await?;
+    let ListPage { items: orders, more } = from.fetch(&context, list, 30, &format!("/ops/drops/{id}/orders")).await?;
     Page::render(&OrdersPage { frame: context.frame(), section: "/ops/takedowns", drop, orders, more })
 }
 

@@ -23,7 +23,7 @@ use crate::studio::spreadsheet::download_earnings;
 
 const SECTION: &str = "/ops/earnings";
 /// Creators on one page.
-const CREATORS: usize = 50;
+const CREATORS: usize = 15;
 /// How many quarters can be chosen.
 const QUARTERS: i16 = 12;
 /// What the form calls the API's fields.

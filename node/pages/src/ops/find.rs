@@ -10,6 +10,7 @@ use serde::Deserialize;
 use super::navigation::require_operator;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
+use crate::links;
 use crate::request_context::RequestContext;
 
 /// The prefixes of ids, and the pages that show them.
@@ -36,7 +37,9 @@ pub async fn show(context: RequestContext, Query(FindParams { q }): Query<FindPa
     let query = q.trim().to_owned();
     let refusal = if query.is_empty() {
         None
-    } else if query.contains('@') && !query.contains('/') {
+    } else if let Some(link) = links::resolve(&context, &query).await? {
+        return Ok(Page::redirect(&page_of(&link.id).ok_or_else(PageError::not_found)?));
+    } else if query.find('@').is_some_and(|at| at > 0) && !query.contains('/') {
         let found = context.api().get(op::ListAccounts::new().with_extra_query(WithEmail::new(&query))).await?;
         match found.items.first() {
             Some(account) => return Ok(Page::redirect(&format!("/ops/accounts/{}", account.id))),

@@ -49,7 +49,7 @@ impl PaymentsPage {
 pub async fn payments(context: RequestContext, Query(from): Query<PageParams>) -> Result<Page, PageError> {
     require_operator(&context)?;
     let (section, list) = ("/ops/payments", |page| op::ListOpenPayments::new().with_query(page));
-    let ListPage { items: payments, more } = from.fetch(&context, list, 50, section).await?;
+    let ListPage { items: payments, more } = from.fetch(&context, list, 25, section).await?;
     Page::render(&PaymentsPage { frame: context.frame(), section, payments, more })
 }
 
@@ -77,7 +77,7 @@ pub async fn mail(context: RequestContext, Query(params): Query<MailParams>) -> 
         |ApiPage { limit, cursor, .. }| op::ListMail::new().with_query(ListMail { state: Some(state), limit, cursor });
     let (from, address) =
         (PageParams { cursor: params.cursor }, format!("/ops/mail?state={}", super::navigation::word(state)));
-    let ListPage { items: mails, more } = from.fetch_filtered(&context, list, 50, &address).await?;
+    let ListPage { items: mails, more } = from.fetch_filtered(&context, list, 12, &address).await?;
     Page::render(&MailPage { frame: context.frame(), section: "/ops/mail", state, mails, more })
 }
 

@@ -19,7 +19,7 @@ use crate::pagination::{ListPage, PageParams};
 use crate::request_context::RequestContext;
 
 const SECTION: &str = "/ops/reports";
-const PAGE_SIZE: usize = 50;
+const PAGE_SIZE: usize = 30;
 
 /// The id of the error text of each field.
 const ERRORS: [(&str, &str); 3] = [

@@ -15,6 +15,7 @@ use crate::request_context::RequestContext;
 #[template(path = "ops/trace.html")]
 struct RequestTracePage {
     frame: Frame,
+    section: &'static str,
     id: String,
     /// `None` when no node that responds has a trace of it.
     happened: Option<Happened>,
@@ -33,7 +34,7 @@ pub async fn show(context: RequestContext, Query(TraceParams { id }): Query<Trac
         return Ok(Page::redirect("/ops"));
     }
     let happened = context.api().get_optional(op::TraceRequest::new(&id)).await?;
-    Page::render(&RequestTracePage { frame: context.frame(), id, happened })
+    Page::render(&RequestTracePage { frame: context.frame(), section: "/ops", id, happened })
 }
 
 /// The duration of a span, as `0.4 ms`; empty for a log line.

@@ -1,11 +1,12 @@
-//! Placeholder images for products without a picture: a still life, generated from the product's id, identical on every
-//! node and in every version.
+//! Drawings for the products of the demo, which have no photos: a still life, identical on every node.
 //!
 //! The product's name and tags select the motif; its id selects colours, light and shape.
 
 mod brush;
 mod drawings;
 mod preview;
+
+use std::sync::OnceLock;
 
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
@@ -78,14 +79,17 @@ const MOTIFS: [Motif; 10] = [
     Motif { name: "vessel", keywords: &[], size: 1.15, draw: drawings::vase },
 ];
 
-/// The URL of a product's drawing.
-pub fn url(id: &str, name: &str, tags: &[String]) -> String {
-    format!("/art/{}/{id}", motif(name, tags).name)
+/// The names of the products that are drawn.
+static DRAWN: OnceLock<Vec<&'static str>> = OnceLock::new();
+
+/// Shows drawings for the products with these names while they have no photo. The first call counts.
+pub fn draw_products(names: Vec<&'static str>) {
+    let _ = DRAWN.set(names);
 }
 
-/// The drawing as markup, for an `svg` element whose view box has sides of 800.
-pub fn markup(id: &str, name: &str, tags: &[String]) -> String {
-    shapes(motif(name, tags), id, 0)
+/// The URL of a product's drawing, if it has one.
+pub fn url(id: &str, name: &str, tags: &[String]) -> Option<String> {
+    DRAWN.get()?.contains(&name).then(|| format!("/art/{}/{id}", motif(name, tags).name))
 }
 
 /// The name takes precedence over the tags.

@@ -1,88 +1,90 @@
-//! A creator's page, and following them.
+//! A creator's page.
 
 use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::creators::Creator;
-use livedrop_proto::rest::operations::{self as op, Operation};
-use livedrop_proto::rest::search::{SearchProducts, SearchSort};
-use serde::Deserialize;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchProducts, SearchSort};
 
-use super::card::ProductCard;
+use super::card::{self, CARDS_BYTES, ProductCard};
+use super::follow_button::FollowButton;
 use crate::error_page::PageError;
-use crate::form::Form;
 use crate::layout::{Frame, Page};
 use crate::link_preview::LinkPreview;
-use crate::live;
-use crate::purchase_panel::is_following;
-use crate::request_context::{RequestContext, local_redirect};
+use crate::product_image::ProductImage;
+use crate::request_context::RequestContext;
+use crate::{format, links};
+
+const CARDS_MAX: usize = 12;
+/// However long the profile is, there is this much room for cards.
+const CARDS_BYTES_MIN: usize = 3_000;
 
 #[derive(Template)]
 #[template(path = "shop/creator.html")]
 struct CreatorPage {
     frame: Frame,
+    shop: CreatorShop,
+    follow: FollowButton,
+}
+
+/// The part of the page that is the same for everybody who may see it.
+struct CreatorShop {
     preview: LinkPreview,
     creator: Creator,
-    follows: bool,
-    is_own: bool,
+    /// With its `@`.
+    handle: Option<String>,
+    /// Live products, then upcoming ones, then the newest.
     cards: Vec<ProductCard>,
     more: Option<String>,
     live: Option<String>,
 }
 
+impl CreatorShop {
+    async fn load(context: &RequestContext, id: &str, path: String) -> Result<Self, PageError> {
+        let creator = context.api().get(op::ReadCreator::new(id)).await?;
+        let search = |status, sort| {
+            let (creator_id, limit) = (Some(creator.id.clone()), Some(CARDS_MAX as u32));
+            let query = SearchProducts { creator_id, status, sort: Some(sort), limit, ..SearchProducts::default() };
+            context.api().get(op::SearchProducts::new().with_query(query))
+        };
+        let (on_sale, upcoming, newest) = tokio::join!(
+            search(Some(FoundStatus::Live), SearchSort::Newest),
+            search(Some(FoundStatus::Upcoming), SearchSort::StartsAt),
+            search(None, SearchSort::Newest),
+        );
+        // The page is shown without products while search is unavailable.
+        let total = newest.as_ref().map_or(0, |page| page.total);
+        let products: Vec<FoundProduct> =
+            [on_sale, upcoming, newest].into_iter().flatten().flat_map(|page| page.items).collect();
+        let cards = ProductCard::load_all(context, &products).await;
+        let cards = cards.into_iter().map(|card| ProductCard { creator: String::new(), ..card });
+        // Each link is also in the data for search engines.
+        let links_bytes: usize = creator.links.iter().map(|link| 2 * link.len() + 100).sum();
+        let profile_bytes = creator.text.as_ref().map_or(0, String::len) + links_bytes;
+        let cards = card::fit(cards, CARDS_MAX, &mut CARDS_BYTES.saturating_sub(profile_bytes).max(CARDS_BYTES_MIN));
+        let images = products.iter().map(ProductImage::found);
+        Ok(CreatorShop {
+            preview: LinkPreview::for_creator(context.branding(), &creator, &path, images),
+            handle: path.starts_with("/@").then(|| path[1..].to_owned()),
+            more: (total > cards.len() as u64).then(|| format!("/search?creator_id={}&sort=newest", creator.id)),
+            live: card::stream_url(&cards),
+            creator,
+            cards,
+        })
+    }
+}
+
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    let creator = context.api().get(op::ReadCreator::new(&id)).await?;
-    let is_own = context.account().is_some_and(|account| account.id == id);
-    let follows = context.account().is_some() && !is_own && is_following(&context, &id).await;
-    let newest = SearchProducts {
-        creator_id: Some(id.clone()),
-        sort: Some(SearchSort::Newest),
-        limit: Some(24),
-        ..SearchProducts::default()
-    };
-    let found = context.api().get(op::SearchProducts::new().with_query(newest)).await.ok();
-    let products = found.as_ref().map(|page| page.items.as_slice()).unwrap_or_default();
-    let cards: Vec<ProductCard> = products.iter().map(|found| ProductCard::new(found, context.now())).collect();
-    let preview = LinkPreview::for_creator(context.branding(), &creator, products.first());
-    let more = found.is_some_and(|page| page.has_more).then(|| format!("/search?creator_id={id}&sort=newest"));
-    let live = live::stream_url(cards.iter().filter_map(ProductCard::open_drop_id));
-    Page::render(&CreatorPage { frame: context.frame(), preview, creator, follows, is_own, cards, more, live })
+    view(&context, &id, links::path(&context, &id).await).await
+}
+
+/// `path` is the page's canonical one.
+pub async fn view(context: &RequestContext, id: &str, path: String) -> Result<Page, PageError> {
+    let (shop, follow) = tokio::join!(CreatorShop::load(context, id, path), FollowButton::load(context, id));
+    Page::render(&CreatorPage { frame: context.frame(), shop: shop?, follow })
 }
 
 /// A link as people read it: without its `https://`.
-pub fn short_link(link: &str) -> &str {
-    link.trim_start_matches("https://").trim_end_matches('/')
-}
-
-/// The page to return to.
-#[derive(Deserialize)]
-pub struct ReturnForm {
-    next: Option<String>,
-}
-
-pub async fn follow(
-    context: RequestContext,
-    Path(id): Path<String>,
-    Form(form): Form<ReturnForm>,
-) -> Result<Page, PageError> {
-    set_following(&context, op::Follow::new(&id), &id, &form).await
-}
-
-pub async fn unfollow(
-    context: RequestContext,
-    Path(id): Path<String>,
-    Form(form): Form<ReturnForm>,
-) -> Result<Page, PageError> {
-    set_following(&context, op::Unfollow::new(&id), &id, &form).await
-}
-
-async fn set_following(
-    context: &RequestContext,
-    operation: impl Operation<Response = ()>,
-    id: &str,
-    form: &ReturnForm,
-) -> Result<Page, PageError> {
-    context.require_account()?;
-    context.api().request(operation).execute().await?;
-    let here = format!("/creators/{id}");
-    Ok(Page::redirect(form.next.as_deref().map_or(&here, |next| local_redirect(Some(next)))))
+fn short_link(link: &str) -> String {
+    format::shorten(link.trim_start_matches("https://").trim_end_matches('/'), 48)
 }

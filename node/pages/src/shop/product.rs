@@ -1,18 +1,18 @@
-//! A product's page; redirects to its drop when there is one.
+//! The page of a product that has no current or next drop.
 
 use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::creators::Creator;
-use livedrop_proto::rest::drops::{DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::drops::{DropStage, DropStatus, ListDrops, OfProduct};
 use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::operations as op;
 
+use super::follow_button::FollowButton;
 use crate::error_page::PageError;
 use crate::format;
 use crate::layout::{Frame, Page};
 use crate::link_preview::LinkPreview;
-use crate::product_image::ProductImage;
-use crate::purchase_panel::is_following;
+use crate::links::Links;
 use crate::request_context::RequestContext;
 
 #[derive(Template)]
@@ -21,46 +21,58 @@ struct ProductPage {
     frame: Frame,
     preview: LinkPreview,
     product: Product,
-    /// The first one, and all others. Both are HTML.
-    picture: String,
-    other_pictures: String,
     price: String,
     creator: Creator,
-    follows: bool,
-    is_own: bool,
+    creator_url: String,
+    /// The id of the latest drop that has ended.
+    last_drop: Option<String>,
+    follow: FollowButton,
 }
 
+/// A link with the product's id leads to its current or next drop, else to the last one.
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let product = context.api().get(op::ReadProduct::new(&id)).await?;
-    let query = ListDrops { limit: Some(100), ..ListDrops::default() };
-    let list = op::ListDrops::new().with_query(query).with_extra_query(OfProduct::new(&product.id));
-    let drops = context.api().get(list).await?;
-    let its_own = drops.items.iter().filter(|drop| drop.status != DropStatus::Cancelled);
-    let nearest = its_own.min_by_key(|drop| match drop.status {
-        DropStatus::Ended | DropStatus::Cancelled => (5, ""),
-        // The page of the main one names it.
-        _ if drop.access.is_some() => (4, ""),
-        DropStatus::Live => (0, ""),
-        DropStatus::Paused => (1, ""),
-        DropStatus::SoldOut => (2, ""),
-        DropStatus::Upcoming => (3, drop.starts_at.as_str()),
-    });
-    if let Some(drop) = nearest {
-        return Ok(Page::redirect(&format!("/drops/{}", drop.id)));
+    let links = Links::load(&context, [product.id.as_str(), product.creator_id.as_str()]).await;
+    let drop_id = match links.get(&product.id).and_then(|link| link.drop_id.clone()) {
+        Some(current) => Some(current),
+        None => last_drop(&context, &product.id).await?,
+    };
+    match drop_id {
+        Some(drop_id) => Ok(Page::redirect(&format!("/drops/{drop_id}"))),
+        None => render(&context, product, &links, None).await,
     }
+}
+
+pub async fn view(context: &RequestContext, id: &str) -> Result<Page, PageError> {
+    let product = context.api().get(op::ReadProduct::new(id)).await?;
+    let links = Links::load(context, [id, product.creator_id.as_str()]).await;
+    render(context, product, &links, last_drop(context, id).await?).await
+}
+
+async fn last_drop(context: &RequestContext, product_id: &str) -> Result<Option<String>, PageError> {
+    let query = ListDrops { status: Some(DropStage::Ended), ..ListDrops::default() };
+    let list = op::ListDrops::new().with_query(query).with_extra_query(OfProduct::new(product_id));
+    let ended = context.api().get(list).await?.items.into_iter().filter(|drop| drop.status == DropStatus::Ended);
+    Ok(ended.min_by_key(|drop| drop.access.is_some()).map(|drop| drop.id))
+}
+
+async fn render(
+    context: &RequestContext,
+    product: Product,
+    links: &Links,
+    last_drop: Option<String>,
+) -> Result<Page, PageError> {
     let creator = context.api().get(op::ReadCreator::new(&product.creator_id)).await?;
-    let is_own = context.account().is_some_and(|account| account.id == creator.id);
-    let follows = context.account().is_some() && !is_own && is_following(&context, &creator.id).await;
-    let image = ProductImage::of(&product);
+    let preview = LinkPreview::for_product(context.branding(), &product, &creator.display_name);
+    let follow = FollowButton::load(context, &creator.id).await;
     Page::render(&ProductPage {
         frame: context.frame(),
-        preview: LinkPreview::for_product(context.branding(), &product, &creator.display_name),
-        picture: image.large(),
-        other_pictures: image.others(),
+        preview: preview.at(&links.path(&product.id)),
         price: format::money(&product.price),
+        creator_url: links.path(&creator.id),
         product,
         creator,
-        follows,
-        is_own,
+        last_drop,
+        follow,
     })
 }

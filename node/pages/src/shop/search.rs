@@ -1,17 +1,20 @@
 //! The search page. Query, filters and order are all in the URL, so every search can be bookmarked and shared.
 
 use askama::Template;
+use askama::filters::HtmlSafe;
 use axum::extract::Query;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::search::{CurrencyCount, Facets, FoundStatus, PriceCount, SearchPage};
 use serde::Deserialize;
 
-use super::card::ProductCard;
+use super::card::{self, ProductCard};
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
-use crate::{format, live, t, text};
+use crate::{format, t, text};
+
+const PAGE_SIZE: usize = 12;
 
 /// The query parameters, named as in the API.
 #[derive(Default, Deserialize)]
@@ -51,9 +54,18 @@ struct Results<'a> {
     params: &'a SearchParams,
     total: u64,
     cards: Vec<ProductCard>,
-    filters: [(&'static str, Vec<Chip>); 5],
+    /// Groups of chips by their names: the orders, then the filters. Empty without results.
+    filters: Vec<(&'static str, Vec<Chip>)>,
     more: Option<String>,
     live: Option<String>,
+}
+
+impl HtmlSafe for Results<'_> {}
+
+impl Results<'_> {
+    fn active_filters(&self) -> Vec<&Chip> {
+        self.filters.iter().skip(1).flat_map(|(_, chips)| chips).filter(|chip| chip.is_on).collect()
+    }
 }
 
 /// The next page of results, appended to the others.
@@ -76,30 +88,26 @@ const SORTS: [(&str, &str); 5] = [
 pub async fn show(context: RequestContext, Query(params): Query<SearchParams>) -> Result<Page, PageError> {
     // The API parses the parameters, and says what is wrong with them.
     let search = op::Request::new(op::SearchProducts::DEFINITION, &[])
-        .with_query(&[("limit", 24)])
+        .with_query(&[("limit", PAGE_SIZE)])
         .with_query(&params.pairs(&[]));
     let found = context.api().request_encoded::<SearchPage>(search).send().await?;
-    let cards: Vec<ProductCard> = found.items.iter().map(|found| ProductCard::new(found, context.now())).collect();
+    let cards = ProductCard::load_all(&context, &found.items).await;
     let more = found.next_cursor.map(|cursor| format!("/search?{}", params.query(&[("cursor", &cursor)])));
     if context.wants_fragment() && !params.cursor.is_empty() {
         return Page::render(&MoreResults { cards, more });
     }
     let facets = found.facets.unwrap_or_default();
-    let live = live::stream_url(cards.iter().filter_map(ProductCard::open_drop_id));
-    let results = Results {
-        total: found.total,
-        filters: [
-            (t("search-status"), params.statuses(&facets)),
-            (t("search-kind"), params.tags(&facets)),
-            (t("search-creator"), params.creators(&facets)),
-            (t("search-currency"), params.currencies(&facets)),
-            (t("search-price"), params.prices(&facets)),
-        ],
-        params: &params,
-        cards,
-        more,
-        live,
-    };
+    let live = card::stream_url(&cards);
+    let mut filters = vec![
+        (t("search-order"), params.sorts()),
+        (t("search-status"), params.statuses(&facets)),
+        (t("search-kind"), params.tags(&facets)),
+        (t("search-creator"), params.creators(&facets)),
+        (t("search-currency"), params.currencies(&facets)),
+        (t("search-price"), params.prices(&facets)),
+    ];
+    filters.retain(|(_, chips)| !chips.is_empty() && !cards.is_empty());
+    let results = Results { total: found.total, filters, params: &params, cards, more, live };
     match context.wants_fragment() {
         true => Page::render(&results),
         false => Page::render(&SearchResultsPage { frame: context.frame(), params: &params, results }),
@@ -145,11 +153,29 @@ impl SearchParams {
         all.into_iter().filter(|(_, value)| !value.is_empty())
     }
 
+    fn is_empty(&self) -> bool {
+        self.pairs(&[]).is_empty()
+    }
+
+    /// The same search without filters, if it has any.
+    fn url_without_filters(&self) -> Option<String> {
+        let off: Vec<(&str, &str)> = self.filters().map(|(name, _)| (name, "")).collect();
+        (!off.is_empty()).then(|| format!("/search?{}", self.query(&off)))
+    }
+
+    fn sorts(&self) -> Vec<Chip> {
+        let chip = |(sort, id): (&str, &'static str)| Chip {
+            is_on: self.sort == sort,
+            ..self.chip(t(id), 0, &[("sort", sort)], false)
+        };
+        SORTS.map(chip).into()
+    }
+
     /// A link that sets the filter, or removes it when it is active.
     fn chip(&self, text: &str, count: u64, filter: &[(&str, &str)], is_on: bool) -> Chip {
         let off: Vec<(&str, &str)> = filter.iter().map(|(name, _)| (*name, "")).collect();
         let query = self.query(if is_on { &off } else { filter });
-        Chip { text: text.to_owned(), count, address: format!("/search?{query}"), is_on }
+        Chip { text: format::shorten(text, 40), count, address: format!("/search?{query}"), is_on }
     }
 
     fn statuses(&self, facets: &Facets) -> Vec<Chip> {
@@ -166,18 +192,18 @@ impl SearchParams {
     }
 
     fn tags(&self, facets: &Facets) -> Vec<Chip> {
-        let few = facets.tag.iter().take(10);
+        let few = facets.tag.iter().take(8);
         few.map(|one| self.chip(&one.tag, one.count, &[("tag", &one.tag)], self.tag == one.tag)).collect()
     }
 
     fn creators(&self, facets: &Facets) -> Vec<Chip> {
-        let few = facets.creator.iter().take(6);
+        let few = facets.creator.iter().take(5);
         few.map(|one| self.chip(&one.name, one.count, &[("creator_id", &one.id)], self.creator_id == one.id)).collect()
     }
 
     /// Shown only when there is more than one. Changing the currency resets the price filter.
     fn currencies(&self, facets: &Facets) -> Vec<Chip> {
-        let all = facets.currency.iter().filter(|_| facets.currency.len() > 1 || !self.currency.is_empty());
+        let all = facets.currency.iter().take(4).filter(|_| facets.currency.len() > 1 || !self.currency.is_empty());
         let chip = |one: &CurrencyCount| {
             let filter = [("currency", one.currency.as_str()), ("price_min", ""), ("price_max", "")];
             self.chip(&one.currency, one.count, &filter, self.currency == one.currency)

@@ -92,6 +92,11 @@ async fn fill(plan: &Plan) -> anyhow::Result<SeededShop> {
     Ok(SeededShop { drops: shown })
 }
 
+/// The names of the sample products, which get drawings in place of photos.
+pub fn product_names() -> Vec<&'static str> {
+    PRODUCTS.iter().flatten().map(|product| product.name).collect()
+}
+
 /// Creates the products and drops of one creator.
 async fn seed_creator(
     api: &Api,

@@ -8,13 +8,13 @@ account-remove = Quitar
 account-sign-in = Iniciar sesión
 account-send-link = Enviar enlace
 account-to-sign-in = Ir a iniciar sesión
-account-to-shop = Ir a la tienda
+account-to-shop = Seguir comprando
 account-browse = Ver la tienda
 account-done = Listo
 account-check-mail = Mira tu correo
 account-mail-sent = Si existe una cuenta, le llegará un correo. Puede tardar un minuto.
 account-link-ended = Este enlace ha caducado
-account-wrong-email = Esto no parece una dirección de correo.
+account-wrong-email = Escribe un correo electrónico válido.
 account-wrong-name = Escribe un nombre de 200 caracteres como máximo.
 # { $ago } is a time as "12 min ago", "yesterday" or "17 Nov".
 account-last-used = último uso: { $ago }
@@ -27,85 +27,85 @@ settings-title = Ajustes
 settings-saved = Guardado.
 settings-link-sent = Estamos enviando un enlace a <bdi>{ $email }</bdi>. Puede tardar un minuto.
 settings-go-back = Volver
-settings-new-email-sent = Hemos enviado un enlace a <bdi>{ $email }</bdi>. Ábrelo para usar la nueva dirección.
-settings-change-email = Cambiar
-settings-new-email = Nueva dirección de correo
-settings-change-address = Cambiar dirección
-settings-email-taken = Otra cuenta tiene esta dirección.
-settings-unconfirmed = Aún no sabemos si te llegan nuestros correos.
-settings-confirm = Confirmar dirección
-settings-name = Nombre <small>lo ven los demás</small>
-settings-by-mail = Por correo
-settings-on-devices = En tus dispositivos
+settings-new-email-sent = Hemos enviado un enlace a <bdi>{ $email }</bdi>. Ábrelo para confirmar tu nuevo correo.
+settings-change-email = Cambiar el correo electrónico
+settings-new-email = Nuevo correo electrónico
+settings-change-address = Actualizar el correo
+settings-email-taken = Otra cuenta ya usa este correo electrónico.
+settings-unconfirmed = Sin confirmar
+settings-confirm = Enviar enlace de confirmación
+settings-name = Nombre
+settings-by-mail = Por correo electrónico
+settings-on-devices = Notificaciones push
 settings-opening = Empieza un drop
 settings-reminder = Mañana empieza un drop
-settings-draw = Novedades de un sorteo en el que participas
-settings-waitlist-offer = Es tu turno en una lista de espera
+settings-draw = Novedades de tus sorteos
+settings-waitlist-offer = Turnos en listas de espera
 settings-receipt = Recibos
-settings-shipped = Tu paquete está en camino
+settings-shipped = Avisos de envío
 settings-refunded = Reembolsos
 settings-sold-out = Un drop se ha agotado
-settings-alerts = Notificaciones
-settings-alerts-script = Necesitan JavaScript.
-settings-alerts-on = Están activadas en este dispositivo.
-settings-alerts-impossible = Este navegador no puede mostrarlas.
-settings-alerts-stop = Desactivar en todos los dispositivos
+settings-alerts = Dispositivos
+settings-alerts-script = Las notificaciones push necesitan JavaScript.
+settings-alerts-on = Las notificaciones push están activadas en este dispositivo.
+settings-alerts-impossible = Este navegador no admite notificaciones push.
+settings-alerts-stop = Desactivar las notificaciones push en todos los dispositivos
 settings-account = Tu cuenta
 settings-data = Descargar tus datos
 
 ## /settings/sign-in
 
-account-methods = Cómo inicias sesión
-account-unlocked = Tu tienda merece una segunda cerradura. Puedes añadirla más abajo.
+account-methods = Seguridad
+account-unlocked = Activa la autenticación en dos pasos para proteger tu tienda.
 account-passkeys = Llaves de acceso
-account-passkeys-lead = Inicia sesión con el dedo, la cara o un PIN. No hay nada que recordar, ni nada que otros puedan adivinar.
-account-passkeys-script = Para añadir una, activa JavaScript.
+account-passkeys-lead = Inicia sesión con tu huella, tu cara o el bloqueo de pantalla en lugar de una contraseña.
+account-passkeys-script = Para añadir una llave de acceso necesitas JavaScript.
 account-passkey = Llave de acceso
-account-passkey-name = Nombre <small>por ejemplo, el del dispositivo</small>
+account-passkey-name = Nombre de la llave de acceso
 account-passkey-add = Añadir llave de acceso
-account-passkey-missing = Tu navegador no nos ha dado ninguna llave de acceso. ¿Este dispositivo ya tiene una?
-account-step = Segundo paso
-account-step-app = Después de la contraseña, te pedimos un código de tu app.
-account-step-passkey = Después de la contraseña, te pedimos una llave de acceso.
-account-step-either = Después de la contraseña, te pedimos un código de tu app o una llave de acceso.
-account-step-off = Después de la contraseña, podemos pedirte el código de una app o una llave de acceso. Así no basta con robar la contraseña.
-account-step-ask = Activar segundo paso
-account-step-stop = Desactivar segundo paso
+account-passkey-missing = No se ha podido crear la llave de acceso. Puede que este dispositivo ya tenga una.
+account-step = Autenticación en dos pasos
+account-step-app = Activada. Después de la contraseña te pedimos un código de tu app de autenticación.
+account-step-passkey = Activada. Después de la contraseña te pedimos una llave de acceso.
+account-step-either = Activada. Después de la contraseña te pedimos un código de tu app de autenticación o una llave de acceso.
+account-step-off = Desactivada. Con una app de autenticación o una llave de acceso, una contraseña robada no basta para entrar.
+account-step-ask = Activar la autenticación en dos pasos
+account-step-stop = Desactivar la autenticación en dos pasos
 account-app-other = Usar otra app de autenticación
 account-password = Contraseña
-account-password-not-needed = Puedes iniciar sesión sin ella. Y lo que no existe no se puede robar.
-account-password-remove = Quitar contraseña
-account-password-needed = La necesitas mientras no tengas otra forma de iniciar sesión.
-account-password-none = No tienes ninguna.
-account-password-choose-one = Elegir una
+account-password-not-needed = Tienes otra forma de iniciar sesión, así que puedes eliminar tu contraseña.
+account-password-remove = Eliminar la contraseña
+account-password-needed = La contraseña es tu única forma de iniciar sesión.
+account-password-none = Tu cuenta no tiene contraseña.
+account-password-choose-one = Crear una contraseña
 
 ## /settings/sign-in/app
 
 account-app = Usar una app de autenticación
-account-app-lead = Muestra un código nuevo cada medio minuto. A partir de ahora te lo pediremos después de la contraseña.
-account-app-scan = Escanea esto con la app:
+account-app-lead = Cada vez que inicies sesión con tu contraseña, introducirás un código de la app.
+account-app-scan = Escanea este código QR con tu app:
 account-app-picture = Código QR
 account-app-open = Abrir la app en este dispositivo
-account-app-type = O escribe en ella esta clave: <code data-copy tabindex="0">{ $key }</code>
-account-app-code = Código <small>las seis cifras que muestra la app</small>
-account-app-use = Usar esta app
-account-app-wrong-code = Este código no es correcto. ¿Está en hora el dispositivo?
+account-app-type = O introduce esta clave de configuración: <code data-copy tabindex="0">{ $key }</code>
+account-app-code = Código de 6 dígitos de la app
+account-app-use = Verificar y activar
+account-app-wrong-code = El código no es correcto. Comprueba la hora de tu dispositivo y vuelve a intentarlo.
 
 ## /settings/sessions
 
-account-sessions = Tus sesiones abiertas
-account-sessions-lead = ¿Hay un dispositivo que no conoces? Cierra su sesión.
-account-sessions-lead-password = ¿Hay un dispositivo que no conoces? Cierra su sesión y <a href="/forgot">elige una contraseña nueva</a>.
+account-sessions = Sesiones
+account-sessions-lead = Si no reconoces un dispositivo, cierra su sesión.
+account-sessions-lead-password = Si no reconoces un dispositivo, cierra su sesión y <a href="/forgot">restablece tu contraseña</a>.
 account-sessions-unknown = Dispositivo desconocido
 account-sessions-device = { $browser } en { $system }
 account-sessions-own = Este dispositivo
-account-sessions-end = Cerrar
-account-sessions-end-others = Cerrar las demás
+account-sessions-end = Cerrar sesión
+account-sessions-end-others = Cerrar las demás sesiones
 
 ## /settings/keys
 
-account-keys = Claves para programas
-account-keys-lead = Con una clave, un programa u otra web puede hacer algunas cosas por ti, y nada más. <a href="/docs">Qué pueden hacer los programas</a>
+account-keys = Claves de API
+account-keys-lead = Las claves de API dan a apps y otras webs un acceso limitado a tu cuenta. <a href="/docs">Documentación de la API</a>
 account-keys-copy = Copia esta clave ahora. No se volverá a mostrar.
 account-keys-used = Último uso: { $ago }
 account-keys-not-used = Aún sin usar
@@ -113,18 +113,18 @@ account-keys-ends = caduca el { $date }
 account-keys-endless = no caduca
 account-keys-rate = { $count } solicitudes por minuto
 account-keys-revoke = Revocar
-account-keys-new = Nueva clave
-account-keys-name = Nombre <small>qué la usa</small>
-account-keys-rights = Qué permite
-account-keys-read = Ver tus pedidos y avisos
-account-keys-buy = Comprar por ti
+account-keys-new = Crear una clave de API
+account-keys-name = Nombre
+account-keys-rights = Permisos
+account-keys-read = Ver tus pedidos y notificaciones
+account-keys-buy = Hacer pedidos por ti
 account-keys-sell = Gestionar tus productos y drops
-account-keys-fulfil = Ver direcciones y enviar paquetes
+account-keys-fulfil = Ver direcciones de envío y enviar pedidos
 account-keys-site = Hacer pedidos por ti en esta web
-account-keys-days = Días hasta que caduca <small>si queda vacío, no caduca</small>
-account-keys-per-minute = Solicitudes por minuto <small>si queda vacío, tantas como tu cuenta</small>
-account-keys-create = Crear clave
-account-keys-no-right = Elige qué permite.
+account-keys-days = Días de validez (opcional)
+account-keys-per-minute = Solicitudes por minuto (opcional)
+account-keys-create = Crear la clave
+account-keys-no-right = Selecciona al menos un permiso.
 # These begin a sentence that says what is wrong: "The name must have 1 to 60 characters."
 account-field-name = El nombre
 account-field-days = El número de días
@@ -134,47 +134,47 @@ account-field-passkey = La llave de acceso
 ## /settings/close
 
 account-close = Cerrar tu cuenta
-account-close-goes = Esto se borra para siempre:
-account-close-address = tu dirección de correo y todas las formas de iniciar sesión
-account-close-name = tu nombre, tu dirección de correo y todas las formas de iniciar sesión
-account-close-follows = a quién sigues, tus avisos y tus claves
-account-close-shop = tu página, tus productos y tus seguidores
-account-close-stays = Esto se queda:
-account-close-orders = los pedidos y los pagos, para la contabilidad, sin tu dirección
-account-close-parcels = los paquetes que esperas: llegarán igualmente
+account-close-goes = Eliminamos de forma permanente:
+account-close-address = tu correo electrónico y tus métodos de acceso
+account-close-name = tu nombre, tu correo electrónico y tus métodos de acceso
+account-close-follows = la lista de creadores que sigues, tus avisos y tus claves de API
+account-close-shop = tu página, tus productos y tus seguidores; nadie podrá volver a usar tu nombre de usuario
+account-close-stays = Conservamos:
+account-close-orders = los pedidos y pagos para la contabilidad, sin tu dirección
+account-close-parcels = los envíos pendientes, que se entregarán igualmente
 account-close-receipts = tu nombre en los recibos de tus compradores
 account-close-data = Quizá quieras <a href="/settings/data">descargar tus datos</a> antes.
 account-close-sure = Quiero cerrar mi cuenta
 account-close-button = Cerrar mi cuenta
-account-close-check = Marca la casilla si es lo que quieres.
+account-close-check = Marca esta casilla para confirmar.
 account-closed = Tu cuenta está cerrada
-account-closed-text = Estamos borrando tus datos, y tardaremos unos minutos. Gracias por haber estado aquí.
+account-closed-text = Tus datos se eliminarán en unos minutos.
 
 ## /code
 
 account-code = Iniciar sesión con un código
-account-code-lead = Te enviaremos un código por correo. Caduca en diez minutos.
+account-code-lead = Te enviaremos un código de 6 cifras por correo. No necesitas contraseña.
 account-code-send = Enviar código
 account-code-have = Tengo un código
 account-code-again = Enviar otro código
-account-code-field = Código <small>las seis cifras del correo</small>
+account-code-field = Código de verificación
 account-code-wrong = Este código no es correcto o ha caducado.
 
 ## /second-step
 
-account-second = Un paso más
+account-second = Autenticación en dos pasos
 account-second-lead = Escribe el código que muestra tu app de autenticación o usa una llave de acceso.
-account-second-code = Código <small>seis cifras</small>
+account-second-code = Código de autenticación
 account-second-passkey = Usar una llave de acceso
 account-second-lost = ¿No tienes ninguno de los dos?
-account-second-link = Te enviaremos un enlace que desactiva el segundo paso.
+account-second-link = Te enviaremos un enlace que desactiva la autenticación en dos pasos.
 account-second-contact = Ponte en contacto con nosotros.
 account-second-again = Empezar de nuevo
 account-second-wrong-code = Este código no es correcto. Escribe el que muestra la app ahora.
 account-second-wrong-passkey = Esta llave de acceso no ha funcionado.
-account-second-mailed = Te hemos enviado un enlace que desactiva el segundo paso. Caduca en una hora.
+account-second-mailed = Te hemos enviado un enlace que desactiva la autenticación en dos pasos. Caduca en una hora.
 account-second-ended = Empieza de nuevo para recibir un enlace.
-account-lost = ¿No puedes dar el segundo paso?
+account-lost = ¿Desactivar la autenticación en dos pasos?
 account-lost-text = Pulsa el botón y podrás iniciar sesión solo con tu contraseña. Tus llaves de acceso se quedan.
 account-lost-button = Desactivar segundo paso
 account-lost-done = Desactivado
@@ -193,12 +193,12 @@ account-reset-ended = Pide uno nuevo.
 
 ## /confirm
 
-confirm-title = ¿Es tu cuenta?
-confirm-lead = <bdi>{ $name }</bdi> la abrió el { $date } con la dirección <bdi>{ $email }</bdi>.
+confirm-title = Confirma tu correo electrónico
+confirm-lead = <bdi>{ $name }</bdi> creó una cuenta con <bdi>{ $email }</bdi> el { $date }. Confirma solo si fuiste tú.
 confirm-button = Confirmar esta dirección
 confirm-not-me = No fui yo
-confirm-done = Confirmada
-confirm-done-text = Gracias. Tu dirección está confirmada.
+confirm-done = Correo confirmado
+confirm-done-text = Gracias, ya está todo listo.
 confirm-ended = Pide uno nuevo en tus ajustes.
 confirm-disowned = Gracias
 confirm-disowned-text = Esa persona ya no puede usar la cuenta. Si la quieres, elige una contraseña.
@@ -207,7 +207,7 @@ confirm-choose-password = Elegir una contraseña
 
 ## /email
 
-account-new-email = ¿Tu nueva dirección?
+account-new-email = Confirma tu nuevo correo
 account-new-email-text = Pulsa el botón: iniciarás sesión con ella y allí recibirás nuestros correos.
 account-new-email-button = Usar esta dirección
 account-new-email-done = Cambiada
@@ -215,7 +215,7 @@ account-new-email-done-text = Gracias. Ya conocemos tu nueva dirección.
 account-new-email-ended = Escribe de nuevo la dirección en tus ajustes.
 account-old-email = ¿Recuperar tu dirección?
 account-old-email-text = Pulsa el botón y tu cuenta volverá a tener esta dirección. Se cerrará la sesión en todos los dispositivos.
-account-old-email-done = Tu cuenta está a salvo
+account-old-email-done = Correo restablecido
 account-old-email-done-text = Se ha cerrado la sesión en todos los dispositivos. Ahora elige una contraseña nueva.
 account-old-email-ended = Una dirección solo se puede recuperar durante una semana.
 
@@ -260,55 +260,49 @@ account-connect-drop = Ver el drop
 ## /outbox
 
 account-outbox = Correos de esta demo
-account-outbox-lead = No se envían. Los nuevos aparecen aquí solos.
+account-outbox-lead = Esta demo no envía correos. Aparecen aquí.
 account-outbox-to = Para <bdi>{ $email }</bdi>, { $ago }
 account-outbox-link = Abrir el enlace
-account-outbox-empty = Aún no hay ninguno. Crea una cuenta, por ejemplo.
+account-outbox-empty = Haz un pedido o crea una cuenta para recibir uno.
 
 ## /inbox
 
 inbox-title = Avisos
 inbox-read = Marcar todo como leído
-inbox-empty = Aún no hay avisos. Sigue a creadores para enterarte de sus drops.
-inbox-new = nuevo
-inbox-older = Anteriores
+inbox-empty = Aún no hay avisos
+inbox-new = Nuevo
 inbox-drop-scheduled = Nuevo drop: <b dir="auto">{ $product }</b>
 inbox-early-access = { $product } (acceso anticipado)
-inbox-drop-live = El drop <b dir="auto">{ $product }</b> está a la venta
+inbox-drop-live = <b dir="auto">{ $product }</b> ya está a la venta
 inbox-drop-low-stock = El drop <b dir="auto">{ $product }</b> está casi agotado
 inbox-drop-sold-out = El drop <b dir="auto">{ $product }</b> está agotado
 inbox-drop-restocked = El drop <b dir="auto">{ $product }</b> vuelve a estar a la venta
 inbox-drop-paused = El drop <b dir="auto">{ $product }</b> está en pausa
 inbox-drop-edited = El drop <b dir="auto">{ $product }</b> ha cambiado
-inbox-drop-delayed = El drop <b dir="auto">{ $product }</b> se enviará más tarde de lo prometido
+inbox-drop-delayed = <b dir="auto">{ $product }</b> se enviará más tarde de lo previsto
 inbox-drop-ended = El drop <b dir="auto">{ $product }</b> ha terminado
 inbox-drop-cancelled = El drop <b dir="auto">{ $product }</b> se ha cancelado; se reembolsan todos los pedidos
-inbox-order-reserved = Tienes una reserva de <b dir="auto">{ $product }</b>
+inbox-order-reserved = <b dir="auto">{ $product }</b> está reservado para ti
 inbox-order-paying = Tu pedido de <b dir="auto">{ $product }</b> está pendiente de pago
 inbox-order-confirmed = Tu pedido de <b dir="auto">{ $product }</b> está pagado y confirmado
 inbox-order-failed = Tu pedido de <b dir="auto">{ $product }</b> no se ha pagado: tarjeta rechazada
-inbox-order-expired = Tu reserva de <b dir="auto">{ $product }</b> ha caducado: se acabó el tiempo para pagar
+inbox-order-expired = Tu reserva de <b dir="auto">{ $product }</b> ha caducado
 inbox-order-cancelled = Tu pedido de <b dir="auto">{ $product }</b> se ha cancelado
 inbox-order-refunded = Tu pedido de <b dir="auto">{ $product }</b> se ha reembolsado
-inbox-order-partially-refunded = Tu pedido de <b dir="auto">{ $product }</b> se ha reembolsado en parte
-inbox-order-shipped = Tu pedido de <b dir="auto">{ $product }</b> está en camino
+inbox-order-partially-refunded = <b dir="auto">{ $product }</b> se ha reembolsado parcialmente
+inbox-order-shipped = <b dir="auto">{ $product }</b> se ha enviado
 inbox-waitlist-offered = Es tu turno: tienes una reserva de <b dir="auto">{ $product }</b>
 inbox-update = Hay novedades de <b dir="auto">{ $product }</b>
 
 ## /following
 
 following-title = Siguiendo
-following-empty = Aún no sigues a nadie. Sigue a creadores para enterarte de sus drops.
-# { $time } is as "12 min ago" in English, and as "5 March 2027" in other languages.
-following-since = desde el { $time }
-following-button = Siguiendo
-following-stop = Dejar de seguir a { $name }
-following-more = Ver más
+following-empty = Aún no sigues a nadie
+following-since = Siguiendo desde el { $time }
 
 ## Lo que dicen los scripts
 
 script-news = Hay algo nuevo
-script-no-card-field = El campo de la tarjeta no se ha cargado. Revisa tu conexión o tu bloqueador de anuncios y recarga la página.
 script-save-as-csv = Guarda primero la tabla como CSV UTF-8 y elige después ese archivo.
 script-picture-sending = Enviando…
 script-picture-first = Poner primera
@@ -327,4 +321,21 @@ embed-draw = Ver el sorteo
 embed-sold-out = Agotado: lista de espera
 embed-paused = En pausa
 embed-ended = Terminado
-embed-pay = Ir a pagar
+
+## Labels and hints of the settings
+
+# As in English
+settings-general = General
+settings-email = Correo electrónico
+settings-profile = Nombre y notificaciones
+settings-cancel = Cancelar
+settings-name-hint = Otras personas pueden ver este nombre.
+account-added = Añadida el { $date }
+account-passkey-name-hint = Por ejemplo, el nombre de este dispositivo.
+account-sessions-title = Dónde has iniciado sesión
+account-keys-revoke-title = ¿Revocar <bdi>{ $name }</bdi>?
+account-keys-revoke-text = Las apps que usan esta clave perderán el acceso. No se puede deshacer.
+account-keys-revoke-confirm = Revocar la clave
+account-keys-name-hint = Por ejemplo, la app que la usará.
+following-advice = Sigue a creadores para enterarte de sus drops.
+settings-check-fields = Revisa los campos marcados y vuelve a intentarlo.

@@ -2,20 +2,19 @@
 
 ## Buttons, links and fields of several pages
 
-# As in English
 account-email = E-mail
 account-save = Enregistrer
 account-remove = Supprimer
 account-sign-in = Se connecter
 account-send-link = Envoyer le lien
 account-to-sign-in = Retour à la connexion
-account-to-shop = Voir la boutique
+account-to-shop = Continuer mes achats
 account-browse = Parcourir la boutique
 account-done = C'est fait
 account-check-mail = Consultez vos e-mails
 account-mail-sent = Si un compte existe, il reçoit un e-mail. Cela peut prendre une minute.
 account-link-ended = Ce lien n'est plus valable
-account-wrong-email = Cela ne ressemble pas à une adresse e-mail.
+account-wrong-email = Saisissez une adresse e-mail valide.
 account-wrong-name = Saisissez un nom de 200 caractères au plus.
 # { $ago } is a time as "12 min ago", "yesterday" or "17 Nov".
 account-last-used = dernière utilisation : { $ago }
@@ -25,107 +24,108 @@ account-since = Depuis le { $date }
 ## /settings
 
 settings-title = Réglages
-settings-saved = C'est enregistré.
+settings-saved = Enregistré.
 settings-link-sent = Nous envoyons un lien à <bdi>{ $email }</bdi>. Cela peut prendre une minute.
 settings-go-back = Retour
-settings-new-email-sent = Nous avons envoyé un lien à <bdi>{ $email }</bdi>. Ouvrez-le pour utiliser la nouvelle adresse.
-settings-change-email = Modifier
+settings-new-email-sent = Nous avons envoyé un lien à <bdi>{ $email }</bdi>. Ouvrez-le pour confirmer votre nouvelle adresse e-mail.
+settings-change-email = Modifier l'adresse e-mail
 settings-new-email = Nouvelle adresse e-mail
-settings-change-address = Modifier l'adresse
-settings-email-taken = Cette adresse est celle d'un autre compte.
-settings-unconfirmed = Nous ne savons pas encore si nos e-mails vous parviennent.
-settings-confirm = Confirmer l'adresse
-settings-name = Nom <small>visible par les autres</small>
+settings-change-address = Mettre à jour l'adresse
+settings-email-taken = Un autre compte utilise cette adresse e-mail.
+settings-unconfirmed = Non confirmée
+settings-confirm = Envoyer le lien de confirmation
+settings-name = Nom
 settings-by-mail = Par e-mail
-settings-on-devices = Sur vos appareils
+settings-on-devices = Notifications push
 settings-opening = Un drop ouvre
 settings-reminder = Un drop ouvre demain
-settings-draw = Des nouvelles de vos tirages au sort
-settings-waitlist-offer = C'est votre tour sur une liste d'attente
+settings-draw = Nouvelles de vos tirages au sort
+settings-waitlist-offer = Offres des listes d'attente
 settings-receipt = Reçus
-settings-shipped = Votre colis est expédié
+settings-shipped = Avis d'expédition
 settings-refunded = Remboursements
 settings-sold-out = Un drop est épuisé
-settings-alerts = Alertes
-settings-alerts-script = Il leur faut JavaScript.
-settings-alerts-on = Elles sont activées sur cet appareil.
-settings-alerts-impossible = Ce navigateur ne peut pas les afficher.
-settings-alerts-stop = Désactiver partout
+settings-alerts = Appareils
+settings-alerts-script = Les notifications push nécessitent JavaScript.
+settings-alerts-on = Les notifications push sont activées sur cet appareil.
+settings-alerts-impossible = Ce navigateur ne prend pas en charge les notifications push.
+settings-alerts-stop = Désactiver les notifications push sur tous les appareils
 settings-account = Votre compte
 settings-data = Télécharger vos données
 
 ## /settings/sign-in
 
-account-methods = Vos moyens de connexion
-account-unlocked = Votre boutique mérite un deuxième verrou. Vous pouvez l'ajouter ci-dessous.
+account-methods = Sécurité
+account-unlocked = Activez l'authentification à deux facteurs pour protéger votre boutique.
 account-passkeys = Clés d'accès
-account-passkeys-lead = Connectez-vous avec le doigt, le visage ou un code PIN. Rien à retenir, et rien à deviner pour les autres.
-account-passkeys-script = Pour en ajouter une, autorisez JavaScript.
+account-passkeys-lead = Connectez-vous avec votre empreinte, votre visage ou le verrouillage de l'écran au lieu d'un mot de passe.
+account-passkeys-script = L'ajout d'une clé d'accès nécessite JavaScript.
 account-passkey = Clé d'accès
-account-passkey-name = Nom <small>celui de l'appareil, par exemple</small>
+account-passkey-name = Nom de la clé d'accès
 account-passkey-add = Ajouter une clé d'accès
-account-passkey-missing = Votre navigateur ne nous a pas donné de clé d'accès. Cet appareil en a-t-il déjà une ?
-account-step = Deuxième étape
-account-step-app = Après votre mot de passe, nous demandons un code de votre application.
-account-step-passkey = Après votre mot de passe, nous demandons une clé d'accès.
-account-step-either = Après votre mot de passe, nous demandons un code de votre application ou une clé d'accès.
-account-step-off = Après votre mot de passe, nous pouvons demander un code d'une application ou une clé d'accès. Un mot de passe volé ne suffit alors plus.
-account-step-ask = Activer la deuxième étape
-account-step-stop = Désactiver la deuxième étape
+account-passkey-missing = La clé d'accès n'a pas pu être créée. Cet appareil en a peut-être déjà une.
+account-step = Authentification à deux facteurs
+account-step-app = Activée. Après le mot de passe, nous demandons un code de votre application d'authentification.
+account-step-passkey = Activée. Après le mot de passe, nous demandons une clé d'accès.
+account-step-either = Activée. Après le mot de passe, nous demandons un code de votre application ou une clé d'accès.
+account-step-off = Désactivée. Avec une application d'authentification ou une clé d'accès, un mot de passe volé ne suffit pas pour se connecter.
+account-step-ask = Activer l'authentification à deux facteurs
+account-step-stop = Désactiver l'authentification à deux facteurs
 account-app-other = Changer d'application
 account-password = Mot de passe
-account-password-not-needed = Vous pouvez vous connecter sans lui. Et ce qui n'existe pas ne peut pas être volé.
+account-password-not-needed = Vous avez un autre moyen de connexion et pouvez donc supprimer votre mot de passe.
 account-password-remove = Supprimer le mot de passe
-account-password-needed = Vous en avez besoin tant qu'il n'y a pas d'autre moyen de vous connecter.
-account-password-none = Vous n'en avez pas.
-account-password-choose-one = En choisir un
+account-password-needed = Votre mot de passe est votre seul moyen de connexion.
+account-password-none = Votre compte n'a pas de mot de passe.
+account-password-choose-one = Définir un mot de passe
 
 ## /settings/sign-in/app
 
 account-app = Application d'authentification
-account-app-lead = Elle affiche un nouveau code toutes les 30 secondes. Nous vous le demanderons désormais après votre mot de passe.
-account-app-scan = Scannez ce code avec l'application :
+account-app-lead = À chaque connexion par mot de passe, vous saisirez un code de l'application.
+account-app-scan = Scannez ce code QR avec votre application :
 account-app-picture = Code QR
 account-app-open = Ouvrir l'application sur cet appareil
-account-app-type = Ou saisissez-y cette clé : <code data-copy tabindex="0">{ $key }</code>
-account-app-code = Code <small>les six chiffres affichés par l'application</small>
-account-app-use = Utiliser cette application
-account-app-wrong-code = Ce code est incorrect. L'appareil est-il à l'heure ?
+account-app-type = Ou saisissez cette clé de configuration : <code data-copy tabindex="0">{ $key }</code>
+account-app-code = Code à 6 chiffres de l'application
+account-app-use = Vérifier et activer
+account-app-wrong-code = Ce code est incorrect. Vérifiez l'heure de votre appareil et réessayez.
 
 ## /settings/sessions
 
-account-sessions = Vos appareils connectés
-account-sessions-lead = Vous ne reconnaissez pas un appareil ? Déconnectez-le.
-account-sessions-lead-password = Vous ne reconnaissez pas un appareil ? Déconnectez-le, puis <a href="/forgot">choisissez un nouveau mot de passe</a>.
+# As in English
+account-sessions = Sessions
+account-sessions-lead = Si vous ne reconnaissez pas un appareil, déconnectez-le.
+account-sessions-lead-password = Si vous ne reconnaissez pas un appareil, déconnectez-le et <a href="/forgot">réinitialisez votre mot de passe</a>.
 account-sessions-unknown = Appareil inconnu
 account-sessions-device = { $browser } sur { $system }
 account-sessions-own = Cet appareil
 account-sessions-end = Déconnecter
-account-sessions-end-others = Déconnecter les autres
+account-sessions-end-others = Déconnecter tous les autres appareils
 
 ## /settings/keys
 
-account-keys = Clés pour vos programmes
-account-keys-lead = Avec une clé, un programme ou un autre site peut faire certaines choses pour vous, et rien d'autre. <a href="/docs">Ce que les programmes peuvent faire</a>
+account-keys = Clés d'API
+account-keys-lead = Les clés d'API donnent à des applications et à d'autres sites un accès limité à votre compte. <a href="/docs">Documentation de l'API</a>
 account-keys-copy = Copiez cette clé maintenant. Elle ne sera plus affichée.
 account-keys-used = Dernière utilisation : { $ago }
 account-keys-not-used = Jamais utilisée
-account-keys-ends = valable jusqu'au { $date }
-account-keys-endless = sans limite de durée
+account-keys-ends = expire le { $date }
+account-keys-endless = n'expire pas
 account-keys-rate = requêtes par minute : { $count }
 account-keys-revoke = Révoquer
-account-keys-new = Nouvelle clé
-account-keys-name = Nom <small>ce qui l'utilise</small>
-account-keys-rights = Ce qu'elle permet
-account-keys-read = Voir vos commandes et vos actualités
-account-keys-buy = Acheter pour vous
+account-keys-new = Créer une clé d'API
+account-keys-name = Nom
+account-keys-rights = Autorisations
+account-keys-read = Voir vos commandes et notifications
+account-keys-buy = Passer des commandes pour vous
 account-keys-sell = Gérer vos produits et vos drops
-account-keys-fulfil = Voir les adresses et expédier les colis
+account-keys-fulfil = Voir les adresses de livraison et expédier les commandes
 account-keys-site = Commander pour vous sur ce site
-account-keys-days = Jours de validité <small>vide : sans limite</small>
-account-keys-per-minute = Requêtes par minute <small>vide : votre propre limite</small>
+account-keys-days = Validité en jours (facultatif)
+account-keys-per-minute = Requêtes par minute (facultatif)
 account-keys-create = Créer la clé
-account-keys-no-right = Choisissez ce qu'elle permet.
+account-keys-no-right = Sélectionnez au moins une autorisation.
 # These begin a sentence that says what is wrong: "The name must have 1 to 60 characters."
 account-field-name = Le nom
 account-field-days = Le nombre de jours
@@ -135,47 +135,47 @@ account-field-passkey = La clé d'accès
 ## /settings/close
 
 account-close = Fermer votre compte
-account-close-goes = Ce qui disparaît pour de bon :
-account-close-address = votre adresse e-mail et tous les moyens de vous connecter
-account-close-name = votre nom, votre adresse e-mail et tous les moyens de vous connecter
-account-close-follows = les créateurs que vous suivez, vos actualités et vos clés
-account-close-shop = votre page, vos produits et vos abonnés
-account-close-stays = Ce qui reste :
-account-close-orders = les commandes et les paiements, pour la comptabilité, sans votre adresse
-account-close-parcels = les colis que vous attendez : ils arriveront
+account-close-goes = Nous supprimons définitivement :
+account-close-address = votre adresse e-mail et vos moyens de connexion
+account-close-name = votre nom, votre adresse e-mail et vos moyens de connexion
+account-close-follows = la liste des créateurs que vous suivez, vos actualités et vos clés d'API
+account-close-shop = votre page, vos produits et vos abonnés ; personne ne pourra reprendre votre nom d'utilisateur
+account-close-stays = Nous conservons :
+account-close-orders = les commandes et paiements pour la comptabilité, sans votre adresse
+account-close-parcels = les envois en attente, qui seront tout de même livrés
 account-close-receipts = votre nom sur les reçus de vos acheteurs
 account-close-data = Pensez d'abord à <a href="/settings/data">télécharger vos données</a>.
 account-close-sure = Je veux fermer mon compte
 account-close-button = Fermer mon compte
-account-close-check = Cochez la case si c'est bien ce que vous voulez.
+account-close-check = Cochez cette case pour confirmer.
 account-closed = Votre compte est fermé
-account-closed-text = Nous effaçons vos données, ce qui prend quelques minutes. Merci d'avoir été des nôtres.
+account-closed-text = Vos données seront supprimées d'ici quelques minutes.
 
 ## /code
 
 account-code = Se connecter avec un code
-account-code-lead = Nous vous enverrons un code par e-mail. Il est valable dix minutes.
+account-code-lead = Nous vous enverrons un code à 6 chiffres par e-mail. Pas besoin de mot de passe.
 account-code-send = Envoyer le code
 account-code-have = J'ai un code
 account-code-again = Envoyer un autre code
-account-code-field = Code <small>les six chiffres de l'e-mail</small>
+account-code-field = Code de vérification
 account-code-wrong = Ce code est incorrect ou n'est plus valable.
 
 ## /second-step
 
-account-second = Encore une étape
+account-second = Authentification à deux facteurs
 account-second-lead = Saisissez le code de votre application d'authentification, ou utilisez une clé d'accès.
-account-second-code = Code <small>six chiffres</small>
+account-second-code = Code d'authentification
 account-second-passkey = Utiliser une clé d'accès
 account-second-lost = Vous n'y avez plus accès ?
-account-second-link = Nous vous enverrons un lien qui désactive la deuxième étape.
+account-second-link = Nous vous enverrons un lien qui désactive l'authentification à deux facteurs.
 account-second-contact = Contactez-nous.
 account-second-again = Recommencer
 account-second-wrong-code = Ce code est incorrect. Saisissez celui que l'application affiche maintenant.
 account-second-wrong-passkey = Cette clé d'accès n'a pas fonctionné.
-account-second-mailed = Nous vous avons envoyé un lien qui désactive la deuxième étape. Il est valable une heure.
+account-second-mailed = Nous vous avons envoyé un lien qui désactive l'authentification à deux facteurs. Il est valable une heure.
 account-second-ended = Recommencez pour recevoir un lien.
-account-lost = Deuxième étape bloquée ?
+account-lost = Désactiver l'authentification à deux facteurs ?
 account-lost-text = Appuyez sur le bouton, et votre mot de passe suffira pour vous connecter. Vos clés d'accès restent.
 account-lost-button = Désactiver cette étape
 account-lost-done = C'est désactivé
@@ -194,12 +194,12 @@ account-reset-ended = Demandez-en un nouveau.
 
 ## /confirm
 
-confirm-title = Est-ce votre compte ?
-confirm-lead = <bdi>{ $name }</bdi> l'a ouvert le { $date } avec l'adresse <bdi>{ $email }</bdi>.
+confirm-title = Confirmez votre adresse e-mail
+confirm-lead = <bdi>{ $name }</bdi> a créé un compte avec <bdi>{ $email }</bdi> le { $date }. Ne confirmez que si c'était vous.
 confirm-button = Confirmer cette adresse
 confirm-not-me = Ce n'était pas moi
-confirm-done = C'est confirmé
-confirm-done-text = Merci. Votre adresse est confirmée.
+confirm-done = Adresse e-mail confirmée
+confirm-done-text = Merci, tout est prêt.
 confirm-ended = Demandez-en un nouveau dans vos réglages.
 confirm-disowned = Merci
 confirm-disowned-text = Cette personne ne peut plus utiliser le compte. Si vous voulez le garder, choisissez un mot de passe.
@@ -208,7 +208,7 @@ confirm-choose-password = Choisir un mot de passe
 
 ## /email
 
-account-new-email = Votre nouvelle adresse ?
+account-new-email = Confirmez votre nouvelle adresse e-mail
 account-new-email-text = Appuyez sur le bouton : elle servira à vous connecter et à recevoir nos e-mails.
 account-new-email-button = Utiliser cette adresse
 account-new-email-done = C'est changé
@@ -216,7 +216,7 @@ account-new-email-done-text = Merci. Nous connaissons maintenant votre nouvelle 
 account-new-email-ended = Saisissez de nouveau l'adresse dans vos réglages.
 account-old-email = Reprendre votre adresse ?
 account-old-email-text = Appuyez sur le bouton, et votre compte retrouvera cette adresse. Tous les appareils seront déconnectés.
-account-old-email-done = Votre compte est en sécurité
+account-old-email-done = Adresse e-mail rétablie
 account-old-email-done-text = Tous les appareils ont été déconnectés. Choisissez maintenant un nouveau mot de passe.
 account-old-email-ended = Une adresse ne peut être reprise que pendant une semaine.
 
@@ -261,55 +261,49 @@ account-connect-drop = Voir le drop
 ## /outbox
 
 account-outbox = E-mails de cette démo
-account-outbox-lead = Ils ne sont pas envoyés. Les nouveaux apparaissent ici tout seuls.
+account-outbox-lead = Cette démo n'envoie pas d'e-mails. Ils apparaissent ici.
 account-outbox-to = À <bdi>{ $email }</bdi>, { $ago }
 account-outbox-link = Ouvrir le lien
-account-outbox-empty = Il n'y en a pas encore. Créez un compte, par exemple.
+account-outbox-empty = Passez une commande ou créez un compte pour en recevoir un.
 
 ## /inbox
 
 inbox-title = Actualités
 inbox-read = Tout marquer comme lu
-inbox-empty = Pas encore d'actualités. Suivez des créateurs pour ne manquer aucun de leurs drops.
-inbox-new = nouveau
-inbox-older = Plus anciennes
+inbox-empty = Pas encore d'actualités
+inbox-new = Nouveau
 inbox-drop-scheduled = Le drop <b dir="auto">{ $product }</b> est programmé
 inbox-early-access = { $product } (accès anticipé)
-inbox-drop-live = Le drop <b dir="auto">{ $product }</b> est en vente
+inbox-drop-live = <b dir="auto">{ $product }</b> est en vente
 inbox-drop-low-stock = Le drop <b dir="auto">{ $product }</b> est presque épuisé
 inbox-drop-sold-out = Le drop <b dir="auto">{ $product }</b> est épuisé
 inbox-drop-restocked = Le drop <b dir="auto">{ $product }</b> est de nouveau en vente
 inbox-drop-paused = Le drop <b dir="auto">{ $product }</b> est en pause
 inbox-drop-edited = Le drop <b dir="auto">{ $product }</b> a été modifié
-inbox-drop-delayed = Expédition plus tard que promis : <b dir="auto">{ $product }</b>
+inbox-drop-delayed = <b dir="auto">{ $product }</b> sera expédié plus tard que prévu
 inbox-drop-ended = Le drop <b dir="auto">{ $product }</b> est terminé
 inbox-drop-cancelled = Le drop <b dir="auto">{ $product }</b> a été annulé ; toutes les commandes sont remboursées
-inbox-order-reserved = Nous vous réservons <b dir="auto">{ $product }</b>
+inbox-order-reserved = <b dir="auto">{ $product }</b> est réservé pour vous
 inbox-order-paying = <b dir="auto">{ $product }</b> attend votre paiement
 inbox-order-confirmed = Commande payée et confirmée : <b dir="auto">{ $product }</b>
 inbox-order-failed = Carte refusée, commande non payée : <b dir="auto">{ $product }</b>
-inbox-order-expired = Délai de paiement passé, réservation expirée : <b dir="auto">{ $product }</b>
+inbox-order-expired = Votre réservation de <b dir="auto">{ $product }</b> a expiré
 inbox-order-cancelled = Commande annulée : <b dir="auto">{ $product }</b>
 inbox-order-refunded = Commande remboursée : <b dir="auto">{ $product }</b>
-inbox-order-partially-refunded = Commande remboursée en partie : <b dir="auto">{ $product }</b>
-inbox-order-shipped = Commande expédiée : <b dir="auto">{ $product }</b>
+inbox-order-partially-refunded = <b dir="auto">{ $product }</b> a été partiellement remboursé
+inbox-order-shipped = <b dir="auto">{ $product }</b> a été expédié
 inbox-waitlist-offered = C'est votre tour : nous vous réservons <b dir="auto">{ $product }</b>
 inbox-update = Il y a du nouveau pour <b dir="auto">{ $product }</b>
 
 ## /following
 
 following-title = Créateurs suivis
-following-empty = Vous ne suivez encore personne. Suivez des créateurs pour ne manquer aucun de leurs drops.
-# { $time } is as "12 min ago" in English, and as "5 March 2027" in other languages.
-following-since = depuis le { $time }
-following-button = Vous suivez
-following-stop = Ne plus suivre { $name }
-following-more = Voir plus
+following-empty = Vous ne suivez encore personne
+following-since = Suivi depuis le { $time }
 
 ## What scripts say
 
 script-news = Il y a du nouveau
-script-no-card-field = Le champ de la carte ne s'est pas chargé. Vérifiez votre connexion ou votre bloqueur de publicité, puis rechargez la page.
 script-save-as-csv = Enregistrez d'abord le tableau en CSV UTF-8, puis choisissez ce fichier.
 script-picture-sending = Envoi…
 script-picture-first = Mettre en premier
@@ -328,4 +322,20 @@ embed-draw = Voir le tirage au sort
 embed-sold-out = Épuisé : rejoindre la liste d'attente
 embed-paused = En pause
 embed-ended = Terminé
-embed-pay = Passer au paiement
+
+## Labels and hints of the settings
+
+settings-general = Général
+settings-email = Adresse e-mail
+settings-profile = Nom et notifications
+settings-cancel = Annuler
+settings-name-hint = Ce nom est visible par d'autres personnes.
+account-added = Ajoutée le { $date }
+account-passkey-name-hint = Par exemple, le nom de cet appareil.
+account-sessions-title = Vos appareils connectés
+account-keys-revoke-title = Révoquer <bdi>{ $name }</bdi> ?
+account-keys-revoke-text = Les applications qui utilisent cette clé perdront leur accès. Cette action est irréversible.
+account-keys-revoke-confirm = Révoquer la clé
+account-keys-name-hint = Par exemple, l'application qui l'utilisera.
+following-advice = Suivez des créateurs pour être au courant de leurs drops.
+settings-check-fields = Vérifiez les champs signalés et réessayez.

@@ -1,0 +1,124 @@
+//! The home page, a creator's page and search: which cards they show, and in which order.
+
+use livedrop_test_shop::{Fault, Shop, euros};
+use serde_json::{Value, json};
+
+use super::browser::Browser;
+use super::sample_shop::{add_drop, add_drop_of, add_product, sample_shop};
+
+/// What pages may have whatever the data: 3 KiB less than their budget.
+const HTML_MAX: usize = 27 << 10;
+
+/// The drops of the cards of a page, in order.
+fn cards(page: &str) -> Vec<&str> {
+    page.split("id=\"badge-drp_").skip(1).filter_map(|rest| rest.split('"').next()).collect()
+}
+
+async fn add_drop_of_noor(shop: &Shop, id: &str, starts_at: Value) {
+    let product = format!("prd_{id}");
+    shop.add_product("noor", &product, json!({"name": id, "price": euros(900)})).await;
+    shop.add_drop("noor", &format!("drp_{id}"), json!({"product_id": product, "stock": 5, "starts_at": starts_at}))
+        .await;
+}
+
+#[tokio::test]
+async fn the_home_page_has_what_everybody_can_buy_now_and_next() {
+    let shop = sample_shop().await;
+    add_drop(&shop, "later", "Fog Bell", json!({"starts_at": "2026-11-23T13:40:00Z"})).await;
+    add_drop(&shop, "private", "Family Sale", json!({"access_code": "family-only"})).await;
+    add_product(&shop, "idle", "Paper Boat").await;
+    let mut visitor = Browser::new(&shop);
+    let page = visitor.get("/").await.text;
+    assert_eq!(cards(&page), ["live", "low", "soon", "later"]);
+    for part in ["37 left", ">04:12</time>", "/live?drops=drp_live,drp_low,drp_soon,drp_later", "/no-photo.svg"] {
+        assert!(page.contains(part), "{part} in\n{page}");
+    }
+    assert!(!page.contains("Paper Boat") && !page.contains("/art/"), "{page}");
+    shop.inject(Fault::Refuse(503, "search_rebuilding").on("GET /v1/search"));
+    assert_eq!(cards(&visitor.get("/").await.text), ["live", "low", "soon", "later"]);
+}
+
+#[tokio::test]
+async fn followed_creators_come_first_however_many_others_sell() {
+    let shop = sample_shop().await;
+    shop.add_account("noor", "creator").await;
+    for number in 0..20 {
+        shop.advance(1);
+        add_drop_of_noor(&shop, &format!("now{number}"), Value::Null).await;
+        add_drop_of_noor(&shop, &format!("next{number}"), json!(format!("2026-11-23T13:20:{number:02}Z"))).await;
+    }
+    shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
+    let public = Browser::new(&shop).get("/").await.text;
+    assert!(cards(&public).len() == 12 && !public.contains("Mira"), "{public}");
+    let personal = Browser::signed_in(&shop, "ada").await.get("/").await.text;
+    let shown = cards(&personal);
+    assert_eq!((&shown[..3], &shown[8..10]), (&["live", "low", "now19"][..], &["soon", "next0"][..]));
+}
+
+#[tokio::test]
+async fn a_drop_is_shown_behind_a_hundred_newer_ones_that_are_sold_out_or_open_later() {
+    let shop = sample_shop().await;
+    add_product(&shop, "boat", "Paper Boat").await;
+    for number in 0..100 {
+        let terms = json!({"starts_at": "2026-12-24T18:00:00Z", "ends_at": null});
+        add_drop_of(&shop, &format!("later{number}"), "prd_boat", terms).await;
+        add_drop_of(&shop, &format!("gone{number}"), "prd_boat", json!({"stock": 1})).await;
+        shop.reserve("fan", &format!("ord_gone{number}"), &format!("drp_gone{number}"), 1).await;
+    }
+    assert_eq!(cards(&Browser::new(&shop).get("/").await.text)[..3], ["live", "low", "soon"]);
+}
+
+#[tokio::test]
+async fn a_creators_page_begins_with_what_is_on_sale() {
+    let shop = sample_shop().await;
+    for number in 0..15 {
+        add_product(&shop, &format!("idle{number}"), "Paper Boat").await;
+    }
+    let page = Browser::new(&shop).get("/@mira").await.text;
+    assert_eq!(cards(&page), ["live", "low", "soon"]);
+    assert_eq!(page.matches("Not on sale").count(), 9);
+    assert!(page.contains("/search?creator_id=usr_mira"), "{page}");
+    assert!(page.contains("href=\"/creators/usr_mira/follow?next=%2F%40mira\""), "{page}");
+}
+
+#[tokio::test]
+async fn active_filters_can_be_removed_even_without_results() {
+    let mut visitor = Browser::new(&sample_shop().await);
+    let page = visitor.get("/search?q=moon&status=live&tag=home").await.text;
+    let (_, outside) = page.split_once("class=\"found").expect("the results follow the filters");
+    for url in ["/search?q=moon&#38;tag=home", "/search?q=moon&#38;status=live", "/search?q=moon"] {
+        assert!(outside.contains(&format!("href=\"{url}\"")), "{url} in\n{outside}");
+    }
+    let nothing = visitor.get("/search?q=moon&status=ended").await.text;
+    assert!(nothing.contains("href=\"/search?q=moon\">Clear filters"), "{nothing}");
+}
+
+#[tokio::test]
+async fn pages_with_long_names_stay_within_their_budget() {
+    let shop = sample_shop().await;
+    let name = "陶".repeat(190);
+    shop.call("mira", "PATCH /v1/me", json!({"display_name": "Mira ".repeat(20)})).await;
+    shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
+    for number in 0..20 {
+        add_drop(
+            &shop,
+            &format!("long{number}"),
+            &format!("{number} {name}"),
+            json!({"starts_at": "2026-11-23T13:20:00Z"}),
+        )
+        .await;
+    }
+    shop.sign_in("ada").await;
+    for number in 0..20 {
+        let key = json!({"name": format!("{number:>60}").replace(' ', "k"), "rights": ["read", "buy"]});
+        shop.call("ada", "POST /v1/me/api_keys", key).await;
+    }
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    ada.cookies.insert("livedrop_language".into(), "de".into());
+    for url in ["/", "/@mira", "/search", "/search?status=upcoming", "/inbox", "/settings/keys"] {
+        let page = ada.get(url).await;
+        assert!(page.status.is_success() && page.size <= HTML_MAX, "{url}: {} bytes", page.size);
+    }
+    let last = ada.get("/settings/keys?from=18").await.text;
+    assert!(last.matches("/revoke\"").count() == 2 && !last.contains("?from=24"), "{last}");
+}
