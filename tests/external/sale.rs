@@ -40,13 +40,14 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
     cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), 0).await?;
     let product = shop.api.product_at(&shop.urls[0], &shop.creator, 2_450, "EUR").await?;
-    let postage = json!({ "amount": 490, "currency": "EUR" });
+    let to =
+        |country: &str, amount: u64| json!({ "country": country, "postage": { "amount": amount, "currency": "EUR" } });
     let new = json!({
         "product_id": product, "stock": 3, "tax_percent": "19", "seller": "Lanterns Ltd, 2 Harbour Street",
-        "ships_to": [{ "country": "DE", "postage": postage }],
+        "ships_to": [to("DE", 490), to("US", 1_490), to("CA", 1_990)],
     });
     let drop_id = shop.open_drop_with(new).await?;
-    let strangers = ["with", "without"].map(|scripts| format!("{scripts}-{}", seed.seed()));
+    let strangers = ["with", "without", "wallet"].map(|scripts| format!("{scripts}-{}", seed.seed()));
 
     // The first card is declined. The leader dies when the gateway has been asked to charge the second one.
     let barrier = Barrier::default();
@@ -73,6 +74,7 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
     };
     tokio::try_join!(run_in_browser("a new buyer pays by card and tracks the shipment", &strangers[0]), crash)?;
     run_in_browser("without JavaScript a buyer reads how to pay", &strangers[1]).await?;
+    run_in_browser("a wallet supplies address and payment", &strangers[2]).await?;
 
     // What the gateway took is what the orders show, and the stock.
     let mut buyers = Vec::new();
@@ -81,7 +83,8 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
     }
     shop.buyers = Arc::new(buyers);
     let mut seen = Vec::new();
-    for (buyer, expected) in [("confirmed", 2_940), ("cancelled", 2_940)].into_iter().enumerate() {
+    for (buyer, expected) in [("confirmed", 2_940), ("cancelled", 2_450), ("confirmed", 4_440)].into_iter().enumerate()
+    {
         let orders = shop.api.get(&format!("{}/v1/me/orders", shop.urls[0]), Some(&shop.buyers[buyer])).await?;
         let order = orders.body["items"][0]["id"].as_str().context("a stranger has an order")?;
         let order = shop.wait_settled(order, buyer, SETTLE_TIMEOUT).await?;
@@ -91,6 +94,6 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
     let mut report = Report::new("the books after a sale in the browser");
     payments::check(cluster, gateway, &shop, &[&drop_id], &seen, &mut report).await?;
     let drop = shop.api.get(&format!("{}/v1/drops/{drop_id}", shop.urls[0]), None).await?.body;
-    ensure!(drop["items"][0]["sold"] == 1 && drop["items"][0]["available"] == 2, "{drop}");
+    ensure!(drop["items"][0]["sold"] == 2 && drop["items"][0]["available"] == 1, "{drop}");
     Ok(())
 }

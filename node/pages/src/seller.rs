@@ -31,6 +31,10 @@ impl SellerView {
         (!lines.is_empty()).then_some(SellerView { lines, kind })
     }
 
+    pub fn name(&self) -> &str {
+        self.lines.first().map_or("", String::as_str)
+    }
+
     /// A seller of whom only the name is known.
     pub fn named(name: &str) -> Self {
         SellerView { lines: vec![name.to_owned()], kind: None }

@@ -17,7 +17,7 @@ pub struct NewWithdrawalNotice {
     /// The name of the person who withdraws.
     #[schema(min_length = 1, max_length = 100)]
     pub name: String,
-    /// The order number, as on the receipt. Its case, spaces and the prefix do not matter.
+    /// The id of the order or its short reference, as on the receipt. Case, spaces and the prefix do not matter.
     pub order_id: String,
     /// Where the sender can be reached. The acknowledgement always goes to the address of the buyer's account.
     #[schema(format = Email, max_length = 254)]
@@ -30,7 +30,7 @@ pub struct NewWithdrawalNotice {
 #[builder(on(String, into))]
 #[non_exhaustive]
 pub struct WithdrawalNotice {
-    /// `ord_…`
+    /// `ord_…`. The response to a notice that was sent with a short reference has that reference.
     pub order_id: String,
     #[schema(format = DateTime)]
     pub received_at: String,

@@ -10,6 +10,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{OrderStatus, ReadOrder};
 
 use super::drops::sse_message;
+use crate::orders::checkout::Input;
 use crate::orders::show::{OrderFragment, was_sent};
 use crate::request_context::RequestContext;
 use crate::t;
@@ -32,10 +33,14 @@ struct OrderPoller {
 }
 
 /// Identifies what a page shows of an order. Pages get updates only when it has changed, as these replace a form that
-/// the buyer may be filling in.
+/// the buyer may be filling in. So an address that is saved in another window does not count before the payment.
 pub fn order_version(order: &Order) -> String {
     let mut hasher = DefaultHasher::new();
-    hasher.write(&serde_json::to_vec(order).expect("API types serialize to JSON"));
+    let shown = match order.status {
+        OrderStatus::Reserved => serde_json::to_vec(&(&order.hold_expires_at, &order.payment)),
+        _ => serde_json::to_vec(order),
+    };
+    hasher.write(&shown.expect("API types serialize to JSON"));
     format!("{:x}", hasher.finish())
 }
 
@@ -68,7 +73,7 @@ impl OrderPoller {
                 continue;
             }
             let announcement = announcement(before.as_ref(), &order);
-            let order = OrderFragment::load(&self.context, order).await.ok()?;
+            let order = OrderFragment::load(&self.context, order, Input::default()).await.ok()?;
             let update = sse_message(&OrderUpdate { order, announcement });
             // The browser sends the id when it reconnects.
             let id = format!("id: {version}\n");
@@ -122,8 +127,8 @@ mod tests {
         for (before, now, text) in [
             (Some(&held), &paid, "Payment received."),
             (Some(&held), &free, "Order confirmed"),
-            (Some(&paid), &sent, "Your order was sent."),
-            (None, &sent, "Your order was sent."),
+            (Some(&paid), &sent, "Your order has shipped."),
+            (None, &sent, "Your order has shipped."),
             (Some(&sent), &refunded_in_part, ""),
             // The address was given in another window.
             (None, &held, ""),

@@ -2,8 +2,10 @@
 
 use askama::Template;
 use axum::extract::Query;
+use livedrop_proto::rest::Money;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
 
 use super::names::NameLookup;
@@ -11,7 +13,7 @@ use super::show::was_sent;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::pagination::{ListPage, PageParams};
-use crate::product_lookup::{ProductLookup, ProductSummary};
+use crate::product_lookup::ProductLookup;
 use crate::request_context::RequestContext;
 use crate::{format, t};
 
@@ -19,15 +21,22 @@ use crate::{format, t};
 #[template(path = "orders/list.html")]
 struct OrdersPage {
     frame: Frame,
-    lines: Vec<OrderRow>,
+    rows: Vec<OrderRow>,
     more: Option<String>,
 }
 
 struct OrderRow {
-    order: Order,
-    product: ProductSummary,
+    id: String,
+    reference: String,
+    /// As in `2 × Heron Tee, L`.
+    item: String,
+    picture: String,
     status: &'static str,
+    /// The tone of the status badge.
+    tone: &'static str,
     amount: String,
+    /// The sum of the completed refunds, if there are any.
+    refunded: Option<String>,
     ago: String,
 }
 
@@ -38,22 +47,40 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     let products = ProductLookup::for_products(&context, items.iter().map(|order| order.product_id.as_str())).await;
     let ids: Vec<&str> = items.iter().map(|order| order.id.as_str()).collect();
     let names = NameLookup::load(&context, &ids).await?;
-    let as_ordered = |order: &Order| {
-        let current = products.get(&order.product_id);
-        ProductSummary { name: names.product(&order.id, &current.name), ..current }
+    let row = |order: Order| {
+        let product = products.get(&order.product_id);
+        let item = super::item_name(&order, &names.product(&order.id, &product.name));
+        let (status, tone) = badge(&order);
+        OrderRow {
+            reference: order_reference(&order.id),
+            item: if order.quantity > 1 { format!("{} × {item}", order.quantity) } else { item },
+            picture: product.picture,
+            status,
+            tone,
+            amount: format::money(&order.amount),
+            refunded: refunded(&order).as_ref().map(format::money),
+            ago: format::ago(context.now(), &order.created_at),
+            id: order.id,
+        }
     };
-    let line = |order: Order| OrderRow {
-        product: as_ordered(&order),
-        status: match order.status {
-            OrderStatus::Confirmed if was_sent(&order) => t("order-sent"),
-            status => status_text(status),
-        },
-        amount: format::money(&order.amount),
-        ago: format::ago(context.now(), &order.created_at),
-        order,
-    };
-    let lines = items.into_iter().map(line).collect();
-    Page::render(&OrdersPage { frame: context.frame(), lines, more })
+    let rows = items.into_iter().map(row).collect();
+    Page::render(&OrdersPage { frame: context.frame(), rows, more })
+}
+
+fn refunded(order: &Order) -> Option<Money> {
+    let refunds = order.payment.iter().flat_map(|payment| &payment.refunds);
+    let amount = refunds.filter(|refund| refund.done_at.is_some()).map(|refund| refund.amount.amount).sum();
+    (amount > 0).then(|| Money { amount, ..order.amount.clone() })
+}
+
+fn badge(order: &Order) -> (&'static str, &'static str) {
+    match order.status {
+        OrderStatus::Confirmed if was_sent(order) => (t("order-sent"), "good"),
+        OrderStatus::Confirmed if refunded(order).is_some() => (t("order-partly-refunded"), ""),
+        OrderStatus::Confirmed => (status_text(order.status), "good"),
+        OrderStatus::Reserved | OrderStatus::Paying | OrderStatus::Refunding => (status_text(order.status), "warning"),
+        status => (status_text(status), ""),
+    }
 }
 
 pub fn status_text(status: OrderStatus) -> &'static str {

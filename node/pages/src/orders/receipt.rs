@@ -5,6 +5,7 @@ use axum::extract::Path;
 use livedrop_proto::rest::delivery::Receipt;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
 
 use crate::address;
@@ -17,9 +18,10 @@ use crate::request_context::RequestContext;
 struct ReceiptPage {
     frame: Frame,
     receipt: Receipt,
+    reference: String,
     /// The price of all units.
     units: String,
-    /// The lines of the delivery address, as long as it is kept.
+    /// The lines of the shipping address, as long as it is kept.
     address: Vec<String>,
 }
 
@@ -33,8 +35,9 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     units.amount *= u64::from(receipt.quantity);
     Page::render(&ReceiptPage {
         frame: context.frame(),
+        reference: order_reference(&receipt.order_id),
         units: crate::format::money(&units),
-        address: address?.as_ref().map(address::lines).unwrap_or_default(),
+        address: address?.as_ref().map(|it| address::lines(&it.postal())).unwrap_or_default(),
         receipt,
     })
 }

@@ -1,185 +1,176 @@
-//! One order: its address, payment and cancellation, and its timeline, which is updated live.
+//! The page of an order: its checkout while it is reserved, then its status, which is updated live.
 
 use askama::Template;
 use axum::extract::{Path, Query};
-use http::StatusCode;
+use http::header::ACCEPT_LANGUAGE;
+use http::{HeaderMap, StatusCode};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{HowToPay, OrderStatus, PayOrder};
+use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::Value;
 use serde::Deserialize;
 
-use super::checkout::Checkout;
-use super::delivery::Delivery;
+use super::checkout::{Checkout, Input, likely_countries};
+use super::confirmation::Confirmation;
 use super::names::NameLookup;
+use super::payment_method::PaymentMethod;
 use super::receipt::has_receipt;
-use super::timeline::{Step, may_be_charged, steps};
+use super::timeline::{Step, decline_reason, may_be_charged, steps};
 use crate::account::connect::ConnectParams;
-use crate::address::{self, FIELDS, TypedAddress};
-use crate::card_payments::{CardField, CardPayments};
+use crate::card_payments::CardPayments;
 use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
 use crate::layout::{Frame, Page};
 use crate::live::order_version;
 use crate::product_image::ProductImage;
-use crate::request_context::{RequestContext, random_token};
+use crate::request_context::RequestContext;
 use crate::{format, seller, t};
 
 #[derive(Template)]
 #[template(path = "orders/show.html")]
 struct OrderPage {
     frame: Frame,
-    name: String,
-    picture: String,
-    order: Order,
     /// For live updates.
     version: String,
     fragment: OrderFragment,
     /// Whether browsers without scripts reload the page. It has no form then, which that would empty.
     reloads: bool,
-    /// The address of Stripe's script.
+    /// Whether it has a checkout, or may get one again after a decline.
+    may_be_paid: bool,
+    /// The URL of Stripe's script.
     card_script: Option<&'static str>,
-    /// A `mailto:` URL, if the seller has given an email address.
-    seller_contact: Option<String>,
 }
 
 /// The part of the page that is updated.
 #[derive(Template)]
-#[template(path = "orders/fragment.html")]
+#[template(path = "orders/order.html")]
 pub struct OrderFragment {
     frame: Frame,
     order: Order,
-    steps: Vec<Step>,
+    reference: String,
     title: &'static str,
-    amount: String,
+    /// The name of the product.
+    name: String,
+    picture: String,
+    total: String,
+    /// What is being refunded, or was.
+    refund: String,
     /// The rest of the hold, which counts down.
     timer: Value,
-    /// When the hold ends, in words, if that is more than an hour away.
-    deadline: Option<Value>,
-    /// The idempotency key of the payment.
-    key: String,
-    cards: &'static [TestCard],
-    /// Stripe's card field, if the order can be paid with it.
-    card_field: Option<CardField>,
-    /// For Stripe's script while the bank asks the buyer.
+    /// While it can be paid. A reserved order has none if its drop is taken down.
+    checkout: Option<Checkout>,
+    /// Why the last payment was declined, if another card may be tried.
+    decline: Option<&'static str>,
+    confirmation: Option<Confirmation>,
+    /// While the bank asks the buyer: Stripe's key, and the creator's account that its script acts on.
     card_key: Option<&'static str>,
-    /// The creator's account that Stripe's script acts on.
     stripe_account: Option<String>,
-    /// What the card field sends about the buyer, as JSON.
-    token_params: String,
-    /// Whether a payment was declined and another card may be tried.
-    was_declined: bool,
-    /// Why the shop, and not the bank, has refused the card.
-    refusal: Option<&'static str>,
     /// Whether it has ended, and the card may still have been charged.
     may_be_charged: bool,
-    /// If it needs a parcel and is reserved or confirmed.
-    delivery: Option<Delivery>,
-    /// Whether it cannot be paid before the buyer gives an address.
-    needs_address: bool,
-    /// While it can be paid.
-    checkout: Option<Checkout>,
-    /// Whether it is reserved in a drop that is taken down, and so cannot be paid.
-    is_taken_down: bool,
     has_receipt: bool,
+    /// A `mailto:` URL, if the seller has given an email address.
+    seller_contact: Option<String>,
+    steps: Vec<Step>,
 }
 
-/// A card of the test gateway.
-pub struct TestCard {
-    method: &'static str,
-    number: &'static str,
-    /// The id of a text.
-    outcome: &'static str,
-}
-
-const TEST_CARDS: [TestCard; 6] = [
-    TestCard { method: "pm_card_ok", number: "4242", outcome: "card-succeeds" },
-    TestCard { method: "pm_card_slow", number: "5005", outcome: "card-succeeds-later" },
-    TestCard { method: "pm_card_declined", number: "0002", outcome: "card-is-declined" },
-    TestCard { method: "pm_card_insufficient_funds", number: "9995", outcome: "card-has-no-funds" },
-    TestCard { method: "pm_card_timeout", number: "3184", outcome: "card-response-lost" },
-    TestCard { method: "pm_card_shared", number: "1881", outcome: "card-is-shared" },
-];
+impl askama::filters::HtmlSafe for OrderFragment {}
 
 impl OrderFragment {
-    pub async fn load(context: &RequestContext, order: Order) -> Result<Self, PageError> {
-        let shows_delivery = matches!(order.status, OrderStatus::Reserved | OrderStatus::Confirmed);
-        let delivery = match order.shipping.as_ref().filter(|_| shows_delivery) {
-            Some(shipping) => Some(Delivery::load(context, &order, shipping).await?),
-            None => None,
-        };
-        let needs_address = order.shipping.as_ref().is_some_and(|shipping| shipping.country.is_none());
-        let can_be_paid = order.status == OrderStatus::Reserved && !needs_address;
-        let checkout = if can_be_paid { Checkout::load(context, &order).await? } else { None };
-        let is_taken_down = order.status == OrderStatus::Reserved
-            && checkout.is_none()
-            && context.api().get_optional(op::ReadDrop::new(&order.drop_id)).await?.is_none();
-        let now = context.current_time();
-        let was_declined = order.payment.as_ref().is_some_and(|payment| payment.declined.is_some());
-        let decline_code = order.payment.as_ref().and_then(|payment| payment.declined.as_deref());
-        let is_refused_here = matches!(decline_code, Some("card_limit_reached" | "card_required"));
-        let refusal = is_refused_here.then(|| super::timeline::decline_reason(&order));
-        let title = match order.status {
-            OrderStatus::Reserved | OrderStatus::Failed if decline_code == Some("seller_unavailable") => {
-                t("connect-order-title")
+    pub async fn load(context: &RequestContext, order: Order, input: Input) -> Result<Self, PageError> {
+        let (api, ids) = (context.api(), [order.id.as_str()]);
+        // A drop or product that is taken down cannot be read, and its orders stay.
+        let (names, product, drop) = tokio::join!(
+            NameLookup::load(context, &ids),
+            api.get_optional(op::ReadProduct::new(&order.product_id)),
+            api.get_optional(op::ReadDrop::new(&order.drop_id)),
+        );
+        let (names, product, drop) = (names?, product?, drop?);
+        let (checkout, confirmation) = match (order.status, &drop) {
+            (OrderStatus::Reserved, Some(drop)) => {
+                (Some(Checkout::load(context, &order, drop, &names, input).await?), None)
             }
-            OrderStatus::Reserved if was_declined => t("order-your-card-declined"),
-            OrderStatus::Reserved => t("order-held"),
-            OrderStatus::Paying => t("order-awaits-bank"),
-            OrderStatus::Confirmed if was_sent(&order) => t("order-under-way"),
-            OrderStatus::Confirmed => t("order-is-confirmed"),
-            OrderStatus::Failed => t("order-your-card-declined"),
-            OrderStatus::Expired => t("order-has-expired"),
-            OrderStatus::Cancelled => t("order-cancelled"),
-            OrderStatus::Refunding => t("order-refunding"),
-            OrderStatus::Refunded => t("order-refunded"),
+            (OrderStatus::Confirmed, _) => {
+                (None, Some(Confirmation::load(context, &order, drop.as_ref(), input).await?))
+            }
+            _ => (None, None),
         };
-        let until = &order.hold_expires_at;
-        let timer = format::timer(until, format::countdown(now, until));
-        let deadline = format::deadline(now, until).map(|words| format::near_as(until, &words));
-        let card_payments = context.card_payments();
-        let stripe_account = match order.status {
-            OrderStatus::Reserved | OrderStatus::Paying if card_payments.is_some() => context
-                .api()
-                .get_optional(op::ReadDrop::new(&order.drop_id))
-                .await?
-                .and_then(|drop| drop.stripe_account),
-            _ => None,
-        };
-        let has_card_field = order.status == OrderStatus::Reserved && card_payments.is_some();
-        let token_params =
-            if has_card_field { super::payer::token_params(context, &order).await? } else { String::new() };
+        let has_won = checkout.is_some()
+            && drop.as_ref().is_some_and(|drop| drop.draw.is_some())
+            && crate::draw_result::was_drawn(context, &order.drop_id).await;
+        let was_declined = order.payment.as_ref().is_some_and(|payment| payment.declined.is_some());
+        let (now, until) = (context.current_time(), &order.hold_expires_at);
+        let reference = order_reference(&order.id);
+        let contact = |email| format!("{}?subject={reference}", seller::mailto(email));
+        let image = product.as_ref().map_or_else(|| ProductImage::unknown(&order.product_id), ProductImage::of);
         Ok(OrderFragment {
             frame: context.frame(),
-            token_params,
-            steps: steps(&order, now),
-            title,
-            amount: format::money(&amount_of(&order)),
-            timer,
-            deadline,
-            key: random_token(),
-            cards: if context.uses_test_gateway() { &TEST_CARDS } else { &[] },
-            card_field: card_payments.and_then(|cards| cards.field(&order.amount)),
-            card_key: card_payments.map(CardPayments::key),
-            stripe_account,
-            was_declined,
-            refusal,
+            title: title(&order, has_won),
+            name: names.product(&order.id, product.as_ref().map_or("", |product| &product.name)),
+            picture: image.url(160),
+            total: format::money(checkout.as_ref().map_or(&order.amount, |checkout| &checkout.total)),
+            refund: format::money(&refund_amount(&order)),
+            timer: time_left(now, until),
+            decline: was_declined.then(|| decline_reason(&order)),
+            card_key: context.card_payments().map(CardPayments::key),
+            stripe_account: drop.and_then(|drop| drop.stripe_account),
             may_be_charged: may_be_charged(&order),
-            delivery,
-            needs_address,
-            checkout,
-            is_taken_down,
             has_receipt: has_receipt(&order),
+            seller_contact: names.seller_email(&order.id).map(contact),
+            steps: steps(&order, now),
+            checkout,
+            confirmation,
+            reference,
             order,
         })
     }
+
+    /// The URL of the order's page, or of something under it.
+    fn url(&self, rest: &str) -> String {
+        format!("/orders/{}{rest}", self.order.id)
+    }
+
+    fn is_email_undeliverable(&self) -> bool {
+        self.confirmation.as_ref().and_then(|it| it.email.as_ref()).is_some_and(|email| email.undeliverable)
+    }
+
+    /// Where the checkout is posted, unless its pay button says otherwise.
+    fn form_action(&self) -> String {
+        self.url(if self.order.shipping.is_some() { "/address" } else { "/pay" })
+    }
 }
 
-/// What the page speaks of: the price, or what is being refunded. Parts may have been refunded before.
-fn amount_of(order: &Order) -> Money {
+fn title(order: &Order, has_won: bool) -> &'static str {
+    let declined = order.payment.as_ref().and_then(|payment| payment.declined.as_deref());
+    match order.status {
+        OrderStatus::Reserved | OrderStatus::Failed if declined == Some("seller_unavailable") => {
+            t("connect-order-title")
+        }
+        OrderStatus::Reserved if declined.is_some() => t("order-your-card-declined"),
+        OrderStatus::Reserved if has_won => t("order-won"),
+        OrderStatus::Reserved => t("order-held"),
+        OrderStatus::Paying => t("order-awaits-bank"),
+        OrderStatus::Confirmed if was_sent(order) => t("order-has-shipped"),
+        OrderStatus::Confirmed => t("order-is-confirmed"),
+        OrderStatus::Failed => t("order-your-card-declined"),
+        OrderStatus::Expired => t("order-has-expired"),
+        OrderStatus::Cancelled => t("order-cancelled"),
+        OrderStatus::Refunding => t("order-refunding"),
+        OrderStatus::Refunded => t("order-refunded"),
+    }
+}
+
+/// A countdown without a leading zero: `9:57`.
+fn time_left(now: jiff::Timestamp, until: &str) -> Value {
+    let left = format::countdown(now, until);
+    let left = left.strip_prefix('0').filter(|rest| !rest.starts_with(':')).unwrap_or(&left);
+    Value::Html(format!("<time role=\"timer\" data-until=\"{until}\" data-short datetime=\"{until}\">{left}</time>"))
+}
+
+/// The refunds in progress, or else the whole amount. Parts may have been refunded before.
+fn refund_amount(order: &Order) -> Money {
     let refunds = order.payment.iter().flat_map(|payment| &payment.refunds);
     let open = refunds.filter(|refund| refund.done_at.is_none()).map(|refund| refund.amount.amount).sum();
     match order.status {
@@ -188,19 +179,28 @@ fn amount_of(order: &Order) -> Money {
     }
 }
 
-/// Whether a parcel of the order was sent.
+/// Whether a part of the order was shipped.
 pub fn was_sent(order: &Order) -> bool {
     order.shipping.as_ref().is_some_and(|shipping| shipping.shipped_at.is_some())
 }
 
-/// `site` is the page of a creator that has placed the order. Its key may be that of another buyer, who has used
-/// this browser before. Then the visitor is asked to give it another one.
+#[derive(Deserialize)]
+pub struct CountryParams {
+    country: Option<String>,
+}
+
+/// `site` is the page of a creator that has placed the order. Its key may belong to another buyer, who has used this
+/// browser before. Then the visitor is asked to give it another one.
 pub async fn show(
     context: RequestContext,
     Path(id): Path<String>,
     Query(site): Query<ConnectParams>,
+    Query(CountryParams { country }): Query<CountryParams>,
+    headers: HeaderMap,
 ) -> Result<Page, PageError> {
-    match render_page(&context, &id, StatusCode::OK, None).await {
+    let languages = headers.get(ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()).unwrap_or_default();
+    let input = Input { country, likely_countries: likely_countries(languages), ..Input::default() };
+    match render_page(&context, &id, StatusCode::OK, input).await {
         Err(error) if error.code() == Some(code::NOT_FOUND) => {
             site.address().map(|address| Page::redirect(&address)).ok_or(error)
         }
@@ -208,12 +208,11 @@ pub async fn show(
     }
 }
 
-/// `refused` is an address that was typed, and the names of its wrong fields.
-async fn render_page(
+pub(super) async fn render_page(
     context: &RequestContext,
     id: &str,
     status: StatusCode,
-    refused: Option<(TypedAddress, Vec<String>)>,
+    input: Input,
 ) -> Result<Page, PageError> {
     let account = context.require_account()?;
     let order = context.api().get(op::ReadOrder::new(id)).await?;
@@ -221,92 +220,14 @@ async fn render_page(
     if account.role == Role::Creator && account.id != order.buyer_id {
         return Err(PageError::not_found());
     }
-    let ids = [order.id.as_str()];
-    let (names, product, fragment) = tokio::join!(
-        NameLookup::load(context, &ids),
-        context.api().get_optional(op::ReadProduct::new(&order.product_id)),
-        OrderFragment::load(context, order.clone()),
-    );
-    let (product, mut fragment) = (product?, fragment?);
-    let names = names?;
-    let subject = format::percent_encode(&order.id);
-    let seller_contact =
-        names.seller_email(&order.id).map(|email| format!("{}?subject={subject}", seller::mailto(email)));
-    let name = names.product(&order.id, product.as_ref().map_or("", |product| &product.name));
-    let form = fragment.delivery.as_mut().and_then(|delivery| delivery.form.as_mut());
-    if let Some((form, (typed, wrong))) = form.zip(refused) {
-        form.refuse(typed, wrong);
-    }
-    // A product that is taken down cannot be read, and its orders stay.
-    let picture = product.as_ref().map_or_else(|| ProductImage::unknown(&order.product_id), ProductImage::of).url(960);
     let may_be_paid = matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying);
-    let card_script = context.card_payments().filter(|_| may_be_paid).map(CardPayments::script);
-    let reloads = matches!(order.status, OrderStatus::Paying | OrderStatus::Refunding);
-    let version = order_version(&order);
-    let frame = context.frame();
-    let page = OrderPage { frame, version, name, picture, order, fragment, reloads, seller_contact, card_script };
-    Page::render_with_status(status, &page)
-}
-
-/// Sets the address, which may change what the order costs.
-pub async fn set_address(
-    context: RequestContext,
-    Path(id): Path<String>,
-    Form(typed): Form<TypedAddress>,
-) -> Result<Page, PageError> {
-    context.require_account()?;
-    let wrong = match address::request_body(&typed) {
-        Ok(body) => {
-            let call = context.api().request(op::SetOrderAddress::new(&id, body));
-            match call.send().await {
-                Err(PageError::Refused(problem)) if !address::refused_fields(&problem).is_empty() => {
-                    address::refused_fields(&problem)
-                }
-                answer => return back_to_order(&id, answer),
-            }
-        }
-        Err(wrong) => wrong,
+    let page = OrderPage {
+        frame: context.frame(),
+        version: order_version(&order),
+        reloads: matches!(order.status, OrderStatus::Paying | OrderStatus::Refunding),
+        may_be_paid,
+        card_script: context.card_payments().filter(|_| may_be_paid).map(CardPayments::script),
+        fragment: OrderFragment::load(context, order, input).await?,
     };
-    render_page(&context, &id, StatusCode::UNPROCESSABLE_ENTITY, Some((typed, wrong))).await
-}
-
-#[derive(Deserialize)]
-pub struct PaymentForm {
-    key: String,
-    payment_method: String,
-}
-
-pub async fn pay(
-    context: RequestContext,
-    Path(id): Path<String>,
-    Form(form): Form<PaymentForm>,
-) -> Result<Page, PageError> {
-    context.require_account()?;
-    let pay = PayOrder { payment_method: form.payment_method };
-    let pay = op::PayOrder::new(&id, pay).with_query(HowToPay { hold_on_decline: Some(true) });
-    let call = context.api().request(pay).idempotency_key(&form.key);
-    back_to_order(&id, call.send().await)
-}
-
-pub async fn cancel(
-    context: RequestContext,
-    Path(id): Path<String>,
-    Form(EmptyForm {}): Form<EmptyForm>,
-) -> Result<Page, PageError> {
-    context.require_account()?;
-    back_to_order(&id, context.api().request(op::CancelOrder::new(&id)).send().await)
-}
-
-/// The address of a form, opened as a page.
-pub async fn back(Path(id): Path<String>) -> Page {
-    Page::redirect(&format!("/orders/{id}"))
-}
-
-/// Redirects to the order. When its status has changed in the meantime, the page shows that.
-fn back_to_order(id: &str, answer: Result<Order, PageError>) -> Result<Page, PageError> {
-    let shown = [code::WRONG_STATUS, code::HOLD_ENDED, code::ADDRESS_REQUIRED];
-    match answer {
-        Err(error) if !error.code().is_some_and(|code| shown.contains(&code)) => Err(error),
-        _ => Ok(Page::redirect(&format!("/orders/{id}"))),
-    }
+    Page::render_with_status(status, &page)
 }

@@ -50,11 +50,11 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
         }
         Confirmed => {
             steps.extend(payment("done", t("order-paid")));
-            steps.push(step("done", t("order-confirmed"), t("order-creator-notified")));
+            steps.push(step("done", t("order-confirmed"), ""));
             if let Some(shipping) = &order.shipping {
                 steps.push(match &shipping.shipped_at {
                     Some(at) => step("done", t("order-sent"), format::ago(now, at)),
-                    None => step("now", t("order-parcel"), t("order-not-sent")),
+                    None => step("now", t("order-shipping"), t("order-not-sent")),
                 });
             }
         }

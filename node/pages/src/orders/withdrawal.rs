@@ -4,6 +4,7 @@ use askama::Template;
 use axum::extract::{Path, Query};
 use http::StatusCode;
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::withdrawals::{NewWithdrawalNotice, WithdrawalNotice};
@@ -65,8 +66,14 @@ pub fn date_and_time(at: &str) -> String {
     format!("{}, {} UTC", format::date(at), time.unwrap_or_default())
 }
 
+/// The reference of an order. A notice that was sent with one has no id.
+fn order_number(id: &str) -> String {
+    if id.starts_with("ord_") { order_reference(id) } else { id.to_owned() }
+}
+
 pub async fn show_form(context: RequestContext, Query(params): Query<FormParams>) -> Result<Page, PageError> {
-    let (name, email) = context.account().map(|account| (account.display_name.clone(), account.email.clone())).unzip();
+    let name = context.account().filter(|account| !account.is_guest()).map(|account| account.display_name.clone());
+    let email = context.account().map(|account| account.email.clone());
     let typed =
         WithdrawalForm { name: name.unwrap_or_default(), order_id: params.order, email: email.unwrap_or_default() };
     Page::render(&FormPage { frame: context.frame(), typed, errors: FormErrors::default() })

@@ -14,8 +14,6 @@ checkout-withdrawal = So widerrufst du
 seller-form-title = Verkäuferangaben
 seller-form-lead = Diese Angaben sind öffentlich. Käufer sehen sie bei deinen Drops, vor dem Bezahlen und auf Belegen.
 seller-form-saved = Gespeichert. Neue Drops zeigen diese Angaben, geplante Drops, sobald du sie bearbeitest. Gestartete Drops behalten ihre Angaben.
-seller-form-not-saved = Es wurde nichts gespeichert. Prüfe die markierten Felder.
-seller-form-this-field = Dieses Feld
 seller-form-kind = Ich verkaufe
 seller-form-trader = Gewerblich
 seller-form-private = Privat
@@ -28,11 +26,39 @@ seller-form-email = E-Mail-Adresse für Käufer
 seller-form-email-hint = Antworten auf Bestellmails gehen an diese Adresse.
 seller-form-phone = Telefonnummer (optional)
 seller-form-registration = USt-IdNr. und Handelsregisternummer (optional)
-seller-details-missing = <a href="/studio/seller-details">Trage deine Verkäuferangaben ein</a>, bevor du einen Drop planst. So wissen Käufer, wer verkauft, und können dich erreichen.
-studio-product-safety-note = Name, Anschrift und E-Mail-Adresse des Herstellers sowie Warnhinweise
-studio-the-safety-information = Der Text zu Hersteller und Sicherheit
 
 ## Errors of the API.
 
 detail-no-seller-details = Du hast noch keine Verkäuferangaben eingetragen.
 field-trader-address = ist für gewerbliche Verkäufer Pflicht
+
+## Checkout
+
+order-won = Du hast die Verlosung gewonnen
+order-time-left = Noch { $time } zum Bezahlen
+order-with-shipping = inkl. Versand
+order-shipping = Versand
+checkout-ships-by = Versand bis
+checkout-or-card = oder mit Karte bezahlen
+checkout-new-total = Mit dem Versand an diese Adresse beträgt der Gesamtbetrag { $total }. Es wurde noch nichts abgebucht. Prüfe den Betrag und bezahle dann.
+checkout-card-unloaded = Das Kartenfeld wurde nicht geladen. Prüfe deine Verbindung oder deinen Werbeblocker und lade die Seite dann neu.
+checkout-offline = Die Zahlung wurde nicht gestartet. Prüfe deine Verbindung und versuche es erneut.
+
+## Confirmation
+
+order-has-shipped = Deine Bestellung ist unterwegs
+order-thanks = Danke für deine Bestellung!
+order-thanks-paid = Vielen Dank! Deine Zahlung ist eingegangen.
+order-no-mail = Dieser Shop verschickt keine E-Mails. Du findest die Bestellung jederzeit unter „{ layout-orders }“.
+order-receipts-off = Belege per E-Mail sind in deinen <a href="/settings">Einstellungen</a> ausgeschaltet.
+order-email-undeliverable = E-Mails an <bdi>{ $email }</bdi> konnten nicht zugestellt werden. Korrigiere oder bestätige die Adresse in deinen <a href="/settings">Einstellungen</a>.
+order-follow = Verpasse nicht den nächsten Drop von <bdi>{ $creator }</bdi>.
+order-follow-button = Folgen
+order-following = Du folgst <bdi>{ $creator }</bdi>.
+order-shipment = Verschickt mit <bdi>{ $carrier }</bdi>
+order-shipment-number = Verschickt mit <bdi>{ $carrier }</bdi>: <bdi>{ $number }</bdi>
+# As in English
+order-details = Details
+order-id = Bestell-ID: <code data-copy tabindex="0">{ $id }</code>
+orders-refunded = { $amount } erstattet
+receipt-number = Belegnummer: { $id }

@@ -6,10 +6,9 @@ form-something = Etwas
 
 ## Die Liste der Bestellungen
 
-orders-title = Deine Käufe
-orders-none = Noch keine Käufe.
+orders-title = Deine Bestellungen
+orders-none = Noch keine Bestellungen
 orders-see-drops = Aktuelle Drops ansehen
-orders-older = Ältere
 
 ## Was aus einer Bestellung wurde
 
@@ -28,32 +27,28 @@ order-refunded = Erstattet
 order-held = Für dich reserviert
 order-your-card-declined = Deine Karte wurde abgelehnt
 order-awaits-bank = Wir warten auf deine Bank
-order-under-way = Unterwegs
 order-is-confirmed = Bestellung bestätigt
 order-has-expired = Bestellung abgelaufen
-order-still-held = Es wurde nichts abgebucht, und deine Bestellung ist weiter reserviert.
+order-still-held = Deine Bestellung ist weiter reserviert.
 order-pay-until = Bezahle bis { $time }.
-order-pay-within = Du hast noch { $time } Zeit zum Bezahlen.
 order-confirm = Bestellung bestätigen
 order-pay = { $amount } bezahlen
 order-pay-with = Bezahlen mit
-order-cancel = Stornieren
+order-cancel = Bestellung stornieren
 order-pay-elsewhere = Bezahle die Bestellung <code data-copy tabindex="0">{ $id }</code> an der eigenen Kasse dieses Shops.
 order-needs-script = Für die Kartenzahlung brauchst du JavaScript: Deine Kartennummer geht direkt an Stripe und nie an diesen Shop. Deine Bestellung bleibt bis { $time } reserviert. Schalte JavaScript ein und lade die Seite neu, oder storniere die Bestellung.
-order-stays-held = Wir warten auf deine Bank. Deine Bestellung bleibt noch { $time } reserviert. Du kannst die Seite verlassen und später wiederkommen.
+order-stays-held = Deine Bestellung bleibt noch { $time } reserviert. Du kannst die Seite verlassen und später wiederkommen.
 order-ask-bank = Bei deiner Bank bestätigen
 order-bank-waits = Bestätige die Zahlung bei deiner Bank.
-order-bank-needs-script = Für die Frage deiner Bank brauchst du JavaScript. Schalte es ein und lade die Seite neu.
-order-payment-received = Deine Zahlung ist angekommen.
+order-bank-needs-script = Für die Bestätigung bei deiner Bank brauchst du JavaScript. Schalte es ein und lade die Seite neu.
 order-failed-lead = Es wurde nichts abgebucht. Die Stücke sind nicht mehr für dich reserviert.
-order-try-again = Erneut versuchen
-order-expired-lead = Die Stücke sind nicht mehr für dich reserviert. Wenn noch welche da sind, kannst du es noch einmal versuchen.
+order-expired-lead = Die Zeit zum Bezahlen ist abgelaufen, und es wurde nichts abgebucht. Wenn noch welche da sind, kannst du es erneut versuchen.
 order-back-to-drop = Zurück zum Drop
 order-cancelled-lead = Es wurde nichts abgebucht.
 order-may-be-charged = Wir wissen noch nicht, ob etwas abgebucht wurde. Wenn ja, bekommst du alles zurück.
 order-refunding-lead = Wir erstatten dir { $amount } über deine Zahlungsart.
 order-refunded-lead = Wir haben dir { $amount } über deine Zahlungsart erstattet.
-order-number = Bestellung <code data-copy tabindex="0">{ $id }</code>
+order-number = Bestellung <b>{ $reference }</b>
 order-log-entry = Eintrag { $index } im Protokoll
 
 ## Karten eines Testshops
@@ -72,8 +67,6 @@ order-payment-declined = Zahlung abgelehnt
 order-bank-asks = Deine Bank braucht deine Bestätigung
 order-cancelling = Wird gerade storniert
 order-paid = Bezahlt
-order-creator-notified = Der Creator weiß Bescheid
-order-parcel = Paket
 order-not-sent = Noch nicht verschickt
 order-time-ran-out = Die Zeit ist abgelaufen
 order-not-charged = Es wurde nichts abgebucht
@@ -83,7 +76,7 @@ order-refund-processed = Dein Geld kommt bald zurück
 order-refunded-in-full = Du hast alles zurückbekommen
 order-partly-refunded = Teilweise erstattet
 order-disputed = Zahlung angefochten
-order-dispute-open = Deine Bank hat das Geld, bis sie entscheidet
+order-dispute-open = Deine Bank prüft den Fall
 order-dispute-won = Deine Bank hat für den Creator entschieden
 order-dispute-lost = Deine Bank hat dir das Geld zurückgegeben
 order-no-funds = Die Karte ist nicht gedeckt. Es wurde nichts abgebucht
@@ -94,41 +87,15 @@ order-bank-declined = Die Zahlung wurde nicht angenommen. Es wurde nichts abgebu
 ## Preis und Paket
 
 order-price = Preis
-order-postage = Versand
 order-total = Gesamt
 order-ships-by = Versand bis { $day }.
 order-delayed = Verspätet, Versand bis { $day }: { $reason }
-order-parcel-carrier = Verschickt mit <bdi>{ $carrier }</bdi>.
-order-parcel-number = Verschickt mit <bdi>{ $carrier }</bdi>, <bdi>{ $number }</bdi>.
-order-track = Paket verfolgen
-
-## Die Lieferadresse
-
-address-where = Wohin soll es gehen?
-address-change = Adresse ändern
-# As in English
-address-name = Name
-address-name-advice = Gib den Namen der Person ein, die das Paket bekommt.
-address-street = Straße und Hausnummer
-address-street-advice = Gib die Straße und die Hausnummer ein.
-address-more = Adresszusatz oder Firma (optional)
-address-more-advice = Nimm höchstens 200 Zeichen.
-address-postal-code = Postleitzahl
-address-postal-code-advice = Gib die Postleitzahl ein.
-address-city = Ort
-address-city-advice = Gib den Ort ein.
-address-region = Bundesstaat oder Provinz (optional)
-address-region-advice = Nimm höchstens 100 Zeichen.
-address-country = Land
-address-choose = Auswählen …
-address-country-advice = Wähle ein Land aus der Liste.
-address-continue = Weiter
-address-save = Adresse speichern
+order-track = Sendung verfolgen
 
 ## Belege
 
 receipt-title = Beleg
-receipt-order = Bestellung <code>{ $id }</code>, bezahlt am { $date }
+receipt-order = Bestellung <b>{ $reference }</b>, bezahlt am { $date }
 receipt-refunded = Erstattet
 receipt-tax = Enthaltene Steuer
 receipt-tax-rate = Enthaltene Steuer ({ $rate } %)
@@ -150,7 +117,7 @@ page-error-order-detail = Bitte bezahle nicht noch einmal. Diese Seite lädt aut
 page-error-unknown = Wir wissen nicht, ob deine Anfrage geklappt hat
 page-error-unknown-detail = Lade diese Seite neu, um die Anfrage noch einmal abzuschicken. Dadurch wird nie doppelt bestellt oder abgebucht.
 page-error-sold-out = Ausverkauft
-page-error-sold-out-detail = Setz dich auf die Warteliste: Was frei wird, bieten wir der Reihe nach an.
+page-error-sold-out-detail = Gerade ist nichts mehr da. Auf der Warteliste bieten wir dir an, was frei wird.
 page-error-limit = Mehr gibt es pro Person nicht
 page-error-limit-detail = Mehr gibt es pro Person nicht, damit alle eine Chance haben.
 page-error-unconfirmed = Bestätige zuerst deine Adresse

@@ -14,8 +14,6 @@ checkout-withdrawal = How to withdraw
 seller-form-title = Seller details
 seller-form-lead = These details are public. Buyers see them on your drops, before they pay, and on receipts.
 seller-form-saved = Saved. New drops show these details, and upcoming drops do once you edit them. Drops that have opened keep theirs.
-seller-form-not-saved = Nothing was saved. Check the marked fields.
-seller-form-this-field = This field
 seller-form-kind = I sell as
 seller-form-trader = A business (trader)
 seller-form-private = A private person
@@ -28,11 +26,38 @@ seller-form-email = Email address for buyers
 seller-form-email-hint = Replies to order emails go here.
 seller-form-phone = Phone number (optional)
 seller-form-registration = VAT ID and trade register number (optional)
-seller-details-missing = <a href="/studio/seller-details">Add your seller details</a> before you schedule a drop, so that buyers know who sells and can reach you.
-studio-product-safety-note = the manufacturer's name, address and email address, and any warnings
-studio-the-safety-information = The text on manufacturer and safety
 
 ## Errors of the API.
 
 detail-no-seller-details = You have not set seller details yet.
 field-trader-address = is required for traders
+
+## Checkout
+
+order-won = You won the draw
+order-time-left = { $time } left to pay
+order-with-shipping = with shipping
+order-shipping = Shipping
+checkout-ships-by = Ships by
+checkout-or-card = or pay by card
+checkout-new-total = With shipping to this address, your total is { $total }. You have not been charged. Check the total, then pay.
+checkout-card-unloaded = The card field did not load. Check your connection or your ad blocker, then reload this page.
+checkout-offline = The payment was not started. Check your connection and try again.
+
+## Confirmation
+
+order-has-shipped = Your order has shipped
+order-thanks = Thank you for your order!
+order-thanks-paid = Thank you! We have received your payment.
+order-no-mail = This shop does not send email. You can always find this order under “{ layout-orders }”.
+order-receipts-off = Receipts by email are turned off in your <a href="/settings">settings</a>.
+order-email-undeliverable = We could not deliver email to <bdi>{ $email }</bdi>. Correct or confirm this address in your <a href="/settings">settings</a>.
+order-follow = Don't miss the next drop by <bdi>{ $creator }</bdi>.
+order-follow-button = Follow
+order-following = You follow <bdi>{ $creator }</bdi>.
+order-shipment = Shipped with <bdi>{ $carrier }</bdi>
+order-shipment-number = Shipped with <bdi>{ $carrier }</bdi>: <bdi>{ $number }</bdi>
+order-details = Details
+order-id = Order ID: <code data-copy tabindex="0">{ $id }</code>
+orders-refunded = { $amount } refunded
+receipt-number = Receipt number: { $id }

@@ -7,16 +7,15 @@ form-something = Something
 ## The list of orders
 
 orders-title = Your orders
-orders-none = No orders yet.
+orders-none = No orders yet
 orders-see-drops = See live drops
-orders-older = Older
 
 ## What became of an order
 
 order-unpaid = Waiting for payment
 order-paying = Payment in progress
 order-confirmed = Confirmed
-order-sent = Sent
+order-sent = Shipped
 order-card-declined = Card declined
 order-expired = Expired
 order-cancelled = Cancelled
@@ -25,35 +24,31 @@ order-refunded = Refunded
 
 ## The page of an order
 
-order-held = Held for you
+order-held = Reserved for you
 order-your-card-declined = Your card was declined
 order-awaits-bank = Waiting for your bank
-order-under-way = Sent
 order-is-confirmed = Order confirmed
 order-has-expired = Order expired
-order-still-held = You were not charged, and your order is still held.
+order-still-held = Your order is still reserved.
 order-pay-until = You have until { $time } to pay.
-order-pay-within = Pay within { $time } to complete your order.
 order-confirm = Confirm order
 order-pay = Pay { $amount }
 order-pay-with = Pay with
 order-cancel = Cancel order
 order-pay-elsewhere = Pay for order <code data-copy tabindex="0">{ $id }</code> in this shop's own checkout.
-order-needs-script = Paying by card needs JavaScript: your card number goes straight to Stripe and never to this shop. Your items stay held until { $time }. Switch JavaScript on and reload this page, or cancel the order.
-order-stays-held = Waiting for your bank. Your order stays held for another { $time }. You can leave this page and come back later.
+order-needs-script = Paying by card needs JavaScript, because your card number goes straight to Stripe. Your order is reserved until { $time }. Turn on JavaScript and reload this page, or cancel the order.
+order-stays-held = Your order stays reserved for another { $time }. You can leave this page and come back later.
 order-ask-bank = Confirm with your bank
 order-bank-waits = Confirm the payment with your bank.
-order-bank-needs-script = Your bank's question needs JavaScript. Switch it on and reload this page.
-order-payment-received = We have received your payment.
-order-failed-lead = You were not charged. The items are no longer held for you.
-order-try-again = Try again
-order-expired-lead = The items are no longer held for you. If there are any left, you can try again.
+order-bank-needs-script = Confirming with your bank needs JavaScript. Turn it on and reload this page.
+order-failed-lead = You were not charged. The items are no longer reserved for you.
+order-expired-lead = The time to pay ran out, and you were not charged. If any are left, you can try again.
 order-back-to-drop = Back to the drop
 order-cancelled-lead = You were not charged.
-order-may-be-charged = We do not know yet whether you were charged. If you were, you get everything back.
+order-may-be-charged = We do not know yet whether you were charged. If you were, you will get a full refund.
 order-refunding-lead = We are refunding { $amount } to your payment method.
 order-refunded-lead = We have refunded { $amount } to your payment method.
-order-number = Order <code data-copy tabindex="0">{ $id }</code>
+order-number = Order <b>{ $reference }</b>
 order-log-entry = Log entry { $index }
 
 ## Cards of a test shop
@@ -72,18 +67,16 @@ order-payment-declined = Payment declined
 order-bank-asks = Your bank needs your confirmation
 order-cancelling = Being cancelled
 order-paid = Paid
-order-creator-notified = The creator has been notified
-order-parcel = Parcel
-order-not-sent = Not sent yet
+order-not-sent = Not shipped yet
 order-time-ran-out = Time ran out
 order-not-charged = You were not charged
-order-charge-checked = We are asking whether you were charged
+order-charge-checked = We are checking whether you were charged
 order-refund = Refund
 order-refund-processed = Your refund is being processed
 order-refunded-in-full = You were refunded in full
 order-partly-refunded = Partly refunded
 order-disputed = Disputed
-order-dispute-open = Your bank has the money until it decides
+order-dispute-open = Your bank is reviewing the dispute
 order-dispute-won = Your bank decided for the seller
 order-dispute-lost = Your bank gave you the money back
 order-no-funds = Insufficient funds. You were not charged
@@ -94,44 +87,19 @@ order-bank-declined = The payment was not accepted. You were not charged
 ## Price and parcel
 
 order-price = Price
-order-postage = Postage
 order-total = Total
 order-ships-by = Ships by { $day }.
 order-delayed = Delayed until { $day }: { $reason }
-order-parcel-carrier = Sent with <bdi>{ $carrier }</bdi>.
-order-parcel-number = Sent with <bdi>{ $carrier }</bdi>, <bdi>{ $number }</bdi>.
-order-track = Track it
-
-## The delivery address
-
-address-where = Where should it go?
-address-change = Change the address
-address-name = Name
-address-name-advice = Enter the name of the person who gets the parcel.
-address-street = Street and number
-address-street-advice = Enter the street and the house number.
-address-more = Apartment or company (optional)
-address-more-advice = Use at most 200 characters.
-address-postal-code = Postal code
-address-postal-code-advice = Enter the postal code.
-address-city = City
-address-city-advice = Enter the city.
-address-region = State or province (optional)
-address-region-advice = Use at most 100 characters.
-address-country = Country
-address-choose = Choose…
-address-country-advice = Choose a country from the list.
-address-continue = Continue
-address-save = Save address
+order-track = Track shipment
 
 ## Receipts
 
 receipt-title = Receipt
-receipt-order = Order <code>{ $id }</code>, paid on { $date }
+receipt-order = Order <b>{ $reference }</b>, paid on { $date }
 receipt-refunded = Refunded
 receipt-tax = Included tax
 receipt-tax-rate = Included tax ({ $rate }%)
-receipt-print = To keep it on paper or as a PDF, choose Print in the menu of your browser.
+receipt-print = To print this receipt or save it as a PDF, choose Print in your browser's menu.
 
 ## Pages of errors: the title, and the detail below it
 
@@ -149,7 +117,7 @@ page-error-order-detail = Please don't pay again. This page reloads automaticall
 page-error-unknown = We don't know whether your request went through
 page-error-unknown-detail = Reload this page to send it again. Reloading never orders or charges twice.
 page-error-sold-out = Sold out
-page-error-sold-out-detail = Join the waiting list: items that become available are offered in order.
+page-error-sold-out-detail = None are left right now. Join the waitlist to be offered one that becomes available.
 page-error-limit = You have reached the limit per person
 page-error-limit-detail = You have reached the limit per person. Everybody gets a chance that way.
 page-error-unconfirmed = Confirm your address first

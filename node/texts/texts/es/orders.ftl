@@ -7,9 +7,8 @@ form-something = Un dato
 ## La lista de pedidos
 
 orders-title = Tus pedidos
-orders-none = Aún no hay pedidos.
+orders-none = Aún no hay pedidos
 orders-see-drops = Ver drops a la venta
-orders-older = Anteriores
 
 ## Cómo va un pedido
 
@@ -28,32 +27,28 @@ order-refunded = Reembolsado
 order-held = Reservado para ti
 order-your-card-declined = Tarjeta rechazada
 order-awaits-bank = Esperando a tu banco
-order-under-way = En camino
 order-is-confirmed = Pedido confirmado
 order-has-expired = Pedido caducado
-order-still-held = No se te ha cobrado nada y tu pedido sigue reservado.
+order-still-held = Tu pedido sigue reservado.
 order-pay-until = Puedes pagar hasta { $time }.
-order-pay-within = Te quedan { $time } para pagar.
 order-confirm = Confirmar pedido
 order-pay = Pagar { $amount }
 order-pay-with = Pagar con
 order-cancel = Cancelar pedido
 order-pay-elsewhere = Paga el pedido <code data-copy tabindex="0">{ $id }</code> en la página de pago de esta tienda.
 order-needs-script = Para pagar con tarjeta hace falta JavaScript: el número de tu tarjeta va directo a Stripe y nunca a esta tienda. Tu pedido sigue reservado hasta { $time }. Activa JavaScript y recarga esta página, o cancela el pedido.
-order-stays-held = Esperamos a tu banco. Tu pedido sigue reservado: quedan { $time }. Puedes salir de esta página y volver más tarde.
+order-stays-held = Tu pedido sigue reservado: quedan { $time }. Puedes salir de esta página y volver más tarde.
 order-ask-bank = Confirmar con tu banco
 order-bank-waits = Confirma el pago con tu banco.
-order-bank-needs-script = La pregunta de tu banco necesita JavaScript. Actívalo y recarga esta página.
-order-payment-received = Hemos recibido tu pago.
+order-bank-needs-script = Para confirmar con tu banco hace falta JavaScript. Actívalo y recarga esta página.
 order-failed-lead = No se te ha cobrado nada. Las unidades ya no están reservadas para ti.
-order-try-again = Reintentar
-order-expired-lead = Las unidades ya no están reservadas para ti. Si queda alguna, puedes intentarlo de nuevo.
+order-expired-lead = Se acabó el tiempo para pagar y no se te ha cobrado nada. Si quedan unidades, puedes intentarlo de nuevo.
 order-back-to-drop = Volver al drop
 order-cancelled-lead = No se te ha cobrado nada.
 order-may-be-charged = Aún no sabemos si se te ha cobrado algo. Si es así, te lo devolveremos todo.
 order-refunding-lead = Te estamos reembolsando { $amount } por el medio con el que pagaste.
 order-refunded-lead = Te hemos reembolsado { $amount } por el medio con el que pagaste.
-order-number = Pedido <code data-copy tabindex="0">{ $id }</code>
+order-number = Pedido <b>{ $reference }</b>
 order-log-entry = Entrada { $index } del registro
 
 ## Tarjetas de una tienda de prueba
@@ -72,8 +67,6 @@ order-payment-declined = Pago rechazado
 order-bank-asks = Tu banco necesita tu confirmación
 order-cancelling = Se está cancelando
 order-paid = Pagado
-order-creator-notified = Hemos avisado al creador
-order-parcel = Paquete
 order-not-sent = Aún no se ha enviado
 order-time-ran-out = Se ha acabado el tiempo
 order-not-charged = No se te ha cobrado nada
@@ -83,7 +76,7 @@ order-refund-processed = Tu reembolso está en curso
 order-refunded-in-full = Te hemos reembolsado todo
 order-partly-refunded = Reembolsado en parte
 order-disputed = Pago reclamado
-order-dispute-open = Tu banco tiene el dinero hasta que decida
+order-dispute-open = Tu banco está revisando la reclamación
 order-dispute-won = Tu banco ha dado la razón al vendedor
 order-dispute-lost = Tu banco te ha devuelto el dinero
 order-no-funds = Fondos insuficientes. No se te ha cobrado nada
@@ -94,41 +87,16 @@ order-bank-declined = El pago no se ha aceptado. No se te ha cobrado nada
 ## Precio y paquete
 
 order-price = Precio
-order-postage = Gastos de envío
 # As in English
 order-total = Total
 order-ships-by = Se envía como muy tarde el { $day }.
 order-delayed = Retrasado hasta el { $day }: { $reason }
-order-parcel-carrier = Enviado con <bdi>{ $carrier }</bdi>.
-order-parcel-number = Enviado con <bdi>{ $carrier }</bdi>, <bdi>{ $number }</bdi>.
-order-track = Seguir el paquete
-
-## La dirección de entrega
-
-address-where = ¿Adónde lo enviamos?
-address-change = Cambiar dirección
-address-name = Nombre
-address-name-advice = Escribe el nombre de la persona que recibe el paquete.
-address-street = Calle y número
-address-street-advice = Escribe la calle y el número.
-address-more = Piso o empresa (opcional)
-address-more-advice = Usa como máximo 200 caracteres.
-address-postal-code = Código postal
-address-postal-code-advice = Escribe el código postal.
-address-city = Ciudad
-address-city-advice = Escribe la ciudad.
-address-region = Estado o provincia (opcional)
-address-region-advice = Usa como máximo 100 caracteres.
-address-country = País
-address-choose = Elegir…
-address-country-advice = Elige un país de la lista.
-address-continue = Continuar
-address-save = Guardar dirección
+order-track = Seguir el envío
 
 ## Recibos
 
 receipt-title = Recibo
-receipt-order = Pedido <code>{ $id }</code>, pagado el { $date }
+receipt-order = Pedido <b>{ $reference }</b>, pagado el { $date }
 receipt-refunded = Reembolsado
 receipt-tax = Impuestos incluidos
 receipt-tax-rate = Impuestos incluidos ({ $rate } %)
@@ -150,7 +118,7 @@ page-error-order-detail = Por favor, no vuelvas a pagar. Esta página se recarga
 page-error-unknown = No sabemos si tu solicitud se ha completado
 page-error-unknown-detail = Vuelve a cargar esta página para enviar la solicitud otra vez. Al recargar nunca se pide ni se cobra dos veces.
 page-error-sold-out = Agotado
-page-error-sold-out-detail = Entra en la lista de espera: lo que queda libre se ofrece por orden.
+page-error-sold-out-detail = Ahora mismo no queda ninguna. Entra en la lista de espera y te ofreceremos lo que quede libre.
 page-error-limit = Has llegado al límite por persona
 page-error-limit-detail = Has llegado al límite por persona. Así todo el mundo tiene una oportunidad.
 page-error-unconfirmed = Confirma primero tu dirección

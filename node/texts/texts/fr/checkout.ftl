@@ -14,8 +14,6 @@ checkout-withdrawal = Comment se rétracter
 seller-form-title = Coordonnées du vendeur
 seller-form-lead = Ces informations sont publiques. Les acheteurs les voient sur vos drops, avant de payer et sur les reçus.
 seller-form-saved = Enregistré. Les nouveaux drops affichent ces informations, et les drops à venir dès que vous les modifiez. Les drops déjà ouverts conservent les leurs.
-seller-form-not-saved = Rien n'a été enregistré. Vérifiez les champs signalés.
-seller-form-this-field = Ce champ
 seller-form-kind = Je vends en tant que
 seller-form-trader = Professionnel
 seller-form-private = Particulier
@@ -28,11 +26,38 @@ seller-form-email = Adresse e-mail pour les acheteurs
 seller-form-email-hint = Les réponses aux e-mails de commande arrivent à cette adresse.
 seller-form-phone = Numéro de téléphone (facultatif)
 seller-form-registration = Numéros de TVA et SIREN (facultatif)
-seller-details-missing = <a href="/studio/seller-details">Ajoutez vos coordonnées de vendeur</a> avant de programmer un drop, pour que les acheteurs sachent qui vend et puissent vous joindre.
-studio-product-safety-note = nom, adresse et e-mail du fabricant, et les éventuels avertissements
-studio-the-safety-information = Le texte sur le fabricant et la sécurité
 
 ## Errors of the API.
 
 detail-no-seller-details = Vous n'avez pas encore indiqué vos coordonnées de vendeur.
 field-trader-address = est obligatoire pour les professionnels
+
+## Checkout
+
+order-won = Vous avez gagné le tirage au sort
+order-time-left = Il reste { $time } pour payer
+order-with-shipping = port inclus
+order-shipping = Livraison
+checkout-ships-by = Expédition d'ici au
+checkout-or-card = ou payez par carte
+checkout-new-total = Avec la livraison à cette adresse, le total est de { $total }. Rien n'a encore été débité. Vérifiez le total, puis payez.
+checkout-card-unloaded = Le champ de la carte ne s'est pas chargé. Vérifiez votre connexion ou votre bloqueur de publicité, puis rechargez la page.
+checkout-offline = Le paiement n'a pas été lancé. Vérifiez votre connexion et réessayez.
+
+## Confirmation
+
+order-has-shipped = Votre commande est expédiée
+order-thanks = Merci pour votre commande !
+order-thanks-paid = Merci ! Nous avons reçu votre paiement.
+order-no-mail = Cette boutique n'envoie pas d'e-mails. Vous retrouverez cette commande dans « { layout-orders } ».
+order-receipts-off = Les reçus par e-mail sont désactivés dans vos <a href="/settings">réglages</a>.
+order-email-undeliverable = Nous n'avons pas pu remettre d'e-mail à <bdi>{ $email }</bdi>. Corrigez ou confirmez cette adresse dans vos <a href="/settings">réglages</a>.
+order-follow = Suivez <bdi>{ $creator }</bdi> pour ne pas manquer son prochain drop.
+order-follow-button = Suivre
+order-following = Vous suivez <bdi>{ $creator }</bdi>.
+order-shipment = Expédié par <bdi>{ $carrier }</bdi>
+order-shipment-number = Expédié par <bdi>{ $carrier }</bdi> : <bdi>{ $number }</bdi>
+order-details = Détails
+order-id = Identifiant : <code data-copy tabindex="0">{ $id }</code>
+orders-refunded = Remboursé : { $amount }
+receipt-number = Numéro de reçu : { $id }

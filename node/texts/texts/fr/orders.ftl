@@ -7,9 +7,8 @@ form-something = Un champ
 ## La liste des commandes
 
 orders-title = Vos commandes
-orders-none = Aucune commande pour l'instant.
+orders-none = Aucune commande pour l'instant
 orders-see-drops = Voir les drops en cours
-orders-older = Plus anciennes
 
 ## Où en est une commande
 
@@ -28,32 +27,28 @@ order-refunded = Remboursée
 order-held = Réservé pour vous
 order-your-card-declined = Votre carte a été refusée
 order-awaits-bank = En attente de votre banque
-order-under-way = En route
 order-is-confirmed = Commande confirmée
 order-has-expired = Commande expirée
-order-still-held = Rien n'a été débité, et votre commande est toujours réservée.
+order-still-held = Votre commande est toujours réservée.
 order-pay-until = Date limite de paiement : { $time }.
-order-pay-within = Il vous reste { $time } pour payer.
 order-confirm = Confirmer la commande
 order-pay = Payer { $amount }
 order-pay-with = Payer avec
 order-cancel = Annuler la commande
 order-pay-elsewhere = Payez la commande <code data-copy tabindex="0">{ $id }</code> à la caisse de cette boutique.
 order-needs-script = Pour payer par carte, il faut JavaScript : votre numéro de carte va directement à Stripe, jamais à cette boutique. Votre commande reste réservée jusqu'au { $time }. Activez JavaScript et rechargez cette page, ou annulez la commande.
-order-stays-held = Nous attendons votre banque. Votre commande reste réservée pendant encore { $time }. Vous pouvez quitter cette page et revenir plus tard.
+order-stays-held = Votre commande reste réservée pendant encore { $time }. Vous pouvez quitter cette page et revenir plus tard.
 order-ask-bank = Confirmer auprès de votre banque
 order-bank-waits = Confirmez le paiement auprès de votre banque.
 order-bank-needs-script = Pour confirmer auprès de votre banque, il faut JavaScript. Activez-le et rechargez cette page.
-order-payment-received = Nous avons reçu votre paiement.
 order-failed-lead = Rien n'a été débité. Votre réservation a pris fin.
-order-try-again = Réessayer
-order-expired-lead = Votre réservation a pris fin. S'il reste des articles, vous pouvez réessayer.
+order-expired-lead = Le délai de paiement est écoulé et rien n'a été débité. S'il reste des articles, vous pouvez réessayer.
 order-back-to-drop = Retour au drop
 order-cancelled-lead = Rien n'a été débité.
 order-may-be-charged = Nous ne savons pas encore si quelque chose a été débité. Si c'est le cas, nous vous rembourserons tout.
 order-refunding-lead = Nous vous remboursons { $amount } par le même moyen de paiement.
 order-refunded-lead = Nous vous avons remboursé { $amount } par le même moyen de paiement.
-order-number = Commande <code data-copy tabindex="0">{ $id }</code>
+order-number = Commande <b>{ $reference }</b>
 order-log-entry = Entrée { $index } du journal
 
 ## Cartes d'une boutique de test
@@ -72,8 +67,6 @@ order-payment-declined = Paiement refusé
 order-bank-asks = Votre banque attend votre confirmation
 order-cancelling = Annulation en cours
 order-paid = Payée
-order-creator-notified = Le créateur a été prévenu
-order-parcel = Colis
 order-not-sent = Pas encore expédié
 order-time-ran-out = Le temps est écoulé
 order-not-charged = Rien n'a été débité
@@ -83,7 +76,7 @@ order-refund-processed = Votre remboursement est en cours
 order-refunded-in-full = Nous vous avons tout remboursé
 order-partly-refunded = Remboursée en partie
 order-disputed = Paiement contesté
-order-dispute-open = Votre banque garde l'argent jusqu'à sa décision
+order-dispute-open = Votre banque examine le litige
 order-dispute-won = Votre banque a donné raison au vendeur
 order-dispute-lost = Votre banque vous a rendu l'argent
 order-no-funds = Fonds insuffisants. Rien n'a été débité
@@ -94,41 +87,16 @@ order-bank-declined = Le paiement n'a pas été accepté. Rien n'a été débit�
 ## Prix et colis
 
 order-price = Prix
-order-postage = Frais de port
 # As in English
 order-total = Total
 order-ships-by = Expédié d'ici au { $day }.
 order-delayed = Expédition retardée jusqu'au { $day } : { $reason }
-order-parcel-carrier = Expédié avec <bdi>{ $carrier }</bdi>.
-order-parcel-number = Expédié avec <bdi>{ $carrier }</bdi>, <bdi>{ $number }</bdi>.
 order-track = Suivre le colis
-
-## L'adresse de livraison
-
-address-where = Où faut-il l'expédier ?
-address-change = Modifier l'adresse
-address-name = Nom
-address-name-advice = Saisissez le nom de la personne qui reçoit le colis.
-address-street = Numéro et rue
-address-street-advice = Saisissez le numéro et la rue.
-address-more = Appartement ou entreprise (facultatif)
-address-more-advice = Utilisez au plus 200 caractères.
-address-postal-code = Code postal
-address-postal-code-advice = Saisissez le code postal.
-address-city = Ville
-address-city-advice = Saisissez la ville.
-address-region = État ou province (facultatif)
-address-region-advice = Utilisez au plus 100 caractères.
-address-country = Pays
-address-choose = Choisir…
-address-country-advice = Choisissez un pays dans la liste.
-address-continue = Continuer
-address-save = Enregistrer l'adresse
 
 ## Reçus
 
 receipt-title = Reçu
-receipt-order = Commande <code>{ $id }</code>, payée le { $date }
+receipt-order = Commande <b>{ $reference }</b>, payée le { $date }
 receipt-refunded = Remboursé
 receipt-tax = Taxe incluse
 receipt-tax-rate = Taxe incluse ({ $rate } %)
@@ -150,7 +118,7 @@ page-error-order-detail = Merci de ne pas payer une seconde fois. Cette page se 
 page-error-unknown = Nous ne savons pas si votre demande a abouti
 page-error-unknown-detail = Rechargez cette page pour renvoyer la demande. Cela ne crée jamais de commande ni de débit en double.
 page-error-sold-out = Épuisé
-page-error-sold-out-detail = Rejoignez la liste d'attente : ce qui se libère est proposé dans l'ordre d'arrivée.
+page-error-sold-out-detail = Il n'en reste plus pour le moment. Rejoignez la liste d'attente pour qu'on vous propose ce qui se libère.
 page-error-limit = Vous avez atteint la limite par personne
 page-error-limit-detail = Vous avez atteint la limite par personne. Elle laisse une chance à tout le monde.
 page-error-unconfirmed = Confirmez d'abord votre adresse

@@ -7,20 +7,22 @@ operations! {
     /// Set the shipping address of an order.
     SetOrderAddress(id) {
         PUT "/v1/orders/{id}/address",
-        body: delivery::Address,
+        body: models::ShippingAddress,
         response: models::Order,
     }
 
     /// Read the shipping address of an order.
     ReadOrderAddress(id) {
         GET "/v1/orders/{id}/address",
-        response: delivery::Address,
+        query: delivery::ReadAddress,
+        response: models::ShippingAddress,
     }
 
     /// Read the shipping address that the caller has given last, for the next order.
     ReadLatestAddress {
         GET "/v1/me/address",
-        response: delivery::Address,
+        query: delivery::ReadAddress,
+        response: models::ShippingAddress,
     }
 
     /// Record a shipment that was sent.
@@ -60,6 +62,7 @@ operations! {
     PayOrder(id) {
         POST "/v1/orders/{id}/pay",
         query: orders::HowToPay,
+        extra_query: orders::ExpectedAmount,
         body: orders::PayOrder,
         response: models::Order,
     }

@@ -16,6 +16,9 @@ pub fn command() -> BoxedStrategy<Command> {
     prop_oneof![
         16 => (order_id(), buyer(), payment_terms())
             .prop_map(|(order_id, buyer_id, terms)| Command::Pay(Pay { order_id, buyer_id, terms })),
+        4 => (order_id(), buyer(), payment_terms(), 0..2_u64).prop_map(|(order_id, buyer_id, terms, amount)| {
+            Command::PayAmount(livedrop_domain::payments::PayAmount { pay: Pay { order_id, buyer_id, terms }, amount })
+        }),
         16 => (any_place_order(), payment_terms()).prop_map(|(place, terms)| Command::PlaceAndPay(PlaceAndPay { place, terms })),
         10 => (order_id(), buyer())
             .prop_map(|(order_id, buyer_id)| Command::Cancel(Cancel { order_id, buyer_id })),

@@ -13,12 +13,54 @@
   // The card number that was typed when `submit` was called, by its elements.
   const submitted = new WeakMap();
 
+  const checkAmount = (amount) => {
+    if (!Number.isInteger(amount) || amount <= 0) throw misuse("The amount must be a positive number of the smallest unit.");
+  };
+
+  // The Express Checkout Element. It has a wallet if a test has set `window.testWallet` to { number, name, address }.
+  const expressCheckout = (state, options) => {
+    if (options.paymentMethods?.link !== "never") throw misuse("Link needs hosts that the shop's content security policy lacks.");
+    const [handlers, wallet] = [{}, window.testWallet];
+    const ask = (name, event) => new Promise((resolve) => handlers[name]({ ...event, resolve: (details) => resolve(details ?? {}), reject: () => resolve(null) }));
+    const button = (text, onclick) => Object.assign(document.createElement("button"), { type: "button", textContent: text, onclick });
+    const open = async (place) => {
+      let details = { ...options, ...(await ask("click", { expressPaymentType: "google_pay" })) };
+      if (options.shippingAddressRequired) {
+        // Until the buyer confirms, wallets withhold the street.
+        const { city, state: region, postal_code, country } = wallet.address;
+        const changed = await ask("shippingaddresschange", { name: "", address: { city, state: region, postal_code, country } });
+        if (!changed) return place.append("The wallet's address was rejected.");
+        details = { ...details, ...changed };
+        if (!details.shippingRates?.length) throw misuse("shippingAddressRequired needs shippingRates.");
+      }
+      const sum = (details.lineItems ?? []).reduce((total, { amount }) => total + amount, 0);
+      if (sum > state.amount) throw misuse("The amount is less than the total of the line items.");
+      const confirm = button(`Confirm ${state.amount} in the wallet`, () => {
+        confirm.remove();
+        state.walletNumber = wallet.number;
+        const person = { name: wallet.name, address: wallet.address };
+        const paymentFailed = ({ reason }) => place.append(`The wallet shows ${reason}.`);
+        handlers.confirm({ expressPaymentType: "google_pay", billingDetails: person, shippingAddress: options.shippingAddressRequired ? person : undefined, paymentFailed });
+      });
+      place.append(confirm);
+    };
+    return {
+      on(name, handler) { handlers[name] = handler; },
+      mount(selector) {
+        const place = document.querySelector(selector);
+        if (wallet) place.replaceChildren(button("Buy with wallet", () => open(place)));
+        setTimeout(() => handlers.ready?.({ availablePaymentMethods: wallet && { googlePay: true } }));
+      },
+    };
+  };
+
   const elements = ({ mode, amount, currency } = {}) => {
-    if (mode !== "payment" || !Number.isInteger(amount) || amount <= 0 || !/^[a-z]{3}$/.test(currency)) {
-      throw misuse("elements() needs a mode, an amount in the smallest unit, and a currency in lower case.");
-    }
+    if (mode !== "payment" || !/^[a-z]{3}$/.test(currency)) throw misuse("elements() needs a mode, and a currency in lower case.");
+    checkAmount(amount);
+    const state = { amount };
     let field;
-    const create = (type, { wallets } = {}) => {
+    const create = (type, { wallets, ...options } = {}) => {
+      if (type === "expressCheckout") return expressCheckout(state, options);
       // Stripe offers Link in card fields unless it is turned off.
       if (wallets?.link !== "never") throw misuse("Link needs hosts that the shop's content security policy lacks.");
       if (type !== "payment" || field) throw misuse(`An Element of type ${type} cannot be created here.`);
@@ -39,7 +81,15 @@
     };
     const own = {
       create,
+      async update(options) {
+        checkAmount(options.amount);
+        state.amount = options.amount;
+      },
       async submit() {
+        if (state.walletNumber) {
+          submitted.set(own, state.walletNumber);
+          return {};
+        }
         if (!field?.isConnected) throw misuse("submit() needs a mounted Payment Element.");
         const number = await field.typed();
         if (!number) return { error: { type: "validation_error", code: "incomplete_number", message: "Your card number is incomplete." } };
@@ -57,6 +107,7 @@
       elements,
       async createConfirmationToken({ elements: own, params = {} }) {
         const number = submitted.get(own);
+        sessionStorage.setItem("testTokenParams", JSON.stringify(params));
         if (!number) throw misuse("elements.submit() must be called before stripe.createConfirmationToken().");
         const body = new URLSearchParams({ "card[number]": number, return_url: params.return_url ?? "" });
         const answer = await fetch(`${origin}/v1/confirmation_tokens`, { method: "POST", headers, body });

@@ -4,11 +4,13 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::orders::Order;
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::orders::{self, Order};
 use livedrop_domain::withdrawals::{self, Notice, RETENTION_DAYS, Revoke, Submit};
-use livedrop_domain::{OrderId, Timestamp, View};
+use livedrop_domain::{OrderId, Timestamp, View, accounts, sales};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest;
+use livedrop_proto::rest::order_reference::{order_reference, parse_reference};
 use livedrop_proto::rest::withdrawals::{self as api, NAME_MAX};
 use livedrop_schema::format;
 use livedrop_texts::text;
@@ -45,18 +47,60 @@ pub async fn create(
     let mut validator = Validator::default();
     let name = trim_invisible(&body.name);
     validator.line(name, 1..=NAME_MAX, "/name");
-    let order_id = validator.require(parse_order_number(&body.order_id), "/order_id", text("field-order-number"));
+    let number = match parse_reference(&body.order_id) {
+        Some(reference) => Some(OrderNumber::Reference(reference)),
+        None => parse_order_number(&body.order_id).map(OrderNumber::Id),
+    };
+    let number = validator.require(number, "/order_id", text("field-order-number"));
     let email = checked_email(&mut validator, trim_invisible(&body.email));
     validator.finish()?;
-    let (order_id, email) = order_id.zip(email).expect("invalid fields were rejected");
+    let (number, email) = number.zip(email).expect("invalid fields were rejected");
     state.count_mail_request(context.client).await?;
+    let order_id = match number {
+        OrderNumber::Id(id) => id,
+        OrderNumber::Reference(reference) => find_order(&state, reference, &email).await?,
+    };
     let sender = api::NewWithdrawalNotice::builder().name(name).order_id(order_id.to_string()).email(email).build();
     let plain = serde_json::to_vec(&sender).expect("API types serialize to JSON");
     let content = state.address_keys.seal(order_id.bytes(), state.now().day() + RETENTION_DAYS, &plain).await?;
     let command =
         Submit { order_id, content, buyer_mail_id: state.new_mail_id(), creator_mail_id: state.new_mail_id() };
     let (at, index) = state.propose(&context.request_id, command).await?;
-    Ok(ApiResponse::json(StatusCode::ACCEPTED, &notice_shape(order_id, at, Some(sender))).at(index))
+    let mut notice = notice_shape(order_id, at, Some(sender));
+    if matches!(number, OrderNumber::Reference(_)) {
+        // The id would tell that the order exists.
+        notice.order_id = order_reference(&notice.order_id);
+    }
+    Ok(ApiResponse::json(StatusCode::ACCEPTED, &notice).at(index))
+}
+
+#[derive(Clone, Copy)]
+enum OrderNumber {
+    Id(OrderId),
+    Reference(u64),
+}
+
+/// The order with a reference. If several have it, the email address decides. Without one, this is an id that no order
+/// has, so that the request takes the same course.
+async fn find_order(state: &AppState, reference: u64, email: &str) -> Result<OrderId, Problem> {
+    const CANDIDATES_MAX: usize = 8;
+    state.backend.linearizable().await?;
+    let read = read_state(&*state.backend, |view| {
+        if !sales::is_complete(view)? {
+            return Ok(None);
+        }
+        let found = sales::by_reference(view, reference, CANDIDATES_MAX)?;
+        for (id, _) in &found {
+            let Some(order) = orders::get(view, *id)? else { continue };
+            let buyer = accounts::get(view, order.buyer_id)?;
+            if found.len() == 1 || buyer.is_some_and(|buyer| buyer.email.eq_ignore_ascii_case(email)) {
+                return Ok(Some(*id));
+            }
+        }
+        Ok(Some(OrderId::from_u128(reference.into())))
+    })?;
+    // Just after the upgrade, earlier orders cannot be found by their reference yet.
+    read.value.ok_or_else(|| Problem::new(&error_codes::WRONG_STATUS, text("detail-upgrade-first")))
 }
 
 /// Read the withdrawal notice of an order.

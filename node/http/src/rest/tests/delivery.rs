@@ -345,3 +345,39 @@ async fn receipts_and_tables_keep_the_names_of_the_day_of_purchase() {
         shop.get(&format!("/v1/order_names?ids={wrong}"), &shop.buyer).await.expect_invalid_fields(&["ids"]);
     }
 }
+
+#[tokio::test]
+async fn a_phone_number_needs_version_4_and_the_api_checks_no_country_rules() {
+    let shop = lanterns().await;
+    let id = shop.buy("key", None).await.expect(201).text_at("id");
+    let to =
+        |phone: &str| json!({"name": "Eve", "line1": "1 Elm St", "city": "Austin", "country": "US", "phone": phone});
+    shop.set_address(&id, to("+1 555 0100")).await.expect_problem(409, "wrong_status");
+    shop.set_address(&id, to(" ")).await.expect(200);
+    shop.node.backend.activate_version(4);
+    let refused = shop.set_address(&id, to("call me")).await.expect(422).json();
+    assert_eq!(refused["errors"][0]["pointer"], "/phone");
+    shop.set_address(&id, to("+1 555 0100")).await.expect(200);
+    let read = shop.get("/v1/me/address?with_phone=true", &shop.buyer).await.expect(200).json();
+    assert_eq!(read["phone"], "+1 555 0100");
+}
+
+#[tokio::test]
+async fn only_the_expected_amount_is_paid_in_versions_3_and_4() {
+    for version in [3, 4] {
+        let shop = lanterns().await;
+        if version == 4 {
+            shop.node.backend.activate_version(4);
+        }
+        let id = shop.buy("key", None).await.expect(201).text_at("id");
+        shop.set_address(&id, home()).await.expect(200);
+        let pay = async |key: &str, amount: u64| {
+            let path = format!("/v1/orders/{id}/pay?expected_amount={amount}");
+            shop.post_with_key(&path, &shop.buyer, key, json!({"payment_method": "pm_card_ok"})).await
+        };
+        pay("a", 4_999).await.expect_problem(409, "amount_changed");
+        for _ in 0..2 {
+            assert_eq!(pay("b", 5_489).await.expect(202).json()["amount"], euros(5_489));
+        }
+    }
+}

@@ -77,12 +77,12 @@ pub fn invalid_method() -> Problem {
 ///
 /// The payment continues in the background; `GET /v1/orders/{id}?wait=10s` returns its result.
 #[utoipa::path(post, path = "/v1/orders/{id}/pay", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255), api::HowToPay),
+    params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255), api::HowToPay, api::ExpectedAmount),
     request_body = api::PayOrder, responses(
     (status = 202, description = "The payment was started. The response is the changed order.", body = models::Order),
     (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`, `hold_ended`, `too_many_declines`, `address_required`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`, `hold_ended`, `too_many_declines`, `address_required`, `amount_changed`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`, `idempotency_key_reused`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -94,25 +94,52 @@ pub async fn pay(
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    let hold_on_decline_requested = how_to_pay(&uri)?.hold_on_decline == Some(true);
+    let hold_on_decline_requested = options::<api::HowToPay>(&uri, "hold")?.hold_on_decline == Some(true);
+    let expected_amount = options::<api::ExpectedAmount>(&uri, "expected")?.expected_amount;
     let buyer_id = caller.account_id();
-    // The option is part of the request, so it belongs to the fingerprint.
-    let path = format!("/v1/orders/{id}/pay{}", if hold_on_decline_requested { "?hold_on_decline=true" } else { "" });
+    // The options are part of the request, so they belong to the fingerprint.
+    let hold_option = if hold_on_decline_requested { "?hold_on_decline=true" } else { "" };
+    let amount_option = expected_amount.map(|amount| format!("&expected_amount={amount}")).unwrap_or_default();
+    let path = format!("/v1/orders/{id}/pay{hold_option}{amount_option}");
     let idempotency = required_key(&headers, buyer_id, "POST", &path, &context.body)?;
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let body: api::PayOrder = body::parse(&headers, &context.body)?;
     // Older nodes do not know the option, so it is ignored until all are upgraded: a decline then ends the order.
     let hold_on_decline = (hold_on_decline_requested && state.is_upgraded()).then_some(true);
     let terms = PaymentTerms { hold_on_decline, ..payment_terms(&state, buyer_id, body.payment_method)? };
-    let command = payments::Pay { order_id, buyer_id, terms };
-    let ((order, payment), commit) = propose_idempotent(&state, &context, idempotency, command).await?;
+    let pay = payments::Pay { order_id, buyer_id, terms };
+    let ((order, payment), commit) = match expected_amount {
+        Some(amount) if state.require_version(4).is_ok() => {
+            propose_idempotent(&state, &context, idempotency, payments::PayAmount { pay, amount }).await?
+        }
+        Some(amount) => {
+            ensure_amount(&state, &pay, amount).await?;
+            propose_idempotent(&state, &context, idempotency, pay).await?
+        }
+        None => propose_idempotent(&state, &context, idempotency, pay).await?,
+    };
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
 
-/// The options of a payment. The first release ignored all parameters here, so a wrong one is refused only if it begins
-/// as its option does.
-fn how_to_pay(uri: &Uri) -> Result<api::HowToPay, Problem> {
-    let is_option = |pair: &&str| pair.get(..4).is_some_and(|begin| begin.eq_ignore_ascii_case("hold"));
+/// Before state version 4 the state machine cannot compare the amount, so the node does it just before.
+async fn ensure_amount(state: &AppState, pay: &payments::Pay, amount: u64) -> Result<(), Problem> {
+    state.backend.linearizable().await?;
+    let order = read_state(&*state.backend, |view| orders::get(view, pay.order_id))?.value;
+    let payable = order.filter(|order| {
+        order.buyer_id == pay.buyer_id && order.status == orders::Status::Reserved && !order.needs_address()
+    });
+    match payable {
+        Some(order) if order.amount().amount != amount => {
+            Err(Rejection::from(payments::Rejection::AmountChanged).into())
+        }
+        _ => Ok(()),
+    }
+}
+
+/// The options of a payment whose names begin with `prefix`. The first release ignored all parameters here, so a wrong
+/// one is refused only if it begins as an option does.
+fn options<T: serde::de::DeserializeOwned>(uri: &Uri, prefix: &str) -> Result<T, Problem> {
+    let is_option = |pair: &&str| pair.get(..prefix.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(prefix));
     let options: Vec<&str> = uri.query().unwrap_or_default().split('&').filter(is_option).collect();
     body::parse_pairs(&options)
 }

@@ -215,6 +215,8 @@ fn load_with_payment(view: &dyn View, id: OrderId) -> Result<Option<OrderWithPay
 }
 
 /// List the caller's orders, newest first.
+///
+/// Only orders with refunds have their `payment`.
 #[utoipa::path(get, path = "/v1/me/orders", tag = "orders", security(("bearer" = [])), params(Page), responses(
     (status = 200, description = "A page.", body = rest::List<models::Order>),
     Problems,
@@ -225,9 +227,16 @@ pub async fn mine(
     paged: Paged<OrderId>,
 ) -> Result<ApiResponse, Problem> {
     let buyer = caller.account_id();
-    let get = |view: &dyn View| orders::of_buyer(view, buyer, paged.request.after, paged.request.fetch_limit());
+    let get = |view: &dyn View| {
+        let found = orders::of_buyer(view, buyer, paged.request.after, paged.request.fetch_limit())?;
+        let with_refunds = |order: Order| {
+            let payment = payments::get(view, order.id)?.filter(|payment| !payment.refunds.is_empty());
+            Ok((order.id, embedded_order(&order, payment.as_ref())))
+        };
+        found.into_iter().map(with_refunds).collect::<Result<Vec<_>, FatalError>>()
+    };
     let read = paged.read(&state, get).await?;
-    let found = read.value.iter().map(|order| (order.id, embedded_order(order, None))).collect();
+    let found = read.value;
     Ok(paged.respond(found).at(read.index))
 }
 

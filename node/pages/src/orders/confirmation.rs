@@ -1,0 +1,101 @@
+//! What the page of a confirmed order says about its receipt, its shipment and its creator.
+
+use livedrop_proto::rest::creators::Creator;
+use livedrop_proto::rest::delivery::{ReadAddress, Shipment};
+use livedrop_proto::rest::messaging::EmailStatus;
+use livedrop_proto::rest::models::{Drop, Order};
+use livedrop_proto::rest::operations as op;
+
+use super::checkout::Input;
+use super::show::was_sent;
+use crate::address::{self, AddressForm};
+use crate::error_page::PageError;
+use crate::request_context::RequestContext;
+use crate::{format, text};
+
+pub struct Confirmation {
+    /// Absent if it could not be read. The page then says nothing about email.
+    pub email: Option<EmailStatus>,
+    /// The creator, unless the drop is hidden or the buyer's own.
+    pub creator: Option<Creator>,
+    pub is_following: bool,
+    /// By when it ships, until it does.
+    pub promise: Option<String>,
+    pub shipments: Vec<Shipment>,
+    /// The lines of the address. Empty without shipping, and once the address was deleted.
+    pub address: Vec<String>,
+    /// For changing the address, until the order is shipped.
+    pub form: Option<AddressForm>,
+}
+
+impl Confirmation {
+    pub async fn load(
+        context: &RequestContext,
+        order: &Order,
+        drop: Option<&Drop>,
+        input: Input,
+    ) -> Result<Self, PageError> {
+        let (api, id) = (context.api(), &order.id);
+        let address = async {
+            match order.shipping {
+                Some(_) => api.get_optional(op::ReadOrderAddress::new(id).with_query(ReadAddress::with_phone())).await,
+                None => Ok(None),
+            }
+        };
+        let shipments = async {
+            match was_sent(order) {
+                true => api.get(op::ListShipments::new(id)).await.map(|list| list.items),
+                false => Ok(Vec::new()),
+            }
+        };
+        // The confirmation is shown even if these extras cannot be read.
+        let creator = async {
+            let id = drop.map(|drop| &drop.creator_id).filter(|id| **id != order.buyer_id)?;
+            let following = api.request(op::CheckFollowing::new(id)).execute();
+            let (creator, following) = tokio::join!(api.get(op::ReadCreator::new(id)), following);
+            Some((creator.ok()?, following.is_ok()))
+        };
+        let (address, shipments, creator, email) =
+            tokio::join!(address, shipments, creator, api.get(op::ReadEmailStatus::new()));
+        let (address, shipments) = (address?, shipments?);
+
+        let lines = address.as_ref().map(|address| address::lines(&address.postal())).unwrap_or_default();
+        // Shipping cost and tax depend on the country, so it cannot change.
+        let mut form = order.shipping.as_ref().filter(|_| !was_sent(order)).map(|shipping| {
+            let mut country = super::countries::all();
+            country.retain(|(code, _)| shipping.country.as_deref() == Some(*code));
+            AddressForm::new(address, country)
+        });
+        if let Some(form) = &mut form {
+            if !context.stores_phone_numbers() {
+                form.hide_phone();
+            }
+            if let Some((typed, wrong)) = input.typed {
+                form.refuse(typed, wrong);
+            }
+        }
+        let (creator, is_following) = creator.unzip();
+        Ok(Confirmation {
+            email: email.ok(),
+            creator,
+            is_following: is_following == Some(true),
+            promise: drop.filter(|_| form.is_some()).and_then(|drop| promise(context, drop)),
+            shipments,
+            address: lines,
+            form,
+        })
+    }
+
+    pub fn has_shipping(&self) -> bool {
+        self.form.is_some() || !self.shipments.is_empty()
+    }
+}
+
+fn promise(context: &RequestContext, drop: &Drop) -> Option<String> {
+    let day = format::day(context.current_time(), drop.ships_by.as_ref()?);
+    let promise = match &drop.delay_reason {
+        Some(reason) => text("order-delayed").with("reason", reason),
+        None => text("order-ships-by"),
+    };
+    Some(promise.with("day", day).to_string())
+}

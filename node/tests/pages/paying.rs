@@ -1,0 +1,244 @@
+//! The one form that takes address and payment, and the confirmation that follows it.
+
+use axum::body::Body;
+use http::{Request, StatusCode};
+use livedrop_domain::Command;
+use livedrop_domain::scheduler::Tick;
+use livedrop_pages::Settings;
+use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_test_shop::{Shop, email, euros};
+use serde_json::{Value, json};
+
+use super::browser::{Browser, PageResponse, settings};
+use super::sample_shop::shop_with_terms;
+
+const PAGE: &str = "/orders/ord_1";
+const DRESDEN: [(&str, &str); 5] = [
+    ("country", "DE"),
+    ("name", "Ada Lovelace"),
+    ("line1", "Hauptstraße 5"),
+    ("postal_code", "01067"),
+    ("city", "Dresden"),
+];
+const AUSTIN: [(&str, &str); 6] = [
+    ("country", "US"),
+    ("name", "Ada Lovelace"),
+    ("line1", "1 Elm St"),
+    ("postal_code", "78701"),
+    ("city", "Austin"),
+    ("region", "texas"),
+];
+
+/// Ada has reserved `ord_1` for €49. Shipping is €4.90 in Germany and €14.90 elsewhere.
+async fn reserved() -> (Shop, Browser) {
+    let ships_to = json!([{"country": "DE", "postage": euros(490)}, {"country": "ZZ", "postage": euros(1_490)}]);
+    let shop = shop_with_terms(json!({"ships_to": ships_to, "per_customer_limit": 2})).await;
+    shop.reserve("ada", "ord_1", "drp_live", 1).await;
+    let ada = Browser::signed_in(&shop, "ada").await;
+    (shop, ada)
+}
+
+/// Submits the checkout that a page has shown to `action`, with a test card.
+async fn submit(browser: &mut Browser, shown: &PageResponse, action: &str, typed: &[(&str, &str)]) -> PageResponse {
+    let hidden = shown.form("/orders/ord_1/address");
+    let hidden = hidden.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+    let fields: Vec<_> = hidden.chain([("payment_method", "pm_card_ok")]).chain(typed.iter().copied()).collect();
+    browser.post(&format!("{PAGE}/{action}"), &fields).await
+}
+
+async fn order(shop: &Shop) -> Value {
+    shop.finish_payments().await;
+    shop.get("ada", "/v1/orders/ord_1").await
+}
+
+async fn paid() -> (Shop, Browser) {
+    let (shop, mut ada) = reserved().await;
+    let shown = ada.get(PAGE).await;
+    let typed = [&DRESDEN[..], &[("phone", "０３５１ 123456")]].concat();
+    assert_eq!(submit(&mut ada, &shown, "pay", &typed).await.location(), PAGE);
+    assert_eq!(order(&shop).await["status"], "confirmed");
+    (shop, ada)
+}
+
+#[tokio::test]
+async fn the_checkout_shows_item_and_total_first_and_has_one_form_for_address_and_payment() {
+    let (_, mut ada) = reserved().await;
+    let page = ada.get(PAGE).await.text;
+    let main = page.split_once("<main").expect("a page has one").1;
+    let parts =
+        ["left to pay", "<img", "Ceramic Moon Lamp", "€53.90", "name=\"country\"", "name=\"name\"", "Pay €53.90"];
+    let positions = parts.map(|part| main.find(part).unwrap_or_else(|| panic!("{part} in {main}")));
+    assert!(positions.is_sorted(), "{positions:?}");
+    assert!(!main[positions[4]..positions[6]].contains("</form>") && !page.contains("/search"), "{page}");
+    assert_eq!(main.matches("name=\"name\"").count(), 1);
+    assert!(main.contains("value=\"DE\" selected") && !main.contains(">0"), "{main}");
+}
+
+#[tokio::test]
+async fn the_browsers_language_preselects_the_country() {
+    let (_, mut ada) = reserved().await;
+    let request = Request::get(PAGE).header("accept-language", "en-CA,en;q=0.9").body(Body::empty()).unwrap();
+    let page = ada.send(request).await.text;
+    assert!(page.contains("value=\"CA\" selected") && page.contains(">Province<"), "{page}");
+    assert!(page.contains("Pay €63.90"), "{page}");
+}
+
+#[tokio::test]
+async fn the_largest_checkout_stays_well_within_the_budget_on_a_first_visit() {
+    let (_, mut ada) = reserved().await;
+    let request = Request::get("/orders/ord_1?country=IT").header("accept-language", "de");
+    let page = ada.send(request.body(Body::empty()).unwrap()).await;
+    assert!(page.text.contains("Reggio Calabria") && page.text.contains("value=\"XK\""), "{}", page.text);
+    assert!(page.size <= 27 * 1_024, "{} bytes", page.size);
+}
+
+#[tokio::test]
+async fn a_total_that_was_not_shown_is_not_charged() {
+    let (shop, mut ada) = reserved().await;
+    // Without JavaScript the page still shows the total for Germany.
+    let shown = ada.get(PAGE).await;
+    let again = submit(&mut ada, &shown, "pay", &AUSTIN).await;
+    assert_eq!(again.status, StatusCode::CONFLICT);
+    assert!(again.text.contains("your total is €63.90") && again.text.contains("value=\"Austin\""), "{}", again.text);
+    let unpaid = order(&shop).await;
+    assert_eq!((&unpaid["status"], &unpaid["payment"]), (&json!("reserved"), &Value::Null));
+
+    assert_eq!(submit(&mut ada, &again, "pay", &AUSTIN).await.location(), PAGE);
+    let paid = order(&shop).await;
+    assert_eq!((&paid["status"], &paid["amount"]), (&json!("confirmed"), &euros(6_390)));
+    assert!(ada.get(PAGE).await.text.contains("Austin, TX 78701"));
+}
+
+#[tokio::test]
+async fn another_country_updates_fields_and_total_without_saving_anything() {
+    let (shop, mut ada) = reserved().await;
+    let shown = ada.get(PAGE).await;
+    let updated = submit(&mut ada, &shown, "address", &[("country", "JP"), ("line1", "1-1"), ("update", "")]).await;
+    for text in [">Prefecture<", "value=\"1-1\"", "Pay €63.90"] {
+        assert!(updated.text.contains(text), "{text} in {}", updated.text);
+    }
+    assert!(!updated.text.contains("aria-invalid=\""), "{}", updated.text);
+    let checked = submit(&mut ada, &shown, "address", &[&AUSTIN[..], &[("check", "")]].concat()).await;
+    assert_eq!(checked.location(), PAGE);
+    assert_eq!(shop.count_requests("PUT /v1/orders/ord_1/address"), 0);
+}
+
+#[tokio::test]
+async fn a_double_press_and_the_back_button_pay_once() {
+    let (shop, mut ada) = reserved().await;
+    let (shown, mut other) = (ada.get(PAGE).await, ada.window());
+    let (first, second) =
+        tokio::join!(submit(&mut ada, &shown, "pay", &DRESDEN), submit(&mut other, &shown, "pay", &DRESDEN));
+    assert_eq!([first.location(), second.location()], [PAGE; 2]);
+    assert_eq!(order(&shop).await["status"], "confirmed");
+
+    let elsewhere = DRESDEN.map(|(name, value)| (name, if name == "line1" { "Nebenweg 1" } else { value }));
+    assert_eq!(submit(&mut ada, &shown, "pay", &elsewhere).await.location(), PAGE);
+    let page = ada.get(PAGE).await.text;
+    assert!(page.contains("Order confirmed") && page.contains("Hauptstraße 5"), "{page}");
+    let ledger = shop.get("ops", "/v1/admin/payments/ledger").await.to_string();
+    assert_eq!(shop.with_names(&ledger).matches("\"ord_1\"").count(), 1, "{ledger}");
+}
+
+#[tokio::test]
+async fn paying_after_the_hold_has_expired_charges_nothing_and_says_so() {
+    let (shop, mut ada) = reserved().await;
+    let shown = ada.get(PAGE).await;
+    shop.advance(601_000);
+    assert_eq!(submit(&mut ada, &shown, "pay", &DRESDEN).await.location(), PAGE);
+    let page = ada.get(PAGE).await.text;
+    assert!(page.contains("Order expired") && page.contains("you were not charged"), "{page}");
+    assert_eq!(order(&shop).await["payment"], Value::Null);
+}
+
+#[tokio::test]
+async fn a_returning_buyer_sees_the_last_address_and_types_nothing() {
+    let (shop, mut ada) = paid().await;
+    shop.reserve("ada", "ord_2", "drp_live", 1).await;
+    let page = ada.get("/orders/ord_2").await.text;
+    for text in ["<details class=\"known\">", "01067 Dresden", "value=\"0351 123456\"", "Pay €53.90"] {
+        assert!(page.contains(text), "{text} in {page}");
+    }
+}
+
+#[tokio::test]
+async fn the_confirmation_has_the_reference_and_follows_with_one_press() {
+    let (shop, mut ada) = paid().await;
+    let page = ada.get(PAGE).await.text;
+    let reference = order_reference(&shop.with_ids("ord_1"));
+    let (shown, details) = page.split_once("<summary>Details</summary>").expect("it has details");
+    assert!(shown.contains("Thank you!") && shown.contains(&format!("Order <b>{reference}</b>")), "{shown}");
+    assert!(details.contains("Log entry") && !shown.contains("Log entry") && !page.contains("notified"), "{page}");
+
+    let follow = "/creators/usr_mira/follow";
+    shop.call("ada", "DELETE /v1/me/following/usr_mira", Value::Null).await;
+    assert_eq!(ada.submit_form(PAGE, follow, &[]).await.location(), PAGE);
+    let page = ada.get(PAGE).await.text;
+    assert!(page.contains("You follow") && !page.contains(follow), "{page}");
+}
+
+#[tokio::test]
+async fn the_confirmation_only_promises_a_receipt_that_is_emailed() {
+    let (shop, mut ada) = reserved().await;
+    let _worker = shop.run_mail_worker().await;
+    let shown = ada.get(PAGE).await;
+    submit(&mut ada, &shown, "pay", &DRESDEN).await;
+    let promise = format!("go to <bdi>{}</bdi>", email("ada"));
+    assert!(ada.get(PAGE).await.text.contains(&promise));
+    let reference = order_reference(&shop.with_ids("ord_1"));
+    shop.expect_mail(&["Your receipt", &reference]).await;
+
+    let mut without_mail = Browser::with_settings(&shop, Settings { mail: false, ..settings() }).sign_in("ada").await;
+    let page = without_mail.get(PAGE).await.text;
+    assert!(page.contains("does not send email") && !page.contains(&promise), "{page}");
+
+    shop.call("ada", "PUT /v1/me/channels", json!({"mail": [], "push": []})).await;
+    let page = ada.get(PAGE).await.text;
+    assert!(page.contains("Receipts by email are turned off") && !page.contains(&promise), "{page}");
+
+    shop.call("ops", "POST /v1/admin/mail/bounces", json!({"bounced": [email("ada")]})).await;
+    let page = ada.get(PAGE).await.text;
+    assert!(page.contains("We could not deliver email") && !page.contains(&promise), "{page}");
+}
+
+#[tokio::test]
+async fn the_seller_gets_the_phone_number_and_earlier_clients_do_not() {
+    let (shop, _) = paid().await;
+    assert_eq!(shop.get("mira", "/v1/orders/ord_1/address?with_phone=true").await["phone"], "0351 123456");
+    assert_eq!(shop.get("mira", "/v1/drops/drp_live/shipments").await["items"][0]["phone"], "0351 123456");
+    for (caller, path) in [("mira", "/v1/orders/ord_1/address"), ("ada", "/v1/me/address")] {
+        let released = serde_json::from_value::<livedrop_proto::rest::delivery::Address>(shop.get(caller, path).await);
+        assert!(released.is_ok(), "{released:?}");
+    }
+    let file = Browser::signed_in(&shop, "mira").await.get("/studio/drops/drp_live/parcels.csv").await.text;
+    assert!(file.contains("\tphone\r\n") && file.contains("\t0351 123456\r\n"), "{file}");
+}
+
+#[tokio::test]
+async fn the_order_list_shows_refunds() {
+    let (shop, mut ada) = paid().await;
+    shop.call("mira", "POST /v1/orders/ord_1/refund", json!({"amount": 1_000})).await;
+    shop.finish_payments().await;
+    let page = ada.get("/orders").await.text;
+    assert!(page.contains("Partly refunded") && page.contains("€10 refunded"), "{page}");
+}
+
+#[tokio::test]
+async fn a_buyer_withdraws_with_the_short_reference_and_nobody_learns_whether_it_exists() {
+    let (shop, _) = paid().await;
+    // A tick completes the index of references.
+    shop.backend().execute(Command::Scheduler(Tick::new(1_000).with_backfill()));
+    let reference = order_reference(&shop.with_ids("ord_1"));
+    let mut visitor = Browser::new(&shop);
+    let mut withdraw = async |number: &str| {
+        let typed = [("name", "Ada"), ("order_id", &number.to_lowercase()), ("email", "other@example.org")];
+        let page = visitor.submit_form("/withdrawal", "/withdrawal", &typed).await.text;
+        let main = page.split_once("<main").and_then(|(_, rest)| rest.split_once("</main>"));
+        main.expect("a page has one").0.replace(number, "NUMBER")
+    };
+    let unknown = withdraw("ZZZZ-1234").await;
+    assert_eq!(order(&shop).await["withdrawn_at"], Value::Null);
+    assert!(unknown.contains("Withdrawal submitted"), "{unknown}");
+    assert_eq!(withdraw(&reference).await, unknown);
+    assert!(order(&shop).await["withdrawn_at"].is_string());
+}
