@@ -3,49 +3,50 @@
 mail-greeting = Hallo { $name }!
 mail-greeting-unknown = Hallo!
 mail-label = { $label }:
-mail-leave = Solche Mails abbestellen
+mail-settings = E-Mail-Einstellungen
+mail-leave = Abbestellen
 
 ## Was ein Konto öffnet oder öffnen könnte
 
-mail-verify-subject = Bestätige deine Adresse
-mail-verify-text = Klick auf den Button, um zu bestätigen, dass das deine Adresse ist. Dann erreichen dich Belege, Angebote und Neuigkeiten der Creators, denen du folgst. Der Link gilt eine Woche.
-mail-verify-button = Adresse bestätigen
-mail-verify-reason = Du bekommst diese Mail, weil mit dieser Adresse ein Konto eröffnet wurde. Warst du das nicht? Klick trotzdem auf den Button und dann auf „{ confirm-not-me }“: So bleibt die andere Person draußen.
-mail-reset-subject = Wähle ein neues Passwort
-mail-reset-text = Klick auf den Button, um ein neues Passwort zu wählen. Der Link funktioniert einmal und gilt eine Stunde.
-mail-reset-button = Passwort wählen
-mail-reset-reason = Du bekommst diese Mail, weil ein neues Passwort angefordert wurde. Warst du das nicht? Dann ignoriere sie: Dein Passwort bleibt, wie es ist.
-mail-lost-subject = Melde dich ohne den zweiten Schritt an
-mail-lost-text = Kannst du den zweiten Schritt nicht mehr machen? Dann klick auf den Button. Danach reicht wieder dein Passwort, und deine Authenticator-App wird entfernt. Deine Passkeys bleiben. Der Link gilt eine Stunde.
-mail-lost-button = Zweiten Schritt ausschalten
-mail-lost-reason = Du bekommst diese Mail, weil sie mit deinem Passwort angefordert wurde. Warst du das nicht? Dann klick nicht auf den Button und wähle ein neues Passwort.
-mail-code-subject = Dein Code zum Anmelden
-mail-code-text = Mit diesem Code kannst du dich in den nächsten zehn Minuten anmelden.
-mail-code-unconfirmed = Deine Adresse ist noch nicht bestätigt. Vielleicht hat also jemand anderes das Konto damit eröffnet. Wenn du den Code verwendest, gilt das alte Passwort nicht mehr, und alle anderen Sitzungen, Passkeys und Schlüssel des Kontos enden. Ein neues Passwort kannst du in deinen Einstellungen wählen.
+mail-verify-subject = Bestätige deine E-Mail-Adresse
+mail-verify-text = Bitte bestätige deine E-Mail-Adresse, damit du keine Belege, Angebote der Warteliste und neuen Drops verpasst. Der Link gilt 7 Tage.
+mail-verify-button = E-Mail-Adresse bestätigen
+mail-verify-reason = Du erhältst diese E-Mail, weil mit dieser Adresse ein Konto erstellt wurde. Warst du das nicht? Öffne den Link und wähle „{ confirm-not-me }“, um die andere Person auszusperren.
+mail-reset-subject = Setze dein Passwort zurück
+mail-reset-text = Über diesen Link kannst du ein neues Passwort wählen. Er funktioniert einmal und gilt eine Stunde.
+mail-reset-button = Passwort zurücksetzen
+mail-reset-reason = Du hast kein neues Passwort angefordert? Dann kannst du diese E-Mail ignorieren. Dein Passwort bleibt unverändert.
+mail-lost-subject = Zwei-Faktor-Authentifizierung ausschalten
+mail-lost-text = Kein Zugriff mehr auf deinen zweiten Faktor? Nach diesem Link reicht wieder dein Passwort. Deine Authenticator-App wird entfernt, deine Passkeys bleiben. Der Link gilt eine Stunde.
+mail-lost-button = Jetzt ausschalten
+mail-lost-reason = Diese E-Mail wurde mit deinem Passwort angefordert. Warst du das nicht? Dann öffne den Link nicht und ändere dein Passwort.
+mail-code-subject = Dein Anmeldecode
+mail-code-text = Gib diesen Code ein, um fortzufahren. Er gilt 10 Minuten.
+mail-code-unconfirmed = Deine E-Mail-Adresse ist noch nicht bestätigt, das Konto könnte also jemand anderes erstellt haben. Auf einem Gerät, auf dem du nicht angemeldet bist, entfernt der Code Passwort, Passkeys und API-Schlüssel und meldet alle anderen Geräte ab. Ein neues Passwort kannst du in den Einstellungen festlegen.
 mail-code-button = Code eingeben
-mail-code-reason = Du bekommst diese Mail, weil ein Code angefordert wurde. Warst du das nicht? Dann ignoriere sie, und gib den Code niemandem.
-mail-methods-subject = Deine Anmeldung wurde geändert
-mail-methods-text = So meldest du dich jetzt an. Warst du das nicht? Dann wähle ein neues Passwort und entferne die Passkeys, die nicht dir gehören.
+mail-code-reason = Du hast keinen Code angefordert? Dann kannst du diese E-Mail ignorieren. Gib den Code nie weiter.
+mail-methods-subject = Deine Anmeldemethoden wurden geändert
+mail-methods-text = Das sind deine aktuellen Anmeldemethoden. Warst du das nicht? Dann ändere dein Passwort und entferne fremde Passkeys.
 # As in English
 mail-methods-passkeys = Passkeys
 mail-methods-none = keine
 mail-methods-app = Authenticator-App
 mail-methods-yes = ja
 mail-methods-no = nein
-mail-methods-step = Zweiter Schritt nach dem Passwort
+mail-methods-step = Zwei-Faktor-Authentifizierung
 mail-methods-on = an
 mail-methods-off = aus
-mail-methods-button = Ansehen
-mail-methods-reason = Du bekommst diese Mail, weil so eine Änderung andere in dein Konto lassen könnte.
-mail-new-address-subject = Bestätige deine neue Adresse
-mail-new-address-text = Klick auf den Button, um ab jetzt diese Adresse für dein Konto zu verwenden. Der Link gilt eine Stunde.
+mail-methods-button = Anmeldemethoden prüfen
+mail-methods-reason = Wir senden diese E-Mail zum Schutz deines Kontos.
+mail-new-address-subject = Bestätige deine neue E-Mail-Adresse
+mail-new-address-text = Bestätige, dass du diese E-Mail-Adresse für dein Konto verwenden möchtest. Der Link gilt eine Stunde.
 mail-new-address-button = Diese Adresse verwenden
-mail-new-address-reason = Du bekommst diese Mail, weil diese Adresse als neue Adresse eines Kontos eingegeben wurde. Warst du das nicht? Dann ignoriere sie.
-mail-former-address-subject = Deine Adresse wurde geändert
+mail-new-address-reason = Jemand hat diese Adresse als neue E-Mail-Adresse eines Kontos angegeben. Warst du das nicht? Dann kannst du diese E-Mail ignorieren.
+mail-former-address-subject = Deine E-Mail-Adresse wurde geändert
 mail-former-address-text = Deine neue Adresse ist { $address }. Warst du das, musst du nichts tun: Diese hier funktioniert noch bis zum { $date }.
-mail-former-address-undo = Warst du das nicht? Dann klick auf den Button. Dein Konto bekommt diese Adresse zurück, alle Geräte werden abgemeldet, und du wählst ein neues Passwort.
+mail-former-address-undo = Warst du das nicht? Der Link stellt diese Adresse wieder her, meldet alle Geräte ab und lässt dich ein neues Passwort wählen.
 mail-former-address-button = Das war ich nicht
-mail-former-address-reason = Du bekommst diese Mail, weil das die Adresse deines Kontos war.
+mail-former-address-reason = Du erhältst diese E-Mail, weil das die Adresse deines Kontos war.
 
 ## Bestellungen
 
@@ -56,36 +57,44 @@ mail-offer-text =
        *[other] { $count } Stück { $product } sind bis { $time } für dich reserviert.
     }
 mail-offer-next = Danach ist die nächste Person auf der Warteliste dran.
-mail-offer-button = Jetzt kaufen
-mail-offer-reason = Du bekommst diese Mail, weil du auf der Warteliste stehst. Welche Mails du bekommst, bestimmst du in deinen Einstellungen im Shop.
+mail-offer-button = Zur Kasse
+mail-offer-reason = Du erhältst diese E-Mail, weil du auf der Warteliste stehst.
 mail-order-button = Bestellung ansehen
-mail-order-reason = Du bekommst diese Mail, weil du in diesem Shop gekauft hast. Welche Mails du bekommst, bestimmst du in deinen Einstellungen im Shop.
-mail-receipt-subject = Dein Beleg: { $product }
+mail-order-reason = Du erhältst diese E-Mail, weil du in diesem Shop bestellt hast.
+mail-receipt-subject = Dein Beleg: { $product } (Bestellung { $reference })
 mail-receipt-text = Danke für deine Bestellung vom { $date }.
-mail-receipt-parcel = Du bekommst noch eine Mail, wenn sie verschickt ist.
+mail-receipt-parcel = Wir schreiben dir, sobald sie verschickt ist.
 mail-receipt-postage = Versand
 mail-receipt-total = Gesamt
 mail-receipt-tax = Enthaltene Steuer ({ $percent } %)
 mail-receipt-seller = Verkauft von
+mail-receipt-number = Belegnummer
 mail-receipt-order = Bestellung
-mail-shipped-subject = Dein Paket: { $product }
-mail-shipped-text = Dein Paket ist verschickt.
-mail-shipped-no-number = ohne Nummer
-mail-refund-subject = Deine Erstattung: { $product }
-mail-refund-text = Wir haben dir dein Geld über deine Zahlungsart zurückgeschickt. Banken brauchen dafür ein paar Tage.
+mail-shipped-subject = Verschickt: { $product } (Bestellung { $reference })
+mail-shipped-text = Deine Bestellung ist unterwegs.
+mail-shipped-track = Sendung bei { $carrier } verfolgen
+mail-shipped-no-number = Keine Sendungsnummer
+mail-refund-subject = Deine Erstattung: { $product } (Bestellung { $reference })
+mail-refund-text = Wir haben die Erstattung über deine ursprüngliche Zahlungsart veranlasst. Es kann ein paar Tage dauern, bis sie auf deinem Konto erscheint.
 mail-refund-by-bank = Deine Bank hat dir dein Geld zurückgegeben. Damit ist diese Bestellung beendet.
 mail-refund-paid = Bezahlt
 mail-refund-refunded = Erstattet
-mail-cancelled-subject = Deine Bestellung wurde storniert: { $product }
+mail-refund-now = Diese Erstattung
+mail-refund-total = Insgesamt erstattet
+mail-cancelled-drop = Dieser Drop wurde abgesagt. Deine Bestellung ist damit storniert.
+mail-delay-subject = Deine Bestellung wird später versendet: { $product } (Bestellung { $reference })
+mail-delay-text = Deine Bestellung soll jetzt bis zum { $date } versendet werden. Als Grund wurde angegeben:
+mail-delay-next = Wenn du nicht warten möchtest, wende dich über die Seite deiner Bestellung an den Verkäufer.
+mail-cancelled-subject = Storniert: { $product } (Bestellung { $reference })
 mail-cancelled-text = Der Anbieter hat diese kostenlose Bestellung storniert.
 
 ## Einladungen eines Creators
 
-mail-invitation-subject = Möchtest du hören, wenn { $creator } einen Drop startet?
-mail-invitation-text = { $creator } verkauft jetzt limitierte Drops in diesem Shop und fragt, ob du hören möchtest, wenn einer startet.
-mail-invitation-silence = Wenn du nicht antwortest, bekommst du keine weiteren Mails.
-mail-invitation-button = Antworten
-mail-invitation-reason = Du bekommst diese Mail nur einmal, weil { $creator } deine Adresse hat.
+mail-invitation-subject = Möchtest du von neuen Drops von { $creator } erfahren?
+mail-invitation-text = { $creator } verkauft jetzt limitierte Drops in diesem Shop und lädt dich ein, bei jedem Start eine E-Mail zu bekommen.
+mail-invitation-silence = Wenn du nicht antwortest, bekommst du keine weiteren E-Mails.
+mail-invitation-button = Einladung ansehen
+mail-invitation-reason = Du erhältst diese E-Mail nur einmal, weil { $creator } deine Adresse hat.
 
 ## Neuigkeiten von Drops: Titel von Mails und Benachrichtigungen, und was in den Mails steht
 
@@ -94,13 +103,13 @@ news-live = { $product } ist im Verkauf
 news-early = Der Vorabzugang zu { $product } läuft
 mail-soon-text = { $product } von { $creator } startet am { $time }. Der Preis: { $price }.
 mail-live-text = Du kannst { $product } von { $creator } jetzt für { $price } kaufen.
-mail-early-text = Einige können { $product } von { $creator } jetzt schon vor allen anderen kaufen, für { $price }.
-mail-early-who = Wer das ist, steht auf der Seite des Drops.
+mail-early-text = Der Vorabzugang zu { $product } von { $creator } läuft. Der Preis: { $price }.
+mail-early-who = Auf der Seite des Drops siehst du, ob du Zugang hast.
 mail-enter-subject = Die Verlosung von { $product } läuft
 mail-enter-text = { $creator } verlost { $product }. Du kannst bis { $time } teilnehmen.
-mail-enter-price = Wenn du gezogen wirst, kannst du für { $price } kaufen.
+mail-enter-price = Wenn du gewinnst, kannst du für { $price } kaufen.
 mail-news-button = Drop ansehen
-mail-news-reason = Du bekommst diese Mail, weil du { $creator } folgst.
+mail-news-reason = Du erhältst diese E-Mail, weil du { $creator } folgst.
 
 ## Wie eine Verlosung läuft
 
@@ -110,8 +119,8 @@ mail-closed-text =
         [one] { $entries } Teilnahme
        *[other] { $entries } Teilnahmen
     } für { $units } Stück { $product }. Verlost wird am { $time }, mit Runde { $round } einer öffentlichen Zufallsquelle.
-mail-closed-root = Die Liste steht fest: { $root }
-mail-closed-keep = Heb diese Mail auf. Mit ihr kannst du prüfen, ob die Liste noch dieselbe ist.
+mail-closed-root = Fingerabdruck der Teilnahmeliste: { $root }
+mail-closed-keep = Heb diese E-Mail auf. Mit ihr kannst du prüfen, ob die Liste noch dieselbe ist.
 mail-drawn-subject = { $product } wurde verlost
 mail-drawn-text = { $product } von { $creator } wurde verlost. Auf der Seite des Drops steht dein Platz.
 mail-no-draw-subject = { $product } wird nicht verlost
@@ -122,7 +131,7 @@ mail-no-draw-text =
         [cancelled] Der Drop wurde abgesagt
        *[ended] Der Drop wurde beendet
     }. Du zahlst nichts.
-mail-draw-reason = Du bekommst diese Mail, weil du an der Verlosung teilnimmst.
+mail-draw-reason = Du erhältst diese E-Mail, weil du an der Verlosung teilnimmst.
 
 ## Benachrichtigungen auf Handys und Computern
 

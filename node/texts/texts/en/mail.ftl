@@ -1,90 +1,99 @@
 ### Mails and alerts.
 
-mail-greeting = Hello { $name },
+mail-greeting = Hi { $name },
 mail-greeting-unknown = Hello,
 mail-label = { $label }:
-mail-leave = No more mails like this
+mail-settings = Email settings
+mail-leave = Unsubscribe
 
 ## What opens an account, or could
 
-mail-verify-subject = Confirm your address
-mail-verify-text = Press the button to confirm that this is your address. Then receipts, offers and news of the creators you follow can reach you. The link works for a week.
-mail-verify-button = Confirm this address
-mail-verify-reason = You get this mail because an account was opened with this address. If that was not you, press the button too, and then “{ confirm-not-me }”: it keeps the other person out.
-mail-reset-subject = Choose a new password
-mail-reset-text = Press the button to choose a new password. The link works once, within an hour.
-mail-reset-button = Choose a password
-mail-reset-reason = You get this mail because a new password was asked for. If that was not you, ignore it: your password stays as it is.
-mail-lost-subject = Sign in without the second step
-mail-lost-text = Press the button if you have lost what your account asks for after the password. Then the password is enough again, and your authenticator app is removed. Your passkeys stay. The link works for an hour.
-mail-lost-button = Switch off the second step
-mail-lost-reason = You get this mail because it was asked for with your password. If that was not you, do not press the button, and choose a new password.
-mail-code-subject = Your code to sign in
-mail-code-text = With this code you can sign in within ten minutes.
-mail-code-unconfirmed = Your address is not confirmed yet, so a stranger may have opened the account with it. When you use the code, its password ends, and so do its other sessions, passkeys and keys. You can choose a new password in your settings.
-mail-code-button = Enter the code
-mail-code-reason = You get this mail because a code was asked for. If that was not you, ignore it, and give the code to no one.
-mail-methods-subject = How you sign in was changed
-mail-methods-text = This is how it is now. If that was not you, choose a new password, and remove the passkeys that are not yours.
+mail-verify-subject = Confirm your email address
+mail-verify-text = Please confirm that this is your email address, so that you don't miss receipts, waitlist offers or new drops. The link expires in 7 days.
+mail-verify-button = Confirm email address
+mail-verify-reason = You are receiving this email because an account was created with this address. If that wasn't you, open the link and choose “{ confirm-not-me }” to lock the other person out.
+mail-reset-subject = Reset your password
+mail-reset-text = Use this link to choose a new password. It works once and expires in one hour.
+mail-reset-button = Reset password
+mail-reset-reason = If you didn't request a password reset, you can ignore this email. Your password won't change.
+mail-lost-subject = Turn off two-factor authentication
+mail-lost-text = Lost access to your second factor? Use this link to sign in with just your password again. It removes your authenticator app and keeps your passkeys. The link expires in one hour.
+mail-lost-button = Turn it off
+mail-lost-reason = This email was requested with your password. If that wasn't you, don't open the link, and change your password.
+mail-code-subject = Your sign-in code
+mail-code-text = Enter this code to continue. It expires in 10 minutes.
+mail-code-unconfirmed = Your email address isn't confirmed yet, so someone else may have created this account. Using the code on a device where you are not signed in removes its password, passkeys and API keys, and signs out all other devices. You can set a new password in your settings.
+mail-code-button = Enter code
+mail-code-reason = If you didn't request this code, you can ignore this email. Never share the code with anyone.
+mail-methods-subject = Your sign-in methods have changed
+mail-methods-text = Here are your current sign-in methods. If you didn't make this change, change your password and remove any passkeys that aren't yours.
 mail-methods-passkeys = Passkeys
 mail-methods-none = none
 mail-methods-app = Authenticator app
 mail-methods-yes = yes
 mail-methods-no = no
-mail-methods-step = Second step after a password
+mail-methods-step = Two-factor authentication
 mail-methods-on = on
 mail-methods-off = off
-mail-methods-button = Look at it
-mail-methods-reason = You get this mail because such a change could let others in.
-mail-new-address-subject = Confirm your new address
-mail-new-address-text = Press the button to use this address for your account from now on. The link works for an hour.
+mail-methods-button = Review sign-in methods
+mail-methods-reason = We send this email to help keep your account secure.
+mail-new-address-subject = Confirm your new email address
+mail-new-address-text = Confirm that you want to use this email address for your account. The link expires in one hour.
 mail-new-address-button = Use this address
-mail-new-address-reason = You get this mail because this address was typed in as the new one of an account. If that was not you, ignore it.
-mail-former-address-subject = Your address was changed
-mail-former-address-text = Your address was changed to { $address }. If that was you, there is nothing to do: this address works until { $date }.
-mail-former-address-undo = If it was not you, press the button. Then your account has this address again, all devices are signed out, and you choose a new password.
+mail-new-address-reason = Someone entered this as the new email address of an account. If that wasn't you, you can ignore this email.
+mail-former-address-subject = Your email address was changed
+mail-former-address-text = Your email address was changed to { $address }. If that was you, there's nothing more to do. This address keeps working until { $date }.
+mail-former-address-undo = If it wasn't you, use the link below. It restores this address, signs out all devices and lets you choose a new password.
 mail-former-address-button = That wasn't me
-mail-former-address-reason = You get this mail because this was the address of your account.
+mail-former-address-reason = You are receiving this email because your account used this address.
 
 ## Orders
 
-mail-offer-subject = It is your turn: { $product }
+mail-offer-subject = It's your turn: { $product }
 mail-offer-text =
     { $count ->
-        [one] { $count } unit of { $product } is held for you until { $time }.
-       *[other] { $count } units of { $product } are held for you until { $time }.
+        [one] We've reserved { $product } for you until { $time }.
+       *[other] We've reserved { $count } × { $product } for you until { $time }.
     }
-mail-offer-next = Then the next in line gets the chance.
-mail-offer-button = Buy it now
-mail-offer-reason = You get this mail because you are on the waiting list. Your settings in the shop say which mails you get.
-mail-order-button = See your order
-mail-order-reason = You get this mail because you bought in this shop. Your settings in the shop say which mails you get.
-mail-receipt-subject = Your receipt: { $product }
+mail-offer-next = After that, the offer goes to the next person in line.
+mail-offer-button = Go to checkout
+mail-offer-reason = You are receiving this email because you joined the waitlist.
+mail-order-button = View your order
+mail-order-reason = You are receiving this email because you ordered from this shop.
+mail-receipt-subject = Your receipt: { $product } (order { $reference })
 mail-receipt-text = Thank you for your order of { $date }.
-mail-receipt-parcel = You get another mail when it is sent.
-mail-receipt-postage = Postage
+mail-receipt-parcel = We'll email you when it ships.
+mail-receipt-postage = Shipping
 mail-receipt-total = Total
 mail-receipt-tax = Included tax ({ $percent }%)
 mail-receipt-seller = Sold by
+mail-receipt-number = Receipt number
 mail-receipt-order = Order
-mail-shipped-subject = Your parcel: { $product }
-mail-shipped-text = Your parcel was sent.
-mail-shipped-no-number = without a number
-mail-refund-subject = Your refund: { $product }
-mail-refund-text = We have sent your money back to the card or account that you paid with. Banks need some days.
-mail-refund-by-bank = Your bank has returned your money, so this order has ended.
+mail-shipped-subject = Shipped: { $product } (order { $reference })
+mail-shipped-text = Your order is on its way.
+mail-shipped-track = Track with { $carrier }
+mail-shipped-no-number = No tracking number
+mail-refund-subject = Your refund: { $product } (order { $reference })
+mail-refund-text = We've issued a refund to your original payment method. It can take a few days to appear on your statement.
+mail-refund-by-bank = Your bank has returned your payment, so this order is closed.
 mail-refund-paid = Paid
 mail-refund-refunded = Refunded
-mail-cancelled-subject = Your order was cancelled: { $product }
+mail-refund-now = This refund
+mail-refund-total = Refunded in total
+mail-cancelled-drop = This drop was cancelled, and so was your order.
+mail-delay-subject = Your order will ship later: { $product } (order { $reference })
+mail-delay-text = The seller now expects to ship your order by { $date }, and gives this reason:
+mail-delay-next = If you would rather not wait, contact the seller from your order page.
+mail-cancelled-subject = Your order was cancelled: { $product } (order { $reference })
 mail-cancelled-text = The seller has cancelled this free order.
 
 ## Invitations by a creator
 
-mail-invitation-subject = Would you like to hear of new drops by { $creator }?
-mail-invitation-text = { $creator } sells limited drops in this shop now, and asks if you want to hear when one opens.
-mail-invitation-silence = If you do not answer, you get no more mail.
-mail-invitation-button = Answer
-mail-invitation-reason = You get this mail once, because { $creator } has your address.
+mail-invitation-subject = Want to hear about new drops by { $creator }?
+mail-invitation-text = { $creator } now sells limited drops in this shop and invites you to get an email when one opens.
+mail-invitation-silence = If you don't respond, we won't email you again.
+mail-invitation-button = View invitation
+mail-invitation-reason = You are receiving this one-time email because { $creator } has your email address.
 
 ## News of drops: titles of mails and alerts, and what mails say
 
@@ -92,14 +101,14 @@ news-soon = { $product } opens soon
 news-live = { $product } is live
 news-early = Early access to { $product } is open
 mail-soon-text = { $product } by { $creator } opens on { $time }, for { $price }.
-mail-live-text = You can buy { $product } by { $creator } now, for { $price }.
-mail-early-text = Some can buy { $product } by { $creator } now, before all others, for { $price }.
-mail-early-who = The page of the drop says who can.
-mail-enter-subject = The draw of { $product } is open
-mail-enter-text = You can enter the draw of { $product } by { $creator } until { $time }.
-mail-enter-price = If you are drawn, you can buy it for { $price }.
-mail-news-button = See the drop
-mail-news-reason = You get this mail because you follow { $creator }.
+mail-live-text = { $product } by { $creator } is on sale now for { $price }.
+mail-early-text = Early access to { $product } by { $creator } is open, for { $price }.
+mail-early-who = See the drop's page to find out if you have access.
+mail-enter-subject = The draw for { $product } is open
+mail-enter-text = You can enter the draw for { $product } by { $creator } until { $time }.
+mail-enter-price = If you win, you can buy it for { $price }.
+mail-news-button = View the drop
+mail-news-reason = You are receiving this email because you follow { $creator }.
 
 ## How a draw goes
 
@@ -108,28 +117,25 @@ mail-closed-text =
     { $entries ->
         [one] { $entries } entry
        *[other] { $entries } entries
-    } for { $units ->
-        [one] { $units } unit
-       *[other] { $units } units
-    } of { $product }, drawn on { $time }, by round { $round } of a public beacon.
-mail-closed-root = The list is fixed: { $root }
-mail-closed-keep = Keep this mail. With it you can check that the list is still the same.
+    } for { $product }, { $units } available. The draw is on { $time }, using round { $round } of a public source of randomness.
+mail-closed-root = Fingerprint of the entry list: { $root }
+mail-closed-keep = Keep this email to verify later that the list wasn't changed.
 mail-drawn-subject = The draw of { $product } is done
 mail-drawn-text = The draw of { $product } by { $creator } is done. The page of the drop shows your place.
-mail-no-draw-subject = There is no draw of { $product }
+mail-no-draw-subject = The draw for { $product } won't take place
 mail-no-draw-text =
-    There is no draw of { $product } by { $creator }: { $why ->
-        [late] the list of entries was not fixed in time
-        [silent] the public number that decides did not come
+    The draw for { $product } by { $creator } won't take place: { $why ->
+        [late] the entry list wasn't finalized in time
+        [silent] the public random number wasn't available
         [cancelled] the drop was cancelled
        *[ended] the drop was ended
-    }. You pay nothing.
-mail-draw-reason = You get this mail because you have entered the draw.
+    }. You won't be charged.
+mail-draw-reason = You are receiving this email because you entered the draw.
 
 ## Alerts on phones and desktops
 
 push-left = { $count } left · { $price }
-push-enter = You can enter the draw of { $product }
+push-enter = The draw for { $product } is open
 push-until = until { $time } · { $price }
 push-sold-out = { $product } is sold out
-push-sold-out-text = You can join the waiting list.
+push-sold-out-text = You can join the waitlist.

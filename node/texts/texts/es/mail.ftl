@@ -3,47 +3,48 @@
 mail-greeting = Hola, { $name }:
 mail-greeting-unknown = Hola:
 mail-label = { $label }:
-mail-leave = No recibir más correos como este
+mail-settings = Ajustes de correo
+mail-leave = Darse de baja
 
 ## Lo que abre una cuenta, o podría abrirla
 
-mail-verify-subject = Confirma tu dirección
-mail-verify-text = Pulsa el botón para confirmar que esta dirección es tuya. Así te llegarán los recibos, los avisos de la lista de espera y las novedades de los creadores que sigues. El enlace caduca en una semana.
-mail-verify-button = Confirmar esta dirección
-mail-verify-reason = Recibes este correo porque se abrió una cuenta con esta dirección. Si no fuiste tú, pulsa también el botón y después «{ confirm-not-me }»: así la otra persona se queda fuera.
-mail-reset-subject = Elige una contraseña nueva
-mail-reset-text = Pulsa el botón para elegir una contraseña nueva. El enlace sirve una sola vez y caduca en una hora.
-mail-reset-button = Elegir una contraseña
-mail-reset-reason = Recibes este correo porque se pidió una contraseña nueva. Si no fuiste tú, ignóralo: tu contraseña no cambia.
-mail-lost-subject = Inicia sesión sin el segundo paso
-mail-lost-text = ¿Has perdido lo que tu cuenta te pide después de la contraseña? Pulsa el botón y volverá a bastar con la contraseña. Se quitará tu app de autenticación, y tus llaves de acceso se quedan. El enlace caduca en una hora.
-mail-lost-button = Desactivar segundo paso
-mail-lost-reason = Recibes este correo porque se pidió con tu contraseña. Si no fuiste tú, no pulses el botón y elige una contraseña nueva.
+mail-verify-subject = Confirma tu correo electrónico
+mail-verify-text = Confirma que este correo es tuyo para no perderte recibos, avisos de la lista de espera ni nuevos drops. El enlace caduca en 7 días.
+mail-verify-button = Confirmar correo
+mail-verify-reason = Recibes este correo porque se ha creado una cuenta con esta dirección. Si no fuiste tú, abre el enlace y elige «{ confirm-not-me }» para bloquear el acceso de la otra persona.
+mail-reset-subject = Restablece tu contraseña
+mail-reset-text = Usa este enlace para elegir una contraseña nueva. Sirve una sola vez y caduca en una hora.
+mail-reset-button = Restablecer contraseña
+mail-reset-reason = Si no has pedido restablecer la contraseña, ignora este correo. Tu contraseña no cambiará.
+mail-lost-subject = Desactiva la autenticación en dos pasos
+mail-lost-text = ¿Has perdido tu segundo factor? Con este enlace volverá a bastar tu contraseña. Se quitará tu app de autenticación y se conservarán tus llaves de acceso. El enlace caduca en una hora.
+mail-lost-button = Desactivar
+mail-lost-reason = Este correo se ha pedido con tu contraseña. Si no fuiste tú, no abras el enlace y cambia la contraseña.
 mail-code-subject = Tu código para iniciar sesión
-mail-code-text = Con este código puedes iniciar sesión. Caduca en diez minutos.
-mail-code-unconfirmed = Tu dirección aún no está confirmada, así que otra persona puede haber abierto la cuenta con ella. Cuando uses el código, dejarán de servir la contraseña de la cuenta y sus demás sesiones, llaves de acceso y claves. Puedes elegir una contraseña nueva en tus ajustes.
-mail-code-button = Escribir código
-mail-code-reason = Recibes este correo porque se pidió un código. Si no fuiste tú, ignóralo y no le des el código a nadie.
+mail-code-text = Introduce este código para continuar. Caduca en 10 minutos.
+mail-code-unconfirmed = Tu correo aún no está confirmado, así que otra persona puede haber creado esta cuenta. Al usar el código en un dispositivo sin tu sesión se eliminan su contraseña, sus llaves de acceso y sus claves de API, y se cierran las demás sesiones. Puedes elegir otra contraseña en tus ajustes.
+mail-code-button = Introducir código
+mail-code-reason = Si no has pedido este código, ignora este correo. No lo compartas con nadie.
 mail-methods-subject = Ha cambiado tu forma de iniciar sesión
-mail-methods-text = Así está ahora. Si no fuiste tú, elige una contraseña nueva y quita las llaves de acceso que no sean tuyas.
+mail-methods-text = Estos son tus métodos de inicio de sesión. Si no hiciste el cambio, cambia la contraseña y quita las llaves de acceso que no sean tuyas.
 mail-methods-passkeys = Llaves de acceso
 mail-methods-none = ninguna
 mail-methods-app = App de autenticación
 mail-methods-yes = sí
 # As in English
 mail-methods-no = no
-mail-methods-step = Segundo paso después de la contraseña
+mail-methods-step = Autenticación en dos pasos
 mail-methods-on = activado
 mail-methods-off = desactivado
 mail-methods-button = Revisar
-mail-methods-reason = Recibes este correo porque un cambio así podría dejar entrar a otras personas.
-mail-new-address-subject = Confirma tu nueva dirección
-mail-new-address-text = Pulsa el botón para usar esta dirección en tu cuenta a partir de ahora. El enlace caduca en una hora.
+mail-methods-reason = Enviamos este correo para proteger tu cuenta.
+mail-new-address-subject = Confirma tu nuevo correo electrónico
+mail-new-address-text = Confirma que quieres usar este correo en tu cuenta. El enlace caduca en una hora.
 mail-new-address-button = Usar esta dirección
-mail-new-address-reason = Recibes este correo porque alguien escribió esta dirección como la nueva de una cuenta. Si no fuiste tú, ignóralo.
-mail-former-address-subject = Tu dirección ha cambiado
+mail-new-address-reason = Alguien ha indicado esta dirección como nuevo correo de una cuenta. Si no fuiste tú, ignora este mensaje.
+mail-former-address-subject = Tu correo electrónico ha cambiado
 mail-former-address-text = Tu cuenta tiene ahora la dirección { $address }. Si la cambiaste tú, no tienes que hacer nada: la anterior sirve hasta el { $date }.
-mail-former-address-undo = Si no fuiste tú, pulsa el botón. Tu cuenta recuperará esta dirección, se cerrará la sesión en todos los dispositivos y elegirás una contraseña nueva.
+mail-former-address-undo = Si no fuiste tú, usa el enlace. Restablece esta dirección, cierra todas las sesiones y te permite elegir una contraseña nueva.
 mail-former-address-button = No fui yo
 mail-former-address-reason = Recibes este correo porque esta era la dirección de tu cuenta.
 
@@ -56,28 +57,36 @@ mail-offer-text =
        *[other] Tienes { $count } unidades de { $product } reservadas hasta el { $time }.
     }
 mail-offer-next = Después le toca a la siguiente persona de la lista.
-mail-offer-button = Comprar ahora
-mail-offer-reason = Recibes este correo porque estás en la lista de espera. En tus ajustes de la tienda eliges qué correos recibes.
+mail-offer-button = Ir al pago
+mail-offer-reason = Recibes este correo porque estás en la lista de espera.
 mail-order-button = Ver tu pedido
-mail-order-reason = Recibes este correo porque has comprado en esta tienda. En tus ajustes de la tienda eliges qué correos recibes.
-mail-receipt-subject = Tu recibo: { $product }
+mail-order-reason = Recibes este correo porque has hecho un pedido en esta tienda.
+mail-receipt-subject = Tu recibo: { $product } (pedido { $reference })
 mail-receipt-text = Gracias por tu pedido del { $date }.
-mail-receipt-parcel = Te escribiremos otra vez cuando lo enviemos.
-mail-receipt-postage = Gastos de envío
+mail-receipt-parcel = Te avisaremos por correo cuando se envíe.
+mail-receipt-postage = Envío
 # As in English
 mail-receipt-total = Total
 mail-receipt-tax = Impuestos incluidos ({ $percent } %)
 mail-receipt-seller = Vendido por
+mail-receipt-number = Número de recibo
 mail-receipt-order = Pedido
-mail-shipped-subject = Tu paquete: { $product }
-mail-shipped-text = Tu paquete está en camino.
-mail-shipped-no-number = sin número
-mail-refund-subject = Tu reembolso: { $product }
-mail-refund-text = Hemos devuelto tu dinero a la tarjeta o la cuenta con la que pagaste. Los bancos tardan unos días.
+mail-shipped-subject = En camino: { $product } (pedido { $reference })
+mail-shipped-text = Tu pedido está en camino.
+mail-shipped-track = Seguir el envío con { $carrier }
+mail-shipped-no-number = Sin número de seguimiento
+mail-refund-subject = Tu reembolso: { $product } (pedido { $reference })
+mail-refund-text = Hemos emitido un reembolso a tu medio de pago original. Puede tardar unos días en aparecer en tu cuenta.
 mail-refund-by-bank = Tu banco te ha devuelto el dinero, así que este pedido ha terminado.
 mail-refund-paid = Pagado
 mail-refund-refunded = Reembolsado
-mail-cancelled-subject = Tu pedido se canceló: { $product }
+mail-refund-now = Este reembolso
+mail-refund-total = Total reembolsado
+mail-cancelled-drop = Este drop se ha cancelado y, con él, tu pedido.
+mail-delay-subject = Tu pedido se enviará más tarde: { $product } (pedido { $reference })
+mail-delay-text = El vendedor prevé ahora enviar tu pedido a más tardar el { $date } e indica este motivo:
+mail-delay-next = Si prefieres no esperar, contacta con el vendedor desde la página de tu pedido.
+mail-cancelled-subject = Cancelado: { $product } (pedido { $reference })
 mail-cancelled-text = El vendedor ha anulado este pedido gratuito.
 
 ## Invitaciones de un creador
@@ -85,7 +94,7 @@ mail-cancelled-text = El vendedor ha anulado este pedido gratuito.
 mail-invitation-subject = ¿Quieres enterarte de los nuevos drops de { $creator }?
 mail-invitation-text = { $creator } vende ahora drops limitados en esta tienda y te pregunta si quieres que te avisemos cuando empiece uno.
 mail-invitation-silence = Si no respondes, no recibirás más correos.
-mail-invitation-button = Responder
+mail-invitation-button = Ver invitación
 mail-invitation-reason = Recibes este correo una sola vez, porque { $creator } tiene tu dirección.
 
 ## Novedades de drops: títulos de correos y notificaciones, y lo que dicen los correos
@@ -95,8 +104,8 @@ news-live = { $product } ya está a la venta
 news-early = Ya hay acceso anticipado a { $product }
 mail-soon-text = El drop de { $product } empieza el { $time }. Lo vende { $creator }, por { $price }.
 mail-live-text = Ya puedes comprar { $product } de { $creator }, por { $price }.
-mail-early-text = Algunas personas ya pueden comprar { $product } de { $creator }, antes que las demás, por { $price }.
-mail-early-who = La página del drop dice quiénes.
+mail-early-text = Ya hay acceso anticipado a { $product } de { $creator }, por { $price }.
+mail-early-who = Consulta en la página del drop si tienes acceso.
 mail-enter-subject = Ya puedes participar en el sorteo de { $product }
 mail-enter-text = Puedes participar en el sorteo de { $product } de { $creator } hasta el { $time }.
 mail-enter-price = Si te toca, podrás comprar por { $price }.
@@ -114,7 +123,7 @@ mail-closed-text =
         [one] { $units } unidad
        *[other] { $units } unidades
     } de { $product }. El sorteo es el { $time }, con el número de la ronda { $round } de una fuente pública de azar.
-mail-closed-root = La lista está cerrada: { $root }
+mail-closed-root = Huella de la lista de participaciones: { $root }
 mail-closed-keep = Guarda este correo. Con él puedes comprobar que la lista sigue siendo la misma.
 mail-drawn-subject = Ya se ha sorteado { $product }
 mail-drawn-text = Ya se ha sorteado { $product } de { $creator }. La página del drop muestra tu puesto.

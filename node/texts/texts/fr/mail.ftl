@@ -3,46 +3,47 @@
 mail-greeting = Bonjour { $name },
 mail-greeting-unknown = Bonjour,
 mail-label = { $label } :
-mail-leave = Ne plus recevoir ces e-mails
+mail-settings = Réglages des e-mails
+mail-leave = Se désabonner
 
 ## Ce qui ouvre un compte, ou le pourrait
 
-mail-verify-subject = Confirmez votre adresse
-mail-verify-text = Appuyez sur le bouton pour confirmer que cette adresse est bien la vôtre. Vous y recevrez vos reçus, les offres et les actualités des créateurs que vous suivez. Le lien est valable une semaine.
-mail-verify-button = Confirmer cette adresse
-mail-verify-reason = Vous recevez cet e-mail parce qu'un compte a été ouvert avec cette adresse. Si ce n'était pas vous, appuyez aussi sur le bouton, puis sur « { confirm-not-me } » : l'autre personne n'aura plus accès au compte.
-mail-reset-subject = Choisissez un nouveau mot de passe
-mail-reset-text = Appuyez sur le bouton pour choisir un nouveau mot de passe. Le lien est valable une heure, et une seule fois.
-mail-reset-button = Choisir un mot de passe
-mail-reset-reason = Vous recevez cet e-mail parce qu'un nouveau mot de passe a été demandé. Si ce n'était pas vous, ignorez-le : votre mot de passe ne change pas.
-mail-lost-subject = Connectez-vous sans la deuxième étape
-mail-lost-text = Vous avez perdu ce que votre compte demande après le mot de passe ? Appuyez sur le bouton. Le mot de passe suffira de nouveau, et votre application d'authentification sera retirée. Vos clés d'accès restent. Le lien est valable une heure.
-mail-lost-button = Désactiver la deuxième étape
-mail-lost-reason = Vous recevez cet e-mail parce qu'il a été demandé avec votre mot de passe. Si ce n'était pas vous, n'appuyez pas sur le bouton et choisissez un nouveau mot de passe.
+mail-verify-subject = Confirmez votre adresse e-mail
+mail-verify-text = Confirmez votre adresse e-mail pour ne manquer ni vos reçus, ni les offres de la liste d'attente, ni les nouveaux drops. Le lien expire dans 7 jours.
+mail-verify-button = Confirmer l'adresse e-mail
+mail-verify-reason = Vous recevez cet e-mail parce qu'un compte a été créé avec cette adresse. Si ce n'était pas vous, ouvrez le lien et choisissez « { confirm-not-me } » pour en bloquer l'accès.
+mail-reset-subject = Réinitialisez votre mot de passe
+mail-reset-text = Ce lien vous permet de choisir un nouveau mot de passe. Il ne sert qu'une fois et expire dans une heure.
+mail-reset-button = Réinitialiser le mot de passe
+mail-reset-reason = Si vous n'avez pas fait cette demande, ignorez cet e-mail. Votre mot de passe ne changera pas.
+mail-lost-subject = Désactivez l'authentification à deux facteurs
+mail-lost-text = Vous n'avez plus accès à votre second facteur ? Avec ce lien, votre mot de passe suffira de nouveau. Votre application d'authentification sera retirée et vos clés d'accès conservées. Le lien expire dans une heure.
+mail-lost-button = Désactiver
+mail-lost-reason = Cet e-mail a été demandé avec votre mot de passe. Si ce n'était pas vous, n'ouvrez pas le lien et changez de mot de passe.
 mail-code-subject = Votre code de connexion
-mail-code-text = Ce code vous permet de vous connecter dans les dix minutes.
-mail-code-unconfirmed = Votre adresse n'est pas encore confirmée : une autre personne a peut-être ouvert le compte avec elle. Quand vous utiliserez le code, tout ce qui ouvrait le compte ne sera plus valable : mot de passe, clés d'accès, autres clés et sessions. Vous pourrez choisir un nouveau mot de passe dans vos réglages.
+mail-code-text = Saisissez ce code pour continuer. Il expire dans 10 minutes.
+mail-code-unconfirmed = Votre adresse e-mail n'est pas encore confirmée : quelqu'un d'autre a pu créer ce compte. Sur un appareil où vous n'êtes pas connecté, le code supprime son mot de passe, ses clés d'accès et ses clés d'API, et déconnecte les autres appareils. Vous pourrez choisir un mot de passe dans vos réglages.
 mail-code-button = Saisir le code
-mail-code-reason = Vous recevez cet e-mail parce qu'un code a été demandé. Si ce n'était pas vous, ignorez-le et ne donnez ce code à personne.
+mail-code-reason = Si vous n'avez pas demandé ce code, ignorez cet e-mail. Ne le communiquez à personne.
 mail-methods-subject = Vos moyens de connexion ont changé
-mail-methods-text = Les voici maintenant. Si ce n'était pas vous, choisissez un nouveau mot de passe et supprimez les clés d'accès qui ne sont pas à vous.
+mail-methods-text = Voici vos moyens de connexion actuels. Si ce changement ne vient pas de vous, changez de mot de passe et supprimez les clés d'accès inconnues.
 mail-methods-passkeys = Clés d'accès
 mail-methods-none = aucune
 mail-methods-app = Application d'authentification
 mail-methods-yes = oui
 mail-methods-no = non
-mail-methods-step = Deuxième étape après le mot de passe
+mail-methods-step = Authentification à deux facteurs
 mail-methods-on = activée
 mail-methods-off = désactivée
 mail-methods-button = Vérifier
-mail-methods-reason = Vous recevez cet e-mail parce qu'un tel changement pourrait ouvrir votre compte à d'autres.
-mail-new-address-subject = Confirmez votre nouvelle adresse
-mail-new-address-text = Appuyez sur le bouton pour utiliser désormais cette adresse avec votre compte. Le lien est valable une heure.
+mail-methods-reason = Nous envoyons cet e-mail pour protéger votre compte.
+mail-new-address-subject = Confirmez votre nouvelle adresse e-mail
+mail-new-address-text = Confirmez que vous souhaitez utiliser cette adresse pour votre compte. Le lien expire dans une heure.
 mail-new-address-button = Utiliser cette adresse
-mail-new-address-reason = Vous recevez cet e-mail parce que cette adresse a été saisie comme nouvelle adresse d'un compte. Si ce n'était pas vous, ignorez-le.
-mail-former-address-subject = Votre adresse a changé
+mail-new-address-reason = Cette adresse a été indiquée comme nouvelle adresse d'un compte. Si ce n'était pas vous, ignorez cet e-mail.
+mail-former-address-subject = Votre adresse e-mail a changé
 mail-former-address-text = L'adresse de votre compte est maintenant { $address }. Si c'était vous, il n'y a rien à faire : l'ancienne reste valable jusqu'au { $date }.
-mail-former-address-undo = Si ce n'était pas vous, appuyez sur le bouton. Votre compte retrouvera son ancienne adresse, tous les appareils seront déconnectés, et vous choisirez un nouveau mot de passe.
+mail-former-address-undo = Si ce n'était pas vous, utilisez le lien ci-dessous. Il rétablit cette adresse, déconnecte tous les appareils et vous permet de choisir un nouveau mot de passe.
 mail-former-address-button = Ce n'était pas moi
 mail-former-address-reason = Vous recevez cet e-mail parce que c'était l'adresse de votre compte.
 
@@ -55,28 +56,36 @@ mail-offer-text =
        *[other] { $product } : { $count } exemplaires vous sont réservés jusqu'au { $time }.
     }
 mail-offer-next = Ensuite, ce sera le tour de la personne suivante.
-mail-offer-button = Acheter maintenant
-mail-offer-reason = Vous recevez cet e-mail parce que vous êtes sur la liste d'attente. Dans vos réglages, sur la boutique, vous choisissez les e-mails que vous recevez.
+mail-offer-button = Passer au paiement
+mail-offer-reason = Vous recevez cet e-mail parce que vous êtes sur la liste d'attente.
 mail-order-button = Voir votre commande
-mail-order-reason = Vous recevez cet e-mail parce que vous avez acheté dans cette boutique. Dans vos réglages, sur la boutique, vous choisissez les e-mails que vous recevez.
-mail-receipt-subject = Votre reçu : { $product }
+mail-order-reason = Vous recevez cet e-mail parce que vous avez commandé dans cette boutique.
+mail-receipt-subject = Votre reçu : { $product } (commande { $reference })
 mail-receipt-text = Merci pour votre commande du { $date }.
-mail-receipt-parcel = Vous recevrez un autre e-mail quand elle sera expédiée.
-mail-receipt-postage = Frais de port
+mail-receipt-parcel = Nous vous préviendrons par e-mail dès son expédition.
+mail-receipt-postage = Livraison
 # As in English
 mail-receipt-total = Total
 mail-receipt-tax = Taxe incluse ({ $percent } %)
 mail-receipt-seller = Vendu par
+mail-receipt-number = Numéro de reçu
 mail-receipt-order = Commande
-mail-shipped-subject = Votre colis : { $product }
-mail-shipped-text = Votre colis est expédié.
-mail-shipped-no-number = sans numéro
-mail-refund-subject = Votre remboursement : { $product }
-mail-refund-text = Nous avons remboursé la carte ou le compte qui a servi au paiement. Comptez quelques jours, le temps que votre banque fasse le nécessaire.
+mail-shipped-subject = Commande { $reference } expédiée : { $product }
+mail-shipped-text = Votre commande est en route.
+mail-shipped-track = Suivre le colis avec { $carrier }
+mail-shipped-no-number = Pas de numéro de suivi
+mail-refund-subject = Votre remboursement : { $product } (commande { $reference })
+mail-refund-text = Nous avons effectué un remboursement sur votre moyen de paiement. Il peut mettre quelques jours à apparaître sur votre relevé.
 mail-refund-by-bank = Votre banque vous a rendu votre argent. Cette commande est donc terminée.
 mail-refund-paid = Payé
 mail-refund-refunded = Remboursé
-mail-cancelled-subject = Votre commande a été annulée : { $product }
+mail-refund-now = Ce remboursement
+mail-refund-total = Total remboursé
+mail-cancelled-drop = Ce drop a été annulé, ainsi que votre commande.
+mail-delay-subject = Votre commande sera expédiée plus tard : { $product } (commande { $reference })
+mail-delay-text = Le vendeur prévoit désormais d’expédier votre commande d’ici le { $date }, pour la raison suivante :
+mail-delay-next = Si vous préférez ne pas attendre, contactez le vendeur depuis la page de votre commande.
+mail-cancelled-subject = Commande { $reference } annulée : { $product }
 mail-cancelled-text = Le vendeur a annulé cette commande gratuite.
 
 ## Invitations d'un créateur
@@ -84,7 +93,7 @@ mail-cancelled-text = Le vendeur a annulé cette commande gratuite.
 mail-invitation-subject = Voulez-vous savoir quand { $creator } ouvre un nouveau drop ?
 mail-invitation-text = { $creator } vend maintenant des drops limités dans cette boutique, et vous propose de vous prévenir quand un drop ouvre.
 mail-invitation-silence = Sans réponse de votre part, vous ne recevrez plus d'e-mail.
-mail-invitation-button = Répondre
+mail-invitation-button = Voir l'invitation
 mail-invitation-reason = Vous recevez cet e-mail une seule fois : { $creator } a votre adresse.
 
 ## Actualités des drops : titres des e-mails et des alertes, et texte des e-mails
@@ -94,8 +103,8 @@ news-live = { $product } est en vente
 news-early = L'accès anticipé à { $product } est ouvert
 mail-soon-text = Le drop { $product } par { $creator } ouvre le { $time }. Prix : { $price }.
 mail-live-text = { $product } par { $creator } est maintenant en vente, à { $price }.
-mail-early-text = L'accès anticipé à { $product } par { $creator } est ouvert : certains peuvent acheter avant tous les autres, à { $price }.
-mail-early-who = La page du drop dit qui en profite.
+mail-early-text = L'accès anticipé à { $product } par { $creator } est ouvert, à { $price }.
+mail-early-who = Consultez la page du drop pour savoir si vous y avez accès.
 mail-enter-subject = Le tirage au sort pour { $product } est ouvert
 mail-enter-text = Vous pouvez participer au tirage au sort pour { $product } par { $creator } jusqu'au { $time }.
 mail-enter-price = Si le sort vous désigne, vous pourrez acheter à { $price }.
@@ -113,7 +122,7 @@ mail-closed-text =
         [one] { $units } exemplaire
        *[other] { $units } exemplaires
     }. Le tirage au sort a lieu le { $time }, avec le tour { $round } d'une source publique de hasard.
-mail-closed-root = La liste est figée : { $root }
+mail-closed-root = Empreinte de la liste des participations : { $root }
 mail-closed-keep = Gardez cet e-mail. Il vous permet de vérifier que la liste est toujours la même.
 mail-drawn-subject = Le tirage au sort pour { $product } a eu lieu
 mail-drawn-text = Le tirage au sort pour { $product } par { $creator } a eu lieu. La page du drop montre votre rang.

@@ -1,5 +1,11 @@
 //! What mails say. A mail is written when it is sent, from the state of that moment.
 
+mod corrections;
+mod creator_alerts;
+mod delay;
+mod draw_results;
+mod guests;
+mod order_mails;
 mod sellers;
 
 use askama::Template;
@@ -8,21 +14,17 @@ use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::draws::{self, Stage};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Broadcast, Channel, InvitationStatus, Kind, Mail};
-use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::shipping::{self, SealedAddress};
-use livedrop_domain::{
-    AccountId, FatalError, InvitationId, Timestamp, View, names, payments, products, seller_details,
-};
+use livedrop_domain::shipping::SealedAddress;
+use livedrop_domain::{AccountId, FatalError, InvitationId, Timestamp, View, orders, products};
 use livedrop_proto::input::single_line;
-use livedrop_proto::rest::Money;
-use livedrop_texts::{Language, Text, TimeStyle, decimal, t, text};
+use livedrop_texts::{Language, Text, TimeStyle, t, text};
 
+use self::order_mails::about_order;
 use super::ShopIdentity;
 use super::links::{self, Purpose};
 use crate::push::{Relevance, relevance};
 use crate::wording::{self, instant, language_of, money};
 use livedrop_schema::format;
-use livedrop_schema::order_json::receipt_shape;
 
 /// The longest name in a subject or greeting, in characters.
 const NAME_MAX: usize = 60;
@@ -37,6 +39,8 @@ pub struct MailContent {
     pub paragraphs: Vec<String>,
     /// Label and value, as on a receipt.
     pub rows: Vec<(String, String)>,
+    /// Text and URL of links to other sites.
+    pub links: Vec<(String, String)>,
     pub code: Option<String>,
     /// Text and path.
     pub button: Option<(&'static str, String)>,
@@ -60,7 +64,7 @@ struct HtmlMail<'a> {
 }
 
 #[derive(Template)]
-#[template(path = "mail.txt", whitespace = "preserve")]
+#[template(path = "mail.txt", whitespace = "suppress")]
 struct TextMail<'a> {
     content: &'a MailContent,
     shop: &'a ShopIdentity,
@@ -101,8 +105,9 @@ pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Result<Option<(R
     if matches!(mail.kind, Kind::Takedown | Kind::Restored | Kind::SellerDecision) {
         return sellers::content(view, mail);
     }
-    let account = accounts::get(view, mail.account_id)?.filter(|account| account.disabled_at.is_none());
-    let Some(account) = account else { return Ok(None) };
+    // A guest has no address after its owner has disowned the account.
+    let is_reachable = |account: &Account| account.disabled_at.is_none() && !account.email.is_empty();
+    let Some(account) = accounts::get(view, mail.account_id)?.filter(is_reachable) else { return Ok(None) };
     in_language_of(&account, || write(view, mail, &account, now))
 }
 
@@ -141,11 +146,14 @@ fn write(
     }
     let content = match mail.order_id {
         Some(order_id) => match orders::get(view, order_id)? {
-            Some(order) => about_order(view, mail.kind, &order, now)?,
+            Some(order) if mail.kind == Kind::Delayed => delay::content(view, &order)?,
+            Some(order) if corrections::is_correction(mail.kind) => corrections::content(view, mail.kind, &order)?,
+            Some(order) => draw_results::with_win(view, mail.kind, &order, about_order(view, mail, &order, now)?)?,
             None => None,
         },
         None => about_account(view, mail, account, now)?,
     };
+    let content = content.map(|content| guests::with_confirmation(view, mail, account, now, content)).transpose()?;
     Ok(content.map(|content| {
         // A stranger may have typed both the name and the address.
         let is_known = account.email_verified_at.is_some();
@@ -155,6 +163,9 @@ fn write(
 }
 
 fn greeting(account: &Account) -> String {
+    if account.display_name == accounts::GUEST_NAME {
+        return t("mail-greeting-unknown").to_owned();
+    }
     text("mail-greeting").with("name", name(&account.display_name)).to_string()
 }
 
@@ -164,6 +175,9 @@ fn about_account(
     account: &Account,
     now: Timestamp,
 ) -> Result<Option<MailContent>, FatalError> {
+    if Kind::FOR_CREATORS.contains(&mail.kind) {
+        return creator_alerts::content(view, mail);
+    }
     if mail.kind == Kind::PaymentAccount {
         return super::payment_account::content(view, account.id);
     }
@@ -210,7 +224,7 @@ fn sign_in_code(view: &dyn View, account: &Account, now: Timestamp) -> Result<Op
     };
     let code = requests.code();
     let mut paragraphs = vec![t("mail-code-text").to_owned()];
-    if account.email_verified_at.is_none() {
+    if account.email_verified_at.is_none() && !account.is_guest() {
         // See `accounts::sign_in_by_mail`.
         paragraphs.push(t("mail-code-unconfirmed").to_owned());
     }
@@ -296,84 +310,6 @@ fn former_address(
     Ok(Some((Recipient::Known(former.email.clone()), content)))
 }
 
-fn about_order(view: &dyn View, kind: Kind, order: &Order, now: Timestamp) -> Result<Option<MailContent>, FatalError> {
-    let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
-    let product = name(&names::product(view, order)?);
-    let payment = payments::get(view, order.id)?;
-    let done = payment.iter().flat_map(|payment| &payment.refunds).filter(|refund| refund.done_at.is_some());
-    let is_by_bank = done.max_by_key(|refund| refund.done_at).is_some_and(payments::Refund::is_by_bank);
-    let paid = match payment {
-        Some(payment) => Some((receipt_shape(view, order, &payment)?, payment.started_at)),
-        None => None,
-    };
-    let row = |label: &str, value: String| (label.to_owned(), value);
-    let (subject, paragraphs, rows) = match (kind, paid) {
-        (Kind::WaitlistOffer, _) if order.status == Status::Reserved && order.held_until() > now => {
-            let until = moment(order.held_until(), &drop);
-            let held = text("mail-offer-text").with("count", order.quantity).with("product", &product);
-            let paragraphs = vec![held.with("time", until).to_string(), t("mail-offer-next").to_owned()];
-            ("mail-offer-subject", paragraphs, vec![])
-        }
-        (Kind::Receipt, Some((receipt, paid_at))) if order.status == Status::Confirmed => {
-            let units = Money { amount: receipt.unit_price.amount * u64::from(receipt.quantity), ..receipt.unit_price };
-            let variant = if receipt.sku == "default" { String::new() } else { format!(", {}", name(&receipt.sku)) };
-            let mut rows = vec![row(&format!("{} × {product}{variant}", receipt.quantity), money(&units))];
-            rows.extend(receipt.postage.map(|postage| row(t("mail-receipt-postage"), money(&postage))));
-            rows.push(row(t("mail-receipt-total"), money(&receipt.amount)));
-            if let (Some(tax), Some(rate)) = (receipt.tax, receipt.tax_percent) {
-                let label = text("mail-receipt-tax").with("percent", decimal(&rate));
-                rows.push((label.to_string(), money(&tax)));
-            }
-            let seller = receipt.seller.lines().collect::<Vec<_>>().join(", ");
-            // The day decides about the tax year, so it is that of the seller.
-            let day = wording::moment(paid_at, &drop, TimeStyle::Date);
-            let mut paragraphs = vec![text("mail-receipt-text").with("date", day).to_string()];
-            if order.awaits_parcel() {
-                paragraphs.push(t("mail-receipt-parcel").to_owned());
-            }
-            rows.extend([row(t("mail-receipt-seller"), seller), row(t("mail-receipt-order"), receipt.order_id)]);
-            ("mail-receipt-subject", paragraphs, rows)
-        }
-        (Kind::Shipped, _) if order.status == Status::Confirmed => {
-            let rows = shipping::shipments(view, order.id)?.into_iter().map(|sent| {
-                let details = [sent.number, sent.link].into_iter().flatten().collect::<Vec<_>>().join(", ");
-                let has_details = !details.is_empty();
-                (sent.carrier, if has_details { details } else { t("mail-shipped-no-number").to_owned() })
-            });
-            ("mail-shipped-subject", vec![t("mail-shipped-text").to_owned()], rows.collect())
-        }
-        (Kind::Refunded, Some((receipt, _))) if receipt.refunded.amount > 0 => {
-            let rows = vec![
-                row(t("mail-refund-paid"), money(&receipt.amount)),
-                row(t("mail-refund-refunded"), money(&receipt.refunded)),
-            ];
-            let text = if is_by_bank { t("mail-refund-by-bank") } else { t("mail-refund-text") };
-            ("mail-refund-subject", vec![text.to_owned()], rows)
-        }
-        // A free order.
-        (Kind::Refunded, Some((receipt, _))) if receipt.amount.amount == 0 && order.status == Status::Refunded => {
-            ("mail-cancelled-subject", vec![t("mail-cancelled-text").to_owned()], vec![])
-        }
-        _ => return Ok(None),
-    };
-    let [button, reason] = match kind {
-        Kind::WaitlistOffer => ["mail-offer-button", "mail-offer-reason"],
-        _ => ["mail-order-button", "mail-order-reason"],
-    }
-    .map(t);
-    Ok(Some(MailContent {
-        subject: text(subject).with("product", product).to_string(),
-        paragraphs,
-        rows,
-        button: Some((button, format!("/orders/{}", order.id))),
-        reason: reason.to_owned(),
-        is_optional: true,
-        reply_to: seller_details::get(view, drop.creator_id)?.map(|details| details.email),
-        has_terms: kind == Kind::Receipt,
-        ..MailContent::default()
-    }))
-}
-
 /// In the language of the creator: the shop does not know that of the person.
 fn invitation(
     view: &dyn View,
@@ -383,6 +319,7 @@ fn invitation(
     let open = messaging::invitation(view, id)?.filter(|invitation| invitation.status == InvitationStatus::Open);
     let Some(invitation) = open else { return Ok(None) };
     if !messaging::may_invite(view, invitation.anyone)?
+        || messaging::invitation_delivery(view, creator.id)?.is_stopped
         || livedrop_domain::sellers::is_creator_hidden(view, creator.id)?
     {
         return Ok(None);
@@ -428,7 +365,7 @@ fn write_news(
     let price = money(&format::money(drop.unit_price));
     let say = |id: &'static str| text(id).with("product", &product).with("creator", &creator).with("price", &price);
     let (subject, paragraphs) = match (broadcast.kind, drop.draw.as_ref().filter(|_| drop.awaits_draw())) {
-        (Kind::Draw, _) => match about_draw(view, &drop, &say)? {
+        (Kind::Draw, _) => match about_draw(view, &drop, (broadcast, account.id), &say)? {
             Some(written) => written,
             None => return Ok(None),
         },
@@ -464,11 +401,12 @@ fn write_news(
 fn about_draw(
     view: &dyn View,
     drop: &Drop,
+    (broadcast, entrant): (&Broadcast, AccountId),
     say: &dyn Fn(&'static str) -> Text,
 ) -> Result<Option<(Text, Vec<Text>)>, FatalError> {
     let (Some(terms), Some(draw)) = (&drop.draw, draws::get(view, drop.id)?) else { return Ok(None) };
     let failure = match (draw.stage, drop.phase) {
-        (Stage::Drawn, _) => return Ok(Some((say("mail-drawn-subject"), vec![say("mail-drawn-text")]))),
+        (Stage::Drawn, _) => return draw_results::after_draw(view, &draw, broadcast, entrant, say),
         (Stage::Late, _) => Some("late"),
         (Stage::NoBeacon, _) => Some("silent"),
         (_, Phase::Cancelled) => Some("cancelled"),

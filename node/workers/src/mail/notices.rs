@@ -13,6 +13,7 @@ use livedrop_domain::{FatalError, Timestamp, View, names, seller_details};
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_proto::input::{display_email, single_line};
 use livedrop_proto::rest::abuse_reports::ReportDetails;
+use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::withdrawals::NewWithdrawalNotice;
 use livedrop_schema::format::time_zone;
 use livedrop_texts::{Language, TimeStyle, t, text};
@@ -130,7 +131,8 @@ impl Withdrawal {
             }
             _ => return None,
         };
-        let mut rows = vec![row("withdrawal-order", order.id.to_string()), row("withdrawal-item", product.clone())];
+        let reference = order_reference(&order.id.to_string());
+        let mut rows = vec![row("withdrawal-order", reference), row("withdrawal-item", product.clone())];
         if let Some(at) = order.withdrawn_at {
             let (zone, place) = time_zone(drop);
             rows.push(row("withdrawal-statement-label", t("withdrawal-statement").to_owned()));

@@ -92,19 +92,19 @@ fn a_mail_about_an_order_says_what_is_true_now() {
     let order = reserve(&backend, 1);
     let about = |kind| text(&backend, &mail(kind, buyer(1), Some(order)));
     expect![[r#"
-        It is your turn: Lamp
+        It's your turn: Lamp
 
-        Hello Ben,
+        Hi Ben,
 
-        2 units of Lamp are held for you until Friday, 5 March, 18:00 (Europe/Berlin).
+        We've reserved 2 × Lamp for you until Friday, 5 March, 18:00 (Europe/Berlin).
 
-        Then the next in line gets the chance.
+        After that, the offer goes to the next person in line.
 
-        Buy it now:
+        Go to checkout:
         https://shop.example/orders/ord_00000000000000000000000001
 
-        You get this mail because you are on the waiting list. Your settings in the shop say which mails you get.
-        https://shop.example/settings
+        You are receiving this email because you joined the waitlist.
+        Email settings: https://shop.example/settings
     "#]]
     .assert_eq(&about(Kind::WaitlistOffer).unwrap());
     assert_eq!((about(Kind::Receipt), about(Kind::Refunded)), (None, None), "it is not paid");
@@ -112,26 +112,27 @@ fn a_mail_about_an_order_says_what_is_true_now() {
     pay(&backend, 1);
     assert_eq!((about(Kind::WaitlistOffer), about(Kind::Refunded)), (None, None), "the offer was taken");
     expect![[r#"
-        Your receipt: Lamp
+        Your receipt: Lamp (order 0000-0001)
 
-        Hello Ben,
+        Hi Ben,
 
         Thank you for your order of 4 March 2027 (Europe/Berlin).
 
-        You get another mail when it is sent.
+        We'll email you when it ships.
 
+        Order: 0000-0001
         2 × Lamp: €99.98
-        Postage: €4.90
+        Shipping: €4.90
         Total: €104.88
         Included tax (19%): €16.75
         Sold by: Ada's Lamps, Hauptstraße 5
-        Order: ord_00000000000000000000000001
+        Receipt number: ord_00000000000000000000000001
 
-        See your order:
+        View your order:
         https://shop.example/orders/ord_00000000000000000000000001
 
-        You get this mail because you bought in this shop. Your settings in the shop say which mails you get.
-        https://shop.example/settings
+        You are receiving this email because you ordered from this shop.
+        Email settings: https://shop.example/settings
     "#]]
     .assert_eq(&about(Kind::Receipt).unwrap());
 
@@ -139,21 +140,37 @@ fn a_mail_about_an_order_says_what_is_true_now() {
     let parcels = vec![NewParcel { order_id: order, carrier, number, link }];
     backend.execute(shipping::Command::Ship(Ship { creator_id: CREATOR, parcels }));
     expect![[r#"
-        Your parcel: Lamp
+        Shipped: Lamp (order 0000-0001)
 
-        Hello Ben,
+        Hi Ben,
 
-        Your parcel was sent.
+        Your order is on its way.
 
-        DHL: 0034, https://dhl.example/0034
+        Order: 0000-0001
+        DHL: 0034
 
-        See your order:
+        Track with DHL:
+        https://dhl.example/0034
+
+        View your order:
         https://shop.example/orders/ord_00000000000000000000000001
 
-        You get this mail because you bought in this shop. Your settings in the shop say which mails you get.
-        https://shop.example/settings
+        You are receiving this email because you ordered from this shop.
+        Email settings: https://shop.example/settings
     "#]]
     .assert_eq(&about(Kind::Shipped).unwrap());
+
+    backend.activate_version(4);
+    let parcel = NewParcel { order_id: order, carrier: "UPS".into(), number: Some("1Z9".into()), link: None };
+    backend.execute(shipping::CorrectShipment { creator_id: CREATOR, shipment_id: 1, parcel });
+    for kind in [Kind::Shipped, Kind::ShipmentChanged] {
+        let mail = about(kind).unwrap();
+        assert!(mail.contains("https://www.ups.com/track?tracknum=1Z9") && !mail.contains("0034"), "{mail}");
+    }
+    backend.execute(shipping::UndoShipment { creator_id: CREATOR, order_id: order, shipment_id: 1 });
+    assert_eq!(about(Kind::Shipped), None);
+    assert!(about(Kind::ShipmentChanged).unwrap().starts_with("Not shipped yet: Lamp"));
+    assert!(about(Kind::AddressCorrected).unwrap().starts_with("Shipping address changed: Lamp"));
 
     let (order_id, requested_by, amount) = (order, CREATOR, Some(4_999));
     let refund = RequestRefund { order_id, requested_by, is_operator: false, amount, restock: false, units: None };
@@ -161,20 +178,21 @@ fn a_mail_about_an_order_says_what_is_true_now() {
     let result = RefundOutcome::Done { refund_id: "re_1".into() };
     backend.execute(payments::Command::ReportRefund(ReportRefund { order_id, number: 1, attempt: 1, result }));
     expect![[r#"
-        Your refund: Lamp
+        Your refund: Lamp (order 0000-0001)
 
-        Hello Ben,
+        Hi Ben,
 
-        We have sent your money back to the card or account that you paid with. Banks need some days.
+        We've issued a refund to your original payment method. It can take a few days to appear on your statement.
 
+        Order: 0000-0001
         Paid: €104.88
         Refunded: €49.99
 
-        See your order:
+        View your order:
         https://shop.example/orders/ord_00000000000000000000000001
 
-        You get this mail because you bought in this shop. Your settings in the shop say which mails you get.
-        https://shop.example/settings
+        You are receiving this email because you ordered from this shop.
+        Email settings: https://shop.example/settings
     "#]]
     .assert_eq(&about(Kind::Refunded).unwrap());
 
@@ -187,6 +205,50 @@ fn a_mail_about_an_order_says_what_is_true_now() {
 }
 
 #[test]
+fn each_refund_names_its_own_amount_and_a_cancelled_drop_says_so() {
+    let backend = shop();
+    let order_id = reserve(&backend, 1);
+    pay(&backend, 1);
+    let mut mails = Vec::new();
+    let finish = |number| {
+        backend.advance(1_000);
+        let result = RefundOutcome::Done { refund_id: format!("re_{number}") };
+        backend.execute(payments::Command::ReportRefund(ReportRefund { order_id, number, attempt: 1, result }));
+        Mail { id: MailId::of_event(backend.now(), (1, 0)), ..mail(Kind::Refunded, buyer(1), Some(order_id)) }
+    };
+    for (number, amount) in [(1, 350), (2, 1_125)] {
+        let (requested_by, amount) = (CREATOR, Some(amount));
+        let refund = RequestRefund { order_id, requested_by, is_operator: false, amount, restock: false, units: None };
+        backend.execute(payments::Command::Refund(refund));
+        mails.push(finish(number));
+    }
+    for (mail, amount) in mails.iter().zip(["€3.50", "€11.25"]) {
+        let written = text(&backend, mail).unwrap();
+        assert!(written.contains(&format!("This refund: {amount}\nRefunded in total: €14.75")), "{written}");
+    }
+    backend.execute(drops::Command::Cancel(ChangeStatus { drop_id: LAMP, creator_id: CREATOR }));
+    backend.advance(1);
+    let written = text(&backend, &finish(3)).unwrap();
+    assert!(
+        written.starts_with("Your order was cancelled") && written.contains("This drop was cancelled"),
+        "{written}"
+    );
+}
+
+#[test]
+fn buyers_who_wait_for_their_order_hear_of_a_delay() {
+    let backend = shop();
+    let (paid, _unpaid) = (reserve(&backend, 1), reserve(&backend, 2));
+    pay(&backend, 1);
+    let reason = "The kiln is broken.".to_owned();
+    backend.execute(drops::Delay { drop_id: LAMP, creator_id: CREATOR, ships_by: NOW.day() + 30, reason });
+    let mails = super::super::delays::mails(&backend, LAMP, NOW, (9, 0)).unwrap();
+    assert_eq!(mails.iter().map(|mail| mail.order_id).collect::<Vec<_>>(), [Some(paid)]);
+    let written = text(&backend, &mail(Kind::Delayed, buyer(1), Some(paid))).unwrap();
+    assert!(written.contains("by 3 April 2027") && written.contains("The kiln is broken."), "{written}");
+}
+
+#[test]
 fn a_refund_by_the_bank_or_of_a_free_order_is_called_what_it_is() {
     let backend = shop();
     let order_id = reserve(&backend, 1);
@@ -195,7 +257,7 @@ fn a_refund_by_the_bank_or_of_a_free_order_is_called_what_it_is() {
     let lost = ReportDispute { order_id, from: None, to: Dispute::Lost, amount: None };
     backend.execute(payments::Command::ReportDispute(lost));
     let written = about(1, order_id).unwrap();
-    assert!(written.contains("Your bank has returned your money"), "{written}");
+    assert!(written.contains("Your bank has returned your payment"), "{written}");
 
     let (product_id, drop_id) = (ProductId::from_u128(2), DropId::from_u128(5));
     let price = livedrop_domain::Money { amount: 0, currency: "EUR".parse().unwrap() };
@@ -247,26 +309,27 @@ fn mails_are_in_the_language_of_their_reader() {
     pay(&backend, 1);
     choose_language(&backend, buyer(1), "de");
     expect![[r#"
-        Dein Beleg: Lamp
+        Dein Beleg: Lamp (Bestellung 0000-0001)
 
         Hallo Ben!
 
         Danke für deine Bestellung vom 4. März 2027 (Europe/Berlin).
 
-        Du bekommst noch eine Mail, wenn sie verschickt ist.
+        Wir schreiben dir, sobald sie verschickt ist.
 
+        Bestellung: 0000-0001
         2 × Lamp: 99,98 €
         Versand: 4,90 €
         Gesamt: 104,88 €
         Enthaltene Steuer (19 %): 16,75 €
         Verkauft von: Ada's Lamps, Hauptstraße 5
-        Bestellung: ord_00000000000000000000000001
+        Belegnummer: ord_00000000000000000000000001
 
         Bestellung ansehen:
         https://shop.example/orders/ord_00000000000000000000000001
 
-        Du bekommst diese Mail, weil du in diesem Shop gekauft hast. Welche Mails du bekommst, bestimmst du in deinen Einstellungen im Shop.
-        https://shop.example/settings
+        Du erhältst diese E-Mail, weil du in diesem Shop bestellt hast.
+        E-Mail-Einstellungen: https://shop.example/settings
     "#]]
     .assert_eq(&text(&backend, &receipt).unwrap().replace('\u{a0}', " "));
     let written = read_state(&backend, |view| content::content(view, &receipt, NOW)).unwrap().value;
@@ -286,7 +349,7 @@ fn mails_are_in_the_language_of_their_reader() {
         https://shop.example/drops/drp_00000000000000000000000003
 
         Vous recevez cet e-mail parce que vous suivez Ada.
-        Ne plus recevoir ces e-mails : https://shop.example/leave/TOKEN
+        Se désabonner : https://shop.example/leave/TOKEN
     "#]]
     .assert_eq(&opening.replace('\u{a0}', " "));
 
@@ -324,16 +387,16 @@ fn a_mail_for_an_account_has_a_link_or_a_code() {
     let register = Register { account_id: stranger, email, display_name, role, password_hash, language };
     backend.execute(accounts::Command::Register(register));
     expect![[r#"
-        Confirm your address
+        Confirm your email address
 
         Hello,
 
-        Press the button to confirm that this is your address. Then receipts, offers and news of the creators you follow can reach you. The link works for a week.
+        Please confirm that this is your email address, so that you don't miss receipts, waitlist offers or new drops. The link expires in 7 days.
 
-        Confirm this address:
+        Confirm email address:
         https://shop.example/confirm/TOKEN
 
-        You get this mail because an account was opened with this address. If that was not you, press the button too, and then “That wasn't me”: it keeps the other person out.
+        You are receiving this email because an account was created with this address. If that wasn't you, open the link and choose “That wasn't me” to lock the other person out.
     "#]]
     .assert_eq(&text(&backend, &mail(Kind::VerifyEmail, stranger, None)).unwrap());
     assert_eq!(text(&backend, &mail(Kind::VerifyEmail, buyer(1), None)), None, "it is confirmed");
@@ -342,52 +405,52 @@ fn a_mail_for_an_account_has_a_link_or_a_code() {
     assert_eq!(text(&backend, &reset), None, "nothing was asked for");
     request(&backend, Kind::ResetPassword, buyer(1));
     expect![[r#"
-        Choose a new password
+        Reset your password
 
-        Hello Ben,
+        Hi Ben,
 
-        Press the button to choose a new password. The link works once, within an hour.
+        Use this link to choose a new password. It works once and expires in one hour.
 
-        Choose a password:
+        Reset password:
         https://shop.example/reset/TOKEN
 
-        You get this mail because a new password was asked for. If that was not you, ignore it: your password stays as it is.
+        If you didn't request a password reset, you can ignore this email. Your password won't change.
     "#]]
     .assert_eq(&text(&backend, &reset).unwrap());
 
     let code = mail(Kind::SignInCode, buyer(1), None);
     request(&backend, Kind::SignInCode, buyer(1));
     expect![[r#"
-        Your code to sign in
+        Your sign-in code
 
-        Hello Ben,
+        Hi Ben,
 
-        With this code you can sign in within ten minutes.
+        Enter this code to continue. It expires in 10 minutes.
 
         076 673
 
-        Enter the code:
+        Enter code:
         https://shop.example/code?sent=yes
 
-        You get this mail because a code was asked for. If that was not you, ignore it, and give the code to no one.
+        If you didn't request this code, you can ignore this email. Never share the code with anyone.
     "#]]
     .assert_eq(&text(&backend, &code).unwrap());
     request(&backend, Kind::SignInCode, stranger);
     expect![[r#"
-        Your code to sign in
+        Your sign-in code
 
         Hello,
 
-        With this code you can sign in within ten minutes.
+        Enter this code to continue. It expires in 10 minutes.
 
-        Your address is not confirmed yet, so a stranger may have opened the account with it. When you use the code, its password ends, and so do its other sessions, passkeys and keys. You can choose a new password in your settings.
+        Your email address isn't confirmed yet, so someone else may have created this account. Using the code on a device where you are not signed in removes its password, passkeys and API keys, and signs out all other devices. You can set a new password in your settings.
 
         076 673
 
-        Enter the code:
+        Enter code:
         https://shop.example/code?sent=yes
 
-        You get this mail because a code was asked for. If that was not you, ignore it, and give the code to no one.
+        If you didn't request this code, you can ignore this email. Never share the code with anyone.
     "#]]
     .assert_eq(&text(&backend, &mail(Kind::SignInCode, stranger, None)).unwrap());
     backend.advance(600_000);
@@ -408,16 +471,16 @@ fn a_change_of_the_address_is_written_about_to_both() {
     let (recipient, text) = written(Kind::NewEmail).unwrap();
     assert_eq!(recipient, Recipient::Known("ben@new.example".into()));
     expect![[r#"
-        Confirm your new address
+        Confirm your new email address
 
         Hello,
 
-        Press the button to use this address for your account from now on. The link works for an hour.
+        Confirm that you want to use this email address for your account. The link expires in one hour.
 
         Use this address:
         https://shop.example/email/TOKEN
 
-        You get this mail because this address was typed in as the new one of an account. If that was not you, ignore it.
+        Someone entered this as the new email address of an account. If that wasn't you, you can ignore this email.
     "#]]
     .assert_eq(&text);
 
@@ -426,18 +489,18 @@ fn a_change_of_the_address_is_written_about_to_both() {
     let (recipient, text) = written(Kind::EmailChanged).unwrap();
     assert_eq!(recipient, Recipient::Known("ben-1@example.com".into()));
     expect![[r#"
-        Your address was changed
+        Your email address was changed
 
         Hello,
 
-        Your address was changed to b…@new.example. If that was you, there is nothing to do: this address works until 11 March.
+        Your email address was changed to b…@new.example. If that was you, there's nothing more to do. This address keeps working until 11 March.
 
-        If it was not you, press the button. Then your account has this address again, all devices are signed out, and you choose a new password.
+        If it wasn't you, use the link below. It restores this address, signs out all devices and lets you choose a new password.
 
         That wasn't me:
         https://shop.example/email/TOKEN/undo
 
-        You get this mail because this was the address of your account.
+        You are receiving this email because your account used this address.
     "#]]
     .assert_eq(&text);
     backend.advance(accounts::FORMER_EMAIL_MS);
@@ -463,16 +526,16 @@ fn a_lost_second_step_can_be_switched_off_by_mail() {
     assert_eq!(text(&backend, &lost), None, "nothing was asked for");
     request(&backend, Kind::LostFactor, buyer(1));
     expect![[r#"
-        Sign in without the second step
+        Turn off two-factor authentication
 
-        Hello Ben,
+        Hi Ben,
 
-        Press the button if you have lost what your account asks for after the password. Then the password is enough again, and your authenticator app is removed. Your passkeys stay. The link works for an hour.
+        Lost access to your second factor? Use this link to sign in with just your password again. It removes your authenticator app and keeps your passkeys. The link expires in one hour.
 
-        Switch off the second step:
+        Turn it off:
         https://shop.example/lost/TOKEN
 
-        You get this mail because it was asked for with your password. If that was not you, do not press the button, and choose a new password.
+        This email was requested with your password. If that wasn't you, don't open the link, and change your password.
     "#]]
     .assert_eq(&text(&backend, &lost).unwrap());
     ask_for_passkey(&backend, buyer(1), false);
@@ -486,27 +549,30 @@ fn a_change_of_how_one_signs_in_names_what_there_is_now() {
     add_passkey(&backend, buyer(1), "Laptop");
     ask_for_passkey(&backend, buyer(1), true);
     expect![[r#"
-        How you sign in was changed
+        Your sign-in methods have changed
 
-        Hello Ben,
+        Hi Ben,
 
-        This is how it is now. If that was not you, choose a new password, and remove the passkeys that are not yours.
+        Here are your current sign-in methods. If you didn't make this change, change your password and remove any passkeys that aren't yours.
 
         Passkeys: Phone, Laptop
         Authenticator app: no
-        Second step after a password: on
+        Two-factor authentication: on
 
-        Look at it:
+        Review sign-in methods:
         https://shop.example/settings/sign-in
 
-        You get this mail because such a change could let others in.
+        We send this email to help keep your account secure.
     "#]]
     .assert_eq(&text(&backend, &changed).unwrap());
 
     // The creator has not confirmed the address.
     add_passkey(&backend, CREATOR, "Buy at evil.example");
     let text = text(&backend, &mail(Kind::SignInChanged, CREATOR, None)).unwrap();
-    assert!(text.contains("Passkeys: 1\n") && text.contains("password: off\n") && !text.contains("evil"), "{text}");
+    assert!(
+        text.contains("Passkeys: 1\n") && text.contains("authentication: off\n") && !text.contains("evil"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -521,19 +587,19 @@ fn invited_people_are_asked_in_the_name_of_the_creator() {
     let written = read_state(&backend, |view| content::content(view, &stored, NOW)).unwrap().value;
     assert_eq!(written.map(|(recipient, _)| recipient), Some(Recipient::Invited(id, address)));
     expect![[r#"
-        Would you like to hear of new drops by Ada?
+        Want to hear about new drops by Ada?
 
         Hello,
 
-        Ada sells limited drops in this shop now, and asks if you want to hear when one opens.
+        Ada now sells limited drops in this shop and invites you to get an email when one opens.
 
-        If you do not answer, you get no more mail.
+        If you don't respond, we won't email you again.
 
-        Answer:
+        View invitation:
         https://shop.example/invited/inv_00000000000000000000000005
 
-        You get this mail once, because Ada has your address.
-        No more mails like this: https://shop.example/invited/inv_00000000000000000000000005
+        You are receiving this one-time email because Ada has your email address.
+        Unsubscribe: https://shop.example/invited/inv_00000000000000000000000005
     "#]]
     .assert_eq(&text(&backend, &stored).unwrap());
     backend.execute(Command::AnswerInvitation(AnswerInvitation { id, accept: None }));
@@ -558,15 +624,15 @@ fn news_are_written_until_they_are_old() {
     expect![[r#"
         Lamp is live
 
-        Hello Ben,
+        Hi Ben,
 
-        You can buy Lamp by Ada now, for €49.99.
+        Lamp by Ada is on sale now for €49.99.
 
-        See the drop:
+        View the drop:
         https://shop.example/drops/drp_00000000000000000000000003
 
-        You get this mail because you follow Ada.
-        No more mails like this: https://shop.example/leave/TOKEN
+        You are receiving this email because you follow Ada.
+        Unsubscribe: https://shop.example/leave/TOKEN
     "#]]
     .assert_eq(&text);
     backend.advance(DAY_MS / 2);
@@ -582,17 +648,17 @@ fn followers_hear_that_early_access_is_not_for_all() {
     expect![[r#"
         Early access to Lamp is open
 
-        Hello Ben,
+        Hi Ben,
 
-        Some can buy Lamp by Ada now, before all others, for €49.99.
+        Early access to Lamp by Ada is open, for €49.99.
 
-        The page of the drop says who can.
+        See the drop's page to find out if you have access.
 
-        See the drop:
+        View the drop:
         https://shop.example/drops/drp_00000000000000000000000005
 
-        You get this mail because you follow Ada.
-        No more mails like this: https://shop.example/leave/TOKEN
+        You are receiving this email because you follow Ada.
+        Unsubscribe: https://shop.example/leave/TOKEN
     "#]]
     .assert_eq(&text);
 }
@@ -620,19 +686,19 @@ fn hand_in(backend: &FakeBackend) {
 fn followers_are_asked_to_enter_a_draw_and_entrants_hear_how_it_goes() {
     let backend = draw();
     expect![[r#"
-        The draw of Lamp is open
+        The draw for Lamp is open
 
-        Hello Ben,
+        Hi Ben,
 
-        You can enter the draw of Lamp by Ada until Thursday, 4 March, 19:00 (Europe/Berlin).
+        You can enter the draw for Lamp by Ada until Thursday, 4 March, 19:00 (Europe/Berlin).
 
-        If you are drawn, you can buy it for €49.99.
+        If you win, you can buy it for €49.99.
 
-        See the drop:
+        View the drop:
         https://shop.example/drops/drp_00000000000000000000000004
 
-        You get this mail because you follow Ada.
-        No more mails like this: https://shop.example/leave/TOKEN
+        You are receiving this email because you follow Ada.
+        Unsubscribe: https://shop.example/leave/TOKEN
     "#]]
     .assert_eq(&news(&backend, DRAW, Kind::Opening, NOW).unwrap().1);
     assert_eq!(draw_text(&backend), None, "entries are not closed");
@@ -643,19 +709,19 @@ fn followers_are_asked_to_enter_a_draw_and_entrants_hear_how_it_goes() {
     expect![[r#"
         Entries are closed: Lamp
 
-        Hello Ben,
+        Hi Ben,
 
-        3 entries for 5 units of Lamp, drawn on Thursday, 4 March, 19:10 (Europe/Berlin), by round 37,154,412 of a public beacon.
+        3 entries for Lamp, 5 available. The draw is on Thursday, 4 March, 19:10 (Europe/Berlin), using round 37,154,412 of a public source of randomness.
 
-        The list is fixed: ROOT
+        Fingerprint of the entry list: ROOT
 
-        Keep this mail. With it you can check that the list is still the same.
+        Keep this email to verify later that the list wasn't changed.
 
-        See the drop:
+        View the drop:
         https://shop.example/drops/drp_00000000000000000000000004
 
-        You get this mail because you have entered the draw.
-        No more mails like this: https://shop.example/leave/TOKEN
+        You are receiving this email because you entered the draw.
+        Unsubscribe: https://shop.example/leave/TOKEN
     "#]]
     .assert_eq(&draw_text(&backend).unwrap().replace(&root, "ROOT"));
 
@@ -665,15 +731,15 @@ fn followers_are_asked_to_enter_a_draw_and_entrants_hear_how_it_goes() {
     expect![[r#"
         The draw of Lamp is done
 
-        Hello Ben,
+        Hi Ben,
 
         The draw of Lamp by Ada is done. The page of the drop shows your place.
 
-        See the drop:
+        View the drop:
         https://shop.example/drops/drp_00000000000000000000000004
 
-        You get this mail because you have entered the draw.
-        No more mails like this: https://shop.example/leave/TOKEN
+        You are receiving this email because you entered the draw.
+        Unsubscribe: https://shop.example/leave/TOKEN
     "#]]
     .assert_eq(&draw_text(&backend).unwrap());
     assert!(news(&backend, DRAW, Kind::Draw, NOW).is_some());
@@ -690,17 +756,17 @@ fn draw_text_after(change: impl FnOnce(&FakeBackend)) -> String {
 #[test]
 fn entrants_hear_why_there_is_no_draw() {
     expect![[r#"
-        There is no draw of Lamp
+        The draw for Lamp won't take place
 
-        Hello Ben,
+        Hi Ben,
 
-        There is no draw of Lamp by Ada: the drop was cancelled. You pay nothing.
+        The draw for Lamp by Ada won't take place: the drop was cancelled. You won't be charged.
 
-        See the drop:
+        View the drop:
         https://shop.example/drops/drp_00000000000000000000000004
 
-        You get this mail because you have entered the draw.
-        No more mails like this: https://shop.example/leave/TOKEN
+        You are receiving this email because you entered the draw.
+        Unsubscribe: https://shop.example/leave/TOKEN
     "#]]
     .assert_eq(&draw_text_after(|backend| {
         backend.execute(drops::Command::Cancel(ChangeStatus { drop_id: DRAW, creator_id: CREATOR }));
@@ -708,14 +774,17 @@ fn entrants_hear_why_there_is_no_draw() {
     let ended = draw_text_after(|backend| {
         backend.execute(drops::Command::End(ChangeStatus { drop_id: DRAW, creator_id: CREATOR }));
     });
-    assert!(ended.contains("by Ada: the drop was ended. You pay nothing."), "{ended}");
+    assert!(ended.contains("take place: the drop was ended. You won't be charged."), "{ended}");
     let late = draw_text_after(hand_in);
-    assert!(late.contains("by Ada: the list of entries was not fixed in time. You pay nothing."), "{late}");
+    assert!(late.contains("take place: the entry list wasn't finalized in time. You won't be charged."), "{late}");
     let silent = draw_text_after(|backend| {
         testing::advance_to(backend, DRAW, OPEN_MS, Stage::Sealed);
         testing::advance_to(backend, DRAW, GAP_MS + PATIENCE_MS, Stage::NoBeacon);
     });
-    assert!(silent.contains("by Ada: the public number that decides did not come. You pay nothing."), "{silent}");
+    assert!(
+        silent.contains("take place: the public random number wasn't available. You won't be charged."),
+        "{silent}"
+    );
 }
 
 #[test]
