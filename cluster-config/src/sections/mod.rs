@@ -197,6 +197,9 @@ section! {
         /// Wrong passwords from one address, for any accounts, before it is throttled. A tenth of them is restored
         /// every minute.
         sign_in_failures_address: u32 = 100, count("attempts", 10..=1_000_000);
+        /// Guest accounts that one address can create at once, across all nodes. A tenth of them is restored every
+        /// minute.
+        guests_address: u32 = 500, count("accounts", 10..=100_000_000);
     }
 }
 
@@ -328,8 +331,28 @@ section! {
         /// The sender of openings, reminders and invitations, so that complaints about them do not delay receipts. By
         /// default the same.
         news_from: String = String::new(), SENDER;
+        /// Another relay for openings, reminders and invitations, such as smtp://smtp-broadcasts.postmarkapp.com. It gets
+        /// only `news_user`, never `user`. By default the same relay.
+        news_server: String = String::new(), Text {
+            allowed: "smtps://host or smtp://host, with a port if it is another one, or nothing",
+            rule: |text| text.is_empty() || is_relay(text),
+        };
+        /// Another login for openings, reminders and invitations.
+        news_user: String = String::new(), Text { allowed: "a name, or nothing", rule: |_| true };
+        /// The file whose only line is the password of `news_user`.
+        news_password_file: String = String::new(), FILE;
+        /// Headers for openings, reminders and invitations, as in "X-PM-Message-Stream: broadcast".
+        news_headers: String = String::new(), Text {
+            allowed: "a header whose name begins with X- on each line, in ASCII, or nothing",
+            rule: |text| text.lines().all(is_custom_header),
+        };
         /// How many mails the relay allows per second, for all together.
         per_second: u32 = 10, count("mails", 1..=10_000);
+        /// How many mails the relay allows in 24 hours, for all together. 0 if it has no such quota.
+        per_day: u32 = 0, count("mails", 0..=1_000_000_000);
+        /// The part of `per_day` that is kept for codes, receipts and offers. Openings and reminders wait once the rest
+        /// is used, and invitations once half of the rest is.
+        reserve_percent: u32 = 25, count("percent", 1..=90);
     }
 }
 
@@ -337,6 +360,13 @@ const SENDER: Text = Text {
     allowed: "a mail address, or a name followed by one in angle brackets, or nothing",
     rule: |text| text.is_empty() || text.contains('@'),
 };
+
+fn is_custom_header(line: &str) -> bool {
+    let Some((name, value)) = line.split_once(':') else { return false };
+    let is_name = name.to_ascii_lowercase().starts_with("x-") && name.len() <= 76;
+    let is_value = !value.trim().is_empty() && value.bytes().all(|byte| byte == b' ' || byte.is_ascii_graphic());
+    is_name && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') && is_value
+}
 
 /// Whether a text is `smtp(s)://host[:port]`.
 fn is_relay(text: &str) -> bool {

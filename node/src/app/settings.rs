@@ -130,6 +130,7 @@ pub(super) fn rate_limits(config: &NodeConfig) -> limits::Options {
     limits::Options {
         account: Rate { per_minute: limits.account_per_minute, burst: limits.account_burst },
         address: Rate { per_minute: limits.address_per_minute, burst: limits.address_burst },
+        guests: Rate { per_minute: limits.guests_address / 10, burst: limits.guests_address },
         free_failures: limits.sign_in_failures,
         failures_per_address: Rate {
             per_minute: limits.sign_in_failures_address / 10,
@@ -207,7 +208,19 @@ pub(super) fn webhook_sender(config: &NodeConfig) -> anyhow::Result<send::Sender
 pub(super) fn push_sender(config: &NodeConfig) -> anyhow::Result<PushSender> {
     let (deadline, allow_private) = (Duration::from_secs(10), config.webhooks.allow_private);
     let settings = send::Settings { allow_private, deadline };
-    PushSender::new(&settings, public_url(config)).context("creating the push client")
+    PushSender::new(&settings, push_contact(config)).context("creating the push client")
+}
+
+/// Whom push services can contact. Apple refuses pushes that name neither an https URL nor an email address.
+fn push_contact(config: &NodeConfig) -> String {
+    let (url, contact) = (public_url(config), &config.shop.contact);
+    if url.starts_with("https://") || contact.is_empty() {
+        url
+    } else if contact.starts_with("https://") {
+        contact.clone()
+    } else {
+        format!("mailto:{contact}")
+    }
 }
 
 /// The address under which people open the shop, without a final slash.

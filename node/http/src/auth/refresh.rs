@@ -22,6 +22,12 @@ impl RefreshToken {
         RefreshToken { session_id, secret }
     }
 
+    /// The token that a client's secret `key` always gets for `subject`, so that a sign-in can be repeated.
+    pub fn derive(session_id: SessionId, key: &[u8], subject: &str) -> Self {
+        let key = blake3::derive_key("livedrop repeatable sign-in", key);
+        RefreshToken { session_id, secret: *blake3::keyed_hash(&key, subject.as_bytes()).as_bytes() }
+    }
+
     /// The successor of this token for one exchange. Every node that knows `secret` derives the same token, and the
     /// client cannot derive it.
     pub(super) fn successor(&self, secret: &[u8; 32], exchange: &[u8; 16]) -> Self {

@@ -57,6 +57,8 @@ const START_NS: u64 = 86_400_000_000_000;
 pub enum Policy {
     Account,
     Address,
+    /// The guest accounts that an address creates.
+    Guests,
     /// A key of a program, which has a bucket of its own: a sixth of its requests per minute at once, at least ten.
     Key {
         per_minute: u32,
@@ -75,6 +77,7 @@ pub struct Subject {
 pub struct Options {
     pub account: Rate,
     pub address: Rate,
+    pub guests: Rate,
     /// Consecutive wrong passwords for one account without a wait.
     pub free_failures: u32,
     /// Limit of wrong passwords per address.
@@ -146,6 +149,7 @@ impl ClusterLimiter {
         match policy {
             Policy::Account => self.options.account,
             Policy::Address => self.options.address,
+            Policy::Guests => self.options.guests,
             Policy::Key { per_minute } => {
                 // The limit of accounts may have been lowered since the key was made.
                 let per_minute = per_minute.min(self.options.account.per_minute);
@@ -306,6 +310,7 @@ fn subject_to_pb(subject: Subject) -> pb::Subject {
     let policy = match subject.policy {
         Policy::Account => 1,
         Policy::Address => 2,
+        Policy::Guests => 3,
         Policy::Key { per_minute } => KEY_POLICY | per_minute,
     };
     pb::Subject { policy, name: Bytes::copy_from_slice(&subject.name.to_be_bytes()) }
@@ -315,6 +320,7 @@ fn subject_from_pb(subject: &pb::Subject) -> Option<Subject> {
     let policy = match subject.policy {
         1 => Policy::Account,
         2 => Policy::Address,
+        3 => Policy::Guests,
         key if key >= KEY_POLICY => Policy::Key { per_minute: key - KEY_POLICY },
         _ => return None,
     };

@@ -8,11 +8,12 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};
-use axum::middleware::{Next, from_fn_with_state};
+use axum::middleware::{Next, from_fn_with_state, map_request_with_state};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, Method, header};
 use http_body_util::BodyExt;
@@ -53,7 +54,23 @@ pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> Router {
         bucket: state.pictures.bucket_origin(),
         draw_delay_s: state.beacon.gap_ms() / 1_000,
     };
-    api.merge(livedrop_pages::router(api_service, settings).layer(from_fn_with_state(state.clone(), serve_page)))
+    let pages = livedrop_pages::router(api_service, settings);
+    let pages = pages.layer(map_request_with_state((state.clone(), Arc::default()), offer_guests));
+    api.merge(pages.layer(from_fn_with_state(state.clone(), serve_page)))
+}
+
+/// Tells the pages whether they can create guests and store phone numbers. That never ends, so the state is only read until it begins.
+async fn offer_guests(State((state, is_known)): State<(AppState, Arc<AtomicBool>)>, mut request: Request) -> Request {
+    if !is_known.load(Ordering::Relaxed) && state.require_version(4).is_ok() {
+        is_known.store(true, Ordering::Relaxed);
+    }
+    if is_known.load(Ordering::Relaxed) {
+        request.extensions_mut().insert(livedrop_pages::StoresPhoneNumbers);
+        if state.mailer.is_some() {
+            request.extensions_mut().insert(livedrop_pages::OffersGuests);
+        }
+    }
+    request
 }
 
 fn now() -> jiff::Timestamp {

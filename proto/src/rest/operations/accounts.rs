@@ -1,12 +1,26 @@
 //! Accounts: the caller's own, with its email address, password and API keys.
 
-use crate::rest::{List, accounts, api_keys, messaging};
+use crate::rest::{List, accounts, api_keys, guests, messaging};
 
 operations! {
     /// Create an account.
     CreateAccount {
         POST "/v1/accounts",
         body: accounts::CreateAccount,
+        response: accounts::Account,
+    }
+
+    /// Create an account from an email address alone, and sign it in.
+    CreateGuest {
+        POST "/v1/guests",
+        body: guests::NewGuest,
+        response: accounts::Session,
+    }
+
+    /// Correct the caller's email address, which is not confirmed yet.
+    CorrectEmail {
+        PUT "/v1/me/unconfirmed_email",
+        body: accounts::NewEmail,
         response: accounts::Account,
     }
 

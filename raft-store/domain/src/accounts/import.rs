@@ -38,6 +38,8 @@ pub(super) fn import(tx: &mut Tx, entry: &Entry, command: Import) -> Result<Repl
             sites: None,
             second_factor: None,
             password_mailed_at: None,
+            guest: None,
+            email_corrections: None,
             language: None,
         };
         table::insert(tx, &account);

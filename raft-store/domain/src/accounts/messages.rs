@@ -4,7 +4,7 @@ use std::fmt;
 
 use minicbor::{Decode, Encode};
 
-use super::{Account, ApiKey, Role, Session, SigningKey, Totp};
+use super::{Account, ApiKey, ConfirmEmail, CorrectEmail, DisownEmail, RegisterGuest, Role, Session, SigningKey, Totp};
 use crate::typed::replies;
 use crate::{AccountId, ApiKeyId, SessionId, Timestamp};
 
@@ -63,6 +63,15 @@ pub enum Command {
     SetSecondFactor(#[n(0)] SetSecondFactor),
     #[n(25)]
     SignInByProof(#[n(0)] SignInByProof),
+    /// Since state version 4, like the next ones.
+    #[n(26)]
+    RegisterGuest(#[n(0)] RegisterGuest),
+    #[n(27)]
+    CorrectEmail(#[n(0)] CorrectEmail),
+    #[n(28)]
+    DisownEmail(#[n(0)] DisownEmail),
+    #[n(29)]
+    ConfirmEmail(#[n(0)] ConfirmEmail),
 }
 
 /// Registers an account.
@@ -483,6 +492,10 @@ replies! {
     RemovePasskey(RemovePasskey) -> Account { Reply::Changed(account) => account }
     SetSecondFactor(SetSecondFactor) -> Account { Reply::Changed(account) => account }
     SignInByProof(SignInByProof) -> Session { Reply::SignedIn(session) => session }
+    RegisterGuest(RegisterGuest) -> Session { Reply::SignedIn(session) => session }
+    CorrectEmail(CorrectEmail) -> Account { Reply::Changed(account) => account }
+    DisownEmail(DisownEmail) -> Account { Reply::Changed(account) => account }
+    ConfirmEmail(ConfirmEmail) -> Account { Reply::Changed(account) => account }
 }
 
 /// The reply to [`Refresh`].
@@ -542,6 +555,14 @@ pub enum Rejection {
     /// The proof was used before. Or the passkey was copied: its counter went back.
     #[n(12)]
     ProofUsed,
+    /// A guest has to sign in by mail first. Since state version 4, like the next ones.
+    #[n(13)]
+    Guest,
+    /// A confirmed address is changed, not corrected.
+    #[n(14)]
+    EmailConfirmed,
+    #[n(15)]
+    TooManyCorrections,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

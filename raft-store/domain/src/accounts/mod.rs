@@ -24,8 +24,10 @@
 mod api_keys;
 mod change_email;
 mod close;
+mod correct_email;
 mod edit;
 mod expire;
+mod guests;
 mod import;
 mod messages;
 mod recently_disabled;
@@ -41,7 +43,13 @@ mod verify_email;
 
 pub(crate) use change_email::end_former_email;
 pub(crate) use close::forget;
+pub use correct_email::{CORRECTIONS_MAX, ConfirmEmail, CorrectEmail, DisownEmail};
 pub(crate) use expire::{any_signing_key_expired, delete_expired_signing_keys, expire_session};
+pub use guests::{GUEST_FOLLOWING_MAX, GUEST_LIFETIME_MS, GUEST_NAME, RegisterGuest, guest_id};
+pub(crate) use guests::{
+    claim_guest, close_guest, delete_guest_expiry, ensure_no_guest, first_expired_guest, is_unconfirmed_guest,
+    put_guest_expiry, repeated_session,
+};
 pub use messages::{
     AddApiKey, AddPasskey, AddSigningKey, ChangeEmail, ChangePassword, Close, Command, Disable, Edit, Enable, Event,
     Import, ImportCounts, ImportedAccount, PasswordCheck, Proof, Refresh, RefreshResult, Register, Rejection,
@@ -72,6 +80,14 @@ use crate::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
+    // What would still open the account after the owner of the mailbox has ended a stranger's sessions.
+    if let Command::AddApiKey(AddApiKey { account_id, .. })
+    | Command::AddPasskey(AddPasskey { account_id, .. })
+    | Command::SetSecondFactor(SetSecondFactor { account_id, .. })
+    | Command::ChangeEmail(ChangeEmail { account_id, .. }) = &command
+    {
+        ensure_no_guest(tx, *account_id)?;
+    }
     match command {
         Command::Register(command) => register::register(tx, entry, command),
         Command::SignIn(command) => sessions::sign_in(tx, entry, command),
@@ -99,5 +115,9 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::RemovePasskey(command) => sign_in_methods::remove_passkey(tx, entry, &command),
         Command::SetSecondFactor(command) => sign_in_methods::set_second_factor(tx, entry, command),
         Command::SignInByProof(command) => sign_in_methods::sign_in_by_proof(tx, entry, command),
+        Command::RegisterGuest(command) => guests::register_guest(tx, entry, command),
+        Command::CorrectEmail(command) => correct_email::correct_email(tx, entry, command),
+        Command::DisownEmail(command) => correct_email::disown_email(tx, entry, command),
+        Command::ConfirmEmail(command) => correct_email::confirm_email(tx, entry, command),
     }
 }

@@ -10,14 +10,21 @@ use crate::{ApplyError, Entry, FatalError, View, length, state_version};
 /// the existing account.
 pub(crate) fn register(tx: &mut Tx, entry: &Entry, command: Register) -> Result<Reply, ApplyError> {
     ensure(is_well_formed(tx, &command.email, &command.display_name)?, Rejection::BadField)?;
-    let language = if state_version::current(tx)? >= 3 { command.language } else { None };
+    let language = if state_version::current(tx)? >= 3 { command.language.clone() } else { None };
     ensure(language.as_deref().is_none_or(is_language), Rejection::BadField)?;
     if let Some(existing) = table::get(tx, command.account_id)? {
         return Ok(Reply::Registered(existing));
     }
     ensure(table::by_email(tx, &command.email)?.is_none(), Rejection::EmailTaken)?;
     // No rejections from here on.
-    let account = Account {
+    let account = new_account(entry, Register { language, ..command });
+    table::insert(tx, &account);
+    tx.emit(Event::Registered { account_id: account.id, role: account.role });
+    Ok(Reply::Registered(account))
+}
+
+pub(super) fn new_account(entry: &Entry, command: Register) -> Account {
+    Account {
         id: command.account_id,
         email: command.email,
         display_name: command.display_name,
@@ -34,11 +41,10 @@ pub(crate) fn register(tx: &mut Tx, entry: &Entry, command: Register) -> Result<
         sites: None,
         second_factor: None,
         password_mailed_at: None,
-        language,
-    };
-    table::insert(tx, &account);
-    tx.emit(Event::Registered { account_id: account.id, role: account.role });
-    Ok(Reply::Registered(account))
+        guest: None,
+        email_corrections: None,
+        language: command.language,
+    }
 }
 
 pub(super) fn is_well_formed(view: &dyn View, email: &str, display_name: &str) -> Result<bool, FatalError> {

@@ -103,16 +103,31 @@ pub struct Account {
     /// The code of the language that its owner reads, as "de". Absent if unknown.
     #[n(16)]
     pub language: Option<String>,
+    /// Whether it was created from an email address alone, and nobody has signed in by mail since. Absent for `false`.
+    /// A guest's `email` is empty if its owner has disowned the account. Since state version 4, like the next one.
+    #[n(17)]
+    pub guest: Option<bool>,
+    /// How often its unconfirmed address was corrected. Absent for never.
+    #[n(18)]
+    pub email_corrections: Option<u8>,
 }
 
 impl Account {
+    pub fn is_guest(&self) -> bool {
+        self.guest == Some(true)
+    }
+
+    pub fn is_unconfirmed_guest(&self) -> bool {
+        self.is_guest() && self.email_verified_at.is_none()
+    }
+
     /// Origins of the creator's own pages that may sell their drops.
     pub fn sites(&self) -> &[String] {
         self.sites.as_deref().unwrap_or_default()
     }
 
     /// Whether this is its address, in any case. A former one is not.
-    pub(crate) fn has_address(&self, email: &str) -> bool {
+    pub fn has_address(&self, email: &str) -> bool {
         self.email.to_lowercase() == email.to_lowercase()
     }
 

@@ -1,6 +1,7 @@
 //! Changes of role and password, disabling and enabling, and signing in by a mailed code.
 
 use super::api_keys::revoke_older;
+use super::guests::hand_over;
 use super::recently_disabled::record_disabled;
 use super::sessions::{account_of, close_sessions, open_session, sign_in};
 use super::verify_email::with_proven_address;
@@ -87,6 +88,10 @@ pub(super) fn change_password(tx: &mut Tx, entry: &Entry, command: ChangePasswor
         ensure(account.session_epoch == checked.session_epoch, Rejection::ChangedSince)?;
     }
     // No rejections from here on.
+    if !command.password_hash.is_empty() {
+        // A guest has no password, so it is set by mail or by an operator.
+        account = hand_over(account);
+    }
     if command.by_mail == Some(true) && state_version::current(tx)? >= 3 {
         account = end_unproven_access(tx, account)?;
         if !command.password_hash.is_empty() {
@@ -98,17 +103,30 @@ pub(super) fn change_password(tx: &mut Tx, entry: &Entry, command: ChangePasswor
 }
 
 /// Opens a session by a mailed code, which also proves the address. If nothing has proven it before, the password, all
-/// other sessions and [what else opens the account](end_unproven_access) go: they may be a stranger's.
+/// other sessions and [what else opens the account](end_unproven_access) go: they may be a stranger's. So does a
+/// guest's session, even if a link has proven the address. A guest is [handed over](hand_over). Nothing goes if the code is
+/// entered in a session of the account: then it is no stranger's.
 ///
 /// Rejects what [`sign_in`] rejects, but asks for no second factor of a stranger. Emits `SessionsClosed` with the first
 /// proof.
-pub(crate) fn sign_in_by_mail(tx: &mut Tx, entry: &Entry, command: SignIn) -> Result<Reply, ApplyError> {
+pub(crate) fn sign_in_by_mail(
+    tx: &mut Tx,
+    entry: &Entry,
+    command: SignIn,
+    is_own_session: bool,
+) -> Result<Reply, ApplyError> {
     let account = account_of(tx, &command)?;
-    if account.email_verified_at.is_some() {
+    if account.email_verified_at.is_some() && !account.is_guest() {
         mark_email_verified(tx, entry, account.id)?;
         return sign_in(tx, entry, command);
     }
     // No rejections from here on.
+    if is_own_session {
+        let account = Account { guest: None, version: entry.index, ..with_proven_address(entry, account) };
+        tx.put(table::account_key(account.id), &account);
+        return Ok(Reply::SignedIn(open_session(tx, entry, command)?));
+    }
+    let account = hand_over(account);
     let session = open_session(tx, entry, command)?;
     let account = with_proven_address(entry, end_unproven_access(tx, account)?);
     let account = Account { password_hash: String::new(), ..account };
@@ -302,7 +320,12 @@ mod tests {
         machine.request_mail(n, 1, Kind::SignInCode);
         let requests = messaging::requests(&machine.view, ADA, Kind::SignInCode).expect("in-memory reads do not fail");
         let (sign_in, code) = (new_session(machine, n), requests.expect("there was a request").code());
-        match machine.run(messaging::Command::SignInByCode(SignInByCode { sign_in, code })) {
+        match machine.run(messaging::Command::SignInByCode(SignInByCode {
+            sign_in,
+            code,
+            session: None,
+            is_repeatable: None,
+        })) {
             Ok(AnyReply::Messaging(messaging::Reply::SignedIn(session))) => session,
             other => panic!("not signed in: {other:?}"),
         }

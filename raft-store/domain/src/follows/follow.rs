@@ -1,6 +1,6 @@
 //! Following and unfollowing creators, and imports of followers.
 
-use super::{Edge, Event, FOLLOWING_MAX, Follow, IMPORT_MAX, Import, Rejection, Reply, Unfollow, table};
+use super::{Edge, Event, FOLLOWING_MAX, Follow, IMPORT_MAX, Import, Rejection, Reply, Unfollow, history, table};
 use crate::accounts::Role;
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -8,8 +8,8 @@ use crate::{AccountId, ApplyError, Entry, FatalError, accounts};
 
 /// Makes an account follow a creator. If it does already, nothing is written or emitted.
 ///
-/// Rejects, in this order: `Yourself`, `CreatorNotFound`, `TooMany`. Emits `Followed`. The follower is not looked up:
-/// the request had a valid token of that account.
+/// Rejects, in this order: `Yourself`, `CreatorNotFound`, `TooMany`, `accounts::Guest`. Emits `Followed`. The
+/// follower need not exist: the request had a valid token of that account.
 pub(crate) fn follow(tx: &mut Tx, entry: &Entry, command: &Follow) -> Result<Reply, ApplyError> {
     let &Follow { follower_id, creator_id } = command;
     ensure(follower_id != creator_id, Rejection::Yourself)?;
@@ -19,14 +19,17 @@ pub(crate) fn follow(tx: &mut Tx, entry: &Entry, command: &Follow) -> Result<Rep
     ensure(is_creator(tx, creator_id)?, Rejection::CreatorNotFound)?;
     let mut own = table::counts(tx, follower_id)?;
     ensure(own.following < FOLLOWING_MAX, Rejection::TooMany)?;
+    let is_limited = own.following >= accounts::GUEST_FOLLOWING_MAX && accounts::is_unconfirmed_guest(tx, follower_id)?;
+    ensure(!is_limited, accounts::Rejection::Guest)?;
     // No rejections from here on.
     let edge = Edge { at: entry.now, index: entry.index };
-    table::put(tx, follower_id, creator_id, edge);
+    table::put(tx, follower_id, creator_id, edge)?;
     own.following += 1;
     table::put_counts(tx, follower_id, own);
     let mut counts = table::counts(tx, creator_id)?;
     counts.followers += 1;
     table::put_counts(tx, creator_id, counts);
+    history::record(tx, entry, creator_id, 1, 0)?;
     tx.emit(Event::Followed { creator_id, follower_id });
     Ok(Reply::Followed(edge))
 }
@@ -39,10 +42,11 @@ pub(super) fn is_creator(tx: &Tx, id: AccountId) -> Result<bool, FatalError> {
 /// Makes an account unfollow a creator. If it does not follow, nothing is written or emitted.
 ///
 /// Never rejected. Emits `Unfollowed`.
-pub(super) fn unfollow(tx: &mut Tx, command: &Unfollow) -> Result<Reply, ApplyError> {
+pub(crate) fn unfollow(tx: &mut Tx, entry: &Entry, command: &Unfollow) -> Result<Reply, ApplyError> {
     let &Unfollow { follower_id, creator_id } = command;
     if table::edge(tx, follower_id, creator_id)?.is_some() {
         delete(tx, follower_id, creator_id)?;
+        history::record(tx, entry, creator_id, 0, 1)?;
         tx.emit(Event::Unfollowed { creator_id, follower_id });
     }
     Ok(Reply::Unfollowed)
@@ -55,6 +59,7 @@ pub(super) fn unfollow(tx: &mut Tx, command: &Unfollow) -> Result<Reply, ApplyEr
 /// without it, each call would pass the tombstones of all earlier ones, which can be a million.
 pub(crate) fn forget(
     tx: &mut Tx,
+    entry: &Entry,
     account: AccountId,
     after: Option<AccountId>,
     limit: usize,
@@ -67,6 +72,7 @@ pub(crate) fn forget(
     let followed = table::following(tx, account, None, limit - followers.len())?;
     for (creator, _) in &followed {
         delete(tx, account, *creator)?;
+        history::record(tx, entry, *creator, 0, 1)?;
         tx.flush();
     }
     Ok((followers.len() + followed.len(), followers.last().copied().or(after)))
@@ -79,7 +85,7 @@ fn delete(tx: &mut Tx, follower_id: AccountId, creator_id: AccountId) -> Result<
     own.following = own.following.checked_sub(1).ok_or_else(underflow)?;
     let mut counts = table::counts(tx, creator_id)?;
     counts.followers = counts.followers.checked_sub(1).ok_or_else(underflow)?;
-    table::delete(tx, follower_id, creator_id);
+    table::delete(tx, follower_id, creator_id)?;
     table::put_counts(tx, follower_id, own);
     table::put_counts(tx, creator_id, counts);
     Ok(())
@@ -95,7 +101,7 @@ pub(super) fn import(tx: &mut Tx, entry: &Entry, command: &Import) -> Result<Rep
     ensure(is_creator(tx, *creator_id)?, Rejection::CreatorNotFound)?;
     // No rejections from here on.
     let edge = Edge { at: entry.now, index: entry.index };
-    let (mut added, mut already, mut unknown, mut refused) = (0, 0, 0, 0);
+    let (mut added, mut already, mut unknown, mut refused) = (0_u32, 0, 0, 0);
     for follower in followers {
         if follower == creator_id {
             refused += 1;
@@ -110,7 +116,7 @@ pub(super) fn import(tx: &mut Tx, entry: &Entry, command: &Import) -> Result<Rep
                 continue;
             }
             own.following += 1;
-            table::put(tx, *follower, *creator_id, edge);
+            table::put(tx, *follower, *creator_id, edge)?;
             table::put_counts(tx, *follower, own);
             tx.flush();
             added += 1;
@@ -120,6 +126,7 @@ pub(super) fn import(tx: &mut Tx, entry: &Entry, command: &Import) -> Result<Rep
         let mut counts = table::counts(tx, *creator_id)?;
         counts.followers += u64::from(added);
         table::put_counts(tx, *creator_id, counts);
+        history::record(tx, entry, *creator_id, added.into(), 0)?;
         tx.emit(Event::Imported { creator_id: *creator_id, added });
     }
     Ok(Reply::Imported { added, already, unknown, refused })

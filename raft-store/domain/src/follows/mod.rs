@@ -9,11 +9,14 @@
 //! ```
 
 mod follow;
+mod history;
 mod messages;
 mod table;
 mod types;
 
-pub(crate) use follow::{follow, forget};
+pub(crate) use follow::{follow, forget, unfollow};
+pub use history::{FollowerDay, days, newest_followers};
+pub(crate) use history::{forget_history, time_key_of_row};
 pub use messages::{Command, Event, Follow, Import, ImportCounts, Rejection, Reply, Unfollow};
 pub(crate) use table::{all_counts, all_followers, all_following};
 pub use table::{counts, edge, followers, following, position};
@@ -25,7 +28,7 @@ use crate::{ApplyError, Entry};
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     match command {
         Command::Follow(command) => follow::follow(tx, entry, &command),
-        Command::Unfollow(command) => follow::unfollow(tx, &command),
+        Command::Unfollow(command) => follow::unfollow(tx, entry, &command),
         Command::Import(command) => follow::import(tx, entry, &command),
     }
 }

@@ -40,6 +40,8 @@ fn check_accounts(view: &dyn View) -> Result<(), Violation> {
             None if account.second_factor.is_some() && accounts::sign_in_methods(view, id)?.is_empty() => {
                 "asks for a second factor that it does not have"
             }
+            None if account.is_guest() && opens_without_mail(view, &account)? => "is a guest with a way in of its own",
+            None if account.is_guest() && accounts::guest_id(id) != id => "is a guest, but its id does not say so",
             None => continue,
             Some(_) if !account.email.is_empty() || until.is_some() => "is closed and has an address",
             Some(_) if with_address.contains(&id) => "is closed, but an address leads to it",
@@ -53,6 +55,11 @@ fn check_accounts(view: &dyn View) -> Result<(), Violation> {
         Some((account, _)) => Err(Violation::Account { account, what: "is due but does not exist" }),
         None => Ok(()),
     }
+}
+
+fn opens_without_mail(view: &dyn View, account: &accounts::Account) -> Result<bool, FatalError> {
+    let has_keys = !accounts::api_keys(view, account.id)?.is_empty();
+    Ok(has_keys || !account.password_hash.is_empty() || !accounts::sign_in_methods(view, account.id)?.is_empty())
 }
 
 /// Whether there are rows that end with their account, or notifications from before it was closed.

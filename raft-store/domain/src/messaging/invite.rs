@@ -14,12 +14,13 @@ use crate::{AccountId, ApplyError, Entry};
 /// Asks each person once, by mail. People whom the creator has invited before, and those who want no more invitations,
 /// are counted and skipped, so an upload can be repeated.
 ///
-/// Rejects, in this order: `BadField`, `NotVerified`, `TooMany`.
+/// Rejects, in this order: `BadField`, `NotVerified`, `InvitationsStopped`, `TooMany`.
 pub(super) fn invite(tx: &mut Tx, entry: &Entry, command: Invite) -> Result<Reply, ApplyError> {
     let Invite { creator_id, people } = command;
     let is_sealed = |new: &NewInvitation| (1..=SEALED_MAX).contains(&new.address.sealed.len());
     ensure(people.len() <= BATCH_MAX && people.iter().all(is_sealed), Rejection::BadField)?;
     ensure(accounts::is_email_verified(tx, creator_id)?, Rejection::NotVerified)?;
+    ensure(!super::invitation_delivery(tx, creator_id)?.is_stopped, Rejection::InvitationsStopped)?;
     let mut counts = table::invitation_counts(tx, creator_id)?;
     let left = INVITATIONS_MAX.saturating_sub(counts.asked);
     ensure(people.len() as u64 <= left, Rejection::TooMany { left })?;
@@ -104,6 +105,9 @@ fn add_follower(
         }
     };
     ensure(account.disabled_at.is_none(), accounts::Rejection::Disabled)?;
+    // A guest's session may be a stranger's, who must not see whom the owner of the mailbox follows.
+    super::guests::unsubscribe_guest(tx, entry, &account)?;
+    let account = if account.is_guest() { accounts::claim_guest(tx, entry, account)? } else { account };
     let follower_id = account.id;
     if is_theirs && account.has_address(&email) {
         // The link was in a mail to this address.

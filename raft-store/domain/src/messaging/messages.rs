@@ -40,6 +40,14 @@ pub enum Command {
     Invite(#[n(0)] Invite),
     #[n(12)]
     AnswerInvitation(#[n(0)] AnswerInvitation),
+    /// Since state version 4.
+    #[n(50)]
+    SetCreatorChannels(#[n(0)] SetCreatorChannels),
+    /// Since state version 4, like the next one.
+    #[n(51)]
+    ReportBounces(#[n(0)] ReportBounces),
+    #[n(52)]
+    ResumeInvitations(#[n(0)] ResumeInvitations),
 }
 
 /// [`Command::AddKeys`] as a typed command.
@@ -144,6 +152,45 @@ pub struct MailResult {
     pub retry_in_ms: u64,
     #[n(4)]
     pub answer: Option<String>,
+}
+
+/// Replaces which of [`Kind::FOR_CREATORS`] an account has switched off.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct SetCreatorChannels {
+    #[n(0)]
+    pub account_id: AccountId,
+    /// As in [`Channels`].
+    #[n(1)]
+    pub mail_off: u32,
+    #[n(2)]
+    pub push_off: u32,
+}
+
+/// Email addresses that the relay has reported after it accepted mail for them.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ReportBounces {
+    #[n(0)]
+    pub addresses: Vec<Bounce>,
+    /// Whether their owners marked a mail as spam. Otherwise the addresses do not exist.
+    #[n(1)]
+    pub are_complaints: bool,
+}
+
+/// What stands for an email address, which the log must not contain.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Bounce {
+    /// See [`super::Invitation::anyone`].
+    #[n(0)]
+    pub anyone: InvitationId,
+    #[n(1)]
+    pub account_id: Option<AccountId>,
+}
+
+/// An operator lets a creator invite people again.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ResumeInvitations {
+    #[n(0)]
+    pub creator_id: AccountId,
 }
 
 /// Sends a mail again, at once.
@@ -271,6 +318,12 @@ pub struct SignInByCode {
     pub sign_in: accounts::SignIn,
     #[n(1)]
     pub code: u32,
+    /// The session that the browser has already. Since state version 4, like the next one.
+    #[n(2)]
+    pub session: Option<crate::SessionId>,
+    /// Whether the refresh token is the same for every attempt, so that a repetition gets the session of the first.
+    #[n(3)]
+    pub is_repeatable: Option<bool>,
 }
 
 /// Asks people by mail whether they want to follow a creator.
@@ -369,10 +422,13 @@ replies! {
     RequestMail(RequestMail) -> () { Reply::Accepted => () }
     Enqueue(Enqueue) -> u64 { Reply::Enqueued { cursor } => cursor }
     RecordMail(RecordMail) -> Vec<Mail> { Reply::Recorded(begun) => begun }
+    ReportBounces(ReportBounces) -> () { Reply::Accepted => () }
+    ResumeInvitations(ResumeInvitations) -> () { Reply::Accepted => () }
     Resend(Resend) -> Mail { Reply::Resent(mail) => mail }
     Advance(Advance) -> bool { Reply::Advanced { is_taken } => is_taken }
     MarkUnreachable(MarkUnreachable) -> () { Reply::Accepted => () }
     SetChannels(SetChannels) -> Channels { Reply::Changed(channels) => channels }
+    SetCreatorChannels(SetCreatorChannels) -> Channels { Reply::Changed(channels) => channels }
     AddDevice(AddDevice) -> Channels { Reply::Changed(channels) => channels }
     RemoveDevices(RemoveDevices) -> Channels { Reply::Changed(channels) => channels }
     SignInByCode(SignInByCode) -> Option<accounts::Session> {
@@ -413,4 +469,7 @@ pub enum Rejection {
         #[n(0)]
         left: u64,
     },
+    /// Too many of the creator's invitations bounced or were reported as spam. Since state version 4.
+    #[n(51)]
+    InvitationsStopped,
 }

@@ -23,7 +23,10 @@
 //! sealed with keys that end, like those of parcels.
 
 mod advance;
+mod bounces;
+mod creator_alerts;
 mod devices;
+mod guests;
 mod invite;
 mod messages;
 mod notices;
@@ -32,11 +35,16 @@ mod request_mail;
 mod send;
 mod table;
 mod types;
+mod usage;
 
+pub use bounces::{InvitationDelivery, invitation_delivery};
+pub use creator_alerts::may_alert_creator;
+pub(crate) use guests::apply_to_account;
 pub use messages::{
-    AddDevice, AddKeys, Advance, AnswerInvitation, Command, Enqueue, FinishedRange, GivenBack, GoneDevice, Invite,
-    InviteCounts, MailResult, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange,
-    RecordMail, Rejection, RemoveDevices, Reply, RequestMail, Resend, SetChannels, SignInByCode,
+    AddDevice, AddKeys, Advance, AnswerInvitation, Bounce, Command, Enqueue, FinishedRange, GivenBack, GoneDevice,
+    Invite, InviteCounts, MailResult, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange,
+    RecordMail, Rejection, RemoveDevices, Reply, ReportBounces, RequestMail, Resend, ResumeInvitations, SetChannels,
+    SetCreatorChannels, SignInByCode,
 };
 pub(crate) use notices::{mail_about_order, mail_reporter};
 pub use recipients::{mail_recipient, push_recipient};
@@ -49,8 +57,9 @@ pub use table::{
 pub use types::{
     ANSWER_MAX, BATCH_MAX, Broadcast, CODE_GUESSES, Channel, Channels, DEVICES_MAX, Device, ENDPOINT_MAX,
     INVITATIONS_MAX, Invitation, InvitationCounts, InvitationStatus, Keys, Kind, Mail, MailState, Progress, RANGES_MAX,
-    RETENTION_MS, Requests, SENDING_MS, TRIES_MAX, TakenRange,
+    RETENTION_MS, Requests, SENDING_MS, TRIES_MAX, TRIES_MS, TakenRange,
 };
+pub use usage::{Usage, usage};
 
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry};
@@ -62,9 +71,12 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::Enqueue(command) => send::enqueue(tx, entry, command),
         Command::RecordMail(command) => send::record_mail(tx, entry, command),
         Command::Resend(command) => send::resend(tx, entry, command),
-        Command::Advance(command) => advance::advance(tx, command),
+        Command::Advance(command) => advance::advance(tx, entry, command),
+        Command::ReportBounces(command) => bounces::report(tx, entry, command),
+        Command::ResumeInvitations(command) => bounces::resume(tx, command),
         Command::MarkUnreachable(command) => devices::mark_unreachable(tx, entry, command),
         Command::SetChannels(command) => devices::set_channels(tx, command),
+        Command::SetCreatorChannels(command) => devices::set_creator_channels(tx, command),
         Command::AddDevice(command) => devices::add_device(tx, entry, command),
         Command::RemoveDevices(command) => devices::remove_devices(tx, command),
         Command::SignInByCode(command) => request_mail::sign_in_by_code(tx, entry, command),

@@ -74,18 +74,29 @@ pub(crate) fn forget(tx: &mut Tx, _entry: &Entry, account: AccountId, limit: usi
 ///
 /// A wrong code costs a guess. Rejects what [`accounts::sign_in_by_mail`] rejects, and the code stays as it was.
 pub(super) fn sign_in_by_code(tx: &mut Tx, entry: &Entry, command: SignInByCode) -> Result<Reply, ApplyError> {
-    let (SignInByCode { sign_in, code }, kind) = (command, Kind::SignInCode);
+    let (SignInByCode { sign_in, code, session, is_repeatable }, kind) = (command, Kind::SignInCode);
     let account_id = sign_in.account_id;
+    if is_repeatable == Some(true)
+        && let Some(first) = accounts::repeated_session(tx, entry, account_id, &sign_in)?
+    {
+        return Ok(Reply::SignedIn(first));
+    }
     let stored = accounts::get(tx, account_id)?.zip(table::requests(tx, account_id, kind)?);
     let valid = stored.filter(|(account, requests)| requests.is_valid(kind, account, entry.now));
-    let Some((_, requests)) = valid else { return Ok(Reply::WrongCode) };
+    let Some((account, requests)) = valid else { return Ok(Reply::WrongCode) };
     let is_right = code == requests.code();
     let guesses_left = if is_right { 0 } else { requests.guesses_left - 1 };
     table::put_requests(tx, account_id, kind, &Requests { guesses_left, ..requests });
     if !is_right {
         return Ok(Reply::WrongCode);
     }
-    match accounts::sign_in_by_mail(tx, entry, sign_in)? {
+    let session = session.map(|id| accounts::session(tx, id)).transpose()?.flatten();
+    let is_own_session = session.is_some_and(|session| account.accepts_session(&session));
+    let reply = accounts::sign_in_by_mail(tx, entry, sign_in, is_own_session)?;
+    if !is_own_session {
+        super::guests::unsubscribe_guest(tx, entry, &account)?;
+    }
+    match reply {
         accounts::Reply::SignedIn(session) => Ok(Reply::SignedIn(session)),
         other => unreachable!("signing in opens a session: {other:?}"),
     }
@@ -219,7 +230,7 @@ mod tests {
         let (session_id, refresh_hash) = (SessionId::from_u128(1), [1; 32]);
         let (account_id, lifetime_ms, device) = (CREATOR, 1_000, None);
         let sign_in = SignIn { session_id, account_id, refresh_hash, lifetime_ms, session_epoch, device };
-        machine.messaging(Command::SignInByCode(SignInByCode { sign_in, code }))
+        machine.messaging(Command::SignInByCode(SignInByCode { sign_in, code, session: None, is_repeatable: None }))
     }
 
     #[test]

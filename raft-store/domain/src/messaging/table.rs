@@ -96,6 +96,10 @@ pub(super) fn put_requests(tx: &mut Tx, account: AccountId, kind: Kind, requests
     tx.put(requests_key(account, kind), requests);
 }
 
+pub(super) fn delete_requests(tx: &mut Tx, account: AccountId, kind: Kind) {
+    tx.delete(requests_key(account, kind));
+}
+
 pub(super) fn put_channels(tx: &mut Tx, account: AccountId, channels: &Channels) {
     if *channels == Channels::default() {
         tx.delete(channels_key(account));
@@ -117,6 +121,10 @@ pub(super) fn put_broadcast(tx: &mut Tx, broadcast: &Broadcast, was_open: bool) 
 
 pub(super) fn put_invitation(tx: &mut Tx, id: InvitationId, invitation: &Invitation) {
     tx.put(invitation_key(id), invitation);
+}
+
+pub(super) fn delete_invitation(tx: &mut Tx, id: InvitationId) {
+    tx.delete(invitation_key(id));
 }
 
 pub(super) fn put_no_invitations(tx: &mut Tx, anyone: InvitationId) {
@@ -158,7 +166,7 @@ pub fn due_mails(view: &dyn View, now: Timestamp, limit: usize) -> Result<Vec<Ma
         return Ok(due);
     }
     let end = now.after_ms(1).0.to_be_bytes();
-    for urgency in 0..=Kind::Invitation.urgency() {
+    for urgency in Kind::URGENCIES {
         let to = key(keys::MAIL_DUE, &[&[urgency], &end]);
         for (row, _) in view.scan(&[keys::MAIL_DUE, urgency], &to, ScanOrder::Forward, limit - due.len())? {
             let (_, _, id) = parse_due(&row)?;

@@ -32,6 +32,10 @@ pub(crate) fn check_access(
     drop: &Drop,
     account: AccountId,
 ) -> Result<Result<Option<String>, AccessError>, FatalError> {
+    // Neither costs a payment, so a made-up address would be enough to take part.
+    if (drop.unit_price.amount == 0 || drop.draw.is_some()) && accounts::is_unconfirmed_guest(view, account)? {
+        return Ok(Err(AccessError::EmailNotVerified));
+    }
     let Some(terms) = &drop.terms else { return Ok(Ok(None)) };
     let email = if drop.needs_verified_email() { accounts::confirmed_email(view, account)? } else { None };
     if drop.needs_verified_email() && email.is_none() {

@@ -30,14 +30,15 @@ pub(super) fn register(tx: &mut Tx, entry: &Entry, command: Register) -> Result<
 /// Makes a buyer a creator, or changes or renews the application of one who is not approved. Without name keys, no
 /// approval is needed, unless an operator has declined the account. For an approved creator nothing changes.
 ///
-/// Rejects, in this order: `BadField`, `NotFound`, `CannotApply`, `NameTaken`, and what editing an account rejects.
-/// Emits `SessionsClosed` for a buyer.
+/// Rejects, in this order: `BadField`, `NotFound`, `CannotApply`, `accounts::Guest`, `NameTaken`, and what editing an
+/// account rejects. Emits `SessionsClosed` for a buyer.
 pub(super) fn apply(tx: &mut Tx, entry: &Entry, command: Apply) -> Result<Reply, ApplyError> {
     let Apply { account_id: id, display_name, message, name_keys, keep } = command;
     ensure(length::at_most(tx, MESSAGE_MAX, &message)?, Rejection::BadField)?;
     let account = accounts::get(tx, id)?.filter(|account| account.disabled_at.is_none()).ok_or(Rejection::NotFound)?;
     let before = table::seller(tx, id)?;
     ensure(account.role != Role::Operator && !before.is_suspended, Rejection::CannotApply)?;
+    accounts::ensure_no_guest(tx, id)?;
     if account.role == Role::Creator && before.is_approved() {
         return Ok(Reply::Application(account, before.application));
     }

@@ -30,7 +30,12 @@ pub fn commands() -> Vec<domain::Command> {
         Command::SetChannels(set_channels()),
         Command::AddDevice(add_device()),
         Command::RemoveDevices(RemoveDevices { account_id: CREATOR }),
-        Command::SignInByCode(SignInByCode { sign_in: values::sign_in(), code: 123_456 }),
+        Command::SignInByCode(SignInByCode {
+            sign_in: values::sign_in(),
+            code: 123_456,
+            session: None,
+            is_repeatable: None,
+        }),
         Command::Invite(invite()),
         Command::AnswerInvitation(AnswerInvitation { id: INVITATION, accept: Some(new_follower()) }),
     ];

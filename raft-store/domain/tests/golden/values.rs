@@ -52,6 +52,7 @@ pub fn commands() -> Vec<Command> {
         accounts::Command::VerifyEmail(VerifyEmail { account_id: CREATOR }).into(),
     ];
     commands.extend(golden::accounts::commands().into_iter().map(Command::from));
+    commands.extend(golden::guests::commands().into_iter().map(Command::from));
     commands.extend([
         Command::from(products::Command::Create(create())),
         products::Command::Edit(edit_product()).into(),
@@ -116,6 +117,9 @@ pub fn rejections() -> Vec<Rejection> {
         accounts::Rejection::TooMany.into(),
         accounts::Rejection::SecondFactorNeeded.into(),
         accounts::Rejection::ProofUsed.into(),
+        accounts::Rejection::Guest.into(),
+        accounts::Rejection::EmailConfirmed.into(),
+        accounts::Rejection::TooManyCorrections.into(),
         products::Rejection::NotACreator.into(),
         products::Rejection::NotFound.into(),
         products::Rejection::Changed { version: VERSION }.into(),
@@ -289,6 +293,7 @@ pub fn create() -> Create {
         tags: vec!["home".into(), "light".into()],
         pictures: None,
         safety_information: None,
+        draft: None,
     }
 }
 
@@ -309,6 +314,7 @@ fn edit_product() -> products::Edit {
         tags: Some(vec!["home".into()]),
         pictures: None,
         safety_information: None,
+        draft: None,
     }
 }
 
@@ -457,6 +463,8 @@ pub fn account() -> Account {
         sites: None,
         second_factor: None,
         password_mailed_at: None,
+        guest: None,
+        email_corrections: None,
         language: None,
     }
 }
@@ -549,6 +557,7 @@ pub fn product() -> Product {
         retired: false,
         pictures: None,
         safety_information: None,
+        draft: None,
     }
 }
 

@@ -32,7 +32,7 @@ fn accounts(view: &MemView) -> CheckResult {
     let accounts: Vec<Account> = decoded(view, keys::ACCOUNT);
     let by_email = accounts.iter().filter(|account| account.closed_at.is_none()).flat_map(|account| {
         let former = account.former_email.iter().map(|former| &former.email);
-        let addresses = std::iter::once(&account.email).chain(former);
+        let addresses = std::iter::once(&account.email).chain(former).filter(|email| !email.is_empty());
         addresses.map(move |email| [email.to_lowercase().as_bytes(), &codec::encode(&account.id)].concat())
     });
     assert_same_entries("accounts by address", by_email, index_entries(view, keys::ACCOUNT_BY_EMAIL))?;
@@ -55,6 +55,10 @@ fn sessions(view: &MemView) -> CheckResult {
 fn products(view: &MemView) -> CheckResult {
     let mut products: Vec<Product> = decoded(view, keys::PRODUCT);
     products.retain(|product| !product.retired);
+    let drafts = products.iter().filter(|product| product.is_draft());
+    let drafts = drafts.map(|product| [product.creator_id.bytes(), product.id.bytes()].concat());
+    assert_same_entries("drafts by creator", drafts, index_entries(view, keys::DRAFT_BY_CREATOR))?;
+    products.retain(|product| !product.is_draft());
     let by_creator = products.iter().map(|product| [product.creator_id.bytes(), product.id.bytes()].concat());
     assert_same_entries("products by creator", by_creator, index_entries(view, keys::PRODUCT_BY_CREATOR))?;
     let by_tag = products.iter().flat_map(|product| {

@@ -48,8 +48,9 @@ pub async fn create(
         api::PublicRole::Creator => Role::Creator,
     };
     let api::CreateAccount { email, password, display_name, .. } = body;
-    let new = NewAccount { email, password, display_name, role, language };
-    register(&state, &context, wait_limit, None, idempotency, new).await
+    let new = NewAccount { email: email.clone(), password, display_name, role, language };
+    let registered = register(&state, &context, wait_limit, None, idempotency, new).await;
+    registered.map_err(|problem| super::guests::explain_taken_email(&state, &email, problem))
 }
 
 /// Read the caller's account.
@@ -210,7 +211,7 @@ pub async fn ensure_no_legacy_spelling(state: &AppState, email: &str) -> Result<
 
 /// Change the password.
 ///
-/// Needs the current password. All other sessions of the account are closed.
+/// Needs the current password. An account without one sends an empty one, within an hour of signing in. All other sessions of the account are closed.
 #[utoipa::path(put, path = "/v1/me/password", operation_id = "change", tag = "accounts", security(("bearer" = [])), request_body = api::ChangePassword, responses(
     (status = 204, description = "The password was changed. This session stays open."),
     (status = 401, description = "`bad_credentials`: the current password is wrong.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
@@ -227,9 +228,14 @@ pub async fn change_password(
     let mut validator = Validator::default();
     validator.length(&body.new_password, PASSWORD_LENGTH, "/new_password");
     validator.finish()?;
-    let email = load_account(&state, caller.account_id()).await?.email;
+    let account = load_account(&state, caller.account_id()).await?;
     let wait_limit = context.wait_limit();
-    let owner = check_credentials(&state, &context, wait_limit, &email, body.current_password).await?;
+    let is_first = account.password_hash.is_empty() && body.current_password.is_empty();
+    let owner = if is_first && state.require_version(4).is_ok() {
+        first_password_owner(&state, &caller).await?
+    } else {
+        check_credentials(&state, &context, wait_limit, &account.email, body.current_password).await?
+    };
     let command = ChangePassword {
         account_id: owner.id,
         password_hash: hash_password(&state, wait_limit, body.new_password, &owner.email, &owner.display_name).await?,
@@ -240,6 +246,21 @@ pub async fn change_password(
     let (_, index) = state.propose(&context.request_id, command).await?;
     state.auth.invalidate_account(owner.id);
     Ok(ApiResponse::no_content().at(index))
+}
+
+/// The caller's account, if it may set a password without giving one. Session and account are read from the same current
+/// state, so that a session that a mailed code has just ended cannot set one.
+async fn first_password_owner(state: &AppState, caller: &Caller) -> Result<Account, Problem> {
+    caller.ensure_recent(state).await?;
+    state.backend.linearizable().await?;
+    let active = read_state(&*state.backend, |view| accounts::active_session(view, caller.0.session_id))?.value;
+    let rejection = match active {
+        None => accounts::Rejection::SessionEnded,
+        Some((_, account)) if account.is_guest() => accounts::Rejection::Guest,
+        Some((_, account)) if !account.password_hash.is_empty() => accounts::Rejection::ChangedSince,
+        Some((_, account)) => return Ok(account),
+    };
+    Err(Rejection::Accounts(rejection).into())
 }
 
 /// Remove the password.

@@ -7,7 +7,9 @@ use axum::extract::{Path, State};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::accounts::{Account, ChangePassword, PasswordCheck, SignIn, VerifyEmail};
+use livedrop_domain::accounts::{
+    Account, ChangePassword, ConfirmEmail, DisownEmail, PasswordCheck, SignIn, VerifyEmail,
+};
 use livedrop_domain::messaging::{
     self, AddDevice, Channel, Channels, ENDPOINT_MAX, Kind, RemoveDevices, RequestMail, SetChannels,
 };
@@ -22,6 +24,7 @@ use livedrop_texts::text;
 use super::accounts::{account_shape, find_account, hash_password};
 use super::drops::parse_id;
 use super::drops::status::ensure_owner;
+use super::guests::repeatable_token;
 use super::second_factor::{FirstStep, with_ticket};
 use super::sessions::{device_name, session_shape};
 use super::webhooks::address_detail;
@@ -29,7 +32,7 @@ use crate::auth::{PASSWORD_LENGTH, RefreshToken};
 use crate::rest::body::Json;
 use crate::rest::consistency;
 use crate::rest::context::Context;
-use crate::rest::middleware::identity::{Caller, Seller};
+use crate::rest::middleware::identity::{Caller, Seller, bearer, identify};
 use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -77,7 +80,8 @@ pub async fn read_verification(
 /// Say that a stranger has opened the account, by the link in a mail.
 ///
 /// For those whose address was used. All sessions and API keys of the account end, and so do its password, its passkeys
-/// and its second step. It can only be entered by mail from then on.
+/// and its second step. It can only be entered by mail from then on. A guest account loses the address instead, and keeps
+/// its session and orders: its buyer may only have mistyped.
 #[utoipa::path(delete, path = "/v1/email_verifications/{token}", operation_id = "disown_account", tag = "accounts",
     params(("token" = String, Path, description = "The last part of the link.")), responses(
     (status = 204, description = "The stranger is out. The address is not confirmed."),
@@ -93,6 +97,11 @@ pub async fn disown(
     // An old backup can make this link, so it must not lock out an owner who is known.
     if account.email_verified_at.is_some() {
         return Err(link_ended());
+    }
+    if account.is_guest() {
+        let command = DisownEmail { account_id: account.id, email: account.email };
+        let (_, index) = state.propose(&context.request_id, command).await?;
+        return Ok(ApiResponse::no_content().at(index));
     }
     let command = ChangePassword {
         account_id: account.id,
@@ -120,7 +129,7 @@ pub async fn verify_email(
     context: Context,
 ) -> Result<ApiResponse, Problem> {
     let owner = open_link(&state, Purpose::VerifyEmail, &token).await?;
-    let index = confirm_email(&state, &context, owner.id).await?;
+    let index = confirm_email(&state, &context, owner).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
@@ -206,7 +215,10 @@ pub async fn request_sign_in_code(
 ///
 /// If it is the first proof of the address, all that has opened the account before ends, since it may be a stranger's:
 /// password, other sessions, API keys, passkeys and second step. `POST /v1/password_resets` helps to a new password.
-#[utoipa::path(post, path = "/v1/sessions/by_code", operation_id = "sign_in_by_code", tag = "sessions", request_body = api::SignInByCode, responses(
+/// Nothing ends if the request has the access token of a session of that account.
+#[utoipa::path(post, path = "/v1/sessions/by_code", operation_id = "sign_in_by_code", tag = "sessions",
+    params(("Idempotency-Key" = Option<String>, Header, min_length = 1, max_length = 255, description = "With a random key of at least 20 characters, the request can be repeated and returns the same session.")),
+    request_body = api::SignInByCode, responses(
     (status = 201, description = "The session.", body = Session),
     (status = 401, description = "`bad_credentials`: the code is wrong or has ended. `second_factor_required`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 403, description = "`account_disabled`", body = rest::Problem, content_type = "application/problem+json"),
@@ -502,9 +514,13 @@ pub fn link_ended() -> Problem {
 }
 
 /// Marks the address of an account as confirmed, and returns the log index.
-async fn confirm_email(state: &AppState, context: &Context, account_id: AccountId) -> Result<u64, Problem> {
-    let command = VerifyEmail { account_id };
-    let (_, index) = state.propose(&context.request_id, command).await?;
+async fn confirm_email(state: &AppState, context: &Context, account: Account) -> Result<u64, Problem> {
+    let Account { id: account_id, email, .. } = account;
+    let (_, index) = match state.require_version(4) {
+        // The address may be corrected between the check of the link and this command.
+        Ok(()) => state.propose(&context.request_id, ConfirmEmail { account_id, email }).await?,
+        Err(_) => state.propose(&context.request_id, VerifyEmail { account_id }).await?,
+    };
     Ok(index)
 }
 
@@ -526,7 +542,14 @@ async fn create_session(
 ) -> Result<Option<ApiResponse>, Problem> {
     state.backend.linearizable().await?;
     let account = read_state(&*state.backend, |view| find_account(view, email))?.value;
-    let token = RefreshToken::generate(ids::session(state.now()));
+    let is_version_4 = state.require_version(4).is_ok();
+    let repeatable = repeatable_token(state, headers, &format!("{code} {email}")).filter(|_| is_version_4);
+    let is_repeatable = repeatable.is_some().then_some(true);
+    let mut token = repeatable.unwrap_or_else(|| RefreshToken::generate(ids::session(state.now())));
+    let caller = match bearer(headers) {
+        Ok(token) if is_version_4 => identify(state, token).await.ok().filter(|caller| caller.key.is_none()),
+        _ => None,
+    };
     let sign_in = SignIn {
         session_id: token.session_id,
         account_id: account.as_ref().map_or_else(|| ids::account(state.now()), |account| account.id),
@@ -535,7 +558,8 @@ async fn create_session(
         session_epoch: account.as_ref().and_then(|account| account.session_epoch),
         device: Some(device_name(headers)),
     };
-    let command = messaging::SignInByCode { sign_in, code };
+    let command =
+        messaging::SignInByCode { sign_in, code, session: caller.map(|caller| caller.session_id), is_repeatable };
     let (session, index) = match state.propose(&context.request_id, command).await {
         Ok((Some(session), index)) => (session, index),
         // The code is wrong.
@@ -551,7 +575,9 @@ async fn create_session(
     };
     // The state machine opens no session without an account.
     let Some(account) = account else { return Ok(None) };
-    if account.email_verified_at.is_none() {
+    // A repetition gets the session of the first request.
+    token.session_id = session.id;
+    if account.email_verified_at.is_none() || account.is_guest() {
         // Its other sessions have ended.
         state.auth.invalidate_account(account.id);
     }

@@ -98,6 +98,9 @@ pub async fn change_email(
     let email = validate_email(&mut validator, &body.email, "/email");
     validator.finish()?;
     let (account_id, email) = (caller.account_id(), email.expect("invalid addresses were rejected"));
+    if super::accounts::load_account(&state, account_id).await?.is_guest() {
+        return Err(Rejection::Accounts(accounts::Rejection::Guest).into());
+    }
     if state.mailer.is_some() {
         state.count_mail_request(context.client).await?;
         return propose_mail(&state, &context, account_id, Kind::NewEmail, Some(email)).await;

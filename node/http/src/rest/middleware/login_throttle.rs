@@ -93,6 +93,17 @@ impl AppState {
         }
     }
 
+    /// Counts a request for a guest account. No password is hashed for it, so nothing else slows it down.
+    ///
+    /// Rejects with 429 `too_many_requests` while the address has to wait.
+    pub(in crate::rest) async fn count_new_guest(&self, client: IpAddr) -> Result<(), Problem> {
+        let Some(limits) = &self.limits else { return Ok(()) };
+        let subject = Subject { policy: Policy::Guests, name: address_key(client) };
+        let Some(wait_ns) = limits.check(subject, std::time::Instant::now()).await.wait_ns else { return Ok(()) };
+        metrics::counter!("livedrop_limits_refused_total", "policy" => "guests").increment(1);
+        Err(too_many(text("detail-too-many-guests"), wait_ns.div_ceil(1_000_000)))
+    }
+
     /// Resets the failures of an account.
     pub(in crate::rest) async fn reset_login_failures(&self, email: &str) {
         if let Some(limits) = &self.limits {

@@ -116,7 +116,7 @@ impl RateLimiter {
         let policy = match policy {
             Policy::Account => self.account.clone(),
             Policy::Address => self.address.clone(),
-            Policy::Key { .. } => policy_header(&self.limits, policy),
+            Policy::Key { .. } | Policy::Guests => policy_header(&self.limits, policy),
         };
         RateLimitStatus { policy, remaining: left }
     }
@@ -156,6 +156,7 @@ fn policy_name(policy: Policy) -> &'static str {
     match policy {
         Policy::Account => "account",
         Policy::Address => "address",
+        Policy::Guests => "guests",
         Policy::Key { .. } => "key",
     }
 }

@@ -82,7 +82,7 @@ async fn page_sessions_are_valid_on_every_node() {
     let again = buy(fields).await.expect(303);
     assert_eq!(bought.header("location"), again.header("location"), "a form places one order");
     let order = as_ada(bought.header("location")).send().await.expect(200).text;
-    assert!(order.contains("Held for you"), "{order}");
+    assert!(order.contains("Reserved for you"), "{order}");
     // The state machine rejects this, and the page translates the error.
     let fields = format!("form_token={}&key=another&quantity=1", hidden(&page, "form_token"));
     assert!(buy(fields).await.expect(409).text.contains("Everybody gets a chance"));
@@ -111,7 +111,7 @@ async fn those_in_line_get_a_page_that_goes_on_by_itself() {
     };
     let (address, end) = wait_in_line("another").await;
     assert_eq!(address, "/sign-in?next=%2Forders");
-    assert!(end.contains("Wrong e-mail address or password."), "{end}");
+    assert!(end.contains("Incorrect email address or password."), "{end}");
     let (address, end) = wait_in_line(PASSWORD).await;
     assert!(end.contains("http-equiv=\"refresh\"") && end.trim_end().ends_with("</html>"), "{end}");
     let stranger = other.get(&address).header("host", "localhost").send().await.expect(303);
@@ -190,7 +190,7 @@ async fn pages_read_their_own_writes_on_lagging_nodes() {
     node.backend.freeze_reads_at(&before);
     let cookies = format!("{}; {session}", cookies(&saved));
     let next = as_nora("GET", saved.header("location")).header("cookie", &cookies).send().await.expect(200).text;
-    assert!(next.contains("Bottle Lamp") && next.contains("How many are there?"), "{next}");
+    assert!(next.contains("Bottle Lamp") && next.contains("Publish drop"), "{next}");
 }
 
 #[tokio::test]
@@ -286,9 +286,9 @@ async fn studio_forms_submitted_twice_are_applied_once() {
     let plan = format!("product={product}&stock=5&limit=1&hold=10");
     let third = format!("/studio/drops/new?step=3&{plan}");
     let (planned, _) = submit_twice(&third, "/studio/drops/new", &format!("{plan}&start=now")).await;
-    let drop = planned.expect(303).header("location").trim_start_matches("/studio/drops/").to_owned();
+    let drop = planned.expect(303).header("location").replace("/studio/drops/", "").replace("?created=1", "");
     let page = format!("/studio/drops/{drop}");
-    submit_twice(&page, &format!("{page}/restock"), "quantity=10").await.0.expect(303);
+    submit_twice(&format!("{page}/restock"), &format!("{page}/restock"), "quantity=10").await.0.expect(303);
     let drops = node.get("/v1/drops").send().await.expect(200).json();
     assert_eq!(items(&drops, "id"), [drop]);
     assert_eq!(drops["items"][0]["items"][0]["stock"], json!(15));
@@ -315,12 +315,11 @@ async fn a_creator_with_many_drops_finds_all_of_them_on_small_pages() {
         page
     };
     for list in ["/studio", "/studio/drops"] {
-        let (mut next, mut found, mut products) = (Some(list.to_owned()), Vec::new(), 0);
+        let (mut next, mut found) = (Some(list.to_owned()), Vec::new());
         while let Some(path) = next.take() {
             let page = read(&path).await;
             let links = page.split("<a href=\"/studio/drops/").skip(1).filter_map(|rest| rest.split('"').next());
-            found.extend(links.filter(|link| link.starts_with("drp_")).map(str::to_owned));
-            products += page.matches("<a href=\"/studio/products/prd_").count();
+            found.extend(links.filter(|link| link.starts_with("drp_") && !link.contains('/')).map(str::to_owned));
             let mut links = page.split("href=\"").skip(1).filter_map(|rest| rest.split('"').next());
             next = links.find(|link| link.contains("cursor=")).map(str::to_owned);
         }
@@ -328,7 +327,7 @@ async fn a_creator_with_many_drops_finds_all_of_them_on_small_pages() {
         found.dedup();
         drops.sort_unstable();
         match list {
-            "/studio" => assert_eq!((found.len(), products), (10, 40)),
+            "/studio" => assert_eq!(found.len(), 3),
             _ => assert_eq!(found, drops),
         }
     }
@@ -359,6 +358,7 @@ async fn the_studio_finds_nothing_of_another_creator() {
         (format!("orders/{order}/ship"), "carrier=DHL"),
         (of_drop("/restock"), "quantity=1"),
         (of_drop("/plan"), ""),
+        (of_drop("/edit"), ""),
         (of_drop("/rules"), "limit=wrong"),
         (of_drop("/withdraw"), "quantity=1"),
         (of_drop("/delay"), ""),

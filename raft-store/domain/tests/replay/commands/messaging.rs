@@ -3,9 +3,10 @@
 
 use livedrop_domain::accounts::SignIn;
 use livedrop_domain::messaging::{
-    AddDevice, Advance, AnswerInvitation, Channel, Command, Enqueue, FinishedRange, GivenBack, GoneDevice, Invite,
-    Keys, Kind, MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange,
-    RecordMail, RemoveDevices, RequestMail, Resend, SetChannels, SignInByCode,
+    AddDevice, Advance, AnswerInvitation, Bounce, Channel, Command, Enqueue, FinishedRange, GivenBack, GoneDevice,
+    Invite, Keys, Kind, MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail,
+    NextRange, RecordMail, RemoveDevices, ReportBounces, RequestMail, Resend, ResumeInvitations, SetChannels,
+    SetCreatorChannels, SignInByCode,
 };
 use livedrop_domain::shipping::SealedAddress;
 use livedrop_domain::{AccountId, Command as AnyCommand, InvitationId, MailId, SessionId};
@@ -93,9 +94,17 @@ fn account_commands() -> BoxedStrategy<Command> {
         2 => (account(), any::<u32>(), any::<u32>()).prop_map(|(account_id, mail_off, push_off)| {
             Command::SetChannels(SetChannels { account_id, mail_off, push_off })
         }),
+        1 => (account(), any::<u32>(), any::<u32>()).prop_map(|(account_id, mail_off, push_off)| {
+            Command::SetCreatorChannels(SetCreatorChannels { account_id, mail_off, push_off })
+        }),
         6 => (account(), device).prop_map(|(account_id, endpoint)| {
             Command::AddDevice(AddDevice { account_id, endpoint, p256dh: [4; 65], auth: [5; 16] })
         }),
+        1 => (1..4_u128, account(), any::<bool>()).prop_map(|(n, account_id, are_complaints)| {
+            let addresses = vec![Bounce { anyone: livedrop_domain::InvitationId::from_u128(n), account_id: Some(account_id) }];
+            Command::ReportBounces(ReportBounces { addresses, are_complaints })
+        }),
+        1 => account().prop_map(|creator_id| Command::ResumeInvitations(ResumeInvitations { creator_id })),
         1 => account().prop_map(|account_id| Command::RemoveDevices(RemoveDevices { account_id })),
         2 => (vec(gone, 0..3), vec(account(), 0..2))
             .prop_map(|(devices, emails)| Command::MarkUnreachable(MarkUnreachable { devices, emails })),
@@ -103,7 +112,7 @@ fn account_commands() -> BoxedStrategy<Command> {
             let (session_id, refresh_hash, session_epoch) = (SessionId::from_u128(session), [1; 32], None);
             let sign_in =
                 SignIn { session_id, account_id, refresh_hash, lifetime_ms: 60_000, session_epoch, device: None };
-            Command::SignInByCode(SignInByCode { sign_in, code })
+            Command::SignInByCode(SignInByCode { sign_in, code, session: None, is_repeatable: None })
         }),
     ]
     .boxed()
@@ -144,5 +153,5 @@ fn account() -> impl Strategy<Value = AccountId> {
 }
 
 fn news() -> impl Strategy<Value = Kind> {
-    prop_oneof![6 => Just(Kind::Opening), 1 => Just(Kind::Reminder), 1 => Just(Kind::SoldOut)]
+    prop_oneof![6 => Just(Kind::Opening), 1 => Just(Kind::Reminder), 1 => Just(Kind::SoldOut), 2 => select(Kind::FOR_CREATORS.to_vec())]
 }

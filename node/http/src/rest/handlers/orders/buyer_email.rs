@@ -13,10 +13,10 @@ pub fn is_visible_to(caller: &Identity) -> bool {
     caller.role == Role::Creator && rights::holds(caller, Right::Fulfil)
 }
 
-/// The email address of the buyer of a confirmed order, unless the account was closed.
+/// The email address of the buyer of a confirmed order, unless the account was closed or disowned.
 pub fn of(view: &dyn View, order: &Order) -> Result<Option<String>, FatalError> {
     if order.status != Status::Confirmed {
         return Ok(None);
     }
-    Ok(accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.closed_at.is_none()).map(|buyer| buyer.email))
+    Ok(accounts::get(view, order.buyer_id)?.map(|buyer| buyer.email).filter(|email| !email.is_empty()))
 }

@@ -1,0 +1,54 @@
+### Buying and following with an email address alone.
+
+## Forms
+
+guest-needs-cookies = Dieser Shop braucht Cookies. Erlaube sie und versuch es noch einmal.
+guest-available-again = Bei deinem Versuch war das ausverkauft, jetzt ist es verfügbar. Versuch es noch einmal.
+guest-no-email = Dein Konto hat keine E-Mail-Adresse. Gib zuerst auf der Seite deiner Bestellung eine an.
+account-code-sent = Gib den 6-stelligen Code ein, den wir an <bdi>{ $email }</bdi> geschickt haben.
+account-outbox-open = E-Mails der Demo öffnen
+account-outbox-refresh = Neue E-Mails abrufen
+account-outbox-none = Noch keine E-Mails
+sign-up-password-hint = Mindestens 8 Zeichen
+sign-up-guest = Diese E-Mail-Adresse wurde hier schon als Gast verwendet. Gib den Code und noch einmal dein Passwort ein, um zu zeigen, dass sie dir gehört.
+sign-up-code-wrong = Dieser Code ist falsch oder abgelaufen. Lass das Feld leer, um einen neuen zu bekommen.
+
+## Following
+
+follow-title = { $creator } folgen
+follow-heading = <bdi>{ $creator }</bdi> folgen
+follow-lead = Erfahre, wenn neue Drops starten. Du kannst das jederzeit beenden.
+follow-submit = Folgen
+follow-other-email = Andere E-Mail-Adresse verwenden
+follow-done = Du folgst <bdi>{ $creator }</bdi>
+follow-done-text = Wir sagen dir Bescheid, wenn neue Drops starten.
+follow-confirm = Damit du Neuigkeiten per E-Mail bekommst, öffne den Bestätigungslink in unserer E-Mail an <bdi>{ $email }</bdi>.
+follow-continue = Weiter
+
+## The email address of an order
+
+order-email-receipt = Beleg und Updates gehen an <bdi>{ $email }</bdi>.
+order-email-missing = Die angegebene E-Mail-Adresse gehört jemand anderem. Gib deine an, um den Beleg zu bekommen.
+order-email-change = E-Mail-Adresse korrigieren
+order-email-hint = Wenn du schon bezahlt hast, schicken wir den Beleg noch einmal.
+order-email-save = E-Mail-Adresse speichern
+order-email-back = Zurück
+order-email-taken = Diese E-Mail-Adresse gehört zu einem anderen Konto, und Bestellungen lassen sich nicht übertragen. Verwende eine andere.
+
+## Confirming
+
+confirm-lead-guest = <bdi>{ $email }</bdi> wurde am { $date } in diesem Shop angegeben. Bestätige nur, wenn du das warst.
+confirm-disowned-guest = Wir haben deine E-Mail-Adresse aus diesem Konto entfernt. Du bekommst dazu keine E-Mails mehr.
+confirm-view-order = Bestellung ansehen
+mail-guest-confirm = Bestätige deine E-Mail-Adresse mit dem Button unten. Du brauchst kein Passwort: Auf jedem Gerät kannst du dich mit einem Code per E-Mail anmelden.
+mail-guest-button = Bestätigen und Bestellung ansehen
+mail-guest-reason = Diese E-Mail-Adresse wurde bei einer Bestellung angegeben. Warst du das nicht? Klick auf den Button und wähle „{ confirm-not-me }“.
+
+## Errors of the API
+
+detail-guest = Als Gast geht das nicht. Melde dich zuerst mit einem Code per E-Mail an.
+detail-email-of-guest = Diese E-Mail-Adresse wurde hier schon als Gast verwendet. Melde dich mit einem Code per E-Mail an und wähle dann ein Passwort.
+detail-email-confirmed = Deine E-Mail-Adresse ist schon bestätigt. Du kannst sie in den Einstellungen ändern.
+detail-too-many-corrections = Diese E-Mail-Adresse wurde zu oft korrigiert. Bitte melde dich bei uns.
+detail-too-many-guests = Aus deinem Netzwerk kommen gerade zu viele neue Kunden. Warte kurz und versuch es noch einmal.
+detail-key-short = Dieser Idempotency-Key schützt eine Sitzung und braucht deshalb mindestens { $least } zufällige Zeichen.

@@ -1,0 +1,54 @@
+### Buying and following with an email address alone.
+
+## Forms
+
+guest-needs-cookies = This shop needs cookies. Allow them, then try again.
+guest-available-again = This was sold out when you tried, but it is available now. Try again.
+guest-no-email = Your account has no email address. Add one on the page of your order first.
+account-code-sent = Enter the 6-digit code we emailed to <bdi>{ $email }</bdi>.
+account-outbox-open = Open the demo's emails
+account-outbox-refresh = Check for new emails
+account-outbox-none = No emails yet
+sign-up-password-hint = At least 8 characters
+sign-up-guest = This email address has been used here as a guest. To show that it's yours, enter the code, and your password once more.
+sign-up-code-wrong = This code is incorrect or has expired. Leave the field empty to get a new one.
+
+## Following
+
+follow-title = Follow { $creator }
+follow-heading = Follow <bdi>{ $creator }</bdi>
+follow-lead = Get notified when their drops open. You can unfollow at any time.
+follow-submit = Follow
+follow-other-email = Use a different email
+follow-done = You're following <bdi>{ $creator }</bdi>
+follow-done-text = We'll let you know when their drops open.
+follow-confirm = To get these updates by email, open the confirmation link in our email to <bdi>{ $email }</bdi>.
+follow-continue = Continue
+
+## The email address of an order
+
+order-email-receipt = Receipt and updates go to <bdi>{ $email }</bdi>.
+order-email-missing = The email address you entered belongs to someone else. Enter yours to get your receipt.
+order-email-change = Correct email address
+order-email-hint = If you've already paid, we'll send the receipt again.
+order-email-save = Save email address
+order-email-back = Go back
+order-email-taken = This email address belongs to another account, and orders can't be moved between accounts. Use a different one.
+
+## Confirming
+
+confirm-lead-guest = <bdi>{ $email }</bdi> was entered in this shop on { $date }. Confirm only if that was you.
+confirm-disowned-guest = We've removed your email address from that account. You won't get any more emails about it.
+confirm-view-order = View your order
+mail-guest-confirm = Confirm your email address with the button below. You don't need a password: on any device, you can sign in with an emailed code.
+mail-guest-button = Confirm email and view order
+mail-guest-reason = This email address was entered for an order. If that wasn't you, use the button and choose “{ confirm-not-me }”.
+
+## Errors of the API
+
+detail-guest = A guest can't do this. Sign in with an emailed code first.
+detail-email-of-guest = This email address has been used here as a guest. Sign in with an emailed code, then choose a password.
+detail-email-confirmed = Your email address is already confirmed. You can change it in your settings.
+detail-too-many-corrections = This email address has been corrected too many times. Please contact us.
+detail-too-many-guests = Too many new customers are using your network right now. Wait a moment, then try again.
+detail-key-short = This Idempotency-Key protects a session, so it needs at least { $least } random characters.

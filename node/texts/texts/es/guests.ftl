@@ -1,0 +1,54 @@
+### Buying and following with an email address alone.
+
+## Forms
+
+guest-needs-cookies = Esta tienda necesita cookies. Permítelas e inténtalo de nuevo.
+guest-available-again = Estaba agotado cuando lo intentaste, pero ya está disponible. Inténtalo de nuevo.
+guest-no-email = Tu cuenta no tiene correo electrónico. Añade uno primero en la página de tu pedido.
+account-code-sent = Escribe el código de 6 cifras que enviamos a <bdi>{ $email }</bdi>.
+account-outbox-open = Abrir los correos de la demo
+account-outbox-refresh = Buscar correos nuevos
+account-outbox-none = Aún no hay correos
+sign-up-password-hint = Al menos 8 caracteres
+sign-up-guest = Este correo ya se ha usado aquí como invitado. Para demostrar que es tuyo, escribe el código y de nuevo tu contraseña.
+sign-up-code-wrong = Este código no es correcto o ha caducado. Deja el campo vacío para recibir otro.
+
+## Following
+
+follow-title = Seguir a { $creator }
+follow-heading = Seguir a <bdi>{ $creator }</bdi>
+follow-lead = Recibe un aviso cuando se abran sus drops. Puedes dejar de seguir cuando quieras.
+follow-submit = Seguir
+follow-other-email = Usar otro correo
+follow-done = Ya sigues a <bdi>{ $creator }</bdi>
+follow-done-text = Te avisaremos cuando se abran sus drops.
+follow-confirm = Para recibir los avisos por correo, abre el enlace de confirmación que enviamos a <bdi>{ $email }</bdi>.
+follow-continue = Continuar
+
+## The email address of an order
+
+order-email-receipt = El recibo y los avisos se envían a <bdi>{ $email }</bdi>.
+order-email-missing = El correo que escribiste es de otra persona. Escribe el tuyo para recibir el recibo.
+order-email-change = Corregir el correo
+order-email-hint = Si ya has pagado, te enviaremos el recibo de nuevo.
+order-email-save = Guardar correo
+order-email-back = Volver
+order-email-taken = Este correo pertenece a otra cuenta y los pedidos no se pueden trasladar. Usa otro.
+
+## Confirming
+
+confirm-lead-guest = <bdi>{ $email }</bdi> se usó en esta tienda el { $date }. Confirma solo si fuiste tú.
+confirm-disowned-guest = Hemos quitado tu correo de esa cuenta. No recibirás más mensajes sobre ella.
+confirm-view-order = Ver tu pedido
+mail-guest-confirm = Confirma tu correo con el botón de abajo. No necesitas contraseña: en cualquier dispositivo puedes iniciar sesión con un código por correo.
+mail-guest-button = Confirmar y ver el pedido
+mail-guest-reason = Este correo se indicó en un pedido. Si no fuiste tú, usa el botón y elige «{ confirm-not-me }».
+
+## Errors of the API
+
+detail-guest = Un invitado no puede hacer esto. Inicia sesión primero con un código por correo.
+detail-email-of-guest = Este correo ya se ha usado aquí como invitado. Inicia sesión con un código por correo y elige después una contraseña.
+detail-email-confirmed = Tu correo ya está confirmado. Puedes cambiarlo en los ajustes.
+detail-too-many-corrections = Este correo se ha corregido demasiadas veces. Ponte en contacto con nosotros.
+detail-too-many-guests = Hay demasiados clientes nuevos en tu red ahora mismo. Espera un momento e inténtalo de nuevo.
+detail-key-short = Esta Idempotency-Key protege una sesión, así que necesita al menos { $least } caracteres aleatorios.

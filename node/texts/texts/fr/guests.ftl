@@ -1,0 +1,54 @@
+### Buying and following with an email address alone.
+
+## Forms
+
+guest-needs-cookies = Cette boutique a besoin de cookies. Autorisez-les, puis réessayez.
+guest-available-again = C'était épuisé lors de votre tentative, mais c'est disponible à présent. Réessayez.
+guest-no-email = Votre compte n'a pas d'adresse e-mail. Ajoutez-en une sur la page de votre commande.
+account-code-sent = Saisissez le code à 6 chiffres envoyé à <bdi>{ $email }</bdi>.
+account-outbox-open = Ouvrir les e-mails de la démo
+account-outbox-refresh = Relever les e-mails
+account-outbox-none = Pas encore d'e-mails
+sign-up-password-hint = Au moins 8 caractères
+sign-up-guest = Cette adresse e-mail a déjà été utilisée ici en tant qu'invité. Pour montrer qu'elle est à vous, saisissez le code, puis à nouveau votre mot de passe.
+sign-up-code-wrong = Ce code est incorrect ou a expiré. Laissez le champ vide pour en recevoir un autre.
+
+## Following
+
+follow-title = Suivre { $creator }
+follow-heading = Suivre <bdi>{ $creator }</bdi>
+follow-lead = Soyez prévenu à l'ouverture de ses drops. Vous pouvez vous désabonner à tout moment.
+follow-submit = Suivre
+follow-other-email = Utiliser une autre adresse
+follow-done = Vous suivez <bdi>{ $creator }</bdi>
+follow-done-text = Nous vous préviendrons à l'ouverture de ses drops.
+follow-confirm = Pour recevoir ces nouvelles par e-mail, ouvrez le lien de confirmation envoyé à <bdi>{ $email }</bdi>.
+follow-continue = Continuer
+
+## The email address of an order
+
+order-email-receipt = Le reçu et le suivi sont envoyés à <bdi>{ $email }</bdi>.
+order-email-missing = L'adresse e-mail saisie appartient à une autre personne. Saisissez la vôtre pour recevoir le reçu.
+order-email-change = Corriger l'adresse e-mail
+order-email-hint = Si vous avez déjà payé, nous vous renverrons le reçu.
+order-email-save = Enregistrer l'adresse
+order-email-back = Retour
+order-email-taken = Cette adresse appartient à un autre compte, et les commandes ne peuvent pas être transférées. Utilisez-en une autre.
+
+## Confirming
+
+confirm-lead-guest = <bdi>{ $email }</bdi> a été saisie dans cette boutique le { $date }. Ne confirmez que si c'était vous.
+confirm-disowned-guest = Nous avons retiré votre adresse de ce compte. Vous ne recevrez plus d'e-mails à son sujet.
+confirm-view-order = Voir votre commande
+mail-guest-confirm = Confirmez votre adresse e-mail avec le bouton ci-dessous. Pas besoin de mot de passe : sur tout appareil, vous pouvez vous connecter avec un code reçu par e-mail.
+mail-guest-button = Confirmer et voir la commande
+mail-guest-reason = Cette adresse a été saisie pour une commande. Si ce n'était pas vous, utilisez le bouton et choisissez « { confirm-not-me } ».
+
+## Errors of the API
+
+detail-guest = Un invité ne peut pas faire cela. Connectez-vous d'abord avec un code reçu par e-mail.
+detail-email-of-guest = Cette adresse a déjà été utilisée ici en tant qu'invité. Connectez-vous avec un code reçu par e-mail, puis choisissez un mot de passe.
+detail-email-confirmed = Votre adresse e-mail est déjà confirmée. Vous pouvez la modifier dans vos paramètres.
+detail-too-many-corrections = Cette adresse e-mail a été corrigée trop de fois. Contactez-nous.
+detail-too-many-guests = Trop de nouveaux clients utilisent votre réseau en ce moment. Patientez un instant, puis réessayez.
+detail-key-short = Cette Idempotency-Key protège une session : il lui faut au moins { $least } caractères aléatoires.
