@@ -49,24 +49,39 @@ impl<S: Send + Sync> FromRequest<S> for UploadForm {
     async fn from_request(request: Request, state: &S) -> Result<Self, PageError> {
         let context = request.extensions().get::<RequestContext>().cloned().ok_or(PageError::StaleForm)?;
         let cross_site = is_cross_site(request.headers());
+        let form = UploadForm::read(request, state).await?;
+        if cross_site || !form.has_token_of(&context) {
+            return Err(PageError::StaleForm);
+        }
+        if let Some(key) = form.field(IDEMPOTENCY_KEY_FIELD) {
+            context.api().set_idempotency_key(key);
+        }
+        Ok(form)
+    }
+}
+
+impl UploadForm {
+    /// Reads the body, without any check of where it comes from.
+    pub async fn read<S: Send + Sync>(request: Request, state: &S) -> Result<Self, PageError> {
         let media_type = request.headers().get(CONTENT_TYPE);
         let has_parts = media_type.is_some_and(|value| value.as_bytes().starts_with(b"multipart/form-data"));
-        let form = if has_parts {
+        Ok(if has_parts {
             let parts = Multipart::from_request(request, state).await;
             let parts = parts.map_err(|error| PageError::InvalidForm(error.body_text()))?;
             read_parts(parts).await.map_err(|error| PageError::InvalidForm(error.body_text()))?
         } else {
             let body = request.into_body().collect().await.map_err(|error| PageError::Internal(error.to_string()))?;
             UploadForm { fields: parse(&body.to_bytes())?, files: Vec::new() }
-        };
-        let field = |name: &str| form.fields.iter().find(|(other, _)| other == name).map(|(_, value)| value.as_str());
-        if cross_site || !context.is_csrf_token_valid(field(CSRF_TOKEN_FIELD).unwrap_or_default()) {
-            return Err(PageError::StaleForm);
-        }
-        if let Some(key) = field(IDEMPOTENCY_KEY_FIELD) {
-            context.api().set_idempotency_key(key);
-        }
-        Ok(form)
+        })
+    }
+
+    /// Whether the form has the CSRF token of this browser.
+    pub fn has_token_of(&self, context: &RequestContext) -> bool {
+        context.is_csrf_token_valid(self.field(CSRF_TOKEN_FIELD).unwrap_or_default())
+    }
+
+    pub fn field(&self, name: &str) -> Option<&str> {
+        self.fields.iter().find(|(other, _)| other == name).map(|(_, value)| value.as_str())
     }
 }
 

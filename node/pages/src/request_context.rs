@@ -15,7 +15,7 @@ use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri};
 use jiff::Timestamp;
 use livedrop_proto::input::display_email;
-use livedrop_proto::rest::accounts::{Account, Role};
+use livedrop_proto::rest::accounts::{Account, Role, Session};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
 use livedrop_texts::Language;
@@ -35,6 +35,14 @@ const CDN_CACHE_POLICY: &str = "public, max-age=1, stale-while-revalidate=2, sta
 /// For pages in other languages than English: most content delivery networks ignore that they vary by language.
 const CDN_NO_STORE: &str = "no-store";
 const SPECULATION_RULES: HeaderName = HeaderName::from_static("speculation-rules");
+
+/// An extension of the request: the shop sends mail and the cluster supports guest accounts.
+#[derive(Debug, Clone, Copy)]
+pub struct OffersGuests;
+
+/// An extension of the request: the cluster supports phone numbers in shipping addresses.
+#[derive(Debug, Clone, Copy)]
+pub struct StoresPhoneNumbers;
 
 /// The context of one request: the visitor, their account, and access to the API.
 #[derive(Clone)]
@@ -66,6 +74,11 @@ struct Inner {
     has_cached_assets: bool,
     /// Whether there are unread notifications.
     has_unread: bool,
+    offers_guests: bool,
+    stores_phone_numbers: bool,
+    jar: CookieJar,
+    /// The cookie of a session that was opened during the request. It is set whatever the response is.
+    new_session: Arc<OnceLock<HeaderValue>>,
 }
 
 impl RequestContext {
@@ -118,6 +131,41 @@ impl RequestContext {
     /// Whether the shop sends mail.
     pub fn sends_mail(&self) -> bool {
         self.0.settings.mail
+    }
+
+    pub fn stores_phone_numbers(&self) -> bool {
+        self.0.stores_phone_numbers
+    }
+
+    /// Whether an email address is enough to buy or follow.
+    pub fn offers_guests(&self) -> bool {
+        self.0.offers_guests
+    }
+
+    /// Signs the browser in, and returns the context for the rest of the request. The browser must have sent its CSRF
+    /// cookie.
+    pub fn sign_in(&self, session: &Session) -> RequestContext {
+        let Inner { settings, now, jar, .. } = *self.0;
+        self.0.new_session.get_or_init(|| Tokens::new(session, now).to_cookie(jar, &settings));
+        RequestContext(Arc::new(Inner {
+            api: self.0.api.clone().with_token(&session.access_token),
+            account: Some(Account { email: display_email(&session.account.email), ..session.account.clone() }),
+            obstacle: None,
+            address: self.0.address.clone(),
+            csrf_cookie: self.0.csrf_cookie.clone(),
+            new_csrf_token: OnceLock::new(),
+            has_form: AtomicBool::new(false),
+            has_card_field: AtomicBool::new(false),
+            uploads: AtomicBool::new(false),
+            has_unread: false,
+            new_session: self.0.new_session.clone(),
+            ..*self.0
+        }))
+    }
+
+    /// Whether the browser was signed in during this request.
+    pub fn has_new_session(&self) -> bool {
+        self.0.new_session.get().is_some()
     }
 
     /// Whether this is a demo, whose mails are a page.
@@ -178,6 +226,11 @@ impl RequestContext {
         }
     }
 
+    /// Whether the browser has sent a CSRF cookie.
+    pub fn has_csrf_cookie(&self) -> bool {
+        self.0.csrf_cookie.is_some()
+    }
+
     /// Whether a form's token matches the browser's cookie.
     pub fn is_csrf_token_valid(&self, token: &str) -> bool {
         self.0.csrf_cookie.as_deref().is_some_and(|ours| !ours.is_empty() && ours == token)
@@ -212,6 +265,8 @@ pub fn random_token() -> String {
 /// headers.
 pub async fn provide_context(State(pages): State<Pages>, mut request: Request, next: Next) -> Response {
     let unread_form = request.extensions_mut().remove::<UnreadForm>();
+    let stores_phone_numbers = request.extensions().get::<StoresPhoneNumbers>().is_some();
+    let offers_guests = request.extensions().get::<OffersGuests>().is_some();
     let headers = request.headers();
     let (jar, now) = (CookieJar::for_request(headers), (pages.0.settings.now)());
     let min_index = jar.read(headers, MIN_INDEX_COOKIE).and_then(|index| index.parse().ok());
@@ -248,6 +303,10 @@ pub async fn provide_context(State(pages): State<Pages>, mut request: Request, n
             wants_fragment,
             has_cached_assets,
             has_unread,
+            offers_guests,
+            stores_phone_numbers,
+            jar,
+            new_session: Arc::default(),
         }))
     };
     let account = authenticated.as_ref().ok().and_then(|visitor| visitor.account.as_ref());
@@ -282,6 +341,7 @@ pub async fn provide_context(State(pages): State<Pages>, mut request: Request, n
     // Some caches ignore `Vary` and would serve a fragment as the page.
     let personal = context.account().is_some() || context.0.has_form.load(Ordering::Relaxed) || wants_fragment;
     let headers = response.headers_mut();
+    let cookie = context.0.new_session.get().cloned().or(cookie);
     // A page that signs in or out sets the session cookie itself.
     let is_session = |cookie: &HeaderValue| cookie.to_str().is_ok_and(|cookie| cookie.contains(SESSION_COOKIE));
     if let Some(cookie) = cookie.filter(|_| !headers.get_all(SET_COOKIE).iter().any(is_session)) {

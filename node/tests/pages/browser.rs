@@ -29,6 +29,8 @@ pub struct Browser {
     pub cookies: BTreeMap<String, String>,
     pub host: &'static str,
     pub user_agent: Option<&'static str>,
+    /// A node tells its pages so if it sends mail and state version 4 is active.
+    pub offers_guests: bool,
 }
 
 /// A response.
@@ -75,7 +77,14 @@ impl Browser {
     pub fn with_settings(shop: &Shop, settings: Settings) -> Self {
         CLOCK.set(Some(shop.backend().clone()));
         let pages = livedrop_pages::router(shop.router(0), settings);
-        Browser { shop: shop.clone(), pages, cookies: BTreeMap::new(), host: "127.0.0.1:8081", user_agent: None }
+        Browser {
+            shop: shop.clone(),
+            pages,
+            cookies: BTreeMap::new(),
+            host: "127.0.0.1:8081",
+            user_agent: None,
+            offers_guests: false,
+        }
     }
 
     /// Another window with the same cookies.
@@ -132,6 +141,10 @@ impl Browser {
         let body = self.shop.bytes_with_ids(&to_bytes(body, usize::MAX).await.unwrap());
         let mut request = Request::from_parts(head, Body::from(body));
         request.headers_mut().extend(self.user_agent.map(|agent| (header::USER_AGENT, agent.parse().unwrap())));
+        request.extensions_mut().insert(livedrop_pages::StoresPhoneNumbers);
+        if self.offers_guests {
+            request.extensions_mut().insert(livedrop_pages::OffersGuests);
+        }
         let cookies: Vec<String> = self.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
         request.headers_mut().insert(header::HOST, self.host.parse().unwrap());
         request.headers_mut().insert(header::COOKIE, cookies.join("; ").parse().unwrap());

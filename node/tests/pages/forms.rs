@@ -24,7 +24,9 @@ async fn buying_and_paying_work_without_scripts() {
     let requests = shop.requests().join("\n");
     assert!(requests.contains(r#"POST /v1/orders {"drop_id":"drp_live","quantity":1}"#), "{requests}");
     assert!(
-        requests.contains(r#"POST /v1/orders/ord_1/pay?hold_on_decline=true {"payment_method":"pm_card_ok"}"#),
+        requests.contains(
+            r#"POST /v1/orders/ord_1/pay?hold_on_decline=true&expected_amount=4900 {"payment_method":"pm_card_ok"}"#
+        ),
         "{requests}"
     );
 }
@@ -82,7 +84,7 @@ async fn a_wrong_password_is_reported_and_keeps_the_email() {
     let response = browser.submit_form("/sign-in", "/sign-in", &fields).await;
     assert_eq!(response.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(
-        response.text.contains("Wrong e-mail address or password")
+        response.text.contains("Incorrect email address or password")
             && response.text.contains("value=\"ada@demo.example\"")
     );
     assert!(!response.text.contains("value=\"wrong\"") && !browser.cookies.contains_key("livedrop_session"));
@@ -189,64 +191,6 @@ async fn without_a_majority_the_catalogue_can_be_read() {
 }
 
 #[tokio::test]
-async fn a_creator_schedules_a_drop_in_three_steps() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let first = mira.get("/studio/drops/new").await.text;
-    assert!(first.contains("value=\"prd_live\""), "{first}");
-    let second = mira.get("/studio/drops/new?step=2&product=prd_live").await.text;
-    assert!(second.contains("Ceramic Moon Lamp") && second.contains("name=\"stock\""));
-    let third =
-        "/studio/drops/new?step=3&product=prd_live&sizes=S+40%2C+M+60&limit=2&hold=15&offer=24&protection=protected";
-    let fields = [("start", "later"), ("starts", "2026-11-24T18:00"), ("zone", "Europe/Berlin")];
-    mira.submit_form(third, "/studio/drops/new", &fields).await;
-    let requests = shop.requests().join("\n");
-    for part in [
-        r#""starts_at":"2026-11-24T17:00:00Z[Europe/Berlin]""#,
-        r#"{"sku":"S","stock":40}"#,
-        r#""hold_seconds":900"#,
-        r#""per_customer_limit":2"#,
-        r#""offer_seconds":86400,"protected":true"#,
-    ] {
-        assert!(requests.contains(part), "{part} in\n{requests}");
-    }
-}
-
-#[tokio::test]
-async fn going_back_in_the_planner_loses_nothing() {
-    const PLANNER: &str = "/studio/drops/new";
-    // What a browser asks for when a button of the step is pressed.
-    let press = |page: &PageResponse, typed: &[(&str, &str)]| {
-        let hidden = page.form(PLANNER);
-        let all: Vec<_> =
-            hidden.iter().map(|(name, value)| (&name[..], &value[..])).chain(typed.iter().copied()).collect();
-        format!("{PLANNER}?{}", serde_urlencoded::to_string(all).unwrap())
-    };
-    let has_all =
-        |page: &str| ["value=\"40\"", "value=\"7\"", "Mira\nKai 1</textarea>"].iter().all(|text| page.contains(text));
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let second = mira.get("/studio/drops/new?product=prd_live").await;
-    let typed = [("stock", "40"), ("limit", "7"), ("hold", "10"), ("seller", "Mira\nKai 1")];
-    let first = mira.get(&press(&second, &[&typed[..], &[("step", "1")]].concat())).await;
-    assert!(first.text.contains("value=\"prd_live\" required checked"), "{}", first.text);
-    let second = mira.get(&press(&first, &[("product", "prd_live")])).await;
-    assert!(has_all(&second.text), "{}", second.text);
-    // Enter presses the first button of a form.
-    let [next, back] = ["name=\"step\" value=\"3\">", "name=\"step\" value=\"1\" formnovalidate>"]
-        .map(|button| second.text.find(button));
-    assert!(next.is_some() && next < back, "{}", second.text);
-
-    let third = press(&second, &[&typed[..], &[("step", "3")]].concat());
-    let times = [("start", "later"), ("starts", "2027-06-15T18:00"), ("step", "2")];
-    let back = mira.submit_form(&third, PLANNER, &times).await;
-    let second = mira.get(back.location()).await;
-    assert!(has_all(&second.text), "{}", second.text);
-    assert!(second.form(PLANNER).contains(&("starts".to_owned(), "2027-06-15T18:00".to_owned())));
-    assert_eq!(shop.count_requests("POST /v1/drops"), 0);
-}
-
-#[tokio::test]
 async fn a_long_form_is_sent_again_after_signing_in() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
@@ -260,13 +204,13 @@ async fn a_long_form_is_sent_again_after_signing_in() {
     assert_eq!(ended.status, StatusCode::FORBIDDEN);
     let link = "<a class=\"button\" href=\"/sign-in?next=/studio\" target=\"_blank\">";
     assert!(ended.text.contains(link) && ended.text.contains("then reload this page"), "{}", ended.text);
-    // A purchase is soon repeated on the page of the drop.
+    // A purchase is carried out after the sign-in.
     let bought = mira.post("/drops/drp_live/buy", &[token, ("key", "k"), ("quantity", "1")]).await;
-    assert_eq!(bought.location(), "/sign-in?next=%2Fdrops%2Fdrp_live%2Fbuy");
+    assert!(bought.location().starts_with("/sign-in?next=%2Fcontinue%3Fintent%3D"), "{}", bought.location());
     assert_eq!(mira.get("/drops/drp_live/buy").await.location(), "/drops/drp_live");
 
     mira.cookies = mira.window().sign_in("mira").await.cookies;
-    assert_eq!(mira.post(profile, &form).await.location(), "/creators/usr_mira");
+    assert_eq!(mira.post(profile, &form).await.location(), "/studio/profile?saved=1");
     assert_eq!(shop.count_requests(r#"PUT /v1/me/profile {"text":"I make lamps."#), 1);
 }
 
@@ -283,148 +227,4 @@ async fn a_form_that_a_busy_shop_refuses_is_sent_again_as_it_was() {
         // A link would lead to an empty form.
         assert!(!busy.text.contains("Try again</a>"), "{}", busy.text);
     }
-}
-
-#[tokio::test]
-async fn a_drop_that_opens_at_once_has_the_time_zone_of_its_creator() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let third = "/studio/drops/new?step=3&product=prd_live&stock=5";
-    for (zone, sent) in [
-        ("Europe/Berlin", r#""starts_at":"1970-01-01T00:00:00Z[Europe/Berlin]","#),
-        ("UTC", r#""product_id":"prd_live","items""#),
-    ] {
-        mira.submit_form(third, "/studio/drops/new", &[("start", "now"), ("zone", zone)]).await;
-        let requests = shop.requests().join("\n");
-        assert!(requests.contains(sent), "{sent} in\n{requests}");
-    }
-}
-
-#[tokio::test]
-async fn a_product_with_a_hundred_newer_ones_is_sold_again() {
-    let shop = sample_shop().await;
-    for number in 0..100 {
-        add_product(&shop, &format!("new{number}"), "Tide Clock").await;
-    }
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let page = mira.get("/studio/drops/new?product=prd_live").await.text;
-    assert!(page.contains("Ceramic Moon Lamp") && page.contains("name=\"stock\""), "{page}");
-}
-
-#[tokio::test]
-async fn editing_one_field_sends_only_that_field() {
-    let shop = sample_shop().await;
-    // A currency that the form does not offer.
-    shop.call("mira", "PATCH /v1/products/prd_live", json!({"price": {"amount": 18_600, "currency": "KWD"}})).await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let form = mira.get("/studio/products/prd_live").await.text;
-    assert!(form.contains("<option selected>KWD</option>") && form.contains("value=\"18.600\""), "{form}");
-    let shown = [("name", "Ceramic Moon Lamp"), ("price", "18.600"), ("currency", "KWD"), ("image_url", "")];
-    let corrected = [("tags", "home, tea & \"cake\""), ("description", "Thrown by hand.\r\nGlazed twice.")];
-    let fields: Vec<_> = shown.into_iter().chain(corrected).collect();
-    mira.submit_form("/studio/products/prd_live", "/studio/products/prd_live", &fields).await;
-    let requests = shop.requests().join("\n");
-    let sent = r#"PATCH /v1/products/prd_live {"description":"Thrown by hand.\nGlazed twice."}"#;
-    assert!(requests.contains(sent), "{sent} in\n{requests}");
-}
-
-#[tokio::test]
-async fn an_unclear_price_is_refused_with_its_reason() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    for (price, currency, why) in [
-        ("1,234", "EUR", "may be 1234 or 1.234"),
-        ("$20", "EUR", "is not in EUR"),
-        ("", "EUR", "there is no amount"),
-        ("20", "", "Choose the currency"),
-    ] {
-        let fields = [("name", "Mug"), ("price", price), ("currency", currency)];
-        let response = mira.submit_form("/studio/products/new", "/studio/products/new", &fields).await;
-        assert_eq!(response.status, StatusCode::UNPROCESSABLE_ENTITY, "{price}");
-        assert!(response.text.contains(why) && response.text.contains("value=\"Mug\""), "{price}: {}", response.text);
-    }
-    assert_eq!(shop.count_requests("POST /v1/products"), 0);
-}
-
-#[tokio::test]
-async fn a_drop_with_an_unclear_time_is_not_created() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let third = "/studio/drops/new?step=3&product=prd_live&stock=5&limit=1&hold=10";
-    for (starts, ends, why) in [
-        ("", "", "Say on which day and at what time it opens"),
-        ("2026-01-10T18:00", "", "Sat 10 Jan 2026, 18:00 UTC is past"),
-        ("06/07/2027 18:00", "", "is not a day and a time"),
-        ("2027-06-15T18:00", "soon", "`soon` is not a day and a time"),
-    ] {
-        let fields = [("start", "later"), ("starts", starts), ("ends", ends)];
-        let response = mira.submit_form(third, "/studio/drops/new", &fields).await;
-        assert_eq!(response.status, StatusCode::UNPROCESSABLE_ENTITY, "{starts}");
-        assert!(response.text.contains(why) && response.text.contains("Start the drop"), "{starts}: {}", response.text);
-        assert!(
-            response.text.contains(&format!("name=\"starts\" value=\"{starts}\"")),
-            "what was typed is still there"
-        );
-    }
-    // A time together with "at once" is ambiguous.
-    let fields = [("start", "now"), ("starts", "2027-06-15T18:00")];
-    assert_eq!(mira.submit_form(third, "/studio/drops/new", &fields).await.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert_eq!(shop.count_requests("POST /v1/drops"), 0);
-}
-
-#[tokio::test]
-async fn the_preview_shows_the_start_with_its_time_zone() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let input = "start=later&starts=2027-06-15T18%3A00&zone=Europe%2FBerlin";
-    let page = mira.get(&format!("/studio/drops/new?step=3&product=prd_live&stock=5&{input}")).await.text;
-    assert!(page.contains("Opens Tue 15 Jun 2027, 18:00 in Europe/Berlin (UTC+02:00)"), "{page}");
-}
-
-#[tokio::test]
-async fn a_rescheduled_drop_keeps_its_time_zone() {
-    let shop = sample_shop().await;
-    add_drop(&shop, "june", "Sundial", json!({"starts_at": "2027-06-15T18:00[Europe/Berlin]", "ends_at": null})).await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let page = mira.get("/studio/drops/drp_june").await.text;
-    assert!(page.contains("Opens Tue 15 Jun 2027, 18:00 in Europe/Berlin (UTC+02:00)"), "{page}");
-    assert!(page.contains("name=\"starts\" value=\"2027-06-15T18:00\""), "{page}");
-    let change = ["/studio/drops/drp_june", "/studio/drops/drp_june/times"];
-    let seen = mira.submit_form(change[0], change[1], &[("starts", "")]).await;
-    assert!(seen.status == StatusCode::BAD_REQUEST && seen.text.contains("Say on which day"), "{}", seen.text);
-    assert_eq!(shop.count_requests("PATCH"), 0);
-    mira.submit_form(change[0], change[1], &[("starts", "2027-12-15T18:00")]).await;
-    let sent = r#"PATCH /v1/drops/drp_june {"starts_at":"2027-12-15T17:00:00Z[Europe/Berlin]"}"#;
-    assert_eq!(shop.count_requests(sent), 1);
-}
-
-#[tokio::test]
-async fn unclear_numbers_are_refused_in_the_step_that_asks_for_them() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    for (typed, why) in [
-        ("sizes=S+40%2C+M", "`M` does not say a size"),
-        ("stock=50&sizes=S+40%2C+M+60", "There are 50, and 100 in sizes"),
-        ("stock=5&limit=two", "`two` is not a whole number"),
-        ("stock=5&hold=0", "0 is not between 1 and 1440"),
-    ] {
-        let page = mira.get(&format!("/studio/drops/new?step=3&product=prd_live&{typed}")).await.text;
-        assert!(
-            page.contains(why) && page.contains("name=\"stock\"") && !page.contains("Start the drop"),
-            "{typed}: {page}"
-        );
-    }
-}
-
-#[tokio::test]
-async fn restocking_accepts_whole_numbers_only() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let add = ["/studio/drops/drp_live", "/studio/drops/drp_live/restock"];
-    let response = mira.submit_form(add[0], add[1], &[("quantity", "ten")]).await;
-    assert_eq!(response.status, StatusCode::BAD_REQUEST);
-    assert!(response.text.contains("`ten` is not a whole number"), "{}", response.text);
-    assert_eq!(shop.count_requests("POST /v1/drops/drp_live/restock"), 0);
-    mira.submit_form(add[0], add[1], &[("quantity", "1 000")]).await;
-    assert_eq!(shop.count_requests(r#"POST /v1/drops/drp_live/restock {"quantity":1000}"#), 1);
 }

@@ -18,7 +18,7 @@ async fn a_visitor_allows_a_site_to_place_orders() {
     assert_eq!(ada.submit_form(&sign_in, "/sign-in", &fields).await.location(), CONNECT);
 
     let page = ada.get(CONNECT).await;
-    let question = "<bdi>mira.example</bdi> may place orders of <bdi>Mira</bdi>'s drops for you. You pay here.";
+    let question = "<bdi>mira.example</bdi> will be able to reserve <bdi>Mira</bdi>'s drops for you.";
     assert!(page.text.contains(question) && !page.text.contains("connect.js"), "{}", page.text);
     assert!(page.header(header::CONTENT_SECURITY_POLICY).contains("frame-ancestors 'none'"));
     let form = page.form(&CONNECT.replace('&', "&#38;"));
@@ -26,7 +26,7 @@ async fn a_visitor_allows_a_site_to_place_orders() {
     let allowed = ada.post(CONNECT, &fields).await;
     let (_, after) = allowed.text.split_once("data-key=\"").expect("the page hands the key over");
     let (key, after) = after.split_once('"').unwrap();
-    let is_for_site = after.starts_with(" data-origin=\"https://mira.example\"");
+    let is_for_site = after.trim_start().starts_with("data-origin=\"https://mira.example\"");
     assert!(allowed.text.contains("connect.js") && is_for_site, "{}", allowed.text);
     shop.reserve(key, "ord_1", "drp_live", 1).await;
     assert_eq!(allowed.header(header::CACHE_CONTROL), "private, no-store");
@@ -37,7 +37,7 @@ async fn a_visitor_allows_a_site_to_place_orders() {
         let address = format!("/connect?drop=drp_live&origin={other}");
         for page in [ada.get(&address).await, ada.post(&address, &fields).await] {
             assert_eq!(page.status, StatusCode::FORBIDDEN, "{other}");
-            assert!(page.text.contains("This site may not sell this drop") && !page.text.contains("ldk_"), "{other}");
+            assert!(page.text.contains("allowed to sell this drop") && !page.text.contains("ldk_"), "{other}");
         }
     }
     assert_eq!(shop.count_requests("POST /v1/me/api_keys"), 1);
@@ -61,12 +61,12 @@ async fn a_creator_names_a_site_and_copies_a_drop_into_it() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = "/studio/site";
     let typed = [("origin", "mira.example/lamps"), ("origin", " "), ("origin", "http://localhost:8000")];
-    assert_eq!(mira.submit_form(page, page, &typed).await.location(), page);
+    assert_eq!(mira.submit_form(page, page, &typed).await.location(), "/studio/site?saved=1");
     let sites = shop.get("mira", "/v1/me/sites").await;
     assert_eq!(sites["origins"], json!(["https://mira.example", "http://localhost:8000"]));
     let refused = mira.submit_form(page, page, &[("origin", "http://mira.example")]).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
-    for text in ["Each address must be the beginning of an address", "value=\"http://mira.example\""] {
+    for text in ["id=\"field-origin-0-error\">Must be", "value=\"http://mira.example\""] {
         assert!(refused.text.contains(text), "{text} in\n{}", refused.text);
     }
 

@@ -3,7 +3,6 @@
 use askama::Template;
 use axum::extract::{Query, State};
 use http::{HeaderMap, StatusCode};
-use livedrop_proto::rest::messaging::SignInByCode;
 use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
@@ -12,6 +11,7 @@ use crate::error_page::PageError;
 use crate::form::Form;
 use crate::layout::{Frame, Page};
 use crate::request_context::{RequestContext, local_redirect};
+use crate::shop::actions::sign_in_by_code;
 use crate::shop::sign_in::{refusal, start_session};
 use crate::{Pages, t};
 
@@ -61,16 +61,13 @@ pub async fn submit(
             let wrong = request_mail(&context, op::RequestSignInCode::new, email).await?;
             (wrong.is_none().then_some(""), wrong)
         }
-        Some(code) => {
-            let body = SignInByCode { email: email.to_owned(), code: code.clone() };
-            match context.api().request(op::SignInByCode::new(body)).send().await {
-                Ok(session) => return Ok(start_session(&pages, &context, &headers, &session, next).await),
-                Err(error) => match second_step::address(&context, &error, next) {
-                    Some(address) => return Ok(Page::redirect(&address)),
-                    None => (Some(code.as_str()), Some(refusal(error, t("account-code-wrong"))?)),
-                },
-            }
-        }
+        Some(code) => match sign_in_by_code(&context, email, code).await {
+            Ok(session) => return Ok(start_session(&pages, &context, &headers, &session, next).await),
+            Err(error) => match second_step::address(&context, &error, next) {
+                Some(address) => return Ok(Page::redirect(&address)),
+                None => (Some(code.as_str()), Some(refusal(error, t("account-code-wrong"))?)),
+            },
+        },
     };
     let status = if wrong.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     Page::render_with_status(status, &CodePage { frame: context.frame(), next, email, code, wrong })

@@ -23,8 +23,7 @@ struct InvitationPage {
     invitation: Invitation,
     email: String,
     name: String,
-    /// Whether the name was refused.
-    is_wrong: bool,
+    name_error: Option<&'static str>,
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
@@ -36,8 +35,8 @@ async fn render_page(context: &RequestContext, id: &str, status: StatusCode, nam
     match context.api().get(op::ReadInvitation::new(id)).await {
         Ok(invitation) => {
             let email = display_email(&invitation.email);
-            let is_wrong = !status.is_success();
-            let page = InvitationPage { frame: context.frame(), invitation, email, name, is_wrong };
+            let name_error = (!status.is_success()).then(|| t("account-wrong-name"));
+            let page = InvitationPage { frame: context.frame(), invitation, email, name, name_error };
             Page::render_with_status(status, &page)
         }
         Err(error) => ended(context, error),

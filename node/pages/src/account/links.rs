@@ -1,7 +1,7 @@
 //! The links in mails that confirm, change or bring back an address, switch the second step off, and end news.
 
 use askama::Template;
-use axum::extract::Path;
+use axum::extract::{Path, Query};
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::accounts::Account;
 use livedrop_proto::rest::operations as op;
@@ -52,16 +52,25 @@ pub struct ConfirmForm {
     answer: Option<String>,
 }
 
+#[derive(Deserialize)]
+pub struct ConfirmParams {
+    /// The order whose receipt had the link.
+    order: Option<String>,
+}
+
 pub async fn confirm(
     context: RequestContext,
     Path(token): Path<String>,
+    Query(params): Query<ConfirmParams>,
     Form(form): Form<ConfirmForm>,
 ) -> Result<Page, PageError> {
     if form.answer.is_some() {
         return disown(&context, &token).await;
     }
+    let order_url = params.order.map(|id| format!("/orders/{}", crate::format::percent_encode(&id)));
+    let button = order_url.as_deref().map_or(to_the_shop(), |url| (t("confirm-view-order"), url));
     match context.api().request(op::VerifyEmail::new(&token)).execute().await {
-        Ok(()) => notice(&context, t("confirm-done"), t("confirm-done-text"), to_the_shop()),
+        Ok(()) => notice(&context, t("confirm-done"), t("confirm-done-text"), button),
         Err(error) => verification_ended(&context, error),
     }
 }
@@ -69,7 +78,11 @@ pub async fn confirm(
 /// Keeps the person out who has opened an account with the address of the visitor.
 async fn disown(context: &RequestContext, token: &str) -> Result<Page, PageError> {
     let button = (t("confirm-choose-password"), "/forgot");
+    let account = context.api().get_optional(op::ReadEmailVerification::new(token)).await?;
     match context.api().request(op::DisownAccount::new(token)).execute().await {
+        Ok(()) if account.is_some_and(|account| account.is_guest()) => {
+            notice(context, t("confirm-disowned"), t("confirm-disowned-guest"), to_the_shop())
+        }
         Ok(()) => notice(context, t("confirm-disowned"), t("confirm-disowned-text"), button),
         Err(error) => link_ended(context, error, t("confirm-disown-ended"), button),
     }

@@ -162,7 +162,8 @@ pub async fn end_session(context: &RequestContext, headers: &HeaderMap, next: &s
     Page::redirect(next).with_cookie(CookieJar::for_request(headers).remove(SESSION_COOKIE))
 }
 
-async fn close_session(context: &RequestContext) {
+/// Ends the session of the request on the cluster, and leaves the cookie as it is.
+pub async fn close_session(context: &RequestContext) {
     if let Err(error) = context.api().request(op::EndCurrentSession::new()).execute().await {
         tracing::debug!(%error, "the session was not closed and will expire");
     }

@@ -1,14 +1,19 @@
 //! Creating an account.
+//!
+//! An address that a guest has used gets a mailed code, with which the guest account becomes the new one. So its orders
+//! stay, and somebody who only typed the address cannot keep its owner out.
 
 use askama::Template;
 use axum::extract::{Query, State};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode};
-use livedrop_proto::rest::accounts::{CreateAccount, PublicRole};
+use livedrop_proto::rest::accounts::{ChangePassword, CreateAccount, EditAccount, PublicRole};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
-use super::sign_in::{NextParams, start_session};
+use super::actions::{send_code, sign_in_by_code};
+use super::sign_in::{NextParams, refusal, start_session};
 use crate::error_page::PageError;
 use crate::form::Form;
 use crate::layout::{Frame, Page};
@@ -28,6 +33,7 @@ struct SignUpPage<'a> {
     name: &'a str,
     email: &'a str,
     sells: bool,
+    awaits_code: bool,
     /// The error of each field.
     wrong: FieldErrors,
 }
@@ -37,6 +43,7 @@ struct FieldErrors {
     name: Option<String>,
     email: Option<&'static str>,
     password: Option<&'static str>,
+    code: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -45,6 +52,8 @@ pub struct SignUpForm {
     email: String,
     password: String,
     sells: Option<String>,
+    #[serde(default)]
+    email_code: String,
     next: Option<String>,
 }
 
@@ -61,6 +70,7 @@ pub async fn show(context: RequestContext, Query(NextParams { next }): Query<Nex
         name: "",
         email: "",
         sells,
+        awaits_code: false,
         wrong: FieldErrors::default(),
     })
 }
@@ -82,22 +92,46 @@ pub async fn submit(
         "/" if sells => "/studio",
         next => next,
     };
-    match sign_in_queue::open_session(&context, SessionRequest::SignUp(account)).await {
+    match sign_in_queue::open_session(&context, SessionRequest::SignUp(account.clone())).await {
         Ok(SessionOutcome::Session(session)) => {
             Ok(start_session(&pages, &context, &headers, &session, next).await.into_response())
         }
         Ok(SessionOutcome::Queued(waiting)) => waiting.respond(&pages, &context, next, late_refusal),
         Err(error) => {
-            let wrong = field_errors(error)?;
-            let page = SignUpPage { frame: context.frame(), next, name, email, sells, wrong };
+            let awaits_code = is_of_guest(&error) && context.offers_guests();
+            let with_code = |code| FieldErrors { code, ..FieldErrors::default() };
+            let wrong = match form.email_code.trim() {
+                _ if !awaits_code => field_errors(error)?,
+                "" => with_code(send_code(&context, email).await?.error),
+                code => match sign_in_by_code(&context, email, code).await {
+                    Ok(session) => return complete(&context.sign_in(&session), account, next).await,
+                    Err(error) => with_code(Some(refusal(error, t("sign-up-code-wrong"))?.to_owned())),
+                },
+            };
+            let page = SignUpPage { frame: context.frame(), next, name, email, sells, awaits_code, wrong };
             Ok(Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)?.into_response())
         }
     }
 }
 
+/// Whether the API has refused an address because a guest has it. Name and password were accepted before that.
+fn is_of_guest(error: &PageError) -> bool {
+    matches!(error, PageError::Refused(problem) if problem.detail == t("detail-email-of-guest"))
+}
+
+/// Gives a former guest the name and the password of the form. Selling needs an application, as for every buyer.
+async fn complete(context: &RequestContext, account: CreateAccount, next: &str) -> Result<Response, PageError> {
+    let name = EditAccount { display_name: Some(account.display_name), ..EditAccount::default() };
+    context.api().request(op::EditMe::new(name)).execute().await?;
+    let password = ChangePassword { current_password: String::new(), new_password: account.password };
+    context.api().request(op::ChangePassword::new(password)).execute().await?;
+    Ok(Page::redirect(if account.role == PublicRole::Creator { "/sell" } else { next }).into_response())
+}
+
 /// Why there is no account after a wait, when the form is gone. Other errors are returned.
 fn late_refusal(error: PageError) -> Result<&'static str, PageError> {
     match error.code() {
+        _ if is_of_guest(&error) => Ok(t("detail-email-of-guest")),
         Some(code::EMAIL_TAKEN) => Ok(t("sign-up-email-taken")),
         Some(code::WEAK_PASSWORD) => Ok(t(PASSWORD_TOO_WEAK)),
         _ => Err(error),

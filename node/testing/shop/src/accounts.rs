@@ -92,7 +92,11 @@ impl Shop {
     }
 
     fn account(&self, name: &str) -> Account {
-        let id = self.with_ids(&format!("usr_{name}")).parse().expect("the account was added");
-        self.read(|view| accounts::get(view, id)).expect("the account is open")
+        let account = self.read(|view| match self.with_ids(&format!("usr_{name}")).parse() {
+            Ok(id) => accounts::get(view, id),
+            // A page has created it.
+            Err(_) => accounts::by_email(view, &email(name)),
+        });
+        account.expect("the account exists")
     }
 }

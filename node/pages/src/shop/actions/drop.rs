@@ -1,0 +1,154 @@
+//! The forms of a drop's page.
+
+use axum::extract::Path;
+use livedrop_proto::rest::draws::{EnterDraw, Unlock};
+use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::waitlist::JoinWaitlist;
+use serde::{Deserialize, Serialize};
+
+use super::identify::{Identity, identify, request_confirmation};
+use super::intent::Intent;
+use super::public_form::{PublicForm, browser_key};
+use super::refusal::{render_prompt, render_refusal};
+use super::reserve::reserve;
+use crate::error_page::PageError;
+use crate::form::{EmptyForm, Form};
+use crate::layout::Page;
+use crate::request_context::RequestContext;
+use crate::shop::drop::load_drop;
+use crate::shop::feedback::{Action, Choice};
+
+/// A button that was pressed, with what was chosen.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Press {
+    pub drop_id: String,
+    pub action: Action,
+    pub choice: Choice,
+    /// The idempotency key of a purchase.
+    pub key: String,
+    pub access_code: String,
+    /// Whether the page was rendered for this browser. Otherwise it could not show a reservation that exists already.
+    pub is_personal: bool,
+}
+
+impl Press {
+    /// The drop's page, with the same choice.
+    pub fn page_url(&self) -> String {
+        self.choice.url(&self.drop_id)
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Fields {
+    key: String,
+    code: String,
+}
+
+/// Whether a stranger has to enter a mailed code before they can order.
+pub fn needs_confirmed_email(drop: &Drop) -> bool {
+    drop.verified_email == Some(true) || drop.draw.is_some() || drop.product.price.amount == 0
+}
+
+/// Reserves units, and redirects to the checkout.
+pub async fn buy(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+    submit(&context, id, Action::Buy, form).await
+}
+
+pub async fn enter(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+    submit(&context, id, Action::Enter, form).await
+}
+
+pub async fn wait(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+    submit(&context, id, Action::Wait, form).await
+}
+
+/// Opens an early access for a visitor who knows its code.
+pub async fn unlock(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+    submit(&context, id, Action::Unlock, form).await
+}
+
+/// Confirms the email address during the countdown, so that no code is needed at the opening.
+pub async fn verify(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+    submit(&context, id, Action::Verify, form).await
+}
+
+async fn submit(
+    context: &RequestContext,
+    drop_id: String,
+    action: Action,
+    form: PublicForm,
+) -> Result<Page, PageError> {
+    let (Fields { key, code }, choice): (Fields, Choice) = (form.fields.parse()?, form.fields.parse()?);
+    let key = match form.is_personal && !key.is_empty() {
+        true => key,
+        // A shared page has no key without JavaScript, and an embed's key is known to its site.
+        false => browser_key(context, &[&key, &choice.url(&drop_id)]),
+    };
+    let press = Press { drop_id, action, choice, key, access_code: code, is_personal: form.is_personal };
+    let needs_proof = match action {
+        Action::Verify => true,
+        // For those who are signed in, the API decides. That saves the crowd a read.
+        _ if action == Action::Unlock || context.account().is_some() => false,
+        _ => needs_confirmed_email(&load_drop(context, &press.drop_id).await?),
+    };
+    match identify(context, form.fields.parse()?, needs_proof, &Intent::Drop(press.clone())).await? {
+        Identity::Known(context) => carry_out(&context, &press).await,
+        Identity::Incomplete(prompt) => render_prompt(context, &press, prompt).await,
+        Identity::Elsewhere(url) => Ok(Page::redirect(&url)),
+    }
+}
+
+/// Does what was pressed, for a visitor who is signed in.
+pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
+    match next_url(context, press).await {
+        Ok(url) => Ok(Page::redirect(&url)),
+        Err(error) => render_refusal(context, press, error).await,
+    }
+}
+
+async fn next_url(context: &RequestContext, press: &Press) -> Result<String, PageError> {
+    let (api, id, Choice { sku, quantity }) = (context.api(), &press.drop_id, press.choice.clone());
+    match press.action {
+        Action::Buy => return Ok(format!("/orders/{}", reserve(context, press).await?)),
+        Action::Verify => return Ok(press.page_url()),
+        Action::Enter => api.request(op::EnterDraw::new(id, EnterDraw { sku, quantity })).execute().await?,
+        Action::Unlock => {
+            api.request(op::UnlockDrop::new(id, Unlock { code: press.access_code.clone() })).execute().await?;
+        }
+        Action::Wait => {
+            let place = api.request(op::JoinWaitlist::new(id, JoinWaitlist { sku, quantity })).send().await?;
+            // Units became available at that moment.
+            if let Some(order_id) = place.order_id {
+                return Ok(format!("/orders/{order_id}"));
+            }
+            request_confirmation(context).await;
+        }
+    }
+    Ok(format!("/drops/{id}"))
+}
+
+/// Leaves the draw.
+pub async fn quit(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Form(EmptyForm {}): Form<EmptyForm>,
+) -> Result<Page, PageError> {
+    context.require_account()?;
+    match context.api().request(op::LeaveDraw::new(&id)).execute().await {
+        Ok(()) => Ok(Page::redirect(&format!("/drops/{id}"))),
+        Err(error) => super::refusal::render_problem(&context, &id, error).await,
+    }
+}
+
+/// Leaves the waitlist.
+pub async fn leave(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Form(EmptyForm {}): Form<EmptyForm>,
+) -> Result<Page, PageError> {
+    context.require_account()?;
+    context.api().request(op::LeaveWaitlist::new(&id)).execute().await?;
+    Ok(Page::redirect(&format!("/drops/{id}")))
+}

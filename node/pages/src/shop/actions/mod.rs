@@ -1,0 +1,20 @@
+//! What visitors do in the shop: reserve, enter a draw, join a waitlist, follow. A stranger needs only an email address.
+//!
+//! ```text
+//!  form ──► identify ──new address───────────► guest ────────────────┐
+//!               ├──known address, protected──► mailed code ──────────┼──► the action
+//!               └──no guests, second factor──► sign-in ──► /continue ┘
+//! ```
+
+pub mod correct_email;
+mod drop;
+pub mod follow;
+mod identify;
+mod intent;
+mod public_form;
+mod refusal;
+mod reserve;
+
+pub use drop::{buy, enter, leave, needs_confirmed_email, quit, unlock, verify, wait};
+pub use identify::{send_code, sign_in_by_code};
+pub use intent::resume;

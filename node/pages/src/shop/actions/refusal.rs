@@ -1,0 +1,113 @@
+//! The drop's page after a form that was not carried out: with the reason, or with the field that is still needed.
+
+use http::StatusCode;
+use livedrop_proto::rest::drops::DropStatus;
+use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::problem::code;
+
+use super::drop::Press;
+use super::identify::{Prompt, send_code};
+use super::intent::Intent;
+use crate::error_page::PageError;
+use crate::layout::Page;
+use crate::request_context::RequestContext;
+use crate::shop::drop::{load_drop, render};
+use crate::shop::feedback::{Action, Choice, CodeStep, Feedback, LatePress};
+use crate::t;
+
+/// The problems that are shown on the drop's page. Others get the error page.
+const ABOUT_THE_DROP: [&str; 15] = [
+    code::SOLD_OUT,
+    code::LIMIT_REACHED,
+    code::MAILBOX_LIMIT_REACHED,
+    code::TOO_MANY_UNPAID_HOLDS,
+    code::DROP_PAUSED,
+    code::DROP_ENDED,
+    code::DROP_NOT_OPEN,
+    code::INVALID_REQUEST,
+    code::UNITS_AVAILABLE,
+    code::ALREADY_WAITING,
+    code::LINE_FULL,
+    code::EMAIL_NOT_VERIFIED,
+    code::DRAW_ONLY,
+    code::DRAW_CLOSED,
+    code::ACCESS_NEEDED,
+];
+
+/// Asks for the email address again, or for the mailed code.
+pub async fn render_prompt(context: &RequestContext, press: &Press, prompt: Prompt) -> Result<Page, PageError> {
+    let status = prompt.status();
+    let Prompt { email, awaits_code, error } = prompt;
+    let is_unlocking = press.action == Action::Unlock;
+    let mut feedback = Feedback { choice: press.choice.clone(), email, ..Feedback::default() };
+    if awaits_code {
+        let hidden = if is_unlocking { vec![("code", press.access_code.clone())] } else { Vec::new() };
+        let sign_in_url = Intent::Drop(press.clone()).sign_in_url(context);
+        feedback.code = Some(CodeStep { action: press.action, error, hidden, sign_in_url });
+    } else if context.account().is_some() || is_unlocking {
+        (feedback.notice, feedback.needs_access_code) = (error, is_unlocking);
+    } else {
+        feedback.email_error = error;
+    }
+    render(context, load_drop(context, &press.drop_id).await?, status, feedback).await
+}
+
+/// Shows the drop's current state with the reason why the API refused a press.
+pub async fn render_refusal(context: &RequestContext, press: &Press, error: PageError) -> Result<Page, PageError> {
+    let mut feedback = Feedback { choice: press.choice.clone(), ..Feedback::default() };
+    let (status, notice) = match (press.action, error.code()) {
+        (_, Some(code::EMAIL_NOT_VERIFIED)) if context.offers_guests() => {
+            let prompt = send_code(context, &context.require_account()?.email).await?;
+            return render_prompt(context, press, prompt).await;
+        }
+        // A second press, whose first one has done it.
+        (Action::Wait, Some(code::ALREADY_WAITING)) if !press.is_personal => {
+            return Ok(Page::redirect(&format!("/drops/{}", press.drop_id)));
+        }
+        (Action::Unlock, Some(code::INVALID_REQUEST)) => {
+            (StatusCode::UNPROCESSABLE_ENTITY, t("drop-wrong-code").into())
+        }
+        (Action::Unlock, Some(code::TOO_MANY_REQUESTS)) => {
+            (StatusCode::UNPROCESSABLE_ENTITY, t("sign-in-too-often").into())
+        }
+        _ => (StatusCode::CONFLICT, message(&error)?),
+    };
+    let drop = load_drop(context, &press.drop_id).await?;
+    feedback.notice = Some(notice);
+    feedback.needs_access_code = press.action == Action::Unlock || error.code() == Some(code::ACCESS_NEEDED);
+    feedback.needs_confirmation = error.code() == Some(code::EMAIL_NOT_VERIFIED);
+    if let PageError::Refused(problem) = error
+        && problem.code == code::SOLD_OUT
+        && press.action == Action::Buy
+    {
+        match units_left(&drop, &press.choice) {
+            // There is no waitlist yet, and nothing to explain.
+            left if (1..u64::from(press.choice.quantity.unwrap_or(1))).contains(&left) => {
+                feedback.notice = Some(problem.detail);
+            }
+            // The back button has led to a form that was too late, and its key keeps that outcome.
+            1.. if !press.is_personal => feedback.notice = Some(t("guest-available-again").to_owned()),
+            _ => feedback.sold_out = Some(LatePress { key: press.key.clone(), choice: press.choice.clone() }),
+        }
+    }
+    render(context, drop, status, feedback).await
+}
+
+/// Shows the drop's current state with the reason why the API refused a form that has no fields.
+pub async fn render_problem(context: &RequestContext, drop_id: &str, error: PageError) -> Result<Page, PageError> {
+    let feedback = Feedback { notice: Some(message(&error)?), ..Feedback::default() };
+    render(context, load_drop(context, drop_id).await?, StatusCode::CONFLICT, feedback).await
+}
+
+fn message(error: &PageError) -> Result<String, PageError> {
+    match error.code() {
+        Some(code) if ABOUT_THE_DROP.contains(&code) => Ok(error.message()),
+        _ => Err(error.clone()),
+    }
+}
+
+/// How many units of the chosen size are on sale.
+fn units_left(drop: &Drop, choice: &Choice) -> u64 {
+    let chosen = drop.items.iter().filter(|item| choice.sku.as_ref().is_none_or(|sku| *sku == item.sku));
+    if drop.status == DropStatus::Live { chosen.map(|item| item.available).sum() } else { 0 }
+}
