@@ -74,17 +74,16 @@ async function buy(page, audit, drop, soldOutDrop) {
 
   const purchase = page.locator("form.buy");
   await choose(purchase, LONG_SKU);
-  await purchase.locator("button.big").click();
+  await purchase.locator(".in-stock button").click();
   await page.waitForURL("**/orders/*");
   const address = page.locator("form[action$='/address']");
   await expect(address).toBeVisible();
   await audit("address");
-  await fillFields(address, { name: LONG_NAME, line1: "Hafenstr. 1", postal_code: "01067", city: LONG_NAME });
   await address.locator("[name=country]").selectOption("DE");
-  await address.locator("button.big").click();
+  await expect(address.locator("[name=region]")).toHaveCount(0);
+  await fillFields(address, { name: LONG_NAME, line1: "Hafenstr. 1", postal_code: "01067", city: LONG_NAME });
 
-  const payment = page.locator("form[action$='/pay']");
-  await expect(payment).toBeVisible();
+  const payment = page.locator("#checkout");
   await audit("card");
   const unpaidTitle = await page.locator("#order h1").textContent();
   await choose(payment, "pm_card_declined");
@@ -108,12 +107,12 @@ async function buy(page, audit, drop, soldOutDrop) {
   await audit("sold-out");
 
   await openEmail(page, email, "/orders/");
-  await page.locator("section.box", { hasNotText: email }).evaluateAll((others) => {
+  await page.locator("section.sheet", { hasNotText: email }).evaluateAll((others) => {
     for (const other of others) other.remove();
   });
   // The receipt includes the operator's terms, which exist only in English here.
-  await page.locator("bdi", { hasText: /^Terms$|A sale is|Parcels leave|Questions are/ }).evaluateAll((lines) => {
-    for (const line of lines) line.remove();
+  await page.locator(".mail").evaluateAll((mails) => {
+    for (const mail of mails) mail.textContent = mail.textContent.split("----------")[0];
   });
   // An email is plain text, so users' text is not marked in it.
   await audit("mail", "script, style");
