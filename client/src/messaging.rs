@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts::Session;
+use livedrop_proto::rest::bounces::{BouncesReported, InvitationDelivery, ReportBounces};
 use livedrop_proto::rest::messaging::{
     AdminMail, AlertCounts, Channels, InvitationCounts, InvitePeople, ListMail, MailRequest, MailTested, NewPassword,
     PeopleInvited, PushDevice, PushTest, SignInByCode, TestMail,
@@ -88,6 +89,11 @@ impl Client {
         Ok(self.execute(Call::new(op::CountInvitations::new())).await?.body)
     }
 
+    /// How many of this account's invitations were sent, bounced and were marked as spam.
+    pub async fn invitation_delivery(&self) -> Result<InvitationDelivery, Error> {
+        Ok(self.execute(Call::new(op::ReadInvitationDelivery::new())).await?.body)
+    }
+
     /// How many followers heard of this account's drop, by type and channel.
     pub async fn alerts(&self, drop: &str) -> Result<List<AlertCounts>, Error> {
         Ok(self.execute(Call::new(op::ReadDropAlerts::new(drop))).await?.body)
@@ -99,9 +105,19 @@ impl Client {
         Ok(self.execute(Call::new(op::ListMail::new().with_query(query.clone()))).await?.body)
     }
 
-    /// Sends a mail again, with the same `Message-ID`. Refused with `wrong_status` while it waits or is sent.
+    /// Sends a mail again. Refused with `wrong_status` while it waits or is sent.
     pub async fn resend_mail(&self, id: &str) -> Result<AdminMail, Error> {
         Ok(self.execute(Call::new(op::ResendMail::new(id))).await?.body)
+    }
+
+    /// Reports email addresses that bounced, or whose owners complained.
+    pub async fn report_bounces(&self, report: &ReportBounces) -> Result<BouncesReported, Error> {
+        Ok(self.execute(Call::new(op::ReportBounces::new(report.clone())).idempotent()).await?.body)
+    }
+
+    /// Lets a creator invite people again after too many bounces. Refused with `not_found` if they can already.
+    pub async fn resume_invitations(&self, creator: &str) -> Result<(), Error> {
+        self.execute_no_content(Call::new(op::ResumeInvitations::new(creator))).await
     }
 
     /// Sends a mail at once, and returns what the relay says.

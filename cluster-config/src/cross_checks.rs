@@ -207,11 +207,12 @@ fn mail(config: &NodeConfig) -> Vec<Finding> {
             &["http.listen"],
         ));
     }
-    if mail.user.is_empty() != mail.password_file.is_empty() {
-        let (set, lacking) = if mail.user.is_empty() { ("password_file", "user") } else { ("user", "password_file") };
+    let logins = [("", &mail.user, &mail.password_file), ("news_", &mail.news_user, &mail.news_password_file)];
+    for (prefix, user, _) in logins.into_iter().filter(|(_, user, file)| user.is_empty() != file.is_empty()) {
+        let (set, lacking) = if user.is_empty() { ("password_file", "user") } else { ("user", "password_file") };
         mistakes.push(option_error(
-            &format!("mail.{lacking}"),
-            format!("mail.{set} is set, but this is not"),
+            &format!("mail.{prefix}{lacking}"),
+            format!("mail.{prefix}{set} is set, but this is not"),
             "A relay takes both or none: set this, too, or remove the other one.",
             &[],
         ));

@@ -113,6 +113,13 @@ groups:
         annotations:
           summary: "Mails wait on {{ $labels.instance }}: receipts, codes and offers are late"
           action: "the node's log has the relay's answer; `livedropctl mail test ADDRESS` asks it again"
+      - alert: LivedropMailQuotaNearlyUsed
+        expr: livedrop_mail_quota_used_ratio > 0.9
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the relay's daily quota is used: news wait, and receipts soon will"
+          action: "ask the relay for a higher quota, and raise `mail.per_day`"
       - alert: LivedropReportsOpen
         expr: max(livedrop_abuse_reports_open) > 0
         for: 5m

@@ -2,7 +2,7 @@
 
 use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::relay::{Relay, Upstream};
-use livedrop_scenarios::mail;
+use livedrop_scenarios::{mail, mail_quota};
 
 use crate::seed;
 
@@ -22,5 +22,15 @@ async fn no_mail_is_lost_by_a_relay_that_is_down_or_refuses_or_breaks_off() {
     let relay = Relay::start(Upstream::Store).unwrap();
     let options = mail::options(Options::three().with_own_clocks(), &relay);
     let run = async |cluster: &mut Cluster| mail::run_with_failing_relay(cluster, &relay, &seed).await;
+    Cluster::with(options, run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn codes_and_receipts_outlast_a_refused_account_and_a_daily_quota() {
+    let seed = seed("codes_and_receipts_outlast_a_refused_account_and_a_daily_quota");
+    let relay = Relay::start(Upstream::Store).unwrap();
+    let options = mail_quota::options(Options::three().with_own_clocks(), &relay, 2_000);
+    let mailbox = || Ok(relay.messages());
+    let run = async |cluster: &mut Cluster| mail_quota::run(cluster, &relay, &mailbox, &seed, 2_000).await;
     Cluster::with(options, run).await.unwrap();
 }

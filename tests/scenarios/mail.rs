@@ -190,7 +190,7 @@ async fn list_mails(cluster: &Cluster, api: &Api) -> Result<Vec<Value>> {
 }
 
 /// The order whose page a message links to.
-fn order_of(message: &StoredMessage) -> Option<String> {
+pub(super) fn order_of(message: &StoredMessage) -> Option<String> {
     let (_, link) = message.text.split_once("/orders/")?;
     let id = link.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').next()?;
     Some(id.to_owned())
@@ -258,7 +258,7 @@ pub async fn run_with_failing_relay(cluster: &mut Cluster, relay: &Relay, seed: 
     Ok(report)
 }
 
-async fn buy(shop: &Shop, drop_id: &str, key: &str) -> Result<String> {
+pub(super) async fn buy(shop: &Shop, drop_id: &str, key: &str) -> Result<String> {
     shop.order(drop_id, 0, key, Some("pm_card_ok")).await?.context("there are units")
 }
 

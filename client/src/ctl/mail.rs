@@ -1,6 +1,7 @@
 //! `mail`
 
 use clap::{Args, Subcommand, ValueEnum};
+use livedrop_proto::rest::bounces::{BOUNCES_MAX, BouncesReported, ReportBounces};
 use livedrop_proto::rest::messaging::{AdminMail, ListMail, MailState};
 
 use super::context::Context;
@@ -17,6 +18,19 @@ pub enum Command {
     Test {
         #[arg(value_name = "ADDRESS")]
         to: String,
+    },
+    /// Report email addresses that bounced permanently, or whose owners marked a mail as spam (operators)
+    Bounced {
+        #[arg(value_name = "ADDRESS", required = true)]
+        addresses: Vec<String>,
+        /// Their owners marked a mail as spam: they still get receipts, but no news
+        #[arg(long)]
+        complaint: bool,
+    },
+    /// Let a creator invite people again after too many bounces or complaints (operators)
+    ResumeInvitations {
+        #[arg(value_name = "CREATOR_ID")]
+        creator: String,
     },
 }
 
@@ -68,7 +82,33 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             context.output.record(&tested, fields)?;
             Ok(if tested.accepted { Exit::Ok } else { Exit::Failed })
         }
+        Command::Bounced { addresses, complaint } => report_bounces(context, &addresses, complaint).await,
+        Command::ResumeInvitations { creator } => {
+            let what = format!("the invitations of {creator} cannot be resumed");
+            context.signed_in(&what, async |client| client.resume_invitations(&creator).await).await?;
+            let resumed = serde_json::json!({ "creator_id": creator, "stopped": false });
+            context.output.record(&resumed, vec![("creator", creator), ("invitations", "resumed".to_owned())])?;
+            Ok(Exit::Ok)
+        }
     }
+}
+
+async fn report_bounces(context: &Context, addresses: &[String], are_complaints: bool) -> Result<Exit, CommandError> {
+    let mut total = BouncesReported::builder().addresses(0).accounts(0).build();
+    for addresses in addresses.chunks(BOUNCES_MAX) {
+        let report = if are_complaints {
+            ReportBounces::builder().complained(addresses.to_vec()).build()
+        } else {
+            ReportBounces::builder().bounced(addresses.to_vec()).build()
+        };
+        let what = format!("the addresses from number {} on cannot be reported", total.addresses + 1);
+        let reported = context.signed_in(&what, async |client| client.report_bounces(&report).await).await?;
+        total.addresses += reported.addresses;
+        total.accounts += reported.accounts;
+    }
+    let fields = vec![("addresses", total.addresses.to_string()), ("accounts", total.accounts.to_string())];
+    context.output.record(&total, fields)?;
+    Ok(Exit::Ok)
 }
 
 /// Reads pages until there are enough mails: with a filter, a page can have few or none.

@@ -143,3 +143,20 @@ async fn abbreviations_from_before_mail_and_invitations_still_work() {
         assert_eq!(shell.run(line).await.code, 0, "{line}");
     }
 }
+
+#[tokio::test]
+async fn a_creator_lists_followers_their_history_and_matching_drops() {
+    let cluster = Cluster::with_drop(serde_json::json!({"stock": 5})).await;
+    cluster.call("ben", "PUT /v1/me/following/usr_ada", serde_json::Value::Null).await;
+    let shell = cluster.shell();
+    let followers = shell.run("follow followers --token ada").await;
+    assert!(followers.code == 0 && followers.stdout.contains("Ben"), "{followers:?}");
+    let history = shell.run("follow history --days 2 --token ada").await;
+    let counts = history.stdout.lines().map(|line| line.split_whitespace().skip(1).collect::<Vec<_>>().join(" "));
+    assert_eq!(counts.collect::<Vec<_>>(), ["FOLLOWERS GAINED LOST", "0 0 0", "1 1 0"], "{history:?}");
+    let name = cluster.get("", "/v1/products/prd_1").await["name"].as_str().unwrap().to_owned();
+    for (words, is_found) in [(&name[..3], true), ("zzz", false)] {
+        let drops = shell.run(&format!("drop list --matching {words} --token ada")).await;
+        assert_eq!((drops.code, drops.stdout.contains("drp_1")), (0, is_found), "{drops:?}");
+    }
+}

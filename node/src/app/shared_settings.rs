@@ -61,11 +61,16 @@ fn meaning(config: &NodeConfig, path: &str, value: &Value) -> Vec<u8> {
         | "payments.stripe_connect_webhook_secrets_file" => unordered(&fs::read_to_string(text).unwrap_or_default()),
         // Other credentials may differ between nodes, and a password could be guessed from its digest. Some relays take
         // their token as the user name.
-        _ if path.ends_with("_file") || path == "mail.user" => text.is_empty().to_string(),
+        _ if path.ends_with("_file") || matches!(path, "mail.user" | "mail.news_user") => text.is_empty().to_string(),
         "mail.news_from" if text.is_empty() => config.mail.from.clone(),
         "shop.time_zone" => settings::time_zone(config).unwrap_or_default(),
         "shop.accent" | "draws.beacon_key" => text.to_ascii_lowercase(),
-        _ if path.ends_with("_url") || path.ends_with("_urls") || path == "mail.server" => unordered(text),
+        _ if path.ends_with("_url")
+            || path.ends_with("_urls")
+            || matches!(path, "mail.server" | "mail.news_server") =>
+        {
+            unordered(text)
+        }
         _ => text.to_owned(),
     };
     meaning.into_bytes()

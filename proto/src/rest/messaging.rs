@@ -47,6 +47,23 @@ pub struct Channels {
     pub push: Vec<String>,
 }
 
+/// `GET /v1/me/email_status`
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[non_exhaustive]
+pub struct EmailStatus {
+    /// Whether receipts are emailed: the shop sends email, the account wants them, and its address is not undeliverable.
+    pub receipts: bool,
+    /// Whether a mail server has rejected the account's address. Until it is changed or confirmed again, it only gets
+    /// the emails that the account requests.
+    pub undeliverable: bool,
+}
+
+impl EmailStatus {
+    pub fn new(receipts: bool, undeliverable: bool) -> Self {
+        EmailStatus { receipts, undeliverable }
+    }
+}
+
 /// `PUT /v1/me/push_subscriptions`: a browser's `PushSubscription` as JSON.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]

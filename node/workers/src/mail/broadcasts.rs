@@ -27,7 +27,7 @@ use super::connections::Connections;
 use super::pace::{Pace, Priority};
 use super::ranges::{self, BroadcastKey, OpenRange, Outcome, Range};
 use super::relay::{Delivery, RelayError};
-use super::worker::{MailWorker, retry_in_ms};
+use super::worker::{BLOCKED_RETRY_MS, MailWorker, retry_in_ms};
 use super::{Connection, Mailer, OutgoingMail, Sender, content, metrics};
 use crate::push::{Relevance, read_relevance, relevance};
 use livedrop_consensus::backend::read_state;
@@ -337,6 +337,9 @@ impl NewsSender {
             return POLL_INTERVAL;
         }
         while let Some(at) = self.ranges.iter().position(|range| range.is_ready(now)) {
+            if !self.worker.allowance().permits(Priority::News, now) {
+                return POLL_INTERVAL;
+            }
             if !self.pace.is_free(Priority::News) {
                 return self.pace.pause();
             }
@@ -351,10 +354,11 @@ impl NewsSender {
             let Some((connection, (account, tries))) = connection.zip(range.take(now)) else { break };
             match write(&self.worker, &range.broadcast, account, tries) {
                 Ok(mail) => {
-                    let (range, mailer) = (range.id, self.mailer.clone());
+                    self.worker.allowance().begin(Priority::News);
+                    let (range, mailer, worker) = (range.id, self.mailer.clone(), self.worker.clone());
                     self.tasks.spawn(async move {
                         let (delivery, connection) = mailer.send(connection, &mail).await;
-                        metrics::count(Some(&delivery));
+                        worker.record_delivery(Priority::News, &delivery);
                         Done::Tried { range, account, tries, delivery, connection }
                     });
                 }
@@ -422,6 +426,10 @@ impl NewsSender {
                 Outcome::Failed
             }
             Delivery::Unknown(_) => Outcome::Unknown,
+            Delivery::Blocked(_) if self.worker.allowance().is_down(Priority::News) => {
+                Outcome::Later(self.worker.backend.now().after_ms(BLOCKED_RETRY_MS))
+            }
+            Delivery::Blocked(_) => put_off(self.worker.backend.now(), tries),
             Delivery::Later(_) => {
                 // Those who were put off before say nothing new about the relay.
                 self.refusals += u32::from(tries == 0);

@@ -11,7 +11,11 @@ pub fn describe() {
     );
     metrics::describe_gauge!(
         "livedrop_mail_relay_up",
-        "On the leader: 1 while the relay accepts connections and the sender, 0 while it does not."
+        "On the leader: 1 while the relay accepts mail, 0 while it refuses connections, the sender or every mail."
+    );
+    metrics::describe_gauge!(
+        "livedrop_mail_quota_used_ratio",
+        "On the leader: the mails of the last 24 hours, as a part of `mail.per_day`. 0 without a quota."
     );
     metrics::describe_gauge!(
         "livedrop_mail_oldest_due_seconds",
@@ -24,7 +28,7 @@ pub fn count(delivery: Option<&Delivery>) {
     let result = match delivery {
         Some(Delivery::Accepted(_)) => "sent",
         Some(Delivery::Refused { .. }) => "failed",
-        Some(Delivery::Later(_)) => "later",
+        Some(Delivery::Later(_) | Delivery::Blocked(_)) => "later",
         Some(Delivery::Unknown(_)) => "unknown",
         None => "dropped",
     };
@@ -43,6 +47,10 @@ pub fn count_missed(entries: u64) {
 
 pub fn set_relay_up(is_up: bool) {
     metrics::gauge!("livedrop_mail_relay_up").set(f64::from(u8::from(is_up)));
+}
+
+pub fn set_quota_used(ratio: f64) {
+    metrics::gauge!("livedrop_mail_quota_used_ratio").set(ratio);
 }
 
 pub fn set_oldest_due(ms: u64) {

@@ -9,9 +9,11 @@
 //! A try is in the log before the relay hears of its recipient, and its result afterwards. So a mail is sent twice only
 //! if that is harmless, as for a code: otherwise a mail whose result is lost becomes `Unknown`, and operators see it.
 
+mod allowance;
 mod broadcasts;
 mod connections;
 mod content;
+mod delays;
 mod enqueue;
 pub mod links;
 mod metrics;
@@ -21,6 +23,7 @@ mod pace;
 mod payment_account;
 mod ranges;
 mod relay;
+mod replies;
 mod worker;
 
 use std::io;
@@ -38,6 +41,7 @@ use livedrop_texts::Language;
 
 pub use self::worker::MailWorker;
 
+use self::allowance::Quota;
 use self::content::MailContent;
 use self::outbox::Outbox;
 use self::relay::{Delivery, ReadyConnection, Relay, RelayError};
@@ -52,6 +56,9 @@ pub struct Mailer {
     transport: Transport,
     shop: ShopIdentity,
     per_second: u32,
+    quota: Quota,
+    /// Whether news differ from other mail in their sender, relay, login or headers.
+    has_own_news: bool,
 }
 
 /// How the shop presents itself in mails.
@@ -98,7 +105,7 @@ impl ShopIdentity {
 }
 
 enum Transport {
-    Relay(Box<Relay>),
+    Relay { orders: Box<Relay>, news: Box<Relay> },
     Outbox(Arc<Outbox>),
 }
 
@@ -138,36 +145,54 @@ impl Mailer {
         let transport = match (config.server.as_str(), outbox) {
             ("", None) => return Ok(None),
             ("", Some(folder)) => Transport::Outbox(Arc::new(Outbox::new(folder))),
-            _ => Transport::Relay(Box::new(Relay::new(config)?)),
+            _ => Transport::Relay {
+                orders: Box::new(Relay::new(config, Sender::Orders)?),
+                news: Box::new(Relay::new(config, Sender::News)?),
+            },
         };
-        Ok(Some(Arc::new(Mailer { transport, shop, per_second: config.per_second })))
+        let quota = Quota { per_day: config.per_day, reserve_percent: config.reserve_percent };
+        let news_options = [&config.news_from, &config.news_server, &config.news_user, &config.news_headers];
+        let has_own_news = news_options.iter().any(|option| !option.is_empty());
+        Ok(Some(Arc::new(Mailer { transport, shop, per_second: config.per_second, quota, has_own_news })))
     }
 
     /// Errors: as `open`.
     pub fn check(config: &livedrop_config::Mail) -> anyhow::Result<()> {
-        if config.server.is_empty() { Ok(()) } else { Relay::new(config).map(drop) }
+        Mailer::open(config, ShopIdentity::new(""), None).map(drop)
     }
 
-    /// Sends a test mail, and returns what the relay said.
+    /// Sends a test mail, and a second one as news if those have settings of their own. Returns what the relay said.
     pub async fn send_test(&self, to: &str) -> MailTested {
+        if !self.has_own_news {
+            return self.send_test_as(Sender::Orders, to).await;
+        }
+        let (orders, news) = tokio::join!(self.send_test_as(Sender::Orders, to), self.send_test_as(Sender::News, to));
+        let answer = format!("{}; as news: {}", orders.answer, news.answer);
+        MailTested { accepted: orders.accepted && news.accepted, answer }
+    }
+
+    async fn send_test_as(&self, sender: Sender, to: &str) -> MailTested {
         let now = clock::now();
         let mail = OutgoingMail {
-            id: format!("test_{}", now.0),
+            id: format!("test_{}{}", now.0, if sender == Sender::News { "_news" } else { "" }),
             to: to.to_owned(),
             content: MailContent::test(),
             written_at: now,
         };
         let sending = async {
-            match self.connect(Sender::Orders).await {
+            match self.connect(sender).await {
                 Ok(connection) => self.send(connection, &mail).await.0,
                 Err(error) => Delivery::Later(error.to_string()),
             }
         };
         match tokio::time::timeout(TEST_TIMEOUT, sending).await {
             Ok(Delivery::Accepted(answer)) => MailTested { accepted: true, answer },
-            Ok(Delivery::Refused { answer, .. } | Delivery::Later(answer) | Delivery::Unknown(answer)) => {
-                MailTested { accepted: false, answer }
-            }
+            Ok(
+                Delivery::Refused { answer, .. }
+                | Delivery::Later(answer)
+                | Delivery::Blocked(answer)
+                | Delivery::Unknown(answer),
+            ) => MailTested { accepted: false, answer },
             Err(_) => MailTested { accepted: false, answer: "the relay did not answer within 20 seconds".to_owned() },
         }
     }
@@ -180,17 +205,17 @@ impl Mailer {
     pub async fn outbox(&self) -> io::Result<Vec<OutboxMail>> {
         match &self.transport {
             Transport::Outbox(outbox) => outbox.list().await,
-            Transport::Relay(_) => Ok(Vec::new()),
+            Transport::Relay { .. } => Ok(Vec::new()),
         }
     }
 
     async fn connect(&self, sender: Sender) -> Result<Connection, RelayError> {
-        let (relay, sender) = match (&self.transport, sender) {
-            (Transport::Relay(relay), Sender::Orders) => (relay, &relay.from),
-            (Transport::Relay(relay), Sender::News) => (relay, &relay.news_from),
+        let relay = match (&self.transport, sender) {
+            (Transport::Relay { orders, .. }, Sender::Orders) => orders,
+            (Transport::Relay { news, .. }, Sender::News) => news,
             (Transport::Outbox(outbox), _) => return Ok(Connection::Outbox(outbox.clone())),
         };
-        relay.connect(sender).await.map(Connection::Relay)
+        relay.connect().await.map(Connection::Relay)
     }
 
     /// Sends a mail. Returns the connection if it is ready for another one.
@@ -228,6 +253,10 @@ impl Mailer {
             .message_id(Some(format!("<{}@{}>", mail.id, connection.domain)))
             .subject(mail.content.subject.as_str())
             .raw_header(header("Auto-Submitted", "auto-generated".to_owned()));
+        for (name, value) in &connection.headers {
+            message =
+                message.raw_header(HeaderValue::new(HeaderName::new_from_ascii(name.clone()).ok()?, value.clone()));
+        }
         // A Reply-To header with other characters would need SMTPUTF8, which the relay may lack.
         let reply_to = mail.content.reply_to.as_deref().and_then(relay::recipient);
         if let Some(address) = reply_to.filter(|address| address.user().is_ascii()) {
@@ -268,7 +297,8 @@ impl Mailer {
     /// For tests that send no mail.
     fn unused() -> Arc<Mailer> {
         let transport = Transport::Outbox(Arc::new(Outbox::new(PathBuf::new())));
-        Arc::new(Mailer { transport, shop: ShopIdentity::new("https://shop.example"), per_second: 1 })
+        let shop = ShopIdentity::new("https://shop.example");
+        Arc::new(Mailer { transport, shop, per_second: 1, quota: Quota::default(), has_own_news: false })
     }
 }
 

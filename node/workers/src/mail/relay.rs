@@ -21,6 +21,8 @@ use livedrop_proto::input::normalize_email;
 use tokio::time::error::Elapsed;
 use tokio::time::{Instant, timeout_at};
 
+use super::{Sender, replies};
+
 /// The time limit for a connection that the relay has accepted, and for its sender.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 /// The time limit of a try.
@@ -34,10 +36,11 @@ pub struct Relay {
     security: Security,
     credentials: Option<Credentials>,
     hello: ClientId,
-    /// Of codes, receipts and offers.
-    pub from: Mailbox,
-    /// Of openings, reminders and invitations.
-    pub news_from: Mailbox,
+    from: Mailbox,
+    /// Part of the ids of messages, the same for all senders.
+    domain: String,
+    /// Names and values that every message gets.
+    headers: Vec<(String, String)>,
 }
 
 enum Security {
@@ -53,6 +56,7 @@ pub struct ReadyConnection {
     pub sender: Mailbox,
     /// Part of the ids of messages, the same for all senders.
     pub domain: String,
+    pub headers: Vec<(String, String)>,
     /// An answer is missing. A later one would belong to another command.
     is_broken: bool,
 }
@@ -73,24 +77,26 @@ pub enum Delivery {
         address: bool,
     },
     Later(String),
+    /// Refused for a reason that is not about this mail, such as the shop's account. It is sent later.
+    Blocked(String),
     /// The connection broke after the text.
     Unknown(String),
 }
 
 /// Why a command had no success.
 enum Failure {
-    Refused {
-        answer: String,
-        is_permanent: bool,
-    },
+    Refused(String),
     /// No answer.
     Broken(String),
 }
 
 impl Relay {
     /// Errors: an address that is none, a password file that cannot be read, no certificate authorities for TLS.
-    pub fn new(config: &Config) -> anyhow::Result<Self> {
-        let (scheme, place) = config.server.split_once("://").context("mail.server has no scheme")?;
+    pub fn new(config: &Config, sender: Sender) -> anyhow::Result<Self> {
+        let is_news = sender == Sender::News;
+        let has_own_server = is_news && !config.news_server.is_empty();
+        let server = if has_own_server { &config.news_server } else { &config.server };
+        let (scheme, place) = server.split_once("://").context("mail.server has no scheme")?;
         let default_port = if scheme == "smtps" { smtp::SUBMISSIONS_PORT } else { smtp::SUBMISSION_PORT };
         let (host, port) = match place.rsplit_once(':') {
             Some((host, port)) if !port.ends_with(']') => (host, port.parse().context("the port of mail.server")?),
@@ -104,21 +110,29 @@ impl Relay {
             _ if is_local => Security::None,
             _ => Security::StartTls(tls()?),
         };
-        let credentials = match config.password_file.as_str() {
-            "" => None,
-            file => Some(Credentials::new(config.user.clone(), read_password(file)?)),
+        // Another relay must not learn the password of the first.
+        let has_own_login = has_own_server || is_news && !config.news_user.is_empty();
+        let credentials = match (has_own_login, config.password_file.as_str(), config.news_password_file.as_str()) {
+            (false, "", _) | (true, _, "") => None,
+            (false, file, _) => Some(Credentials::new(config.user.clone(), read_password(file)?)),
+            (true, _, file) => {
+                let password = read_password(file).context("mail.news_password_file")?;
+                Some(Credentials::new(config.news_user.clone(), password))
+            }
         };
-        let from = sender(&config.from).context("mail.from")?;
-        let news_from = match config.news_from.as_str() {
-            "" => from.clone(),
-            text => sender(text).context("mail.news_from")?,
-        };
-        let hello = ClientId::Domain(from.email.domain().to_owned());
-        Ok(Relay { host, port, security, credentials, hello, from, news_from })
+        let mut from = mailbox(&config.from).context("mail.from")?;
+        let domain = from.email.domain().to_owned();
+        if is_news && !config.news_from.is_empty() {
+            from = mailbox(&config.news_from).context("mail.news_from")?;
+        }
+        let headers = config.news_headers.lines().filter(|_| is_news).filter_map(|line| line.split_once(':'));
+        let headers = headers.map(|(name, value)| (name.to_owned(), value.trim().to_owned())).collect();
+        let hello = ClientId::Domain(domain.clone());
+        Ok(Relay { host, port, security, credentials, hello, from, domain, headers })
     }
 
     /// Connects, and asks whether the relay takes mails of this sender.
-    pub async fn connect(&self, sender: &Mailbox) -> Result<ReadyConnection, RelayError> {
+    pub async fn connect(&self) -> Result<ReadyConnection, RelayError> {
         let connecting = async {
             let server = (self.host.clone(), self.port);
             let tls = match &self.security {
@@ -133,9 +147,9 @@ impl Relay {
             if let Some(credentials) = &self.credentials {
                 connection.auth(DEFAULT_MECHANISMS, credentials).await?;
             }
-            connection.command(Mail::new(Some(sender.email.clone()), vec![])).await?;
-            let domain = self.from.email.domain().to_owned();
-            Ok::<_, smtp::Error>(ReadyConnection { connection, sender: sender.clone(), domain, is_broken: false })
+            connection.command(Mail::new(Some(self.from.email.clone()), vec![])).await?;
+            let (sender, domain, headers) = (self.from.clone(), self.domain.clone(), self.headers.clone());
+            Ok::<_, smtp::Error>(ReadyConnection { connection, sender, domain, headers, is_broken: false })
         };
         match tokio::time::timeout(CONNECT_TIMEOUT, connecting).await {
             Ok(connected) => connected.map_err(|error| RelayError(describe(&error))),
@@ -169,38 +183,23 @@ impl ReadyConnection {
                 Ok(_) => self.command(sender, deadline).await,
                 Err(failure) => Err(failure),
             };
-            if let Err(Failure::Refused { answer, .. } | Failure::Broken(answer)) = begun {
+            if let Err(Failure::Refused(answer) | Failure::Broken(answer)) = begun {
                 return Delivery::Later(answer);
             }
         }
         match self.command(Rcpt::new(to.clone(), vec![]), deadline).await {
             Ok(_) => {}
-            Err(Failure::Refused { answer, is_permanent: true }) if is_wrong_address(&answer) => {
-                return Delivery::Refused { answer, address: true };
-            }
-            Err(Failure::Refused { answer, is_permanent }) => {
-                if is_permanent {
-                    // A wrong rule of the relay must not end the mail of all accounts.
-                    tracing::error!(
-                        answer,
-                        "the mail relay refuses a recipient, but does not say that the address is wrong"
-                    );
-                }
-                return Delivery::Later(answer);
-            }
+            Err(Failure::Refused(answer)) => return replies::of_recipient(answer),
             Err(Failure::Broken(answer)) => return Delivery::Later(answer),
         }
         match self.command(Data, deadline).await {
             Ok(_) => {}
-            Err(Failure::Refused { answer, is_permanent: true }) => {
-                return Delivery::Refused { answer, address: false };
-            }
-            Err(Failure::Refused { answer, .. } | Failure::Broken(answer)) => return Delivery::Later(answer),
+            Err(Failure::Refused(answer)) => return replies::of_message(answer),
+            Err(Failure::Broken(answer)) => return Delivery::Later(answer),
         }
         match self.command(to_data(message), deadline).await {
             Ok(response) => Delivery::Accepted(answer(&response)),
-            Err(Failure::Refused { answer, is_permanent: true }) => Delivery::Refused { answer, address: false },
-            Err(Failure::Refused { answer, .. }) => Delivery::Later(answer),
+            Err(Failure::Refused(answer)) => replies::of_message(answer),
             Err(Failure::Broken(answer)) => Delivery::Unknown(answer),
         }
     }
@@ -216,9 +215,7 @@ impl ReadyConnection {
     fn outcome(&mut self, done: Result<Result<Response, smtp::Error>, Elapsed>) -> Result<Response, Failure> {
         let failure = match done {
             Ok(Ok(response)) => return Ok(response),
-            Ok(Err(error)) if error.status().is_some() => {
-                Failure::Refused { answer: describe(&error), is_permanent: error.is_permanent() }
-            }
+            Ok(Err(error)) if error.status().is_some() => Failure::Refused(describe(&error)),
             Ok(Err(error)) => Failure::Broken(describe(&error)),
             Err(_) => Failure::Broken(NO_ANSWER.to_owned()),
         };
@@ -239,13 +236,6 @@ fn to_data(message: &[u8]) -> String {
     let text = String::from_utf8_lossy(message).replace("\r\n.", "\r\n..");
     let dot = if text.starts_with('.') { "." } else { "" };
     format!("{dot}{text}\r\n.\r\n")
-}
-
-/// Whether an answer says that there is no such mailbox (RFC 3463). Relays that refuse the sender answer with 5.1.0,
-/// 5.1.7 or 5.1.8, often only here.
-fn is_wrong_address(answer: &str) -> bool {
-    let status = answer.split_whitespace().nth(1);
-    matches!(status, Some("5.1.1" | "5.1.2" | "5.1.3" | "5.1.6" | "5.1.10" | "5.2.1"))
 }
 
 fn answer(response: &Response) -> String {
@@ -272,7 +262,7 @@ pub fn recipient(email: &str) -> Option<Address> {
     normalize_email(email).ok()?.parse().ok()
 }
 
-fn sender(text: &str) -> anyhow::Result<Mailbox> {
+fn mailbox(text: &str) -> anyhow::Result<Mailbox> {
     let mailbox: Mailbox = text.parse().with_context(|| format!("`{text}` is no mail address"))?;
     let email = recipient(mailbox.email.as_ref()).with_context(|| format!("`{text}` is no mail address"))?;
     let mailbox = Mailbox::new(mailbox.name, email);
@@ -282,7 +272,7 @@ fn sender(text: &str) -> anyhow::Result<Mailbox> {
 }
 
 fn read_password(file: &str) -> anyhow::Result<String> {
-    let text = std::fs::read_to_string(file).with_context(|| format!("reading mail.password_file, {file}"))?;
+    let text = std::fs::read_to_string(file).with_context(|| format!("reading the password file {file}"))?;
     // Some editors begin a file with a byte order mark. Spaces may belong to the password.
     let password = text.trim_start_matches('\u{feff}').trim_end_matches(['\r', '\n']);
     anyhow::ensure!(!password.is_empty() && !password.contains('\n'), "{file} must contain a single password");

@@ -4,8 +4,8 @@
 //! that is down costs no tries and no log entries, and a leader that dies leaves few mails in doubt.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
@@ -17,12 +17,14 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 use tokio_util::sync::CancellationToken;
 
+use super::allowance::Allowance;
 use super::broadcasts::NewsSender;
 use super::connections::Connections;
 use super::content::{self, Recipient};
 use super::pace::{Pace, Priority};
 use super::relay::{Delivery, RelayError};
 use super::{Connection, Mailer, OutgoingMail, Sender, metrics, notices};
+use crate::payments::is_version_active;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
@@ -37,6 +39,9 @@ const DUE_MAX: usize = 32;
 const FINISH_TIMEOUT: Duration = Duration::from_secs(110);
 /// Minutes before the second try, the third, and so on.
 const RETRY_MINUTES: [u64; 9] = [1, 5, 15, 60, 120, 240, 480, 960, 1_440];
+/// The pause of a mail that the relay has refused along with all others, and of one that a person waits for.
+pub(super) const BLOCKED_RETRY_MS: u64 = 60_000;
+const BLOCKED_URGENT_RETRY_MS: u64 = 10_000;
 /// Accounts whose mails are counted.
 const COUNTED_ACCOUNTS: usize = 100_000;
 /// Mails about openings that an account gets on a day, and reminders: neither takes the place of the other.
@@ -54,6 +59,7 @@ pub struct MailWorker {
     pub(super) node_id: u64,
     /// Whether the relay refuses connections for mails of each priority.
     is_down: [AtomicBool; 3],
+    allowance: std::sync::Mutex<Allowance>,
     /// The day of the last mail of a kind that is limited, and how many of it the account got on that day.
     counts: Cache<(AccountId, Kind), (u32, u32)>,
     /// Held by the sender of news. One of an earlier term finishes first: both would take the same range.
@@ -69,8 +75,8 @@ impl MailWorker {
     ) -> Arc<Self> {
         metrics::describe();
         let (is_down, counts) = (Default::default(), Cache::new(COUNTED_ACCOUNTS));
-        let news_sender = Arc::default();
-        Arc::new(MailWorker { backend, mailer, address_keys, node_id, is_down, counts, news_sender })
+        let (news_sender, allowance) = Default::default();
+        Arc::new(MailWorker { backend, mailer, address_keys, node_id, is_down, allowance, counts, news_sender })
     }
 
     /// Runs whenever this node leads, until stopped.
@@ -93,6 +99,8 @@ impl MailWorker {
         self.reset_metrics();
         let news = Arc::new(Notify::new());
         if let Some(mailer) = &self.mailer {
+            let usage = self.read_usage().await;
+            *self.allowance() = Allowance::new(mailer.quota, usage);
             let pace = Arc::new(Pace::new(mailer.per_second));
             for priority in [Priority::Orders, Priority::Invitations] {
                 let sender = MailSender::new(self.clone(), mailer.clone(), pace.clone(), priority, ended.clone());
@@ -108,12 +116,31 @@ impl MailWorker {
         self.enqueue_messages(&news).await;
     }
 
+    /// The recent mails of earlier leaders.
+    async fn read_usage(&self) -> messaging::Usage {
+        // If this fails, only the mails of the last moment are missing.
+        let _ = self.backend.linearizable().await;
+        let read = read_state(&*self.backend, messaging::usage).map(|seen| seen.value);
+        read.inspect_err(|fault| tracing::error!(%fault, "recent mails could not be counted")).unwrap_or_default()
+    }
+
+    pub(super) fn allowance(&self) -> MutexGuard<'_, Allowance> {
+        self.allowance.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Counts a try in the metrics, the quota and the circuit breaker.
+    pub(super) fn record_delivery(&self, priority: Priority, delivery: &Delivery) {
+        metrics::count(Some(delivery));
+        self.allowance().record(priority, delivery, self.backend.now());
+    }
+
     /// Only the leader reports problems.
     fn reset_metrics(&self) {
         self.is_down.iter().for_each(|is_down| is_down.store(false, Ordering::Relaxed));
         if self.mailer.is_some() {
             metrics::set_relay_up(true);
             metrics::set_oldest_due(0);
+            metrics::set_quota_used(0.0);
         }
     }
 
@@ -142,11 +169,17 @@ impl MailWorker {
         }
     }
 
-    /// Reports whether the relay accepts connections, if that has changed.
+    /// Records whether the relay accepts connections.
     pub(super) fn set_relay_up(&self, priority: Priority, is_up: bool) {
-        if self.is_down[priority as usize].swap(!is_up, Ordering::Relaxed) == is_up {
-            metrics::set_relay_up(!self.is_down.iter().any(|is_down| is_down.load(Ordering::Relaxed)));
-        }
+        self.is_down[priority as usize].store(!is_up, Ordering::Relaxed);
+    }
+
+    fn report_relay(&self) {
+        let mut allowance = self.allowance();
+        let refuses_connections = self.is_down.iter().any(|is_down| is_down.load(Ordering::Relaxed));
+        let refuses_mails = allowance.is_down(Priority::Orders) || allowance.is_down(Priority::News);
+        metrics::set_relay_up(!refuses_connections && !refuses_mails);
+        metrics::set_quota_used(allowance.used(self.backend.now()));
     }
 
     /// Counts a mail of a kind that is limited. Returns `false` if the account has got enough of them today.
@@ -170,6 +203,10 @@ impl MailWorker {
     /// Writes a mail from the current state. `None` if there is nothing to say any more.
     async fn write(&self, mail: &Mail) -> anyhow::Result<Option<OutgoingMail>> {
         let now = self.backend.now();
+        // A creator can move the day again and again.
+        if mail.kind == Kind::Delayed && mail.tries == 1 && !self.count_mail(mail.account_id, mail.kind) {
+            return Ok(None);
+        }
         let written = if notices::is_notice(mail.kind) {
             let written = notices::write(&*self.backend, &self.address_keys, mail).await?;
             written.map(|(to, content)| (Recipient::Known(to), content))
@@ -296,6 +333,7 @@ impl MailSender {
         let is_ours = |mail: &Mail| (mail.kind == Kind::Invitation) == (self.priority == Priority::Invitations);
         let due: Vec<Mail> = due.into_iter().filter(|mail| is_ours(mail) && !self.open.contains(&mail.id)).collect();
         if self.priority == Priority::Orders {
+            self.worker.report_relay();
             metrics::set_oldest_due(due.iter().filter_map(|mail| mail.due_at).min().map_or(0, |at| now.since_ms(at)));
         }
         if due.is_empty() {
@@ -310,11 +348,12 @@ impl MailSender {
                 let (id, try_number, state) = (mail.id, mail.tries, MailState::Unknown);
                 let answer = Some("the node that sent it did not report what the relay said".to_owned());
                 self.results.push(MailResult { id, try_number, state, retry_in_ms: 0, answer });
-            } else if needs_connection || is_waiting {
+            } else if needs_connection || is_waiting || !self.worker.allowance().permits(self.priority, now) {
                 continue;
             } else if begin.len() == self.connections.ready() {
                 needs_connection = true;
             } else if self.pace.try_take(self.priority) {
+                self.worker.allowance().begin(self.priority);
                 begin.push(mail.id);
             } else {
                 is_waiting = true;
@@ -374,19 +413,35 @@ async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Conn
             (Some(Delivery::Later("the shop could not write it".to_owned())), Some(connection))
         }
     };
-    metrics::count(delivery.as_ref());
+    let priority = if mail.kind == Kind::Invitation { Priority::Invitations } else { Priority::Orders };
+    match &delivery {
+        Some(delivery) => worker.record_delivery(priority, delivery),
+        None => metrics::count(None),
+    }
+    let retry_in_ms = match &delivery {
+        Some(Delivery::Blocked(_)) if mail.kind.urgency() == 0 => BLOCKED_URGENT_RETRY_MS,
+        // Before state version 4, quick tries would soon be used up.
+        Some(Delivery::Blocked(_))
+            if worker.allowance().is_down(priority) && is_version_active(&*worker.backend, 4) =>
+        {
+            BLOCKED_RETRY_MS
+        }
+        _ => retry_in_ms(mail.tries),
+    };
+    if let Some(Delivery::Blocked(answer)) = &delivery {
+        tracing::warn!(mail = %mail.id, answer, "the mail relay has refused a mail, which is sent again later");
+    }
     let is_refused = matches!(delivery, Some(Delivery::Refused { address: true, .. }));
     let (state, answer) = match delivery {
         None => (MailState::Dropped, None),
         Some(Delivery::Accepted(answer)) => (MailState::Sent, Some(answer)),
         Some(Delivery::Refused { answer, .. }) => (MailState::Failed, Some(answer)),
-        Some(Delivery::Later(answer)) => (MailState::Pending, Some(answer)),
+        Some(Delivery::Later(answer) | Delivery::Blocked(answer)) => (MailState::Pending, Some(answer)),
         Some(Delivery::Unknown(answer)) => (MailState::Unknown, Some(answer)),
     };
     // The account of an invitation is that of the creator, and the others go to its next or its former address.
     let is_own_address = !matches!(mail.kind, Kind::Invitation | Kind::NewEmail | Kind::EmailChanged);
     let refused = (is_refused && is_own_address && mail.report_id.is_none()).then_some(mail.account_id);
-    let retry_in_ms = retry_in_ms(mail.tries);
     Done::Tried {
         result: MailResult { id: mail.id, try_number: mail.tries, state, retry_in_ms, answer },
         refused,

@@ -1,14 +1,16 @@
 //! Shares the recipients of a broadcast out among the nodes.
 
-use super::{Advance, FinishedRange, NextRange, Progress, RANGES_MAX, Rejection, Reply, TakenRange, table};
-use crate::ApplyError;
+use super::{
+    Advance, Channel, FinishedRange, NextRange, Progress, RANGES_MAX, Rejection, Reply, TakenRange, table, usage,
+};
 use crate::transaction::Tx;
+use crate::{ApplyError, Entry};
 
 /// Counts a range that was sent to, and takes the next one. Of two nodes that take the same one, the second gets none.
 /// A node that repeats its command gets the same answer.
 ///
 /// Rejects: `NotFound`.
-pub(super) fn advance(tx: &mut Tx, command: Advance) -> Result<Reply, ApplyError> {
+pub(super) fn advance(tx: &mut Tx, entry: &Entry, command: Advance) -> Result<Reply, ApplyError> {
     let Advance { drop_id, kind, channel, finished, next, close } = command;
     let before = table::broadcast(tx, drop_id, kind)?.ok_or(Rejection::NotFound)?;
     let mut broadcast = before.clone();
@@ -19,6 +21,10 @@ pub(super) fn advance(tx: &mut Tx, command: Advance) -> Result<Reply, ApplyError
     progress.is_complete |= close;
     let is_taken = next.is_some_and(|next| take(progress, next));
     if broadcast != before {
+        let accepted = |progress: &Progress| progress.sent + progress.unknown;
+        if channel == Channel::Mail {
+            usage::count(tx, entry.now, accepted(&broadcast.mail) - accepted(&before.mail))?;
+        }
         table::put_broadcast(tx, &broadcast, before.is_open());
     }
     Ok(Reply::Advanced { is_taken })
@@ -70,7 +76,7 @@ fn take(progress: &mut Progress, next: NextRange) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::messaging::{Channel, Command, GivenBack, Kind, open_broadcasts};
+    use crate::messaging::{Command, GivenBack, Kind, open_broadcasts};
     use crate::state_machine::testing::{Machine, drop};
     use crate::{AccountId, DropId};
 

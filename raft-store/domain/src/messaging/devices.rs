@@ -2,7 +2,7 @@
 
 use super::{
     AddDevice, Channel, Channels, DEVICES_MAX, Device, ENDPOINT_MAX, Kind, MarkUnreachable, Rejection, RemoveDevices,
-    Reply, SetChannels, table,
+    Reply, SetChannels, SetCreatorChannels, table,
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -19,13 +19,27 @@ fn update(tx: &mut Tx, account: AccountId, change: impl FnOnce(&mut Channels)) -
     Ok(Reply::Changed(channels))
 }
 
-/// Replaces what is switched off. Never rejected.
+/// Replaces what is switched off, except the alerts for creators. Never rejected.
 pub(super) fn set_channels(tx: &mut Tx, command: SetChannels) -> Result<Reply, ApplyError> {
     let SetChannels { account_id, mail_off, push_off } = command;
     update(tx, account_id, |channels| {
-        channels.mail_off = mail_off & optional_kinds(Channel::Mail);
-        channels.push_off = push_off & optional_kinds(Channel::Push);
+        replace_bits(&mut channels.mail_off, mail_off, optional_kinds(Channel::Mail));
+        replace_bits(&mut channels.push_off, push_off, optional_kinds(Channel::Push));
     })
+}
+
+/// Replaces which alerts for creators are switched off. Never rejected.
+pub(super) fn set_creator_channels(tx: &mut Tx, command: SetCreatorChannels) -> Result<Reply, ApplyError> {
+    let SetCreatorChannels { account_id, mail_off, push_off } = command;
+    let mask = Kind::FOR_CREATORS.into_iter().map(Kind::bit).sum();
+    update(tx, account_id, |channels| {
+        replace_bits(&mut channels.mail_off, mail_off, mask);
+        replace_bits(&mut channels.push_off, push_off, mask);
+    })
+}
+
+fn replace_bits(bits: &mut u32, new: u32, mask: u32) {
+    *bits = (*bits & !mask) | (new & mask);
 }
 
 fn optional_kinds(channel: Channel) -> u32 {

@@ -36,6 +36,9 @@ pub fn mail_recipient(
 }
 
 fn wants_news(view: &dyn View, account: AccountId, broadcast: &Broadcast) -> Result<bool, FatalError> {
+    if let Some(kind) = broadcast.kind.creator_notification() {
+        return notifications::wants(view, account, None, kind);
+    }
     let kind = match broadcast.kind {
         // No news of a creator: the account has entered.
         Kind::Draw => return Ok(true),

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, accounts, drops, state_version};
+use crate::{ApplyError, Entry, FatalError, accounts, draws, drops, state_version};
 
 /// Like [`SENDING_MS`], for mails that may come twice.
 const URGENT_SENDING_MS: u64 = 15_000;
@@ -49,8 +49,7 @@ fn add_broadcast(tx: &mut Tx, entry: &Entry, new: NewBroadcast) -> Result<(), Fa
     }
     let before = table::broadcast(tx, drop_id, kind)?;
     let starts_at = drops::get(tx, drop_id)?.map(|drop| drop.starts_at).unwrap_or_default();
-    let results_at =
-        if kind == Kind::Draw { crate::draws::get(tx, drop_id)?.and_then(|draw| draw.results_at) } else { None };
+    let results_at = if kind == Kind::Draw { draws::get(tx, drop_id)?.and_then(|draw| draw.results_at) } else { None };
     let is_known = |before: &Broadcast| match kind {
         // Each entrant who did not win causes a command, but they share one broadcast.
         Kind::Draw => results_at.map_or(before.mail == Progress::default(), |at| before.created_at >= at),

@@ -3,8 +3,8 @@
 use minicbor::{Decode, Encode};
 
 use super::{Inbox, Kind, Position};
-use crate::AccountId;
 use crate::typed::replies;
+use crate::{AccountId, DropId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
@@ -53,4 +53,19 @@ pub enum Rejection {
     /// Too many creators or kinds.
     #[n(0)]
     BadField,
+}
+
+/// Since state version 4.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub enum Event {
+    /// A creator is told about one of their drops. Only the inbox shows it, not streams or webhooks.
+    #[n(0)]
+    ForCreator {
+        #[n(0)]
+        kind: Kind,
+        #[n(1)]
+        drop_id: DropId,
+        #[n(2)]
+        creator_id: AccountId,
+    },
 }

@@ -23,7 +23,7 @@ mod types;
 
 pub(crate) use expire::{expire, forget, split_keys};
 pub use inbox_query::{InboxQuery, Page};
-pub use messages::{Command, MarkRead, Rejection, Reply, SetPreferences};
+pub use messages::{Command, Event, MarkRead, Rejection, Reply, SetPreferences};
 pub(crate) use record::record;
 pub(crate) use table::{all, all_expiries, all_inboxes, first_expired, list_until};
 pub use table::{inbox, wants};

@@ -128,9 +128,13 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
         Event::Orders(Order::Cancelled(order)) => Some((Kind::OrderCancelled, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::Refunded(order)) => Some((Kind::OrderRefunded, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::Shipped(order)) => Some((Kind::OrderShipped, Recipient::Account(order.buyer_id))),
-        Event::Orders(Order::ShipmentCorrected(order)) => Some((Kind::ShipmentCorrected, Recipient::Account(order.buyer_id))),
+        Event::Orders(Order::ShipmentCorrected(order)) => {
+            Some((Kind::ShipmentCorrected, Recipient::Account(order.buyer_id)))
+        }
         Event::Orders(Order::ShipmentUndone(order)) => Some((Kind::ShipmentUndone, Recipient::Account(order.buyer_id))),
-        Event::Orders(Order::AddressCorrected(order)) => Some((Kind::AddressCorrected, Recipient::Account(order.buyer_id))),
+        Event::Orders(Order::AddressCorrected(order)) => {
+            Some((Kind::AddressCorrected, Recipient::Account(order.buyer_id)))
+        }
         Event::Orders(Order::PartiallyRefunded { order, .. }) => {
             Some((Kind::OrderPartiallyRefunded, Recipient::Account(order.buyer_id)))
         }

@@ -111,6 +111,8 @@ struct Inner {
 #[derive(Default)]
 struct State {
     plan: FaultPlan,
+    /// The number of messages after which it refuses all others.
+    quota: Option<usize>,
     messages: Vec<StoredMessage>,
     /// So far, and those of them that have ended.
     connections: usize,
@@ -137,6 +139,11 @@ impl Relay {
     /// Changes the planned faults.
     pub fn plan(&self, change: impl FnOnce(&mut FaultPlan)) {
         change(&mut self.inner.state().plan);
+    }
+
+    /// Takes only so many messages in all, and then replies as Gmail does at its daily limit.
+    pub fn set_quota(&self, messages: usize) {
+        self.inner.state().quota = Some(messages);
     }
 
     /// The messages that the relay took, oldest first.

@@ -67,9 +67,15 @@ impl Inner {
         Ok(None)
     }
 
+    fn refusal_by_quota(&self) -> Option<Vec<u8>> {
+        let state = self.state();
+        let is_used_up = state.quota.is_some_and(|quota| state.messages.len() >= quota);
+        is_used_up.then(|| b"550 5.4.5 Daily user sending limit exceeded.\r\n".to_vec())
+    }
+
     /// Passes a message on, keeps it if the relay took it, and returns the answer for the client.
     async fn pass_message(&self, server: &mut Server, recipient: &str, message: &[u8]) -> Result<Vec<u8>> {
-        if let Some(refusal) = self.apply_fault(Step::Text).await? {
+        if let Some(refusal) = self.apply_fault(Step::Text).await?.or_else(|| self.refusal_by_quota()) {
             // For the client this mail is over.
             server.request(b"RSET\r\n").await?;
             return Ok(refusal);

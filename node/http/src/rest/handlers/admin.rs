@@ -16,6 +16,7 @@ use livedrop_consensus::backend::read_state;
 pub mod abuse_reports;
 pub mod accounts;
 pub mod audit;
+pub mod bounces;
 pub mod import;
 pub mod keys;
 pub mod mail;

@@ -59,6 +59,23 @@ pub async fn counts(
     Ok(ApiResponse::ok(&api::InvitationCounts { asked, accepted, declined }).at(read.index))
 }
 
+/// Read how many of the caller's invitations were delivered.
+#[utoipa::path(get, path = "/v1/me/invitations/delivery", operation_id = "read_invitation_delivery", tag = "creators", security(("bearer" = [])), responses(
+    (status = 200, description = "How many were sent, bounced and were marked as spam.", body = rest::bounces::InvitationDelivery),
+    Problems,
+))]
+pub async fn delivery(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    headers: HeaderMap,
+) -> Result<ApiResponse, Problem> {
+    let get = |view: &dyn View| messaging::invitation_delivery(view, creator_id);
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let messaging::InvitationDelivery { sent, bounced, complaints, is_stopped } = read.value;
+    let response = rest::bounces::InvitationDelivery::builder().sent(sent).bounced(bounced).complaints(complaints);
+    Ok(ApiResponse::ok(&response.stopped(is_stopped).build()).at(read.index))
+}
+
 /// Invite people to follow the caller.
 ///
 /// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`, as mail tools and shops export it. Each
@@ -66,7 +83,7 @@ pub async fn counts(
 #[utoipa::path(post, path = "/v1/me/invitations", operation_id = "invite_people", tag = "creators", security(("bearer" = [])),
     request_body(content((api::InvitePeople = "application/json"), (String = "text/csv"))), responses(
     (status = 200, description = "What became of the list.", body = api::PeopleInvited),
-    (status = 409, description = "`email_not_verified`; `wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`email_not_verified`; `wrong_status`: the shop sends no mail, or too many invitations bounced.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`: the body cannot be read, or has too many people.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]

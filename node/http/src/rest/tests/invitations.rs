@@ -155,3 +155,22 @@ async fn the_first_thousand_rows_that_failed_are_named() {
     assert_eq!((&result["invited"], result["failed"].as_array().map(Vec::len)), (&json!(1), Some(1_000)));
     assert_eq!(result["failed"][999]["place"], json!("line 1001"));
 }
+
+#[tokio::test]
+async fn reported_addresses_get_no_invitations_and_their_accounts_no_news() {
+    let (node, _outbox) = with_mail(caller_limits());
+    node.backend.activate_version(4);
+    let (ada, fan) = (node.account("ada", "creator").await, node.account("fan", "buyer").await);
+    node.verify_email("ada").await;
+    let report = |body: Value| node.post("/v1/admin/mail/bounces", body).token(super::OPERATOR_TOKEN).send();
+    report(json!({"bounced": ["eve@example.com", "nonsense"]})).await.expect_invalid_fields(&["/bounced/1"]);
+    let reported = report(json!({"bounced": ["Gone@Example.com"], "complained": ["fan@example.com"]})).await;
+    assert_eq!(reported.expect(200).json(), json!({"addresses": 2, "accounts": 1}));
+
+    let people = json!(["gone@example.com", "fan@example.com", "eve@example.com"]);
+    let result = invite(&node, &ada, people).await.expect(200).json();
+    assert_eq!((&result["invited"], &result["known"]), (&json!(1), &json!(2)));
+    let channels = node.get("/v1/me/channels").token(&fan).send().await.expect(200).json();
+    let mails = channels["mail"].as_array().expect("it is a list");
+    assert!(mails.contains(&json!("receipt")) && !mails.contains(&json!("opening")), "{channels}");
+}

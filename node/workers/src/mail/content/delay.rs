@@ -1,0 +1,34 @@
+//! The mail to a buyer whose order ships later than promised.
+
+use jiff::tz::TimeZone;
+use livedrop_domain::orders::{Order, Status};
+use livedrop_domain::{FatalError, Timestamp, View, drops, names, seller_details};
+use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_texts::{TimeStyle, t, text};
+
+use super::{MailContent, name};
+use crate::wording::instant;
+
+const DAY_MS: u64 = 86_400_000;
+
+/// Names the latest promise. `None` if the order was shipped or refunded meanwhile.
+pub(super) fn content(view: &dyn View, order: &Order) -> Result<Option<MailContent>, FatalError> {
+    let is_waiting = order.status == Status::Confirmed && order.awaits_parcel();
+    let Some(drop) = drops::get(view, order.drop_id)?.filter(|_| is_waiting) else { return Ok(None) };
+    let delay = drop.terms.as_ref().and_then(|terms| terms.ships_by.zip(terms.delay_reason.as_ref()));
+    let Some((ships_by, reason)) = delay else { return Ok(None) };
+    let day = instant(Timestamp(u64::from(ships_by) * DAY_MS)).to_zoned(TimeZone::UTC);
+    let mut paragraphs =
+        vec![text("mail-delay-text").with("date", livedrop_texts::time(&day, TimeStyle::Date)).to_string()];
+    paragraphs.extend(reason.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned));
+    paragraphs.push(t("mail-delay-next").to_owned());
+    let (product, reference) = (name(&names::product(view, order)?), order_reference(&order.id.to_string()));
+    Ok(Some(MailContent {
+        subject: text("mail-delay-subject").with("product", product).with("reference", reference).to_string(),
+        paragraphs,
+        button: Some((t("mail-order-button"), format!("/orders/{}", order.id))),
+        reason: t("mail-correction-reason").to_owned(),
+        reply_to: seller_details::get(view, drop.creator_id)?.map(|details| details.email),
+        ..MailContent::default()
+    }))
+}

@@ -1,0 +1,47 @@
+//! Bounces and spam complaints, which hosted relays report after they have accepted a mail.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// The most email addresses of one request.
+pub const BOUNCES_MAX: usize = 1_000;
+
+/// `POST /v1/admin/mail/bounces`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ReportBounces {
+    /// Email addresses that bounced permanently. Leave out temporary failures, such as full mailboxes.
+    #[serde(default)]
+    #[builder(default)]
+    #[schema(max_items = 1000)]
+    pub bounced: Vec<String>,
+    /// Email addresses whose owners marked a mail as spam.
+    #[serde(default)]
+    #[builder(default)]
+    #[schema(max_items = 1000)]
+    pub complained: Vec<String>,
+}
+
+/// What a report of bounces has changed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct BouncesReported {
+    /// Email addresses that get no more invitations.
+    pub addresses: u64,
+    /// Those among them that belong to an account.
+    pub accounts: u64,
+}
+
+/// What became of a creator's invitations since an operator last resumed them.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct InvitationDelivery {
+    /// Including those that bounced.
+    pub sent: u64,
+    pub bounced: u64,
+    /// Those that were marked as spam.
+    pub complaints: u64,
+    /// Whether there were so many of either that no more are sent until an operator resumes them.
+    pub stopped: bool,
+}

@@ -1,0 +1,141 @@
+//! Bounces and spam complaints. Relays suspend a shop that causes too many, so they end the mail to an address, and the
+//! invitations of a creator whose list is bad. All of it needs state version 4.
+
+use minicbor::{Decode, Encode};
+
+use super::{BATCH_MAX, Bounce, Kind, Mail, MailState, Rejection, Reply, ReportBounces, ResumeInvitations, table};
+use crate::error::ensure;
+use crate::transaction::{self, Tx};
+use crate::{AccountId, ApplyError, Entry, FatalError, InvitationId, View, accounts, keys, state_version};
+
+/// Amazon SES reviews an account at 5 % bounces, and Gmail blocks senders at 0.3 % complaints.
+const BOUNCES_PER_MILLE: u64 = 50;
+const COMPLAINTS_PER_MILLE: u64 = 3;
+/// Fewer than these say nothing about a list.
+const BOUNCES_MIN: u64 = 10;
+const COMPLAINTS_MIN: u64 = 3;
+
+/// What became of a creator's invitations since an operator last resumed them.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
+pub struct InvitationDelivery {
+    /// Including those that bounced.
+    #[n(0)]
+    pub sent: u64,
+    #[n(1)]
+    pub bounced: u64,
+    #[n(2)]
+    pub complaints: u64,
+    /// No more are sent until an operator resumes them.
+    #[n(3)]
+    pub is_stopped: bool,
+}
+
+/// The creator whose invitation a person got last.
+#[derive(Debug, Encode, Decode)]
+struct LastInviter {
+    #[n(0)]
+    creator_id: AccountId,
+}
+
+fn delivery_key(creator: AccountId) -> [u8; 17] {
+    keys::of_id(keys::INVITATION_DELIVERY, creator.bytes())
+}
+
+fn inviter_key(anyone: InvitationId) -> [u8; 17] {
+    keys::of_id(keys::LAST_INVITER, anyone.bytes())
+}
+
+pub fn invitation_delivery(view: &dyn View, creator: AccountId) -> Result<InvitationDelivery, FatalError> {
+    Ok(transaction::read_row(view, &delivery_key(creator), "the delivery of invitations")?.unwrap_or_default())
+}
+
+fn update(tx: &mut Tx, creator: AccountId, change: impl FnOnce(&mut InvitationDelivery)) -> Result<(), FatalError> {
+    if accounts::get(tx, creator)?.is_none_or(|account| account.closed_at.is_some()) {
+        return Ok(());
+    }
+    let mut delivery = invitation_delivery(tx, creator)?;
+    change(&mut delivery);
+    let exceeds = |count: u64, least: u64, per_mille: u64| count >= least && count * 1_000 >= delivery.sent * per_mille;
+    delivery.is_stopped |= exceeds(delivery.bounced, BOUNCES_MIN, BOUNCES_PER_MILLE)
+        || exceeds(delivery.complaints, COMPLAINTS_MIN, COMPLAINTS_PER_MILLE);
+    tx.put(delivery_key(creator), &delivery);
+    Ok(())
+}
+
+/// Counts the result that the worker reports for the mail of an invitation.
+pub(super) fn count_result(tx: &mut Tx, mail: &Mail, state: MailState) -> Result<(), FatalError> {
+    let Some(id) = mail.invitation_id else { return Ok(()) };
+    if state_version::current(tx)? < 4 {
+        return Ok(());
+    }
+    let Some(invitation) = table::invitation(tx, id)? else { return Ok(()) };
+    let creator_id = invitation.creator_id;
+    match state {
+        MailState::Sent | MailState::Unknown => {
+            tx.put(inviter_key(invitation.anyone), &LastInviter { creator_id });
+            update(tx, creator_id, |delivery| delivery.sent += 1)
+        }
+        MailState::Failed => update(tx, creator_id, |delivery| {
+            delivery.sent += 1;
+            delivery.bounced += 1;
+        }),
+        // The person was never asked, so a cleaned list may have them again.
+        MailState::Dropped if mail.tries == 1 && invitation_delivery(tx, creator_id)?.is_stopped => {
+            table::delete_invitation(tx, id);
+            let mut counts = table::invitation_counts(tx, creator_id)?;
+            counts.asked = counts.asked.saturating_sub(1);
+            table::put_invitation_counts(tx, creator_id, &counts);
+            Ok(())
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Nobody is invited at these addresses again. After a bounce an account gets only the mails that it asks for, and after
+/// a complaint no news. Repeating a report changes nothing.
+///
+/// Rejects: `BadField`.
+pub(super) fn report(tx: &mut Tx, entry: &Entry, command: ReportBounces) -> Result<Reply, ApplyError> {
+    let ReportBounces { addresses, are_complaints } = command;
+    ensure(addresses.len() <= BATCH_MAX && state_version::current(tx)? >= 4, Rejection::BadField)?;
+    // No rejections from here on.
+    for Bounce { anyone, account_id } in addresses {
+        table::put_no_invitations(tx, anyone);
+        let inviter: Option<LastInviter> = transaction::read_row(tx, &inviter_key(anyone), "the last inviter")?;
+        if let Some(LastInviter { creator_id }) = inviter {
+            tx.delete(inviter_key(anyone));
+            update(tx, creator_id, |delivery| {
+                delivery.complaints += u64::from(are_complaints);
+                delivery.bounced += u64::from(!are_complaints);
+            })?;
+        }
+        match account_id {
+            Some(id) if are_complaints => unsubscribe(tx, id)?,
+            Some(id) => accounts::mark_email_refused(tx, entry, id)?,
+            None => {}
+        }
+        tx.flush();
+    }
+    Ok(Reply::Accepted)
+}
+
+fn unsubscribe(tx: &mut Tx, id: AccountId) -> Result<(), FatalError> {
+    if accounts::get(tx, id)?.is_some_and(|account| account.closed_at.is_none()) {
+        let mut channels = table::channels(tx, id)?;
+        channels.mail_off |= Kind::Opening.bit() | Kind::Reminder.bit();
+        table::put_channels(tx, id, &channels);
+    }
+    Ok(())
+}
+
+/// Lets a creator invite again. The counts begin anew.
+///
+/// Rejects: `NotFound` (the invitations are not stopped).
+pub(super) fn resume(tx: &mut Tx, command: ResumeInvitations) -> Result<Reply, ApplyError> {
+    ensure(invitation_delivery(tx, command.creator_id)?.is_stopped, Rejection::NotFound)?;
+    tx.delete(delivery_key(command.creator_id));
+    Ok(Reply::Accepted)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,82 @@
+//! How many mails the relay has accepted lately. The count is replicated, so that a new leader keeps the daily quota.
+
+use minicbor::{Decode, Encode};
+
+use crate::transaction::{self, Tx};
+use crate::{FatalError, Timestamp, View, keys, state_version};
+
+const HOUR_MS: u64 = 3_600_000;
+/// Relays count the last 24 hours, which the current hour and the 24 before it always include.
+const HOURS: u64 = 25;
+
+/// Since state version 4.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct Usage {
+    /// Hours since 1970 with their counts, oldest first.
+    #[n(0)]
+    hours: Vec<(u64, u64)>,
+}
+
+impl Usage {
+    pub fn add(&mut self, now: Timestamp, mails: u64) {
+        let hour = now.0 / HOUR_MS;
+        self.hours.retain(|(earlier, _)| earlier + HOURS > hour);
+        match self.hours.last_mut() {
+            Some((last, count)) if *last >= hour => *count += mails,
+            _ => self.hours.push((hour, mails)),
+        }
+    }
+
+    /// The mails of the last 24 to 25 hours.
+    pub fn total(&self, now: Timestamp) -> u64 {
+        let hour = now.0 / HOUR_MS;
+        self.hours.iter().filter(|(earlier, _)| earlier + HOURS > hour).map(|(_, count)| count).sum()
+    }
+}
+
+pub fn usage(view: &dyn View) -> Result<Usage, FatalError> {
+    Ok(transaction::read_row(view, &[keys::MAIL_USAGE], "the number of recent mails")?.unwrap_or_default())
+}
+
+/// Counts mails that the relay has accepted, or may have.
+pub(super) fn count(tx: &mut Tx, now: Timestamp, mails: u64) -> Result<(), FatalError> {
+    if mails > 0 && state_version::current(tx)? >= 4 {
+        let mut usage = usage(tx)?;
+        usage.add(now, mails);
+        tx.put([keys::MAIL_USAGE], &usage);
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::messaging::MailState;
+    use crate::messaging::testing::receipt;
+    use crate::state_machine::testing::Machine;
+
+    #[test]
+    fn a_mail_counts_for_at_least_24_hours() {
+        let (mut usage, sent_at) = (Usage::default(), Timestamp(100 * HOUR_MS - 1));
+        usage.add(sent_at, 5);
+        usage.add(sent_at.after_ms(HOUR_MS), 2);
+        assert_eq!(usage.total(sent_at.after_ms(24 * HOUR_MS)), 7);
+        assert_eq!(usage.total(sent_at.after_ms(24 * HOUR_MS + 1)), 2);
+        (0..100).for_each(|hour| usage.add(sent_at.after_ms(hour * HOUR_MS), 1));
+        assert_eq!(usage.hours.len() as u64, HOURS);
+    }
+
+    #[test]
+    fn only_mails_that_may_have_been_accepted_are_counted() {
+        let mut machine = Machine::with_followers(1);
+        machine.run(crate::members::ActivateVersion { version: 4 }).expect("it is supported");
+        machine.create_messages((1..=4).map(receipt).collect(), vec![]);
+        for (id, state) in (1..).zip([MailState::Sent, MailState::Unknown, MailState::Pending, MailState::Failed]) {
+            machine.begin_mail(id);
+            machine.report_mail(id, 1, state);
+        }
+        // A late result of the same try.
+        machine.report_mail(2, 1, MailState::Sent);
+        assert_eq!(usage(&machine.view).expect("in-memory reads do not fail").total(machine.now), 2);
+    }
+}
