@@ -227,3 +227,13 @@ impl ReadDrop {
         ReadDrop { consistency }
     }
 }
+
+/// The query of `GET /v1/drops/{id}.ics`.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[non_exhaustive]
+pub struct ReadCalendar {
+    /// `en` (the default), `de`, `es` or `fr`.
+    pub language: Option<String>,
+}

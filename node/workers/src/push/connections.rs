@@ -10,7 +10,7 @@ use anyhow::Context;
 use bytes::Bytes;
 use http::header::{HOST, USER_AGENT};
 use http::{HeaderMap, HeaderValue, Method, Request, Response, Uri};
-use http_body_util::{BodyExt, Full};
+use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
 use hyper::client::conn::http1;
 use hyper_rustls::{HttpsConnector, MaybeHttpsStream};
@@ -60,10 +60,12 @@ struct Connection {
 }
 
 /// What of an answer counts.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Answer {
     pub status: u16,
     pub retry_after: Option<Duration>,
+    /// Apple's name for what is wrong, such as `BadJwtToken`.
+    pub reason: Option<String>,
 }
 
 /// Why there is no answer.
@@ -101,13 +103,14 @@ impl Connector {
         let answered = timeout(self.deadline, self.exchange(host, request)).await;
         let (mut connection, response) = answered.unwrap_or_else(|_| Err(NoAnswer::lost("the request timed out")))?;
         let retry_after = http_response::retry_after(response.headers());
-        let answer = Answer { status: response.status().as_u16(), retry_after };
-        // What follows does not matter, but a connection is used again only after it was read.
-        let body = response.into_body();
-        if timeout(DRAIN_TIMEOUT, connection.drive(drain(body))).await.unwrap_or(false) {
+        let status = response.status().as_u16();
+        let body = timeout(DRAIN_TIMEOUT, connection.drive(read_short(response.into_body()))).await.ok().flatten();
+        // A connection can be used again only after its response was read.
+        if body.is_some() {
             host.keep(connection);
         }
-        Ok(answer)
+        let reason = body.filter(|_| status >= 400).and_then(|body| reason(&body));
+        Ok(Answer { status, retry_after, reason })
     }
 
     /// Returns the response when its head is there, and the connection, which has the rest.
@@ -204,17 +207,15 @@ impl Connection {
     }
 }
 
-/// Reads a short body, and returns whether it did.
-async fn drain(mut body: Incoming) -> bool {
-    let mut read = 0;
-    while let Some(frame) = body.frame().await {
-        let Ok(frame) = frame else { return false };
-        read += frame.data_ref().map_or(0, Bytes::len);
-        if read > RESPONSE_BYTES_MAX {
-            return false;
-        }
-    }
-    true
+async fn read_short(body: Incoming) -> Option<Bytes> {
+    Some(Limited::new(body, RESPONSE_BYTES_MAX).collect().await.ok()?.to_bytes())
+}
+
+/// Only a single word is passed on: anybody can name a server, and must not be able to read its responses.
+fn reason(body: &[u8]) -> Option<String> {
+    let body: serde_json::Value = serde_json::from_slice(body).ok()?;
+    let is_word = |reason: &&str| (1..=40).contains(&reason.len()) && reason.bytes().all(|it| it.is_ascii_alphabetic());
+    body["reason"].as_str().filter(is_word).map(str::to_owned)
 }
 
 /// Why there is no connection, without the addresses that the original message may contain.

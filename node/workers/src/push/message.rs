@@ -10,6 +10,7 @@ use livedrop_schema::format;
 use livedrop_texts::{Language, TimeStyle, t, text};
 use serde_json::{Value, json};
 
+use crate::creator_alerts;
 use crate::wording::{moment, money};
 
 const HOUR_MS: u64 = 3_600_000;
@@ -36,6 +37,13 @@ impl Message {
     fn write(view: &dyn View, broadcast: &Broadcast, now: Timestamp) -> Result<Option<Self>, FatalError> {
         let Some(drop) = drops::get(view, broadcast.drop_id)? else { return Ok(None) };
         let Relevance::Until(end) = relevance(&drop, broadcast, now) else { return Ok(None) };
+        if Kind::FOR_CREATORS.contains(&broadcast.kind) {
+            let Some(alert) = creator_alerts::write(view, &drop, broadcast.kind, single_line)? else { return Ok(None) };
+            let tag = format!("studio-{}", drop.id);
+            let content =
+                json!({ "title": alert.title, "body": alert.body, "url": alert.link.1, "tag": tag, "silent": false });
+            return Ok(Some(Message::new(&content, end.since_ms(now).div_ceil(1_000), "normal")));
+        }
         let Some(product) = products::get(view, drop.product_id)? else { return Ok(None) };
         let price = money(&format::money(drop.unit_price));
         let moment = |at| moment(at, &drop, TimeStyle::Short);
@@ -120,6 +128,9 @@ pub fn relevance(drop: &Drop, broadcast: &Broadcast, now: Timestamp) -> Relevanc
             let Some(draw) = &drop.draw else { return Relevance::Over };
             // It may fail long after its round.
             (true, draw.round_at.max(begun_at).after_ms(24 * HOUR_MS))
+        }
+        Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue if drop.takedown.is_none() => {
+            (true, begun_at.after_ms(12 * HOUR_MS))
         }
         _ => return Relevance::Over,
     };

@@ -109,7 +109,7 @@ enum Outcome {
 }
 
 impl PushSender {
-    /// `contact` is the public URL, for the operators of push services.
+    /// `contact` is an `https:` or `mailto:` URL, for the operators of push services.
     pub fn new(settings: &Settings, contact: String) -> anyhow::Result<Self> {
         metrics::describe_counter!("livedrop_push_total", "Pushes to browsers, by result.");
         let inner = Inner {
@@ -209,7 +209,8 @@ impl Inner {
                     return Outcome::Sent;
                 }
                 Ok(Answer { status: 404 | 410, .. }) => return Outcome::Gone,
-                Ok(Answer { status: 429 | 500..=599, retry_after }) => service.refuse(retry_after),
+                // Microsoft throttles with 406.
+                Ok(Answer { status: 406 | 429 | 500..=599, retry_after, .. }) => service.refuse(retry_after),
                 Err(NoAnswer { is_unsent: true, .. }) => service.refuse(None),
                 _ => return Outcome::Failed,
             };
@@ -232,10 +233,11 @@ impl Inner {
                 self.post(keys, &service, path, message, body).await.map_err(|error| error.why)
             }
         };
-        let (delivered, detail) = match answer.map(|answer| answer.status) {
-            Ok(200..=299) => (true, "the push service has taken it".to_owned()),
-            Ok(404 | 410) => (false, "the browser gets no alerts any more".to_owned()),
-            Ok(status) => (false, format!("the push service answered {status}")),
+        let (delivered, detail) = match answer.map(|answer| (answer.status, answer.reason)) {
+            Ok((200..=299, _)) => (true, "the push service has taken it".to_owned()),
+            Ok((404 | 410, _)) => (false, "the browser gets no alerts any more".to_owned()),
+            Ok((status, Some(reason))) => (false, format!("the push service answered {status}: {reason}")),
+            Ok((status, None)) => (false, format!("the push service answered {status}")),
             Err(why) => (false, why),
         };
         PushTest { service: host.unwrap_or_default(), delivered, detail }

@@ -34,7 +34,7 @@ fn key_pair(keys: &Keys) -> EcdsaKeyPair {
 pub fn authorization(keys: &Keys, origin: &str, contact: &str, now: Duration) -> String {
     let mut claims = json!({ "aud": origin, "exp": (now + LIFETIME).as_secs() });
     // Push services may refuse any other contact, such as the address of a demo.
-    if contact.starts_with("https://") {
+    if contact.starts_with("https://") || contact.starts_with("mailto:") {
         claims["sub"] = contact.into();
     }
     let encode = |part: &[u8]| BASE64_URL_SAFE_NO_PAD.encode(part);
@@ -63,5 +63,14 @@ mod tests {
         let claims: Value = serde_json::from_slice(&decode(signed.split_once('.').unwrap().1)).unwrap();
         let expected = json!({ "aud": "https://push.example", "exp": 43_300, "sub": "https://shop.example" });
         assert_eq!(claims, expected);
+    }
+
+    #[test]
+    fn the_contact_is_an_https_or_a_mailto_url() {
+        for (contact, is_named) in [("mailto:help@shop.example", true), ("http://127.0.0.1:8080", false)] {
+            let header = authorization(&generate_keys(), "https://push.example", contact, Duration::ZERO);
+            let claims = BASE64_URL_SAFE_NO_PAD.decode(header.split('.').nth(1).unwrap()).unwrap();
+            assert_eq!(serde_json::from_slice::<Value>(&claims).unwrap()["sub"] == contact, is_named, "{contact}");
+        }
     }
 }

@@ -312,7 +312,12 @@ impl PushWorker {
         last: Option<AccountId>,
     ) -> Result<(Devices, Option<AccountId>), FatalError> {
         let read = |view: &dyn View| {
-            let mut followers = follows::followers(view, broadcast.creator_id, after, FOLLOWERS_PER_READ)?;
+            let mut followers = if Kind::FOR_CREATORS.contains(&broadcast.kind) {
+                // The only recipient.
+                vec![broadcast.creator_id]
+            } else {
+                follows::followers(view, broadcast.creator_id, after, FOLLOWERS_PER_READ)?
+            };
             if let Some(last) = last.map(follows::position) {
                 followers.retain(|follower| follows::position(*follower) <= last);
             }

@@ -41,6 +41,7 @@ const LEFT_OUT: u16 = 204;
 pub struct Dispatcher {
     backend: Arc<dyn Backend>,
     sender: Sender,
+    discord: Sender,
     concurrency: usize,
     public_url: String,
 }
@@ -66,7 +67,8 @@ impl Dispatcher {
     /// for links to the shop.
     pub fn new(backend: Arc<dyn Backend>, sender: Sender, concurrency: usize, public_url: &str) -> Arc<Self> {
         describe();
-        Arc::new(Dispatcher { backend, sender, concurrency, public_url: public_url.to_owned() })
+        let discord = sender.for_discord(public_url);
+        Arc::new(Dispatcher { backend, sender, discord, concurrency, public_url: public_url.to_owned() })
     }
 
     /// Runs whenever this node leads, until stopped.
@@ -222,7 +224,8 @@ impl Dispatcher {
             // It says nothing about the endpoint.
             (result, EndpointHealth::Rejected)
         } else {
-            let result = self.sender.post(&endpoint.url, &secrets, &id, now.0 / 1_000, delivery.body).await;
+            let sender = if is_chat { &self.discord } else { &self.sender };
+            let result = sender.post(&endpoint.url, &secrets, &id, now.0 / 1_000, delivery.body).await;
             let health = endpoint_health(result.status);
             let label = if health == EndpointHealth::Healthy { "delivered" } else { "failed" };
             metrics::counter!("livedrop_webhook_attempts_total", "result" => label).increment(1);
@@ -242,7 +245,8 @@ impl Dispatcher {
             duration_ms,
             retry_in_ms: retry_in_ms(delivery.attempt, random_u32())
                 .max(retry_after.map_or(0, |requested| requested.as_millis() as u64)),
-            gone: false,
+            // The webhook was deleted, or its token is wrong. Discord restricts those who keep calling it.
+            gone: is_chat && matches!(status, Some(401 | 404)),
         };
         // Until the result is committed the delivery is due, and would be sent again immediately.
         let (mut pause, mut accepted) = (Backoff::new(REPORT_BACKOFF_MAX), None);

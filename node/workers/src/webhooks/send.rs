@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use reqwest::dns::Resolve;
 use reqwest::header::CONTENT_TYPE;
-use reqwest::{Client, RequestBuilder, Response};
+use reqwest::{Client, RequestBuilder, Response, Url};
 
 use super::address::{Address, AddressError};
 use super::resolver::{PublicAddressResolver, SystemResolver};
@@ -53,6 +53,7 @@ pub struct SendResult {
 pub struct Sender {
     client: Client,
     allow_private: bool,
+    discord_agent: Option<String>,
 }
 
 impl Sender {
@@ -70,7 +71,14 @@ impl Sender {
             .user_agent(USER_AGENT)
             .pool_max_idle_per_host(IDLE_CONNECTIONS_MAX)
             .build()?;
-        Ok(Sender { client, allow_private })
+        Ok(Sender { client, allow_private, discord_agent: None })
+    }
+
+    /// A sender for Discord's webhooks. `shop_url` tells Discord who is calling.
+    pub fn for_discord(&self, shop_url: &str) -> Self {
+        // Discord may block requests whose `User-Agent` has another form.
+        let agent = format!("DiscordBot ({shop_url}, {})", env!("CARGO_PKG_VERSION"));
+        Sender { discord_agent: Some(agent), ..self.clone() }
     }
 
     /// Posts a body once. `id` is the same for every attempt of a delivery; `seconds` is the time of this one.
@@ -83,7 +91,7 @@ impl Sender {
         let began = Instant::now();
         // The rules may have changed since the endpoint was created.
         let result = match Address::parse(url, self.allow_private) {
-            Ok(address) => exchange(signed(self.client.post(address.url().clone())).body(body)).await,
+            Ok(address) => exchange(signed(self.request(address.url().clone())).body(body)).await,
             Err(refusal) => Err(refusal.to_string()),
         };
         let duration_ms = began.elapsed().as_millis() as u64;
@@ -91,6 +99,15 @@ impl Sender {
             Ok((status, retry_after)) => SendResult { status: Some(status), error: None, retry_after, duration_ms },
             Err(error) => SendResult { status: None, error: Some(error), retry_after: None, duration_ms },
         }
+    }
+
+    fn request(&self, mut url: Url) -> RequestBuilder {
+        let Some(agent) = &self.discord_agent else { return self.client.post(url) };
+        // Otherwise Discord reports success also for a message that it does not save.
+        if !url.query_pairs().any(|(name, _)| name == "wait") {
+            url.query_pairs_mut().append_pair("wait", "true");
+        }
+        self.client.post(url).header(reqwest::header::USER_AGENT, agent)
     }
 }
 

@@ -15,6 +15,7 @@ operations! {
     /// Read the caller's entry in the draw of a drop.
     ReadDrawEntry(id) {
         GET "/v1/drops/{id}/entry",
+        query: drops::ReadDrop,
         response: draws::DrawEntry,
     }
 
@@ -55,6 +56,7 @@ operations! {
     /// Download the start of a drop as a calendar file.
     ReadDropCalendar(id) {
         GET "/v1/drops/{id}.ics",
+        query: drops::ReadCalendar,
         response: Raw,
     }
 
@@ -180,6 +182,7 @@ operations! {
     /// Read the caller's position on the waitlist, or the open offer.
     ReadWaitlistPlace(id) {
         GET "/v1/drops/{id}/waitlist",
+        query: drops::ReadDrop,
         response: waitlist::WaitlistPlace,
     }
 

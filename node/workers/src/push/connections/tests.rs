@@ -35,7 +35,7 @@ impl Resolve for Fixed {
 async fn a_push_names_its_host_and_path() {
     let service = StubServer::start([], Some(|| http::StatusCode::CREATED.into_response())).await;
     let answer = post(&Connector::new(&private()).unwrap(), &host(&service.url)).await;
-    assert_eq!(answer, Ok(Answer { status: 201, retry_after: None }));
+    assert_eq!(answer, Ok(Answer { status: 201, retry_after: None, reason: None }));
     let request = service.requests().remove(0);
     assert_eq!((request.line.as_str(), request.body.as_str()), ("POST /device?a=1", "sealed"));
     assert_eq!(request.header("host"), service.url.strip_prefix("http://"));
@@ -106,4 +106,13 @@ async fn names_without_a_public_address_are_refused() {
         let connector = Connector::with_resolver(&Settings::default(), Fixed(address)).unwrap();
         assert_eq!(post(&connector, &host).await, Err(NoAnswer { why: error.to_owned(), is_unsent: true }));
     }
+}
+
+#[tokio::test]
+async fn the_reason_of_a_refusal_is_kept_if_it_is_one_word() {
+    let refuse = || (http::StatusCode::FORBIDDEN, r#"{"reason":"BadJwtToken"}"#).into_response();
+    let service = StubServer::start([], Some(refuse)).await;
+    let answer = post(&Connector::new(&private()).unwrap(), &host(&service.url)).await.unwrap();
+    assert_eq!((answer.status, answer.reason.as_deref()), (403, Some("BadJwtToken")));
+    assert_eq!(reason(br#"{"reason":"the password is 1234"}"#), None);
 }

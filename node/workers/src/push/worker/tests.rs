@@ -282,7 +282,28 @@ async fn the_opening_of_a_draw_says_how_long_one_can_enter() {
         read.expect("in-memory reads do not fail").value
     };
     let content: Value = serde_json::from_slice(&message(NOW).expect("it is news").content).expect("it is JSON");
-    assert_eq!(content["title"], "You can enter the draw of Lamp");
+    assert_eq!(content["title"], "The draw for Lamp is open");
     assert_eq!(content["body"], "until Tue 14 Nov, 23:13 (UTC) · €49.99");
     assert!(message(NOW.after_ms(testing::OPEN_MS)).is_none());
+}
+
+#[tokio::test]
+async fn an_alert_for_a_creator_goes_to_the_creators_device_only() {
+    let service = PushService::start().await;
+    let backend = shop(&service, 3);
+    finish(&backend).await;
+    backend.activate_version(4);
+    let Device { endpoint, p256dh, auth, .. } = service.device(77);
+    backend.execute(Command::AddDevice(AddDevice { account_id: CREATOR, endpoint: endpoint.clone(), p256dh, auth }));
+    let alert = NewBroadcast { drop_id: DROP, creator_id: CREATOR, kind: Kind::FirstSale, by_mail: false };
+    backend.execute(Command::Enqueue(Enqueue { from: Some(1), through: 1, mails: vec![], broadcasts: vec![alert] }));
+    let read = || read_state(&*backend, |view| messaging::broadcast(view, DROP, Kind::FirstSale)).expect("readable");
+    let sent = run_until(&backend, || read().value.filter(|alert| alert.push.sent > 0)).await;
+    let pushes = service.pushes();
+    assert_eq!((sent.push.sent, pushes.len()), (1, 4));
+    assert!(endpoint.ends_with(&pushes[3].0), "{endpoint} {}", pushes[3].0);
+    let message = read_state(&*backend, |view| Message::of_broadcast(view, &sent, NOW, Language::English));
+    let content: Value =
+        serde_json::from_slice(&message.expect("readable").value.expect("it is true").content).unwrap();
+    assert_eq!(content["url"], format!("/studio/drops/{DROP}"));
 }

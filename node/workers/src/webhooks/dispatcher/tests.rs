@@ -208,6 +208,25 @@ async fn a_chat_hears_once_that_a_drop_is_sold_out() {
 }
 
 #[tokio::test]
+async fn a_deleted_discord_webhook_is_called_once() {
+    let backend = Arc::new(FakeBackend::at(NOW));
+    let channel = StubServer::start([], Some(|| StatusCode::NOT_FOUND.into_response())).await;
+    backend.activate_version(3);
+    backend.add_product();
+    let ((endpoint_id, creator_id), url) = (ids_of(10), format!("{}/hook?thread_id=7", channel.url));
+    let (events, secret) = (vec!["drop.live".to_owned()], SecretBytes(vec![7; 32]));
+    backend.execute(Command::Create(Create { endpoint_id, creator_id, url, events, secret, discord: Some(true) }));
+    enqueue(&backend, 10, 1..=1);
+    let _leading = start_leader(&backend, 16);
+    until(&backend, 10, |delivery| delivery.state == State::Failed).await;
+    let endpoint = read_state(&*backend, |view| webhooks::endpoint(view, creator_id, endpoint_id));
+    assert!(endpoint.expect("in-memory reads do not fail").value.is_some_and(|endpoint| !endpoint.enabled));
+    let [request] = &channel.requests()[..] else { panic!("{} requests", channel.requests().len()) };
+    assert_eq!(request.line, "POST /hook?thread_id=7&wait=true");
+    assert!(request.header("user-agent").is_some_and(|agent| agent.starts_with("DiscordBot (https://shop.example, ")));
+}
+
+#[tokio::test]
 async fn deliveries_that_were_not_committed_are_tried_again() {
     let (backend, receiver) = (Arc::new(FakeBackend::at(NOW)), Receiver::dead().await);
     backend.add_product();

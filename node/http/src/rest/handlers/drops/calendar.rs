@@ -1,9 +1,11 @@
 //! A drop as a calendar file (RFC 5545), so that people are reminded by their own calendar.
 
-use http::StatusCode;
+use http::{StatusCode, Uri};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::{Timestamp, View};
 use livedrop_proto::input::single_line;
+use livedrop_proto::rest::drops::ReadCalendar;
+use livedrop_texts::{Language, text};
 
 use super::{DropDetails, load_details, parse_id};
 use crate::rest::AppState;
@@ -19,12 +21,12 @@ const LINE_BYTES: usize = 75;
 
 /// Download the start of a drop as a calendar file.
 #[utoipa::path(get, path = "/v1/drops/{id}.ics", operation_id = "read_drop_calendar", tag = "drops",
-    params(("id" = String, Path, description = "`drp_…`")), responses(
+    params(("id" = String, Path, description = "`drp_…`"), ReadCalendar), responses(
     (status = 200, description = "The calendar file (RFC 5545).", body = String, content_type = "text/calendar"),
     (status = 404, description = "`not_found`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
-pub async fn read(state: &AppState, id: &str) -> Result<ApiResponse, Problem> {
+pub async fn read(state: &AppState, id: &str, uri: &Uri) -> Result<ApiResponse, Problem> {
     let id = parse_id(id)?;
     let get = |view: &dyn View| match drops::get(view, id)? {
         Some(drop) if !drops::is_taken_down(view, &drop)? => load_details(view, drop).map(Some),
@@ -32,14 +34,17 @@ pub async fn read(state: &AppState, id: &str) -> Result<ApiResponse, Problem> {
     };
     let details = consistency::read_existing(state, get).await?;
     let DropDetails { drop, product, .. } = details.ok_or_else(|| Problem::not_found("drop"))?;
-    let text = calendar(&drop, &single_line(&product.name), &state.public_url, state.now());
+    // It is in the URL, because calendar apps fetch the file without the browser's cookie and headers.
+    let code = uri.query().unwrap_or_default().split('&').find_map(|pair| pair.strip_prefix("language="));
+    let language = code.and_then(Language::from_code).unwrap_or_default();
+    let text = language.within(|| calendar(&drop, &single_line(&product.name), &state.public_url, state.now()));
     Ok(ApiResponse::from_bytes(StatusCode::OK, "text/calendar; charset=utf-8", text))
 }
 
 fn calendar(drop: &Drop, product: &str, public_url: &str, now: Timestamp) -> String {
     let Drop { id, starts_at, ends_at, version, .. } = drop;
     let ends_at = if *ends_at == Timestamp::NEVER { starts_at.after_ms(DURATION_MS) } else { *ends_at };
-    let summary = escape(&format!("{product} opens"));
+    let summary = escape(&text("calendar-opens").with("product", product).to_string());
     let mut lines = vec![
         "BEGIN:VCALENDAR".to_owned(),
         "VERSION:2.0".to_owned(),
