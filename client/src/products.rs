@@ -3,6 +3,7 @@
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::product_batches::{ProductBatch, ProductBatchResult};
 use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::search::{SearchAlso, SearchPage, SearchProducts, SuggestNames, Suggestions};
 
@@ -13,6 +14,16 @@ impl Sales<'_> {
     pub async fn create_product(self, product: &NewProduct) -> Result<Product, Error> {
         let key = IdempotencyKey::random();
         let call = Call::new(op::CreateProduct::new(product.clone())).with_new_key(&key);
+        Ok(self.client.execute(call).await?.body)
+    }
+
+    /// Creates and changes many products, once for each key.
+    pub async fn apply_product_batch(
+        self,
+        batch: &ProductBatch,
+        key: &IdempotencyKey,
+    ) -> Result<ProductBatchResult, Error> {
+        let call = Call::new(op::ApplyProductBatch::new(batch.clone())).with_new_key(key);
         Ok(self.client.execute(call).await?.body)
     }
 

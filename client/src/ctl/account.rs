@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
-use livedrop_proto::input::file::ACCOUNT_COLUMNS;
+use livedrop_proto::input::file::{Defaults, ListKind};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::{Account, CreateAccount, EditAccount, OpenSession, PublicRole};
@@ -12,10 +12,11 @@ use livedrop_proto::rest::admin::{
 };
 use livedrop_proto::rest::list::Page;
 
-use super::batches::{self, EncodingArgs, Progress};
+use super::batches::{self, Progress};
 use super::catalog;
 use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
+use super::list_file::{self, ListArgs};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
 use super::prompt;
@@ -84,7 +85,7 @@ pub struct ImportAccountsArgs {
     /// "display_name", "role", "password_hash"?}; - is standard input
     file: PathBuf,
     #[command(flatten)]
-    encoding: EncodingArgs,
+    reading: ListArgs,
     /// The role of accounts for which the file has none
     #[arg(long, default_value = "buyer")]
     role: Role,
@@ -279,7 +280,7 @@ async fn create(context: &Context, args: CreateAccountArgs) -> Result<Account, C
 
 async fn import(
     context: &Context,
-    ImportAccountsArgs { file, encoding, role, verified }: ImportAccountsArgs,
+    ImportAccountsArgs { file, reading, role, verified }: ImportAccountsArgs,
 ) -> Result<Exit, CommandError> {
     let send = async |accounts: Vec<ImportedAccount>| {
         let (import, key) = (ImportAccounts { accounts }, IdempotencyKey::random());
@@ -295,7 +296,10 @@ async fn import(
         sum.taken += part.taken;
         format!("{} added, {} taken", sum.added, sum.taken)
     };
-    let list = batches::open(&file, &encoding, ACCOUNT_COLUMNS)?;
+    let list = list_file::open(&file, &reading, ListKind::Accounts)?;
+    if reading.dry_run {
+        return list_file::dry_run(context, &list, ListKind::Accounts, Defaults::role(role.into()));
+    }
     let progress = Progress::new(list.total_length());
     batches::send(list.accounts(role.into()), &progress, IMPORT_MAX, send, add).await?;
     let exit = progress.finish();

@@ -4,13 +4,11 @@
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
-use std::io::{Read, stdin};
-use std::path::Path;
+use std::time::Duration;
 
-use clap::Args;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use indicatif::{ProgressBar, ProgressStyle};
-use livedrop_proto::input::file::{EncodingHint, Entry, EntryLocation, ImportFile};
+use livedrop_proto::input::file::{Entry, EntryLocation};
 use serde::Serialize;
 
 use super::error::{CommandError, Exit};
@@ -18,45 +16,9 @@ use super::output::print_note;
 
 /// Concurrent batches. More would only queue at the nodes.
 const IN_FLIGHT: usize = 4;
+const REPORT_INTERVAL: Duration = Duration::from_secs(10);
 /// The most bytes of entries in one batch, which with JSON syntax stays below the nodes' limit.
 const BATCH_BYTES: usize = 40 * 1024;
-
-/// The encoding of an import file.
-#[derive(Debug, Args)]
-pub struct EncodingArgs {
-    /// The encoding of a file that is not Unicode: windows-1250, shift_jis, …
-    #[arg(long, value_name = "NAME")]
-    encoding: Option<String>,
-}
-
-/// Reads a list; `-` is standard input. `known` are its columns, as [`ImportFile::read`] expects them.
-pub fn open(path: &Path, encoding: &EncodingArgs, known: &[&[&str]]) -> Result<ImportFile, CommandError> {
-    let (name, bytes) = match path.as_os_str() == "-" {
-        true => ("standard input".to_owned(), {
-            let mut bytes = Vec::new();
-            stdin().lock().read_to_end(&mut bytes).map(|_| bytes)
-        }),
-        false => (path.display().to_string(), std::fs::read(path)),
-    };
-    let unreadable = |why: String| {
-        let what = format!("{name} cannot be read");
-        CommandError::new(Exit::Usage, what, why, "name a file with a list as CSV or JSON, or - for standard input")
-    };
-    let bytes = bytes.map_err(|error| unreadable(error.to_string()))?;
-    let languages = languages();
-    let hint = EncodingHint { name: encoding.encoding.as_deref(), languages: languages.as_deref() };
-    let list = ImportFile::read_in(bytes, hint, known).map_err(|why| unreadable(why.to_string()))?;
-    if let Some(guessed) = list.guessed_encoding() {
-        print_note(&format!("{name} is not Unicode and is read as {guessed}; --encoding names another one"));
-    }
-    Ok(list)
-}
-
-/// The language of this terminal, as in `cs_CZ.UTF-8`.
-fn languages() -> Option<String> {
-    let mut set = ["LC_ALL", "LC_CTYPE", "LANG"].into_iter().filter_map(|name| std::env::var(name).ok());
-    set.find(|language| !language.is_empty())
-}
 
 /// A node counts the entries of a request, from 1; people look for the place in their file.
 pub fn place_in_file(place: String, places: &[String]) -> String {
@@ -69,23 +31,38 @@ pub fn place_in_file(place: String, places: &[String]) -> String {
 pub struct Progress {
     bar: ProgressBar,
     skipped: Cell<u64>,
+    report_after: Cell<Duration>,
 }
 
 impl Progress {
-    /// `length` is [`ImportFile::total_length`].
+    /// `length` is the `total_length` of the file.
     pub fn new(length: usize) -> Self {
         let style = ProgressStyle::with_template("{bar:40} {percent}% {elapsed} {msg}").expect("the template is valid");
-        Progress { bar: ProgressBar::new(length as u64).with_style(style), skipped: Cell::new(0) }
+        Progress {
+            bar: ProgressBar::new(length as u64).with_style(style),
+            skipped: Cell::new(0),
+            report_after: Cell::new(REPORT_INTERVAL),
+        }
     }
 
     pub fn skip(&self, place: EntryLocation, why: &str) {
         self.skipped.set(self.skipped.get() + 1);
+        self.note(place, why);
+    }
+
+    /// Says something about an entry that is no mistake.
+    pub fn note(&self, place: EntryLocation, why: &str) {
         self.bar.suspend(|| print_note(&format!("{place}: {why}")));
     }
 
     /// Advances the bar to `read`, with `message`.
     pub fn advance(&self, read: usize, message: String) {
         self.bar.set_position(self.bar.position().max(read as u64));
+        // Without a terminal there is no bar, and a log should show that the import goes on.
+        if self.bar.is_hidden() && self.bar.elapsed() >= self.report_after.get() {
+            self.report_after.set(self.bar.elapsed() + REPORT_INTERVAL);
+            print_note(&message);
+        }
         self.bar.set_message(message);
     }
 
@@ -155,6 +132,7 @@ fn batch<T: Serialize>(
                 batch.bytes += serde_json::to_vec(&item).map_or(0, |json| json.len());
                 batch.items.push((place, item));
             }
+            Err(why) if why.is_deliberate_skip() => progress.note(place, &format!("skipped: {why}")),
             Err(why) => progress.skip(place, &why.to_string()),
         }
     }

@@ -1,35 +1,41 @@
 //! `product import` and `product export`: a creator's products as a file.
 
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use livedrop_proto::input::file::{Entry, ListedProduct, PRODUCT_COLUMNS};
-use livedrop_proto::input::{is_control, single_line};
-use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
+use livedrop_proto::input::file::{Defaults, ListKind, ProductPlan};
+use livedrop_proto::rest::models::Product;
+use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
+use livedrop_proto::rest::product_batches::ProductBatch;
 use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::{Consistency, List};
 use serde::Serialize;
 
-use super::batches::{self, EncodingArgs, Progress};
+use super::batches::Progress;
 use super::context::Context;
 use super::error::{CommandError, Exit};
+use super::list_file::{self, ListArgs};
 use super::output::print_note;
 use super::{options, prompt};
-use crate::{Client, Error};
+use crate::{Client, Error, IdempotencyKey};
+
+const UNLISTED: &str = "your products cannot be listed";
 
 #[derive(Debug, Args)]
 pub struct ImportProductsArgs {
     /// CSV or JSON as exported by this command, by spreadsheets or by other shops; - is standard input
     file: PathBuf,
     #[command(flatten)]
-    encoding: EncodingArgs,
+    reading: ListArgs,
     /// The ISO 4217 currency of prices without one
     #[arg(long, value_name = "CODE")]
     currency: Option<String>,
     /// Also update existing products; without this they are left unchanged
     #[arg(long)]
     update: bool,
+    /// Import new products as drafts, whatever the file says
+    #[arg(long)]
+    draft: bool,
 }
 
 #[derive(Debug, Args)]
@@ -51,26 +57,44 @@ struct ImportSummary {
 
 pub async fn import(
     context: &Context,
-    ImportProductsArgs { file, encoding, currency, update }: ImportProductsArgs,
+    ImportProductsArgs { file, reading, currency, update, draft }: ImportProductsArgs,
 ) -> Result<Exit, CommandError> {
-    let list = batches::open(&file, &encoding, PRODUCT_COLUMNS)?;
+    let list = list_file::open(&file, &reading, ListKind::Products)?;
+    if reading.dry_run {
+        return list_file::dry_run(context, &list, ListKind::Products, Defaults::currency(currency.as_deref()));
+    }
     if currency.is_none() && !list.names_currencies() {
         let why = "the file does not name a currency";
         let advice = "add --currency, for example --currency EUR";
         return Err(CommandError::new(Exit::Usage, "the prices cannot be read", why, advice));
     }
-    let entries = list.products(currency.as_deref());
-    let mut existing = ExistingProducts::read(context, &entries).await?;
-    let (progress, mut sum) = (Progress::new(list.total_length()), ImportSummary::default());
-    for Entry { location: place, position: read, result: what } in entries {
-        let done = match what {
-            Ok(listed) => existing.import(context, listed, update, &mut sum).await?,
-            Err(why) => Err(why.to_string()),
-        };
-        if let Err(why) = done {
-            progress.skip(place, &why);
+    let entries = list.catalog(currency.as_deref());
+    let mut existing = published_products(context).await?;
+    let mut plan = ProductPlan::new(&entries, &existing, update, draft);
+    if plan.creates_products() {
+        existing.splice(..0, own_products(context, Some(ProductStatus::Draft)).await?);
+        plan = ProductPlan::new(&entries, &existing, update, draft);
+    }
+    let progress = Progress::new(plan.items.len());
+    plan.invalid.iter().for_each(|(place, why)| progress.skip(*place, &why.to_string()));
+    for entry in &entries {
+        let notes = entry.result.iter().flat_map(|listed| &listed.notes);
+        notes.for_each(|note| progress.note(entry.location, &note.to_string()));
+    }
+    let mut sum = ImportSummary { different: plan.different, already: plan.already, ..ImportSummary::default() };
+    let mut sent = 0;
+    for items in plan.batches() {
+        let batch = ProductBatch::builder().items(items.iter().map(|(_, item)| item.clone()).collect()).build();
+        let (what, key) = (format!("the products from {} on cannot be imported", items[0].0), IdempotencyKey::random());
+        let done =
+            context.signed_in(&what, async |client| client.sales().apply_product_batch(&batch, &key).await).await?;
+        for failed in &done.failed {
+            items.get(failed.index).into_iter().for_each(|(place, _)| progress.skip(*place, &failed.detail));
         }
-        progress.advance(read, format!("{} added, {} already", sum.added, sum.already));
+        sum.added += done.created;
+        sum.changed += done.changed;
+        sent += items.len();
+        progress.advance(sent, format!("{} added, {} changed of {}", sum.added, sum.changed, plan.items.len()));
     }
     let exit = progress.finish();
     if sum.different > 0 {
@@ -86,128 +110,42 @@ pub async fn import(
     Ok(exit)
 }
 
-/// The existing products that are not matched yet, oldest first.
-struct ExistingProducts {
-    known: Vec<Product>,
-    /// Ids in the file: those products are matched by id only.
-    named: BTreeSet<String>,
-}
-
-impl ExistingProducts {
-    async fn read(context: &Context, entries: &[Entry<ListedProduct>]) -> Result<Self, CommandError> {
-        let mut known = own_products(context).await?;
-        known.reverse();
-        let named = entries.iter().filter_map(|entry| entry.result.as_ref().ok()?.id.clone()).collect();
-        Ok(ExistingProducts { known, named })
-    }
-
-    /// Takes the existing product that an entry of the file matches: by id, else the first with the same name.
-    #[allow(deprecated, reason = "the released `ListedProduct` contains a `CreateProduct`")]
-    fn take(&mut self, listed: &ListedProduct) -> Option<Product> {
-        let by_id = self.known.iter().position(|product| Some(&product.id) == listed.id.as_ref());
-        // An earlier version may have imported the name with its line breaks.
-        let is_same = |name: &str| {
-            name == listed.product.name || name.contains(is_control) && single_line(name) == listed.product.name
-        };
-        let of_name = |product: &Product| is_same(&product.name) && !self.named.contains(&product.id);
-        Some(self.known.remove(by_id.or_else(|| self.known.iter().position(of_name))?))
-    }
-
-    /// Creates, updates or skips a product. The inner error is the reason why an entry is skipped.
-    async fn import(
-        &mut self,
-        context: &Context,
-        listed: ListedProduct,
-        update: bool,
-        sum: &mut ImportSummary,
-    ) -> Result<Result<(), String>, CommandError> {
-        let product = NewProduct::from(listed.product.clone());
-        let what = format!("the product {} cannot be imported", product.name);
-        let Some(before) = self.take(&listed) else {
-            if let Some(id) = &listed.id
-                && is_retired(context, id).await?
-            {
-                return Ok(Err(format!("{id} is retired")));
-            }
-            let created = context.signed_in(&what, async |client| client.sales().create_product(&product).await).await;
-            return field_errors_or(created.map(|_| sum.added += 1));
-        };
-        let edit = difference(&before, product);
-        if edit == ChangeProduct::default() {
-            sum.already += 1;
-            return Ok(Ok(()));
-        }
-        if !update {
-            sum.different += 1;
-            return Ok(Ok(()));
-        }
-        let change = async |client: Client| {
-            let etag = client.sales().product(&before.id).await?.etag.unwrap_or_default();
-            client.sales().edit_product(&before.id, &etag, &edit).await
-        };
-        field_errors_or(context.signed_in(&what, change).await.map(|_| sum.changed += 1))
-    }
-}
-
-/// Validation errors affect one product and do not stop the import.
-fn field_errors_or(done: Result<(), CommandError>) -> Result<Result<(), String>, CommandError> {
-    match done {
-        Ok(()) => Ok(Ok(())),
-        Err(CommandError::Report(report)) if !report.errors.is_empty() => {
-            let each =
-                report.errors.iter().map(|error| format!("{} {}", error.pointer.trim_matches('/'), error.detail));
-            Ok(Err(each.collect::<Vec<_>>().join("; ")))
-        }
-        Err(stop) => Err(stop),
-    }
-}
-
-/// The changes that the file makes to a product. Empty fields change nothing.
-fn difference(before: &Product, listed: NewProduct) -> ChangeProduct {
-    let NewProduct { name, description, image_url, price, tags, .. } = listed;
-    ChangeProduct::builder()
-        .maybe_description(Some(description).filter(|new| !new.is_empty() && *new != before.description))
-        .maybe_image_url(image_url.filter(|new| Some(new) != before.image_url.as_ref()))
-        .maybe_price(Some(price).filter(|new| *new != before.price))
-        // Compared as the text of a table cell.
-        .maybe_tags(Some(tags).filter(|new| !new.is_empty() && new.join(", ") != before.tags.join(", ")))
-        .maybe_name(Some(name).filter(|new| *new != before.name))
-        .build()
-}
-
-async fn is_retired(context: &Context, id: &str) -> Result<bool, CommandError> {
-    let find = async |client: Client| match client.sales().product(id).await {
-        Ok(found) => Ok(found.body.retired),
-        Err(Error::Refused(refusal)) if refusal.status == 404 => Ok(false),
-        Err(error) => Err(error),
+/// The account's products that are no drafts, newest first.
+async fn published_products(context: &Context) -> Result<Vec<Product>, CommandError> {
+    let creator_id = Some(context.signed_in(UNLISTED, async |client| client.me().await).await?.id);
+    let page = async |client: Client, cursor| {
+        let (creator_id, consistency) = (creator_id.clone(), Some(Consistency::Linearizable));
+        client.sales().products(&ListProducts { creator_id, tag: None, limit: Some(100), cursor, consistency }).await
     };
-    context.signed_in(&format!("the product {id} cannot be read"), find).await
+    all_pages(context, page).await
 }
 
-/// All products of the account, newest first.
-async fn own_products(context: &Context) -> Result<Vec<Product>, CommandError> {
-    let what = "your products cannot be listed";
-    let account = context.signed_in(what, async |client| client.me().await).await?;
-    let mut all = Vec::new();
-    let mut query = ListProducts {
-        creator_id: Some(account.id),
-        limit: Some(100),
-        consistency: Some(Consistency::Linearizable),
-        ..ListProducts::default()
+/// The account's products with this status, or all of them, newest first.
+async fn own_products(context: &Context, status: Option<ProductStatus>) -> Result<Vec<Product>, CommandError> {
+    let page = async |client: Client, cursor| {
+        let query = ListOwnProducts::builder().limit(100).maybe_cursor(cursor).maybe_status(status);
+        client.sales().own_products(&query.consistency(Consistency::Linearizable).build()).await
     };
+    all_pages(context, page).await
+}
+
+async fn all_pages(
+    context: &Context,
+    read: impl AsyncFn(Client, Option<String>) -> Result<List<Product>, Error>,
+) -> Result<Vec<Product>, CommandError> {
+    let (mut all, mut cursor) = (Vec::new(), None);
     loop {
-        let List { items, next_cursor, .. } =
-            context.signed_in(what, async |client| client.sales().products(&query).await).await?;
-        all.extend(items);
-        match next_cursor {
-            Some(_) => query.cursor = next_cursor,
-            None => return Ok(all),
+        let page = context.signed_in(UNLISTED, async |client| read(client, cursor.clone()).await).await?;
+        all.extend(page.items);
+        cursor = page.next_cursor;
+        if cursor.is_none() {
+            return Ok(all);
         }
     }
 }
 
 pub async fn export(context: &Context, ExportProductsArgs { file }: ExportProductsArgs) -> Result<Exit, CommandError> {
-    let products = own_products(context).await?;
+    let products = own_products(context, None).await?;
     let text = match context.output.0 {
         options::Format::Json => serde_json::to_string_pretty(&products).expect("the output can be serialized") + "\n",
         options::Format::Table => table(&products),
@@ -234,7 +172,8 @@ pub fn write(context: &Context, file: &Path, bytes: &[u8]) -> Result<(), Command
     })
 }
 
-const COLUMNS: [&str; 7] = ["id", "name", "description", "price", "currency", "tags", "image_url"];
+const COLUMNS: [&str; 9] =
+    ["id", "name", "description", "price", "currency", "tags", "image_url", "safety_information", "draft"];
 
 fn table(products: &[Product]) -> String {
     let mut table = csv::Writer::from_writer(Vec::new());
@@ -247,6 +186,8 @@ fn table(products: &[Product]) -> String {
             product.price.currency.clone(),
             escape_formula(&product.tags.join(", ")),
             product.image_url.clone().unwrap_or_default(),
+            escape_formula(product.safety_information.as_deref().unwrap_or_default()),
+            product.draft.to_string(),
         ]
     });
     table.write_record(COLUMNS).expect("writing to memory cannot fail");
@@ -264,7 +205,7 @@ fn escape_formula(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_proto::input::file::ImportFile;
+    use livedrop_proto::input::file::{ImportFile, PRODUCT_COLUMNS};
     use livedrop_proto::rest::Money;
 
     use super::*;
@@ -289,30 +230,19 @@ mod tests {
 
     #[test]
     fn exported_products_are_imported_unchanged() {
-        let products = [product("prd_1", "=1+1", 18_600), product("prd_2", "Mug; \"glazed\"", 5)];
+        let mut products = [product("prd_1", "=1+1", 18_600), product("prd_2", "Mug; \"glazed\"", 5)];
+        products[0].draft = true;
+        products[0].safety_information = Some("- Hot.\n- Fragile <3.".to_owned());
         let text = table(&products);
         let file = ImportFile::read(text.clone().into_bytes(), PRODUCT_COLUMNS).expect("the file is not empty");
         let read =
-            file.products(None).into_iter().map(|entry| entry.result.unwrap_or_else(|why| panic!("{why} in {text}")));
+            file.catalog(None).into_iter().map(|entry| entry.result.unwrap_or_else(|why| panic!("{why} in {text}")));
         for (before, listed) in products.iter().zip(read) {
             assert_eq!(listed.id.as_ref(), Some(&before.id));
-            assert_eq!(difference(before, listed.product.into()), ChangeProduct::default());
+            assert_eq!(listed.product.draft, before.draft);
+            assert_eq!(listed.product.safety_information, before.safety_information);
         }
-    }
-
-    #[test]
-    #[allow(deprecated)]
-    fn products_are_matched_by_id_then_once_by_name() {
-        let known = vec![product("prd_1", "Mug", 1), product("prd_2", "Mug", 1), product("prd_3", "Map", 1)];
-        let mut existing = ExistingProducts { known, named: BTreeSet::from(["prd_1".to_owned()]) };
-        let mut take = |id: Option<&str>, name: &str| {
-            let Product { name, description, image_url, price, tags, .. } = product("", name, 1);
-            let product = livedrop_proto::rest::products::CreateProduct { name, description, image_url, price, tags };
-            existing.take(&ListedProduct { id: id.map(str::to_owned), product }).map(|product| product.id)
-        };
-        assert_eq!(take(None, "Mug").as_deref(), Some("prd_2"));
-        assert_eq!(take(None, "Mug"), None);
-        assert_eq!(take(Some("prd_1"), "Cup").as_deref(), Some("prd_1"));
-        assert_eq!(take(Some("prd_elsewhere"), "Map").as_deref(), Some("prd_3"));
+        assert_eq!(ProductPlan::new(&file.catalog(None), &products, true, false).already, 2);
+        assert!(file.products(None)[0].result.is_err(), "the released reader must not publish a draft");
     }
 }

@@ -492,7 +492,8 @@ async fn the_encoding_of_an_import_is_known_by_the_language_or_asked_for() {
     assert!(imported_names(&cluster).await.is_empty());
     let (code, note) = import("cs_CZ.UTF-8", "").await;
     assert!(code == Some(0) && note.contains("is read as windows-1250"), "{note}");
-    assert_eq!(import("C.UTF-8", "--encoding windows-1250").await, (Some(0), String::new()));
+    let columns = "columns read: name=name, email=email\n".to_owned();
+    assert_eq!(import("C.UTF-8", "--encoding windows-1250").await, (Some(0), columns));
     assert_eq!(imported_names(&cluster).await, ["Dvořák"]);
 }
 
@@ -514,10 +515,10 @@ async fn product_imports_are_idempotent() {
     let exported = shell.run("product export --token ada").await;
     // Products of the same millisecond are listed in any order.
     let mut lines: Vec<(&str, &str)> = exported.stdout.lines().map(|line| line.split_once(',').unwrap()).collect();
-    assert_eq!(lines.remove(0), ("id", "name,description,price,currency,tags,image_url"));
+    assert_eq!(lines.remove(0), ("id", "name,description,price,currency,tags,image_url,safety_information,draft"));
     let (ids, mut products): (Vec<&str>, Vec<&str>) = lines.into_iter().unzip();
     products.sort();
-    assert_eq!((ids, products), (vec!["prd_1", "prd_2"], vec!["Ink,,5.00,EUR,,", "Mug,,20.00,EUR,,"]));
+    assert_eq!((ids, products), (vec!["prd_1", "prd_2"], vec!["Ink,,5.00,EUR,,,,false", "Mug,,20.00,EUR,,,,false"]));
     let again = shell.file("exported.csv", &exported.stdout);
     let ended = shell.run(&format!("product import {} --token ada", again.display())).await;
     assert!(ended.code == 0 && cluster.list("/v1/products").await.len() == 2, "{ended:?}");

@@ -4,6 +4,8 @@
 //! A crate of its own, since it is always compiled for speed: without that, a photo of the largest size takes longer than
 //! its converter may run.
 
+mod cmyk;
+
 use std::io::Cursor;
 
 use fast_image_resize::images::{TypedImage, TypedImageRef};
@@ -47,7 +49,8 @@ pub enum Unusable {
 }
 
 const SIDE_MAX: u32 = 16_384;
-const PIXELS_MAX: u64 = 50_000_000;
+/// Phones with "64 megapixels" have 9,248 × 6,936.
+const PIXELS_MAX: u64 = 65_000_000;
 /// What these take with eight bits for each colour and for the transparency.
 const DECODED_BYTES_MAX: u64 = 4 * PIXELS_MAX;
 /// Larger profiles are those of printers and scanners.
@@ -75,10 +78,14 @@ pub fn convert(upload: &[u8], bytes_max: usize) -> Result<Converted, Unusable> {
     // Phones take photos with more colours than others, which would look pale without their profile.
     let is_kept =
         |profile: &Vec<u8>| profile.len() <= PROFILE_BYTES_MAX && matches!(profile.get(16..20), Some(b"RGB "));
-    let profile = decoder.icc_profile().ok().flatten().filter(is_kept);
+    let profile = decoder.icc_profile().ok().flatten();
     let (width, height) = turn_size(decoder.dimensions(), orientation);
     drop(decoder);
-    let picture = image::load_from_memory(upload).map_err(explain)?;
+    let picture = match profile.as_deref().and_then(|profile| cmyk::decode(upload, profile)) {
+        Some(picture) => picture.into(),
+        None => image::load_from_memory(upload).map_err(explain)?,
+    };
+    let profile = profile.filter(is_kept);
     let sizes = draw_sizes(draw_on_white(picture), (width, height), orientation);
     let jpegs = encode_sizes(&sizes, profile.as_deref(), bytes_max).map_err(explain)?;
     Ok(Converted { width, height, jpegs: jpegs.ok_or(Unusable::Unreadable)? })

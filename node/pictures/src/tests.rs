@@ -129,3 +129,35 @@ fn only_a_small_profile_of_a_screen_or_camera_is_kept() {
         assert_eq!(found, is_kept.then_some(profile), "{kind}, {bytes} bytes");
     }
 }
+
+/// An ICC profile of a printer whose paper is white, and whose magenta ink is grey (L* 50).
+fn grey_printer() -> Vec<u8> {
+    let mut lut = [b"mft1".as_slice(), &[0; 4], &[4, 3, 2, 0]].concat();
+    lut.extend([1, 0, 0, 0, 1, 0, 0, 0, 1].iter().flat_map(|one: &u32| (one << 16).to_be_bytes()));
+    lut.extend((0..4).flat_map(|_| 0..=255));
+    lut.extend((0..16).flat_map(|corner| [if corner & 0b0100 == 0 { 255 } else { 128 }, 128, 128]));
+    lut.extend((0..3).flat_map(|_| 0..=255));
+    let mut profile = vec![0; 128];
+    profile[..4].copy_from_slice(&(144 + lut.len() as u32).to_be_bytes());
+    profile[8] = 2;
+    profile[12..24].copy_from_slice(b"prtrCMYKLab ");
+    profile[36..40].copy_from_slice(b"acsp");
+    let tags = [1, u32::from_be_bytes(*b"A2B0"), 144, lut.len() as u32].map(u32::to_be_bytes);
+    [profile, tags.concat(), lut].concat()
+}
+
+#[test]
+fn a_picture_for_print_gets_the_colours_of_its_profile() {
+    let jpeg: Vec<u8> =
+        (0..CMYK.len()).step_by(2).map(|at| u8::from_str_radix(&CMYK[at..at + 2], 16).unwrap()).collect();
+    let segment = [b"ICC_PROFILE\0\x01\x01".as_slice(), &grey_printer()].concat();
+    let length = (segment.len() as u16 + 2).to_be_bytes();
+    let upload = [&jpeg[..2], &[0xff, 0xe2], &length, &segment, &jpeg[2..]].concat();
+    let pixels = pixels(&convert(&upload).unwrap().jpegs[0]);
+    assert!(is_near(pixels.get_pixel(4, 4), [119, 119, 119]), "{:?}", pixels.get_pixel(4, 4));
+}
+
+#[test]
+fn photos_of_phones_are_within_the_limit() {
+    assert!([(8_160, 6_144), (9_248, 6_936)].iter().all(|(width, height)| width * height <= PIXELS_MAX));
+}

@@ -14,6 +14,7 @@ macro_rules! invalid {
     };
 }
 
+pub mod address;
 pub mod country;
 mod email;
 pub mod file;

@@ -5,7 +5,9 @@ use axum::Json;
 use axum::extract::Path;
 use http::HeaderMap;
 use http::header::ACCEPT_LANGUAGE;
-use livedrop_proto::input::file::{EncodingChoice, EncodingHint, ImportFile, PARCEL_COLUMNS, PEOPLE_COLUMNS};
+use livedrop_proto::input::file::{
+    EncodingChoice, EncodingHint, ImportFile, PARCEL_COLUMNS, PEOPLE_COLUMNS, PRODUCT_COLUMNS,
+};
 use serde::Serialize;
 
 use super::wording::translated;
@@ -39,6 +41,7 @@ pub async fn encodings(
     let columns = match list.as_str() {
         "parcels" => PARCEL_COLUMNS,
         "followers" => PEOPLE_COLUMNS,
+        "products" => PRODUCT_COLUMNS,
         _ => return Err(PageError::not_found()),
     };
     let file = form.files.pop().unwrap_or_default();

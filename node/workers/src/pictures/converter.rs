@@ -209,7 +209,7 @@ mod tests {
             (
                 "a wide PNG",
                 wide,
-                "The picture has 50,000 × 3 pixels. At most 16,384 on each side and 50 million in all can be used.",
+                "The picture has 50,000 × 3 pixels. At most 16,384 on each side and 65 million in all can be used.",
             ),
         ] {
             let why = convert(&upload).expect_err(name);

@@ -2,6 +2,8 @@
 
 use serde_json::Value;
 
+use super::columns::Field;
+use super::people::{CONSENT, ENDED, REFUSED};
 use super::{Entry, ImportFile, InputError, Record, cell, normalize_column, whole};
 use crate::input::email::{no_email, not_an_email};
 use crate::input::{normalize_email, single_line, trim_invisible};
@@ -23,18 +25,45 @@ pub(super) const EMAIL: &[&str] = &[
     "buyeremail",
     "adresseemail",
     "correoelectrónico",
+    "correoelectronico",
+    "correo",
+    "courriel",
+    "adressemail",
+    "mailadresse",
     "subscriber",
 ];
-const NAME: &[&str] = &["displayname", "name", "fullname", "customername", "backername"];
-const FIRST_NAME: &[&str] = &["firstname", "fname", "givenname", "vorname", "prénom", "nombre"];
-const LAST_NAME: &[&str] = &["lastname", "lname", "surname", "familyname", "nachname", "apellidos"];
+const NAME: &[&str] =
+    &["displayname", "name", "fullname", "customername", "backername", "nomcomplet", "nombrecompleto", "nom"];
+const FIRST_NAME: &[&str] = &["firstname", "fname", "givenname", "vorname", "prénom", "prenom", "nombre"];
+const LAST_NAME: &[&str] = &[
+    "lastname",
+    "lname",
+    "surname",
+    "familyname",
+    "nachname",
+    "familienname",
+    "nomdefamille",
+    "apellidos",
+    "apellido",
+];
 const ROLE: &[&str] = &["role", "roles"];
 const PASSWORD_HASH: &[&str] = &["passwordhash"];
 
 /// The columns of account lists, each with the names that programs use.
 pub const ACCOUNT_COLUMNS: &[&[&str]] = &[ID, EMAIL, NAME, FIRST_NAME, LAST_NAME, ROLE, PASSWORD_HASH];
 /// The same for lists of followers.
-pub const FOLLOWER_COLUMNS: &[&[&str]] = &[ID, EMAIL];
+pub const FOLLOWER_COLUMNS: &[&[&str]] = &[ID, EMAIL, CONSENT, REFUSED, ENDED];
+pub(super) const ACCOUNT_FIELDS: &[Field] = &[
+    ("id", ID),
+    ("email", EMAIL),
+    ("name", NAME),
+    ("first_name", FIRST_NAME),
+    ("last_name", LAST_NAME),
+    ("role", ROLE),
+    ("password_hash", PASSWORD_HASH),
+];
+pub(super) const FOLLOWER_FIELDS: &[Field] =
+    &[("id", ID), ("email", EMAIL), ("consent", CONSENT), ("unsubscribed", REFUSED), ("unsubscribed_at", ENDED)];
 
 impl ImportFile {
     /// The accounts of a list, with `role` as the default role.
@@ -42,9 +71,10 @@ impl ImportFile {
         self.records().map(move |entry| entry.and_then(|record| account(record, role)))
     }
 
-    /// The followers to add: account ids, or normalized e-mail addresses.
+    /// The followers to add: account ids, or normalized e-mail addresses. Followers get mail, so a person who has not
+    /// agreed to that is an error for which [`InputError::is_deliberate_skip`] holds.
     pub fn followers(&self) -> impl Iterator<Item = Entry<String>> + '_ {
-        self.records().map(|entry| entry.and_then(|record| follower(&record)))
+        self.with_consent(follower)
     }
 }
 
@@ -62,11 +92,7 @@ fn account(mut record: Record, role: Role) -> Result<ImportedAccount, InputError
         return Ok(ImportedAccount { email: normalize_email(whole(&account.email)?)?, display_name, ..account });
     }
     let email = email_of(&record)?;
-    let full_name = || {
-        let names = [record.get(FIRST_NAME), record.get(LAST_NAME)];
-        Some(names.into_iter().flatten().collect::<Vec<_>>().join(" ")).filter(|name| !name.is_empty())
-    };
-    let display_name = record.get(NAME).map(str::to_owned).or_else(full_name);
+    let display_name = full_name(&record);
     display_name.as_deref().map(whole).transpose()?;
     Ok(ImportedAccount {
         id: account_id(&record).map(str::to_owned),
@@ -78,6 +104,16 @@ fn account(mut record: Record, role: Role) -> Result<ImportedAccount, InputError
         role,
         password_hash: record.get(PASSWORD_HASH).map(str::to_owned),
     })
+}
+
+/// `Name` is the whole name, but beside `Vorname` it is the last name, and beside `Surname` the first.
+fn full_name(record: &Record) -> Option<String> {
+    let (first, name, last) = (record.get(FIRST_NAME), record.get(NAME), record.get(LAST_NAME));
+    let is_whole = record.get(&NAME[..1]).is_some() || record.has(FIRST_NAME) && record.has(LAST_NAME);
+    let is_missing =
+        |part: &&str| name.is_none_or(|name| !is_whole && !format!(" {name} ").contains(&format!(" {part} ")));
+    let parts: Vec<&str> = first.filter(is_missing).into_iter().chain(name).chain(last.filter(is_missing)).collect();
+    Some(parts.join(" ")).filter(|name| !name.is_empty())
 }
 
 fn follower(record: &Record) -> Result<String, InputError> {
@@ -196,6 +232,26 @@ mod tests {
         ] {
             assert_eq!(names(text), expected, "{text}");
         }
+    }
+
+    #[test]
+    fn a_name_in_two_columns_stays_whole() {
+        for table in [
+            "Vorname;Name;E-Mail\nAnne;Roth",
+            "Prénom;Nom;Email\nAnne;Roth",
+            "Name;Surname;Email\nAnne;Roth",
+            "First name;Name;Email\nAnne;Anne Roth",
+        ] {
+            assert_eq!(names(&format!("{table};a@b\n"))[0].1, "Anne Roth", "{table}");
+        }
+    }
+
+    #[test]
+    fn who_has_refused_mail_becomes_no_follower() {
+        let table = "Email,Accepts Email Marketing\nada@example.com,yes\nben@example.com,no\n";
+        let file = ImportFile::read(table.into(), FOLLOWER_COLUMNS).expect("there is something in it");
+        let read: Vec<_> = file.followers().map(|entry| entry.result.map_err(|why| why.is_deliberate_skip())).collect();
+        assert_eq!(read, [Ok("ada@example.com".to_owned()), Err(true)]);
     }
 
     #[test]

@@ -9,14 +9,18 @@
 //! with the lines in question, unless nothing that is read depends on it.
 
 mod accounts;
+mod columns;
 mod doubt;
 mod encoding;
 mod html;
 mod json;
 mod parcels;
 mod people;
+mod preview;
+mod product_plan;
 mod products;
 mod table;
+mod words;
 
 use std::fmt;
 
@@ -24,15 +28,19 @@ use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use icu_normalizer::ComposingNormalizerBorrowed;
 
 pub use accounts::{ACCOUNT_COLUMNS, FOLLOWER_COLUMNS};
+pub use columns::{Assignment, Column, ListKind};
 pub use doubt::EncodingChoice;
 pub use encoding::EncodingHint;
 #[allow(deprecated)]
 pub use parcels::parcels_csv;
 pub use parcels::{PARCEL_COLUMNS, excel_rows, quoted_cell, shipments_csv};
 pub use people::PEOPLE_COLUMNS;
-pub use products::{ListedProduct, PRODUCT_COLUMNS};
+pub use preview::{Defaults, PreviewRow};
+pub use product_plan::ProductPlan;
+pub use products::{CatalogProduct, ListedProduct, PRODUCT_COLUMNS};
 
 use super::{InputError, trim_invisible};
+use columns::{ASSIGNED, Renames};
 use encoding::{Decoded, Reading};
 use json::JsonList;
 use table::Table;
@@ -60,6 +68,7 @@ pub struct ImportFile {
     /// Whether the user has named the encoding.
     is_named: bool,
     layout: Layout,
+    renames: Renames,
 }
 
 enum Layout {
@@ -166,7 +175,7 @@ impl ImportFile {
             }
             false => Layout::Table(Table::detect(&text, known)),
         };
-        Ok(ImportFile { text, encoding, is_named: false, layout })
+        Ok(ImportFile { text, encoding, is_named: false, layout, renames: Renames::default() })
     }
 
     /// An error if there are more rows than [`UPLOAD_ROWS_MAX`]. Empty ones do not count: spreadsheets write many.
@@ -199,7 +208,7 @@ impl ImportFile {
     /// Whether one of these columns exists. In JSON some entries may lack a field.
     pub fn has_column(&self, names: &[&str]) -> bool {
         match &self.layout {
-            Layout::Table(table) => table.header.iter().any(|name| names.contains(&name.as_str())),
+            Layout::Table(table) => table.header.iter().any(|name| is_known(name, &[names])),
             Layout::Json(_) => true,
         }
     }
@@ -208,7 +217,9 @@ impl ImportFile {
     pub fn records(&self) -> Box<dyn Iterator<Item = Entry<Record>> + '_> {
         match &self.layout {
             Layout::Table(table) => Box::new(table.records(&self.text)),
-            Layout::Json(documents) => Box::new(documents.records(&self.text)),
+            Layout::Json(documents) => {
+                Box::new(documents.records(&self.text).map(|entry| entry.and_then(|it| Ok(self.renames.apply_to(it)))))
+            }
         }
     }
 }
@@ -224,13 +235,29 @@ pub struct Record {
 }
 
 impl Record {
-    /// The value of the first of these columns that is not empty.
+    /// The value of the first of these columns that is not empty. Those that were assigned by hand go first.
     fn get(&self, names: &[&str]) -> Option<&str> {
         let value = |alias: &&str| {
             let mut named = self.names.iter().zip(&self.values).filter(|(name, _)| name == alias);
             named.find_map(|(_, value)| cell(value))
         };
-        names.iter().find_map(value)
+        let is_assigned = |(name, _): &(&str, &str)| name.starts_with(ASSIGNED) && is_known(name, &[names]);
+        self.cells().find(is_assigned).map(|(_, value)| value).or_else(|| names.iter().find_map(value))
+    }
+
+    /// The values of all of these columns.
+    fn all<'a>(&'a self, names: &'a [&'a str]) -> impl Iterator<Item = &'a str> {
+        self.cells().filter(move |(name, _)| is_known(name, &[names])).map(|(_, value)| value)
+    }
+
+    /// Whether it has one of these columns, even if that is empty.
+    fn has(&self, names: &[&str]) -> bool {
+        self.names.iter().any(|name| is_known(name, &[names]))
+    }
+
+    /// The values of columns whose names are not known, and that the user has not ignored.
+    fn unknown_cells<'a>(&'a self, known: &'a [&'a [&'a str]]) -> impl Iterator<Item = (&'a str, &'a str)> {
+        self.cells().filter(move |(name, _)| !name.is_empty() && !is_known(name, known))
     }
 
     /// All values with the names of their columns, which are empty for those without one.
@@ -247,19 +274,15 @@ impl Record {
 
 /// Whether a normalized name of a column is one of those that a caller looks for.
 fn is_known(name: &str, known: &[&[&str]]) -> bool {
-    known.iter().any(|names| names.contains(&name))
+    known.iter().any(|names| names.contains(&name.trim_start_matches(ASSIGNED)))
 }
 
-/// The text of a cell, if it has one. Databases export an empty cell as `NULL` or `\N`.
+/// The text of a cell, if it has one. Databases export an empty cell as `NULL` or `\N`, and label programs write
+/// `="0034"` so that spreadsheets keep the zeros.
 fn cell(value: &str) -> Option<&str> {
-    Some(trim_invisible(value)).filter(|text| !matches!(*text, "" | "NULL" | "\\N"))
-}
-
-/// Whether a cell means no. Excel translates `FALSE`, and other programs write 0 as `0.0` or, for a hidden product, -1.
-fn is_no(value: &str) -> bool {
-    const NO: [&str; 9] = ["no", "false", "n", "f", "nein", "falsch", "non", "faux", "falso"];
-    let number = value.replace(',', ".").parse::<f64>();
-    number.is_ok_and(|number| number <= 0.0) || NO.contains(&normalize_column(value).as_str())
+    let value = trim_invisible(value);
+    let quoted = value.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"')).filter(|text| !text.contains('"'));
+    Some(quoted.unwrap_or(value)).filter(|text| !matches!(*text, "" | "NULL" | "\\N"))
 }
 
 /// Whether the text has no replacement characters.

@@ -2,24 +2,69 @@
 
 use csv::{ReaderBuilder, Terminator, WriterBuilder};
 
+use super::columns::Field;
 use super::{Entry, ImportFile, InputError, Record, whole};
-use crate::input::country;
 use crate::input::number::parse_digits;
+use crate::input::{address, country};
 use crate::rest::delivery::{self, Address, NewParcel};
 use crate::rest::models::Parcel;
 
-const ORDER_ID: &[&str] = &["orderid", "order", "id", "bestellung", "bestellnummer"];
-const CARRIER: &[&str] = &["carrier", "shippingcarrier", "courier", "versanddienstleister", "transporteur"];
-const NUMBER: &[&str] = &["trackingnumber", "trackingno", "tracking", "parcelnumber", "sendungsnummer", "number"];
-const LINK: &[&str] = &["trackinglink", "trackingurl", "sendungsverfolgung", "link"];
+const ORDER_ID: &[&str] = &[
+    "orderid",
+    "order",
+    "id",
+    "bestellung",
+    "bestellnummer",
+    "commande",
+    "numérodecommande",
+    "pedido",
+    "númerodepedido",
+];
+const CARRIER: &[&str] = &[
+    "carrier",
+    "shippingcarrier",
+    "courier",
+    "trackingcompany",
+    "shippingprovider",
+    "versanddienstleister",
+    "versanddienst",
+    "transporteur",
+    "transportista",
+];
+const NUMBER: &[&str] = &[
+    "trackingnumber",
+    "trackingno",
+    "trackingcode",
+    "trackingid",
+    "trackingnummer",
+    "tracking",
+    "parcelnumber",
+    "consignmentnumber",
+    "awb",
+    "waybill",
+    "sendungsnummer",
+    "sendungsnr",
+    "paketnummer",
+    "numérodesuivi",
+    "numérodecolis",
+    "númerodeseguimiento",
+    "number",
+];
+const LINK: &[&str] =
+    &["trackinglink", "trackingurl", "sendungsverfolgung", "liendesuivi", "enlacedeseguimiento", "link"];
+/// Parts of the names of other columns that may have a tracking number.
+const TRACKING: [&str; 5] = ["track", "sendung", "suivi", "seguimiento", "barcode"];
 
 /// The columns of parcel lists, each with the names that programs use.
 pub const PARCEL_COLUMNS: &[&[&str]] = &[ORDER_ID, CARRIER, NUMBER, LINK];
+pub(super) const FIELDS: &[Field] =
+    &[("order_id", ORDER_ID), ("carrier", CARRIER), ("tracking_number", NUMBER), ("tracking_link", LINK)];
 
 /// The columns of the export. Spreadsheets and programs rely on their position, so new ones are appended. `place` has
-/// postal code and city in one cell, because spreadsheets drop the leading zeros of a column of numbers.
+/// postal code, city and region in one cell and in the country's order, because spreadsheets drop the leading zeros of a
+/// column of numbers.
 const HEADER: &str = "order_id,name,line1,line2,postal_code,city,region,country,country_name,place,product,sku,quantity,\
-                      ordered_at,carrier,tracking_number,tracking_link,withdrawn_at\r\n";
+                      ordered_at,carrier,tracking_number,tracking_link,withdrawn_at,phone\r\n";
 
 impl ImportFile {
     /// The parcels of a list; `None` for a row without carrier and number, which is not sent yet. A table without the
@@ -48,6 +93,16 @@ fn parcel(record: &Record) -> Result<Option<NewParcel>, InputError> {
     };
     // In a column of numbers programs write `1,234,567` or `1234567.0`.
     let number = value(NUMBER)?.map(|number| parse_digits(&number).unwrap_or(number));
+    if let Some((_, value)) =
+        record.unknown_cells(PARCEL_COLUMNS).find(|cell| number.is_none() && may_be_number(record, *cell))
+    {
+        let text: String = value.chars().take(60).collect();
+        return Err(invalid!(
+            "input-parcels-unknown",
+            "`{text}` may be the tracking number, but its column is not known; assign or ignore that column",
+            text
+        ));
+    }
     let (carrier, number) = match (value(CARRIER)?, number) {
         (None, None) => return Ok(None),
         (None, Some(_)) => return Err(invalid!("input-parcels-carrier", "there is no carrier")),
@@ -63,6 +118,14 @@ fn parcel(record: &Record) -> Result<Option<NewParcel>, InputError> {
     }
     let order_id = value(ORDER_ID)?.ok_or_else(|| invalid!("input-parcels-order", "there is no order id"))?;
     Ok(Some(NewParcel { order_id, carrier, number, link: value(LINK)? }))
+}
+
+/// Whether a cell of an unknown column may have the tracking number. Its buyer would otherwise never get it.
+fn may_be_number(record: &Record, (column, value): (&str, &str)) -> bool {
+    let digits = value.bytes().filter(u8::is_ascii_digit).count();
+    let is_like_one = digits >= 8 && value.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b' ');
+    let is_named_so = TRACKING.iter().any(|part| column.contains(part));
+    digits > 0 && is_named_so || is_like_one && !record.has(NUMBER) && !column.contains("phone")
 }
 
 /// Whether a spreadsheet has lost the last digits of a long number: it shows `1.23E+19`, or zeros after 15 digits. That
@@ -90,10 +153,10 @@ pub fn parcels_csv(product: &str, parcels: &[delivery::Parcel], header: bool) ->
 /// column names, and the byte order mark without which Excel assumes another encoding.
 pub fn shipments_csv(product: &str, parcels: &[Parcel], header: bool) -> String {
     let mut lines = if header { ["\u{feff}", HEADER].concat() } else { String::new() };
-    for Parcel { order_id, sku, quantity, ordered_at, address, withdrawn_at, .. } in parcels {
+    for Parcel { order_id, sku, quantity, ordered_at, address, phone, withdrawn_at, .. } in parcels {
         let text = |field: fn(&Address) -> &str| address.as_ref().map(field).unwrap_or_default();
         let (postal_code, city, code) = (text(|to| &to.postal_code), text(|to| &to.city), text(|to| &to.country));
-        let place = format!("{postal_code} {city}");
+        let place = address.as_ref().map(address::place).unwrap_or_default();
         let cells: [&str; 12] = [
             order_id,
             text(|to| &to.name),
@@ -104,7 +167,7 @@ pub fn shipments_csv(product: &str, parcels: &[Parcel], header: bool) -> String 
             text(|to| to.region.as_deref().unwrap_or_default()),
             code,
             country::name(code).unwrap_or_default(),
-            place.trim(),
+            &place,
             product,
             sku,
         ];
@@ -113,7 +176,8 @@ pub fn shipments_csv(product: &str, parcels: &[Parcel], header: bool) -> String 
             lines.push(',');
         }
         let withdrawn_at = withdrawn_at.as_deref().map(quoted_cell).unwrap_or_default();
-        lines.push_str(&format!("{quantity},{},,,,{withdrawn_at}\r\n", quoted_cell(ordered_at)));
+        let phone = phone.as_deref().map(quoted_cell).unwrap_or_default();
+        lines.push_str(&format!("{quantity},{},,,,{withdrawn_at},{phone}\r\n", quoted_cell(ordered_at)));
     }
     lines
 }
@@ -184,13 +248,17 @@ mod tests {
     fn the_export_is_quoted_and_guarded() {
         let rows = shipments_csv("Lantern", &[to_send(), Parcel { address: None, ..to_send() }], true);
         let lines: Vec<&str> = rows.split("\r\n").collect();
-        assert!(lines[0].starts_with("\u{feff}order_id,name,") && lines[0].ends_with(",withdrawn_at"), "{}", lines[0]);
+        assert!(
+            lines[0].starts_with("\u{feff}order_id,name,") && lines[0].ends_with(",withdrawn_at,phone"),
+            "{}",
+            lines[0]
+        );
         let expected = format!(
             "\"{ORDER}\",\"'=Ada\",\"Hauptstraße 5\",\"\",\"01067\",\"Dresden\",\"\",\"DE\",\"Germany\",\"01067 Dresden\",\
-             \"Lantern\",\"L \"\"large\"\"\",2,\"2027-03-01T18:00:00.000Z\",,,,"
+             \"Lantern\",\"L \"\"large\"\"\",2,\"2027-03-01T18:00:00.000Z\",,,,,"
         );
         assert_eq!(lines[1], expected);
-        assert_eq!(lines[0].split(',').count(), 18);
+        assert_eq!(lines[0].split(',').count(), 19);
         assert!(lines[2].contains(",\"\",\"\",\"Lantern\","), "the address was deleted: {}", lines[2]);
         assert_eq!((lines.len(), shipments_csv("Lantern", &[], false).as_str()), (4, ""));
     }
@@ -198,7 +266,7 @@ mod tests {
     #[test]
     fn the_export_is_imported_when_it_was_filled_in() {
         let export = shipments_csv("Lantern", &[to_send(), to_send()], true);
-        let filled = export.replacen(",,,,\r\n", ",DHL,00340434161094013461,https://dhl.example/1,\r\n", 1);
+        let filled = export.replacen(",,,,,\r\n", ",DHL,00340434161094013461,https://dhl.example/1,,\r\n", 1);
         let parcel = sent("DHL", Some("00340434161094013461"), Some("https://dhl.example/1"));
         assert_eq!(read(&filled), [("line 2".to_owned(), parcel), ("line 3".to_owned(), Ok(None))]);
     }
@@ -268,5 +336,21 @@ mod tests {
             let rows = read(&text);
             assert!(rows.len() == 1 && rows[0].1.as_ref().is_err_and(|why| why.contains(column)), "{rows:?}");
         }
+    }
+
+    #[test]
+    fn a_tracking_number_is_recorded_or_its_row_is_refused() {
+        let number = |column: &str, cell: &str| {
+            let table = format!("order_id,carrier,{column}\nord_1,Post,{cell}\n");
+            let file = ImportFile::read(table.into(), PARCEL_COLUMNS).expect("there is something in it");
+            let parcel = file.parcels().next().expect("there is a row").result;
+            parcel.map(|parcel| parcel.and_then(|parcel| parcel.number)).map_err(|why| why.to_string())
+        };
+        assert_eq!(number("Tracking Code", "RR123456785DE"), Ok(Some("RR123456785DE".to_owned())));
+        assert_eq!(number("Tracking ID", "\"=\"\"00340434\"\"\""), Ok(Some("00340434".to_owned())));
+        for (column, cell) in [("Label", "1Z999AA10123456784"), ("Track & Trace", "A-17")] {
+            assert!(number(column, cell).is_err_and(|why| why.contains("may be the tracking number")), "{column}");
+        }
+        assert_eq!(number("Weight", "1200"), Ok(None));
     }
 }

@@ -1,29 +1,104 @@
 //! Lists of people whom a creator has written to before, as mail tools and shops export them.
 
+use std::collections::HashSet;
+
 use serde_json::Value;
 
 use super::accounts::{EMAIL, email_of};
-use super::{Entry, ImportFile, InputError, Record, is_no, normalize_column};
+use super::columns::Field;
+use super::words::{is_no, is_one_of, is_yes};
+use super::{Entry, ImportFile, InputError, Record, is_known, normalize_column};
 
 /// Whether a person wants mail.
-const CONSENT: &[&str] = &[
+pub(super) const CONSENT: &[&str] = &[
+    "consent",
     "status",
     "subscribed",
     "acceptsemailmarketing",
     "acceptsmarketing",
+    "emailconsent",
     "emailmarketingconsent",
     "emailpermissionstatus",
     "emailstatus",
     "emailsubscriberstatus",
     "globalstatus",
     "liststatus",
+    "marketing",
     "newsletter",
     "optin",
     "subscribedtoemails",
+    "subscriptionstatus",
+    "subscriberstatus",
+    "memberstatus",
+    "angemeldet",
+    "abonniert",
+    "einwilligung",
+    "zustimmung",
+    "listenstatus",
+    "globalerstatus",
+    "statut",
+    "abonné",
+    "abonnée",
+    "abonnement",
+    "consentement",
+    "état",
+    "estado",
+    "suscrito",
+    "suscripción",
+    "consentimiento",
+    "boletín",
 ];
+/// What means yes in such a column, besides the words for yes. Anything else is no consent.
+const AGREEMENTS: &[&str] = &[
+    "subscribed",
+    "active",
+    "enabled",
+    "confirmed",
+    "express",
+    "implied",
+    "optedin",
+    "optin",
+    "doubleoptin",
+    "singleoptin",
+    "accepted",
+    "granted",
+    "given",
+    "regular",
+    "angemeldet",
+    "abonniert",
+    "aktiv",
+    "bestätigt",
+    "eingetragen",
+    "erteilt",
+    "abonné",
+    "abonnée",
+    "abonne",
+    "actif",
+    "inscrit",
+    "inscrite",
+    "confirmé",
+    "accepté",
+    "suscrito",
+    "suscrita",
+    "activo",
+    "activa",
+    "confirmado",
+    "aceptado",
+    "dadodealta",
+];
+/// Parts of longer names of such columns, as `GDPR consent` and `Newsletter-Einwilligung`.
+const CONSENTING: [&str; 3] = ["consent", "einwilligung", "newsletter"];
+/// Parts of the names of columns that only say when or how somebody has agreed.
+const CIRCUMSTANCES: [&str; 9] = ["date", "time", "datum", "fecha", "source", "method", "form", "level", "updated"];
 /// Whether a person wants no mail.
-const REFUSED: &[&str] = &[
+pub(super) const REFUSED: &[&str] = &[
     "donotcontact",
+    "donotemail",
+    "abgemeldet",
+    "gesperrt",
+    "désabonné",
+    "désinscrit",
+    "dadodebaja",
     "emaildisabled",
     "emailblacklisted",
     "blacklisted",
@@ -34,14 +109,35 @@ const REFUSED: &[&str] = &[
     "optout",
 ];
 /// When a person has unsubscribed or the address has bounced, or why.
-const ENDED: &[&str] =
-    &["unsubscribedat", "unsubtime", "cleanedat", "cleantime", "emailsuppressionreason", "emailhardbouncereason"];
+pub(super) const ENDED: &[&str] = &[
+    "deletedat",
+    "abgemeldetam",
+    "abmeldedatum",
+    "datededésinscription",
+    "fechadebaja",
+    "unsubscribedat",
+    "unsubtime",
+    "cleanedat",
+    "cleantime",
+    "emailsuppressionreason",
+    "emailhardbouncereason",
+];
 /// Parts of longer names of such columns, as `Unsubscribed from all email` and `Confirmed Opt-Out Date`.
 const LEAVING: [&str; 3] = ["unsubscribed", "optedout", "optout"];
 /// Parts of the names of columns about other ways to reach people. Most who want mail have not asked for these.
 const OTHER_WAYS: [&str; 5] = ["sms", "phone", "whatsapp", "push", "fax"];
 /// What says in any column that a person must not get mail, normalized as the names of columns are.
-const REFUSALS: [&str; 8] = [
+const REFUSALS: &[&str] = &[
+    "blocklisted",
+    "blacklisted",
+    "abgemeldet",
+    "ausgetragen",
+    "désabonné",
+    "désabonnée",
+    "désinscrit",
+    "désinscrite",
+    "dadodebaja",
+    "dadadebaja",
     "unsubscribed",
     "notsubscribed",
     "nonsubscribed",
@@ -51,54 +147,95 @@ const REFUSALS: [&str; 8] = [
     "bounced",
     "complained",
 ];
-/// What says so in [`CONSENT`] only. Elsewhere it may be about an order.
-const REFUSALS_IN_CONSENT: [&str; 15] = [
-    "pending",
-    "pendingconfirmation",
-    "unconfirmed",
-    "inactive",
-    "cancelled",
-    "canceled",
-    "archived",
-    "deleted",
-    "removed",
-    "transactional",
-    "held",
-    "junk",
-    "redacted",
-    "notset",
-    "suppressed",
-];
 
 /// The columns of lists of people, each with the names that programs use.
 pub const PEOPLE_COLUMNS: &[&[&str]] = &[EMAIL, CONSENT, REFUSED, ENDED];
+pub(super) const FIELDS: &[Field] =
+    &[("email", EMAIL), ("consent", CONSENT), ("unsubscribed", REFUSED), ("unsubscribed_at", ENDED)];
 
 impl ImportFile {
     /// Normalized e-mail addresses; `None` for people who have unsubscribed, bounced, or never agreed. Without a column
     /// that tells, all have agreed.
     pub fn people(&self) -> impl Iterator<Item = Entry<Option<String>>> + '_ {
-        self.records().map(|entry| entry.and_then(|record| person(&record)))
+        self.subscribers().map(|Entry { location, position, result }| {
+            let result =
+                result.map(Some).or_else(|error| if error.is_deliberate_skip() { Ok(None) } else { Err(error) });
+            Entry { location, position, result }
+        })
+    }
+
+    /// Like [`people`](Self::people), with the reason for each person who is left out.
+    pub fn subscribers(&self) -> impl Iterator<Item = Entry<String>> + '_ {
+        self.with_consent(email_of)
+    }
+
+    /// Whom the rows name, if they have agreed to get mail in all of their rows.
+    pub(super) fn with_consent(
+        &self,
+        person: fn(&Record) -> Result<String, InputError>,
+    ) -> impl Iterator<Item = Entry<String>> + '_ {
+        let refusing = self.records().filter_map(|entry| entry.result.ok()).filter(|it| ensure_consent(it).is_err());
+        let refusing: HashSet<String> = refusing.filter_map(|it| Some(person(&it).ok()?.to_lowercase())).collect();
+        let agreeing = move |record: Record| {
+            ensure_consent(&record)?;
+            let person = person(&record)?;
+            if refusing.contains(&person.to_lowercase()) {
+                return Err(invalid!("input-skip-other-row", "this person has not agreed to get email in another row"));
+            }
+            Ok(person)
+        };
+        self.records().map(move |entry| entry.and_then(&agreeing))
     }
 }
 
-fn person(record: &Record) -> Result<Option<String>, InputError> {
-    // Each column counts: a list can have several, and one may say more than the others.
-    let refuses = |name: &&str| {
-        record.get(&[*name]).is_some_and(|it| is_no(it) || REFUSALS_IN_CONSENT.contains(&normalize_column(it).as_str()))
-    };
-    let has_refused = REFUSED.iter().any(|name| record.get(&[*name]).is_some_and(|it| !is_no(it)));
-    let has_left = || record.cells().any(|(name, value)| is_refusal(name, value)) || refuses_within(record);
-    match has_refused || record.get(ENDED).is_some() || CONSENT.iter().any(refuses) || has_left() {
-        true => Ok(None),
-        false => email_of(record).map(Some),
+/// The field of a column that is only known by a part of its name.
+pub(super) fn field_by_part(column: &str) -> Option<&'static str> {
+    let has = |parts: &[&str]| parts.iter().any(|part| column.contains(*part));
+    if !is_about_mail(column) {
+        None
+    } else if has(&LEAVING) {
+        Some("unsubscribed")
+    } else {
+        (has(&CONSENTING) && !has(&CIRCUMSTANCES) && !column.ends_with("at")).then_some("consent")
     }
+}
+
+fn is_about_mail(column: &str) -> bool {
+    column.contains("mail") || !OTHER_WAYS.iter().any(|part| column.contains(part))
+}
+
+/// Each column counts: a list can have several, and one may say more than the others.
+fn ensure_consent(record: &Record) -> Result<(), InputError> {
+    let is_consent = |name: &str| is_known(name, &[CONSENT]) || field_by_part(name) == Some("consent");
+    let refuses = |(name, value): &(&str, &str)| {
+        is_known(name, &[ENDED])
+            || is_known(name, &[REFUSED]) && !is_no(value)
+            || is_consent(name) && !is_agreement(value)
+            || is_refusal(name, value)
+    };
+    if let Some((_, value)) = record.cells().find(refuses) {
+        let text: String = value.chars().take(60).collect();
+        return Err(invalid!("input-skip-refused", "`{text}` is not taken as consent to get email", text));
+    }
+    let is_asked = record.names.iter().any(|name| is_consent(name));
+    if refuses_within(record) || is_asked && !record.cells().any(|(name, _)| is_consent(name)) {
+        return Err(invalid!("input-skip-no-consent", "there is no consent to get email"));
+    }
+    Ok(())
+}
+
+/// Some tools have the time of the subscription in place of a yes.
+fn is_agreement(value: &str) -> bool {
+    let mut parts = value.split(|letter: char| !letter.is_ascii_digit()).take(3);
+    let is_date =
+        parts.clone().filter(|part| !part.is_empty()).count() == 3 && parts.any(|part| part.starts_with("20"));
+    is_yes(value) || is_one_of(value, AGREEMENTS) || is_date
 }
 
 /// Whether a value refuses mail, whatever the program has called its column. In a note only the whole text counts.
 fn is_refusal(column: &str, value: &str) -> bool {
-    let has = |parts: &[&str]| parts.iter().any(|part| column.contains(*part));
-    let is_about_mail = column.contains("mail") || !has(&OTHER_WAYS);
-    is_about_mail && (has(&LEAVING) && !is_no(value) || REFUSALS.contains(&normalize_column(value).as_str()))
+    field_by_part(column) == Some("unsubscribed") && !is_no(value)
+        || is_about_mail(column) && is_one_of(value, REFUSALS)
 }
 
 /// The same for JSON, where Shopify writes `"email_marketing_consent": {"state": "unsubscribed"}`.
@@ -221,6 +358,29 @@ mod tests {
         }
         let dates = "email;unsubscribed_at\nada@example.com;NULL\nben@example.com;2026-02-01 10:00:00\n";
         assert_eq!(read(dates), [Some("ada@example.com".to_owned()), None]);
+    }
+
+    #[test]
+    fn what_is_not_understood_is_no_consent() {
+        for (heading, yes, no) in [
+            ("Status", "enabled", "blocklisted"),
+            ("Status", "Angemeldet", "Abgemeldet"),
+            ("Einwilligung", "ja", "nein"),
+            ("Statut", "Abonné", "Désabonné"),
+            ("Estado", "suscrito", "dado de baja"),
+            ("GDPR consent", "Yes", "maybe"),
+            ("Newsletter", "x", ""),
+            ("Subscribed", "01.02.2026", "0000-00-00"),
+        ] {
+            let list = format!("E-Mail;{heading}\nada@example.com;{yes}\nben@example.com;{no}\n");
+            assert_eq!(read(&list), [Some("ada@example.com".to_owned()), None], "{heading}");
+        }
+    }
+
+    #[test]
+    fn a_refusal_in_one_row_counts_for_all_rows_of_that_person() {
+        let list = "Email,List,Status\nBen@example.com,News,subscribed\nben@example.com,Sales,unsubscribed\n";
+        assert_eq!(read(list), [None, None]);
     }
 
     #[test]

@@ -2,31 +2,46 @@
 
 #![allow(deprecated, reason = "the released `ListedProduct` contains a `CreateProduct`")]
 
-use serde::Deserialize;
+mod columns;
+mod own_export;
+mod texts;
 
-use super::{Entry, ImportFile, InputError, Record, html, is_no, whole};
-use crate::input::{is_control, parse_amount, parse_image_url, single_line, trim_invisible};
+use std::collections::HashMap;
+
+pub(super) use columns::FIELDS;
+pub use columns::PRODUCT_COLUMNS;
+
+use super::words::{is_no, is_one_of, is_yes};
+use super::{Entry, ImportFile, InputError, Record};
+use crate::input::parse_amount;
 use crate::rest::Money;
+use crate::rest::models::NewProduct;
 use crate::rest::products::CreateProduct;
+use columns::{
+    CURRENCY, DRAFT, HANDLE, ID, IMAGE, NAME, PARENT, PRICE, PUBLISHED, SAFETY_INFORMATION, SALE_PRICE, SKU, STATUS,
+    VISIBILITY,
+};
 
-const ID: &[&str] = &["id"];
-const NAME: &[&str] = &["name", "title", "productname", "producttitle", "titel", "nom", "nombre"];
-const DESCRIPTION: &[&str] = &["description", "bodyhtml", "body", "shortdescription", "beschreibung", "descripción"];
-const PRICE: &[&str] = &["price", "variantprice", "regularprice", "preis", "regulärerpreis", "prix", "precio"];
-const CURRENCY: &[&str] = &["currency", "currencycode", "pricecurrency", "währung"];
-const TAGS: &[&str] = &["tags", "schlagwörter", "etiquetas"];
-const IMAGE: &[&str] = &["imageurl", "imagesrc", "productimageurl", "images", "image", "picture", "bilder"];
-/// Identifies a product in Shopify, where each variant has a row.
-const HANDLE: &[&str] = &["handle", "urlhandle"];
-/// Identifies a product in WooCommerce, whose variants refer to their product.
-const SKU: &[&str] = &["sku", "artikelnummer"];
-const PARENT: &[&str] = &["parent", "übergeordnet"];
-const STATUS: &[&str] = &["status"];
-const PUBLISHED: &[&str] = &["published", "publishedononlinestore", "veröffentlicht"];
-
-/// The columns of product lists, each with the names that programs use.
-pub const PRODUCT_COLUMNS: &[&[&str]] =
-    &[ID, NAME, DESCRIPTION, PRICE, CURRENCY, TAGS, IMAGE, HANDLE, SKU, PARENT, STATUS, PUBLISHED];
+/// What says that everybody can see a product, besides the words for yes. Anything else makes it a draft.
+const PUBLIC: &[&str] = &[
+    "active",
+    "published",
+    "publish",
+    "public",
+    "enabled",
+    "visible",
+    "catalog",
+    "search",
+    "aktiv",
+    "veröffentlicht",
+    "sichtbar",
+    "actif",
+    "publié",
+    "activo",
+    "publicado",
+];
+/// Currencies whose codes are no common words, sizes or initials.
+const CURRENCY_CODES: &str = "AUD BRL CAD CHF CNY CZK DKK EUR GBP HKD HUF INR JPY KRW MXN NOK NZD PLN SEK SGD USD ZAR";
 
 /// A product in a list.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,286 +51,196 @@ pub struct ListedProduct {
     pub product: CreateProduct,
 }
 
+/// A product in a list, with the fields that [`ListedProduct`] lacks.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CatalogProduct {
+    /// Its id, `prd_…`, if it was exported here.
+    pub id: Option<String>,
+    pub product: NewProduct,
+    /// Whether the list says if the product is a draft. If not, `product.draft` is `false`.
+    pub has_status: bool,
+    /// What is imported differently than the list has it.
+    pub notes: Vec<InputError>,
+}
+
 /// The rows of a product: its own, and what its variants add.
 struct ProductRows {
     first: Record,
-    /// Of the variants that have one.
+    /// One for each variant that has a price.
     prices: Vec<String>,
-    image: Option<String>,
+    sale_price: Option<String>,
+    images: Vec<String>,
+}
+
+impl ProductRows {
+    fn new(first: Record) -> Self {
+        let mut rows = ProductRows { first: first.clone(), prices: Vec::new(), sale_price: None, images: Vec::new() };
+        rows.add(&first);
+        rows
+    }
+
+    fn add(&mut self, record: &Record) {
+        self.prices.extend(record.get(PRICE).map(str::to_owned));
+        self.sale_price = self.sale_price.take().or_else(|| record.get(SALE_PRICE).map(str::to_owned));
+        self.images.extend(record.get(IMAGE).map(str::to_owned));
+    }
 }
 
 impl ImportFile {
-    /// The products of a list, with all variants merged. `currency` applies to prices without one.
+    /// Like [`catalog`](Self::catalog), without safety information and notes. Drafts are errors, so that none is published
+    /// by accident.
     pub fn products(&self, currency: Option<&str>) -> Vec<Entry<ListedProduct>> {
-        let mut all: Vec<Entry<ProductRows>> = Vec::new();
-        for Entry { location: place, position: read, result: what } in self.records() {
-            let begun = what.and_then(|record| group_variant(&mut all, record)).transpose();
-            all.extend(begun.map(|what| Entry { location: place, position: read, result: what }));
-        }
-        all.into_iter().map(|entry| entry.and_then(|rows| product(&rows, currency))).collect()
+        let published = |CatalogProduct { id, product, .. }| {
+            let NewProduct { name, description, image_url, price, tags, draft, .. } = product;
+            if draft {
+                return Err(InputError::new("it is not published in the other shop"));
+            }
+            Ok(ListedProduct { id, product: CreateProduct { name, description, image_url, price, tags } })
+        };
+        self.catalog(currency).into_iter().map(|entry| entry.and_then(published)).collect()
+    }
+
+    /// The products of a list, with all variants merged. `currency` applies to prices without one.
+    pub fn catalog(&self, currency: Option<&str>) -> Vec<Entry<CatalogProduct>> {
+        let mut grouped = self.grouped_rows();
+        grouped.sort_by_key(|entry| entry.location);
+        grouped.into_iter().map(|entry| entry.and_then(|rows| product(&rows, currency))).collect()
     }
 
     /// Whether prices may have a currency of their own.
     pub fn names_currencies(&self) -> bool {
         self.has_column(CURRENCY)
     }
-}
 
-/// Starts a product with a row, or merges the row of a variant into its product.
-fn group_variant(all: &mut [Entry<ProductRows>], record: Record) -> Result<Option<ProductRows>, InputError> {
-    let (price, picture) = (record.get(PRICE).map(str::to_owned), record.get(IMAGE).map(str::to_owned));
-    let known = match record.get(PARENT).map(|parent| parent.trim_start_matches("id:")) {
-        Some(parent) => {
-            let is_parent =
-                |rows: &&mut ProductRows| [ID, SKU].iter().any(|names| rows.first.get(names) == Some(parent));
-            let found = all.iter_mut().filter_map(|entry| entry.result.as_mut().ok()).find(is_parent);
-            let missing = || InputError::new(format!("it is a variant of `{parent}`, which is not in the file"));
-            Some(found.ok_or_else(missing)?)
+    /// Merges variants into their products, wherever they are in the list: it may have been sorted.
+    fn grouped_rows(&self) -> Vec<Entry<ProductRows>> {
+        let (mut all, mut variants) = (Vec::new(), Vec::new());
+        let mut indexes: HashMap<String, usize> = HashMap::new();
+        for entry in self.records() {
+            let parent = entry.result.as_ref().ok().and_then(|record| parent_key(record, &indexes));
+            if let Some(parent) = parent {
+                variants.push((parent, entry));
+                continue;
+            }
+            all.push(entry.and_then(|record| {
+                record.get(NAME).ok_or_else(no_name)?;
+                for (prefix, names) in [("handle:", HANDLE), ("id:", ID), ("sku:", SKU)] {
+                    if let Some(value) = record.get(names) {
+                        indexes.entry(format!("{prefix}{value}")).or_insert(all.len());
+                    }
+                }
+                Ok(ProductRows::new(record))
+            }));
         }
-        None => {
-            let last = all.last_mut().and_then(|entry| entry.result.as_mut().ok());
-            last.filter(|rows| record.get(HANDLE).is_some_and(|handle| rows.first.get(HANDLE) == Some(handle)))
+        for (parent, entry) in variants {
+            let index = indexes.get(&parent).or_else(|| indexes.get(&parent.replacen("sku:", "id:", 1)));
+            match (index.map(|index| &mut all[*index].result), &entry.result) {
+                (Some(Ok(rows)), Ok(record)) => rows.add(record),
+                _ => {
+                    let parent = parent.split_once(':').map_or("", |(_, name)| name);
+                    let orphan = invalid!(
+                        "input-product-orphan",
+                        "it is a variant of `{parent}`, which is not in the file",
+                        parent
+                    );
+                    all.push(entry.and_then(|_| Err(orphan)));
+                }
+            }
         }
-    };
-    match known {
-        Some(rows) => {
-            rows.prices.extend(price);
-            rows.image = rows.image.take().or(picture);
-            Ok(None)
-        }
-        None if record.get(NAME).is_none() => Err(InputError::new("there is no name")),
-        None => Ok(Some(ProductRows { first: record, prices: price.into_iter().collect(), image: picture })),
+        all
     }
 }
 
-fn product(rows: &ProductRows, currency: Option<&str>) -> Result<ListedProduct, InputError> {
+/// The key in `indexes` of the product that a row is a variant of.
+fn parent_key(record: &Record, indexes: &HashMap<String, usize>) -> Option<String> {
+    // Some exports have 0 for "none".
+    if let Some(parent) = record.get(PARENT).filter(|parent| !matches!(*parent, "0" | "id:0")) {
+        return Some(if parent.starts_with("id:") { parent.to_owned() } else { format!("sku:{parent}") });
+    }
+    let handle = format!("handle:{}", record.get(HANDLE)?);
+    (record.get(NAME).is_none() || indexes.contains_key(&handle)).then_some(handle)
+}
+
+fn no_name() -> InputError {
+    invalid!("input-product-name", "there is no name")
+}
+
+fn product(rows: &ProductRows, currency: Option<&str>) -> Result<CatalogProduct, InputError> {
     let record = &rows.first;
     if let Some(own) = record.json.as_ref().filter(|json| json["price"].is_object()) {
-        return from_api_product(own.clone());
+        return own_export::product(own.clone());
     }
-    let is_hidden = |status: &str| ["draft", "archived"].iter().any(|hidden| status.eq_ignore_ascii_case(hidden));
-    if record.get(STATUS).is_some_and(is_hidden) || record.get(PUBLISHED).is_some_and(is_no) {
-        return Err(InputError::new("it is not published in the other shop"));
+    let mut notes = Vec::new();
+    let price = price(rows, &currency_of(record, currency)?, &mut notes)?;
+    let is_public = |value: &&str| is_yes(value) || is_one_of(value, PUBLIC);
+    let hidden =
+        [STATUS, PUBLISHED, VISIBILITY].into_iter().flat_map(|names| record.all(names)).find(|it| !is_public(it));
+    if let Some(value) = hidden {
+        let text: String = value.chars().take(60).collect();
+        notes.push(invalid!("input-note-draft", "it is imported as a draft, because its status is `{text}`", text));
     }
-    let currency = record.get(CURRENCY).or(currency).ok_or_else(|| InputError::new("there is no currency"))?;
-    let mut prices = Vec::new();
-    for text in &rows.prices {
-        let price = parse_amount(text, &currency.to_uppercase())?;
-        if !prices.iter().any(|(known, _)| *known == price) {
-            prices.push((price, text));
-        }
-    }
-    let price = match &prices[..] {
-        [] => return Err(InputError::new("there is no price")),
-        [(price, _)] => price.clone(),
-        [(_, one), (_, other), ..] => {
-            return Err(InputError::new(format!(
-                "its variants cost {one} and {other}, but products have a single price here"
-            )));
-        }
+    let safety_information = record.get(SAFETY_INFORMATION).map(texts::without_formula_guard).transpose()?;
+    let product = NewProduct {
+        name: texts::name(record)?,
+        description: texts::description(record, &mut notes)?,
+        image_url: texts::image_url(&rows.images, &mut notes),
+        price,
+        tags: texts::tags(record, &mut notes)?,
+        pictures: Vec::new(),
+        safety_information: safety_information.map(|text| text.replace("\r\n", "\n")),
+        // Anything but a clear "no" keeps the product hidden.
+        draft: hidden.is_some() || record.get(DRAFT).is_some_and(|value| !is_no(value)),
     };
-    let image_url = rows.image.as_deref().map(|all| {
-        // WooCommerce lists all images.
-        let first = all.split(", ").next().unwrap_or(all);
-        parse_image_url(first).map_err(|why| InputError::new(format!("its image URL, `{first}`, {why}")))
-    });
-    let tags = whole(record.get(TAGS).unwrap_or_default())?;
-    let tags = tags.split(',').map(trim_invisible).filter(|tag| !tag.is_empty());
-    Ok(ListedProduct {
-        id: record.get(ID).filter(|id| id.starts_with("prd_")).map(str::to_owned),
-        product: CreateProduct {
-            name: single_line(whole(strip_formula_guard(record.get(NAME).unwrap_or_default()))?),
-            description: html::to_text(whole(strip_formula_guard(record.get(DESCRIPTION).unwrap_or_default()))?),
-            image_url: image_url.transpose()?,
-            price,
-            tags: tags.map(|tag| single_line(strip_formula_guard(tag))).collect(),
-        },
-    })
+    let id = record.get(ID).filter(|id| id.starts_with("prd_")).map(str::to_owned);
+    Ok(CatalogProduct { id, has_status: record.get(DRAFT).is_some(), product, notes })
 }
 
-/// Exports put a `'` before a text that a spreadsheet would take for a formula.
-fn strip_formula_guard(text: &str) -> &str {
-    text.strip_prefix('\'').filter(|text| text.starts_with(['=', '+', '-', '@'])).unwrap_or(text)
+fn currency_of(record: &Record, default: Option<&str>) -> Result<String, InputError> {
+    if let Some(own) = record.get(CURRENCY) {
+        return Ok(own.to_uppercase());
+    }
+    let currency = default.ok_or_else(|| invalid!("input-product-currency", "there is no currency"))?.to_uppercase();
+    let is_other = |value: &&str| *value != currency && CURRENCY_CODES.split(' ').any(|code| code == *value);
+    match record.unknown_cells(PRODUCT_COLUMNS).map(|(_, value)| value).find(is_other) {
+        Some(text) => Err(invalid!(
+            "input-product-other-currency",
+            "`{text}` may be its currency, but its column is not known; assign or ignore that column",
+            text
+        )),
+        None => Ok(currency),
+    }
 }
 
-/// A product as returned by our own API.
-fn from_api_product(json: serde_json::Value) -> Result<ListedProduct, InputError> {
-    #[derive(Deserialize)]
-    struct ApiProduct {
-        id: Option<String>,
-        name: String,
-        #[serde(default)]
-        description: String,
-        image_url: Option<String>,
-        #[serde(deserialize_with = "minor_units")]
-        price: Money,
-        #[serde(default)]
-        tags: Vec<String>,
-        #[serde(default)]
-        retired: bool,
-    }
-    let own: ApiProduct = serde_json::from_value(json).map_err(|error| InputError::new(error.to_string()))?;
-    if own.retired {
-        return Err(InputError::new("it was removed from the shop"));
-    }
-    let ApiProduct { id, name, description, image_url, price, tags, .. } = own;
-    for text in [&name, &description].into_iter().chain(&tags) {
-        whole(text)?;
-    }
-    // Earlier versions stored, and export, names with line breaks.
-    let name = if name.contains(is_control) { single_line(&name) } else { name };
-    Ok(ListedProduct { id, product: CreateProduct { name, description, image_url, price, tags } })
-}
-
-/// A price in the smallest unit of its currency, also as other programs write it again: `"2450"`, `2450.0`, `"eur"`.
-fn minor_units<'de, D: serde::Deserializer<'de>>(json: D) -> Result<Money, D::Error> {
-    let mut json = serde_json::Value::deserialize(json)?;
-    let amount = match &json["amount"] {
-        serde_json::Value::String(text) => trim_invisible(text).parse().ok(),
-        // Every whole number up to 2^53 has one exact form.
-        serde_json::Value::Number(number) if !number.is_u64() => {
-            number.as_f64().filter(|it| it.fract() == 0.0 && (0.0..=9e15).contains(it)).map(|it| it as u64)
+fn price(rows: &ProductRows, currency: &str, notes: &mut Vec<InputError>) -> Result<Money, InputError> {
+    let one = rows.prices.first().ok_or_else(|| invalid!("input-product-price", "there is no price"))?;
+    let price = parse_amount(one, currency)?;
+    for other in &rows.prices[1..] {
+        if parse_amount(other, currency)? != price {
+            return Err(invalid!(
+                "input-product-prices",
+                "its variants cost {one} and {other}, but products have a single price here",
+                one,
+                other
+            ));
         }
-        _ => None,
-    };
-    if let Some(amount) = amount {
-        json["amount"] = amount.into();
     }
-    if let Some(currency) = json["currency"].as_str().map(|it| trim_invisible(it).to_uppercase()) {
-        json["currency"] = currency.into();
+    if let count @ 2.. = rows.prices.len() {
+        notes.push(invalid!(
+            "input-note-variants",
+            "its {count} variants become one product; a drop has the sizes",
+            count
+        ));
     }
-    serde_json::from_value(json).map_err(serde::de::Error::custom)
+    if let Some(text) = &rows.sale_price {
+        notes.push(invalid!(
+            "input-note-sale",
+            "its regular price is imported, not its sale price of {text}; for that, assign the column to `price`",
+            text
+        ));
+    }
+    Ok(price)
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn products(text: &str, currency: Option<&str>) -> Vec<(String, Result<ListedProduct, String>)> {
-        let file = ImportFile::read(text.as_bytes().to_vec(), PRODUCT_COLUMNS).expect("there is something in it");
-        let all = file.products(currency).into_iter();
-        all.map(|entry| (entry.location.to_string(), entry.result.map_err(|why| why.to_string()))).collect()
-    }
-
-    /// Name, price, tags and picture of each product.
-    fn good(text: &str) -> Vec<(String, u64, String, Option<String>)> {
-        let all = products(text, Some("EUR")).into_iter();
-        let all = all.map(|(place, what)| what.unwrap_or_else(|why| panic!("{place}: {why}")).product);
-        all.map(|one| (one.name, one.price.amount, one.tags.join("/"), one.image_url)).collect()
-    }
-
-    #[test]
-    fn exports_of_other_shops_are_read() {
-        let mug = ("Mug, glazed".to_owned(), 2_000, "home/tea".to_owned(), Some("https://a.b/mug.jpg".to_owned()));
-        let map = ("Map".to_owned(), 4_950, String::new(), None);
-        for (of, text) in [
-            (
-                "Shopify",
-                "Handle,Title,Body (HTML),Vendor,Tags,Published,Option1 Value,Variant Price,Image Src,Status\n\
-                 mug,\"Mug, glazed\",<p>Hand-thrown.</p>,Mira,\"home, tea\",true,Red,20.00,https://a.b/mug.jpg,active\n\
-                 mug,,,,,,Blue,20.00,https://a.b/blue.jpg,\n\
-                 map,Map,,Mira,,true,,49.50,,active\n",
-            ),
-            (
-                "WooCommerce",
-                "\u{feff}ID,Type,SKU,Name,Published,Description,\"Regular price\",Tags,Images,Parent\n\
-                 7,variable,MUG,\"Mug, glazed\",1,\"<p>Hand-thrown.</p>\",,\"home, tea\",\"https://a.b/mug.jpg, https://a.b/2.jpg\",\n\
-                 8,variation,MUG-R,\"Mug, glazed - Red\",1,,20,,,id:7\n\
-                 9,variation,MUG-B,\"Mug, glazed - Blue\",1,,20,,,MUG\n\
-                 10,simple,MAP,Map,1,,49.5,,,\n",
-            ),
-            (
-                "Excel in German",
-                "Name;Preis;Tags;Image URL\r\nMug, glazed;20,00;home, tea;https://a.b/mug.jpg\r\nMap;49,50;;\r\n",
-            ),
-            (
-                "this shop",
-                r#"{"items":[{"id":"prd_1","creator_id":"usr_1","name":"Mug, glazed","description":"","image_url":"https://a.b/mug.jpg",
-                    "price":{"amount":2000,"currency":"EUR"},"tags":["home","tea"],"retired":false},
-                   {"name":"Map","price":{"amount":4950,"currency":"EUR"}}],"has_more":false}"#,
-            ),
-        ] {
-            assert_eq!(good(text), [mug.clone(), map.clone()], "{of}");
-        }
-    }
-
-    #[test]
-    fn a_name_with_a_broken_letter_is_left_out_alone() {
-        let bytes = ["Name;Price\nKöln;5\nM".as_bytes(), &[0xfc], b"nchen;5\n"].concat();
-        let file = ImportFile::read(bytes, PRODUCT_COLUMNS).expect("there is something in it");
-        let read: Vec<_> = file.products(Some("EUR")).into_iter().map(|entry| entry.result).collect();
-        assert_eq!(read[0].as_ref().map(|listed| listed.product.name.as_str()), Ok("Köln"));
-        assert!(read[1].as_ref().is_err_and(|why| why.to_string().contains("an unreadable character")), "{read:?}");
-        let own = "[{\"name\":\"M\u{fffd}nchen\",\"price\":{\"amount\":500,\"currency\":\"EUR\"}}]";
-        for text in [own, "Name,Price,Tags\nMug,5,\"tea, K\u{fffd}ln\"\n"] {
-            let read = products(text, Some("EUR"));
-            assert!(read[0].1.as_ref().is_err_and(|why| why.contains("an unreadable character")), "{read:?}");
-        }
-    }
-
-    #[test]
-    fn prices_that_another_program_wrote_again_are_the_same() {
-        let price = |amount: &str, currency: &str| {
-            let text = format!(r#"[{{"name":"Mug","price":{{"amount":{amount},"currency":"{currency}"}}}}]"#);
-            products(&text, None).remove(0).1.map(|listed| (listed.product.price.amount, listed.product.price.currency))
-        };
-        for (amount, currency) in [("2450", "EUR"), ("2450.0", "EUR"), ("\" 2450\"", "EUR"), ("2450", " eur ")] {
-            assert_eq!(price(amount, currency), Ok((2_450, "EUR".to_owned())), "{amount} {currency}");
-        }
-        for amount in ["24.5", "-2450", "\"24.50\"", "1e300", "null"] {
-            assert!(price(amount, "EUR").is_err(), "{amount}");
-        }
-    }
-
-    #[test]
-    fn a_hidden_product_is_not_put_on_sale() {
-        for hidden in ["false", "FALSCH", "0", "0.0", "-1"] {
-            let read = products(&format!("Name;Published;Regular price\nMug;{hidden};5\n"), Some("EUR"));
-            assert!(read[0].1.as_ref().is_err_and(|why| why.contains("not published")), "{hidden}: {read:?}");
-        }
-    }
-
-    #[test]
-    fn a_price_with_an_unquoted_comma_is_an_error() {
-        for price in ["20,50", "1,250.00"] {
-            let read = products(&format!("name,price\nMug,{price}\nMap,5\n"), Some("EUR"));
-            assert!(read[0].1.as_ref().is_err_and(|why| why.contains("beyond the last column")), "{price}: {read:?}");
-            assert!(read[1].1.is_ok(), "{read:?}");
-        }
-    }
-
-    #[test]
-    fn a_workbook_is_named_as_one() {
-        let why = ImportFile::read(b"PK\x03\x04\x14".to_vec(), PRODUCT_COLUMNS).map(|_| ()).expect_err("it is no text");
-        assert!(why.to_string().contains("save the list as CSV"), "{why}");
-    }
-
-    #[test]
-    fn ambiguous_values_are_reported() {
-        let text = "Handle,Title,Variant Price,Image Src,Status,Currency\n\
-                    mug,Mug,20.00,,active,eur\nmug,,25.00,,,\nold,Old,5,,draft,EUR\nfree,Free,,,active,EUR\n\
-                    lamp,Lamp,10,http://a.b/lamp.jpg,active,EUR\n,,5,,,\nmap,Map,\"1,234\",,active,EUR\nink,Ink,5,,active,\n";
-        let read = products(text, None);
-        let errors: Vec<(String, String)> =
-            read.into_iter().map(|(place, what)| (place, what.expect_err("it is a guess"))).collect();
-        for (at, line, why) in [
-            (0, "line 2", "its variants cost 20.00 and 25.00"),
-            (1, "line 4", "it is not published"),
-            (2, "line 5", "there is no price"),
-            (3, "line 6", "`http://a.b/lamp.jpg`, must begin with https://"),
-            (4, "line 7", "there is no name"),
-            (5, "line 8", "`1,234` may be 1234 or 1.234"),
-            (6, "line 9", "there is no currency"),
-        ] {
-            assert!(errors[at].0 == line && errors[at].1.contains(why), "{:?}", errors[at]);
-        }
-    }
-
-    #[test]
-    fn a_name_in_several_lines_becomes_one_line() {
-        let own = r#"[{"name":"Blue\n\u001bmug","price":{"amount":500,"currency":"EUR"}}]"#;
-        for text in [own, "Name,Price\n\"Blue\r\nmug\",5\n", "Name,Price\nBlue\u{2028}mug,5\n"] {
-            assert_eq!(good(text)[0].0, "Blue mug", "{text:?}");
-        }
-    }
-}
+mod tests;

@@ -18,6 +18,8 @@ pub struct Table {
     separator: u8,
     /// Names normalized by [`normalize_column`]; empty without a header.
     pub header: Arc<[String]>,
+    /// The same as the file has them.
+    pub headings: Vec<String>,
     /// The offset of the first row after the header.
     data_offset: usize,
 }
@@ -26,7 +28,8 @@ impl Table {
     /// Detects the header, which is the row with most known names, and the separator.
     pub fn detect(text: &str, known: &[&[&str]]) -> Self {
         let (named, text_begin) = declared_separator(text);
-        let mut best = (0, Table { separator: b',', header: Arc::new([]), data_offset: text_begin });
+        let mut best =
+            (0, Table { separator: b',', header: Arc::new([]), headings: Vec::new(), data_offset: text_begin });
         for separator in named.map_or(SEPARATORS.to_vec(), |separator| vec![separator]) {
             let mut reader = reader(&text[text_begin..], separator);
             let mut row = StringRecord::new();
@@ -39,7 +42,8 @@ impl Table {
                 // Some names are also values, as `subscribed`. Only a row of values has an address.
                 if names > best.0 && !row.iter().any(|cell| normalize_email(cell).is_ok()) {
                     let begin = text_begin + reader.position().byte() as usize;
-                    best = (names, Table { separator, header, data_offset: begin });
+                    let headings = row.iter().map(|heading| trim_invisible(heading).to_owned()).collect();
+                    best = (names, Table { separator, header, headings, data_offset: begin });
                 }
             }
         }

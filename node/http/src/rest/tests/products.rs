@@ -284,3 +284,32 @@ async fn name_length_is_counted_in_characters() {
     let drop = json!({"product_id": created.text_at("id"), "items": items});
     node.post("/v1/drops", drop).token(&creator).send().await.expect(201);
 }
+
+#[tokio::test]
+async fn a_batch_carries_out_its_valid_items_once() {
+    let node = Node::new();
+    let (ada, mal) = (node.account("ada", "creator").await, node.account("mal", "creator").await);
+    let (own, retired) = (node.product(&ada).await.text_at("id"), node.product(&ada).await.text_at("id"));
+    let foreign = node.product(&mal).await.text_at("id");
+    node.call("DELETE", &format!("/v1/products/{retired}")).token(&ada).send().await.expect(204);
+    let new = |name: &str| json!({"name": name, "price": {"amount": 500, "currency": "EUR"}});
+    let batch = json!({"items": [
+        {"create": new("Mug")},
+        {"create": new("")},
+        {"id": own, "change": {"name": "Map"}},
+        {"id": foreign, "change": {"name": "Mine"}},
+        {"id": retired, "create": new("Old")},
+        {"id": own},
+        {"create": new("Mug")},
+    ]});
+    for _ in 0..2 {
+        let request = node.post("/v1/me/product_batches", batch.clone()).token(&ada).header("idempotency-key", "k");
+        let result = request.send().await.expect(200).json();
+        let failed: Vec<_> = result["failed"].as_array().unwrap().iter().map(|item| item["index"].clone()).collect();
+        assert_eq!(json!([result["created"], result["changed"], failed]), json!([2, 1, [1, 3, 4, 5]]), "{result}");
+    }
+    let mut names = super::items(&node.get("/v1/products").send().await.json(), "name");
+    names.retain(|name| name.starts_with('M'));
+    names.sort();
+    assert_eq!(names, ["Map", "Mug", "Mug"]);
+}

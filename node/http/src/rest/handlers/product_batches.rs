@@ -1,0 +1,111 @@
+//! Many products in one request. Their commands are proposed together, so they share log entries.
+
+use axum::extract::State;
+use futures_util::{StreamExt, stream};
+use http::HeaderMap;
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::{AccountId, ProductId, products};
+use livedrop_proto::rest;
+use livedrop_proto::rest::product_batches::{BATCH_MAX, BatchItem, FailedItem, ProductBatch, ProductBatchResult};
+use livedrop_texts::text;
+
+use super::products::{checked_create, checked_edit};
+use crate::rest::body::Json;
+use crate::rest::context::Context;
+use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::{Problem, list_of, requested_language};
+use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, error_codes, ids};
+
+/// Commands in flight. Purchases share their log entries, and must not wait behind a whole batch.
+const CONCURRENCY: usize = 50;
+
+/// Create and change many products.
+///
+/// The body has at most 500 items and 1 MiB. Each item is carried out or refused on its own. After an error of the whole
+/// request, some may have been carried out: repeat it with the same `Idempotency-Key`.
+#[utoipa::path(post, path = "/v1/me/product_batches", operation_id = "apply_product_batch", tag = "products", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = ProductBatch, responses(
+    (status = 200, description = "What became of the items.", body = ProductBatchResult),
+    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
+    Problems,
+))]
+pub async fn apply(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    idempotency: OptionalIdempotencyKey,
+    context: Context,
+    headers: HeaderMap,
+    Json(ProductBatch { items, .. }): Json<ProductBatch>,
+) -> Result<ApiResponse, Problem> {
+    if items.len() > BATCH_MAX {
+        return Err(Problem::field("/items", list_of(BATCH_MAX)));
+    }
+    state.backend.linearizable().await?;
+    // Lists are ordered by id, and should have the order of the file.
+    let mut new_ids: Vec<ProductId> = items.iter().map(|_| ids::product(state.now())).collect();
+    new_ids.sort_unstable();
+    let creates: Vec<bool> = items.iter().map(|item| item.create.is_some()).collect();
+    let mut commands = Vec::with_capacity(items.len());
+    for (index, (item, new_id)) in items.into_iter().zip(new_ids).enumerate() {
+        commands.push(apply_item(&state, &context, creator_id, idempotency.part(index), new_id, item));
+    }
+    let outcomes: Vec<Result<u64, Problem>> = stream::iter(commands).buffered(CONCURRENCY).collect().await;
+
+    let (mut result, mut applied) = (ProductBatchResult::default(), state.backend.applied());
+    let has_changed = outcomes.iter().any(Result::is_ok);
+    for (index, (outcome, is_new)) in outcomes.into_iter().zip(creates).enumerate() {
+        match outcome {
+            Ok(at) => {
+                applied = applied.max(at);
+                result.created += u64::from(is_new);
+                result.changed += u64::from(!is_new);
+            }
+            Err(problem) if is_about_item(&problem) => {
+                let detail = requested_language(&headers).within(|| match problem.summary() {
+                    fields if fields.is_empty() => problem.detail().to_string(),
+                    fields => fields,
+                });
+                result.failed.push(FailedItem::builder().index(index).detail(detail).build());
+            }
+            Err(problem) => return Err(if has_changed { problem.after_change() } else { problem }),
+        }
+    }
+    Ok(ApiResponse::ok(&result).at(applied))
+}
+
+fn is_about_item(problem: &Problem) -> bool {
+    matches!(problem.code().status, 404 | 409 | 412) || *problem.code() == error_codes::INVALID_REQUEST
+}
+
+/// Returns the log index.
+async fn apply_item(
+    state: &AppState,
+    context: &Context,
+    creator_id: AccountId,
+    idempotency: OptionalIdempotencyKey,
+    new_id: ProductId,
+    item: BatchItem,
+) -> Result<u64, Problem> {
+    let known = match item.id.and_then(|id| id.parse().ok()) {
+        Some(id) => read_state(&*state.backend, |view| products::get(view, id))?.value,
+        None => None,
+    };
+    let own = known.filter(|product| product.creator_id == creator_id);
+    match (item.create, item.change) {
+        (Some(_), None) if own.as_ref().is_some_and(|product| product.retired) => {
+            Err(Problem::field("/id", text("field-batch-retired")))
+        }
+        (Some(product), None) => {
+            let command = checked_create(state, creator_id, new_id, product)?;
+            Ok(idempotency.propose(state, context, creator_id, command).await?.1.index)
+        }
+        (None, Some(change)) => {
+            let product = own.ok_or_else(|| Problem::not_found("product"))?;
+            let command = checked_edit(state, creator_id, (product.id, product.version), change)?;
+            Ok(state.propose(&context.request_id, command).await?.1)
+        }
+        _ => Err(Problem::field("/create", text("field-batch-either"))),
+    }
+}

@@ -1,0 +1,126 @@
+//! Imports products from the export of another shop, or from a spreadsheet.
+
+use askama::Template;
+use http::StatusCode;
+use livedrop_proto::input::file::{Defaults, ListKind, ProductPlan};
+use livedrop_proto::rest::models::Product;
+use livedrop_proto::rest::planning::ListOwnProducts;
+use livedrop_proto::rest::product_batches::ProductBatch;
+use livedrop_proto::rest::{Consistency, operations as op};
+
+use super::list_preview::{ListForm, ListPreview, Remarks};
+use super::wording::translated;
+use crate::error_page::PageError;
+use crate::form::UploadForm;
+use crate::layout::{Frame, Page};
+use crate::request_context::RequestContext;
+
+#[derive(Template)]
+#[template(path = "studio/product_import.html")]
+struct ImportPage {
+    frame: Frame,
+    table: String,
+    /// Of prices without one.
+    currency: String,
+    update: bool,
+    as_drafts: bool,
+    preview: Option<ListPreview>,
+    refused: Option<String>,
+    imported: Option<Imported>,
+}
+
+#[derive(Default)]
+struct Imported {
+    added: u64,
+    changed: u64,
+    unchanged: u64,
+    failed: Remarks,
+}
+
+impl ImportPage {
+    fn new(context: &RequestContext) -> Self {
+        ImportPage {
+            frame: context.frame(),
+            table: String::new(),
+            currency: String::new(),
+            update: false,
+            as_drafts: false,
+            preview: None,
+            refused: None,
+            imported: None,
+        }
+    }
+}
+
+pub async fn show(context: RequestContext) -> Result<Page, PageError> {
+    context.require_creator()?;
+    Page::render(&ImportPage::new(&context))
+}
+
+/// Importing a list again adds nothing twice.
+pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let form = ListForm::new(&fields);
+    let mut page = ImportPage {
+        table: form.table.clone(),
+        currency: fields.field("currency").unwrap_or_default().trim().to_uppercase(),
+        update: fields.field("update").is_some(),
+        as_drafts: fields.field("drafts").is_some(),
+        ..ImportPage::new(&context)
+    };
+    let file = match form.read(ListKind::Products) {
+        Ok(file) => file,
+        Err(why) => {
+            page.refused = Some(why);
+            return Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
+        }
+    };
+    let currency = Some(page.currency.as_str()).filter(|code| !code.is_empty());
+    if form.wants_preview {
+        page.preview = Some(form.preview(&file, ListKind::Products, Defaults::currency(currency)));
+        return Page::render(&page);
+    }
+    let existing = own_products(&context).await?;
+    let plan = ProductPlan::new(&file.catalog(currency), &existing, page.update, page.as_drafts);
+    let mut imported = Imported { unchanged: plan.already + plan.different, ..Imported::default() };
+    for (location, why) in &plan.invalid {
+        imported.failed.add(*location, translated(why.clone()).to_string());
+    }
+    let batches: Vec<_> = plan.batches().collect();
+    for items in batches {
+        let batch = ProductBatch::builder().items(items.iter().map(|(_, item)| item.clone()).collect()).build();
+        let part = format!("{}-{}", items[0].0, items.len()).replace(' ', "-");
+        let done = match context.api().request(op::ApplyProductBatch::new(batch)).idempotent_part(&part).send().await {
+            Ok(done) => done,
+            // The list stays in the form, and sending it again adds the rest.
+            Err(error) => {
+                page.refused = Some(error.message());
+                break;
+            }
+        };
+        imported.added += done.created;
+        imported.changed += done.changed;
+        for failed in done.failed {
+            imported.failed.add(items.get(failed.index).unwrap_or(&items[0]).0, failed.detail);
+        }
+    }
+    if imported.failed.count == 0 && page.refused.is_none() {
+        page.table.clear();
+    }
+    page.imported = Some(imported);
+    Page::render(&page)
+}
+
+/// All of them, newest first.
+async fn own_products(context: &RequestContext) -> Result<Vec<Product>, PageError> {
+    let (mut all, mut cursor) = (Vec::new(), None);
+    loop {
+        let query = ListOwnProducts::builder().limit(100).maybe_cursor(cursor).consistency(Consistency::Linearizable);
+        let page = context.api().get(op::ListOwnProducts::new().with_query(query.build())).await?;
+        all.extend(page.items);
+        cursor = page.next_cursor;
+        if cursor.is_none() {
+            return Ok(all);
+        }
+    }
+}

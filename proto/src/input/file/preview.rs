@@ -1,0 +1,78 @@
+//! What an import would do with each row of a list, before it does anything.
+
+use super::{Entry, EntryLocation, ImportFile, InputError, ListKind};
+use crate::rest::accounts::Role;
+
+/// An entry of a list, as it is understood.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PreviewRow {
+    pub location: EntryLocation,
+    /// Its main values, or why it is skipped.
+    pub result: Result<Vec<String>, InputError>,
+    /// What is imported differently than the file has it.
+    pub notes: Vec<InputError>,
+}
+
+/// What applies to rows that do not say it themselves.
+#[derive(Debug, Clone, Copy, Default)]
+#[non_exhaustive]
+pub struct Defaults<'a> {
+    pub currency: Option<&'a str>,
+    /// Buyer if absent.
+    pub role: Option<Role>,
+}
+
+impl<'a> Defaults<'a> {
+    pub fn currency(currency: Option<&'a str>) -> Self {
+        Defaults { currency, role: None }
+    }
+
+    pub fn role(role: Role) -> Self {
+        Defaults { currency: None, role: Some(role) }
+    }
+}
+
+impl ImportFile {
+    pub fn preview(&self, kind: ListKind, defaults: Defaults) -> Box<dyn Iterator<Item = PreviewRow> + '_> {
+        match kind {
+            ListKind::Products => Box::new(self.catalog(defaults.currency).into_iter().map(|entry| {
+                let notes = entry.result.as_ref().map(|listed| listed.notes.clone()).unwrap_or_default();
+                let values = entry.and_then(|listed| {
+                    let price = &listed.product.price;
+                    let price = format!("{} {}", price.decimal(), price.currency);
+                    Ok(vec![listed.product.name, price, listed.product.tags.join(", ")])
+                });
+                PreviewRow { notes, ..row(values) }
+            })),
+            ListKind::Accounts => Box::new(self.accounts(defaults.role.unwrap_or(Role::Buyer)).map(|entry| {
+                row(entry.and_then(|account| {
+                    Ok(vec![account.email, account.display_name, format!("{:?}", account.role).to_lowercase()])
+                }))
+            })),
+            ListKind::Followers => Box::new(self.followers().map(|entry| row(entry.and_then(|id| Ok(vec![id]))))),
+            ListKind::People => Box::new(self.subscribers().map(|entry| row(entry.and_then(|email| Ok(vec![email]))))),
+            ListKind::Shipments => Box::new(self.parcels().map(|entry| {
+                row(entry.and_then(|parcel| {
+                    let parcel = parcel.ok_or_else(not_shipped)?;
+                    Ok([parcel.order_id, parcel.carrier].into_iter().chain(parcel.number).chain(parcel.link).collect())
+                }))
+            })),
+        }
+    }
+}
+
+fn row(entry: Entry<Vec<String>>) -> PreviewRow {
+    PreviewRow { location: entry.location, result: entry.result, notes: Vec::new() }
+}
+
+fn not_shipped() -> InputError {
+    invalid!("input-skip-unshipped", "it has neither a carrier nor a tracking number")
+}
+
+impl InputError {
+    /// Whether a row is skipped although nothing is wrong with it, like a person who has unsubscribed.
+    pub fn is_deliberate_skip(&self) -> bool {
+        self.id.starts_with("input-skip-")
+    }
+}

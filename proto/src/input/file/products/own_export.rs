@@ -1,0 +1,61 @@
+//! Products as this shop's API returns them.
+
+use serde::Deserialize;
+
+use super::super::{InputError, whole};
+use super::CatalogProduct;
+use crate::input::{is_control, single_line, trim_invisible};
+use crate::rest::Money;
+use crate::rest::models::NewProduct;
+
+pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputError> {
+    #[derive(Deserialize)]
+    struct ApiProduct {
+        id: Option<String>,
+        name: String,
+        #[serde(default)]
+        description: String,
+        image_url: Option<String>,
+        #[serde(deserialize_with = "minor_units")]
+        price: Money,
+        #[serde(default)]
+        tags: Vec<String>,
+        #[serde(default)]
+        retired: bool,
+        safety_information: Option<String>,
+        draft: Option<bool>,
+    }
+    let own: ApiProduct = serde_json::from_value(json).map_err(|error| InputError::new(error.to_string()))?;
+    if own.retired {
+        return Err(invalid!("input-product-retired", "it was removed from the shop"));
+    }
+    let ApiProduct { id, name, description, image_url, price, tags, safety_information, draft, .. } = own;
+    for text in [&name, &description].into_iter().chain(&tags).chain(&safety_information) {
+        whole(text)?;
+    }
+    // Earlier versions stored, and export, names with line breaks.
+    let name = if name.contains(is_control) { single_line(&name) } else { name };
+    let (has_status, draft, pictures) = (draft.is_some(), draft.unwrap_or_default(), Vec::new());
+    let product = NewProduct { name, description, image_url, price, tags, pictures, safety_information, draft };
+    Ok(CatalogProduct { id, product, has_status, notes: Vec::new() })
+}
+
+/// A price in the smallest unit of its currency, also as other programs write it again: `"2450"`, `2450.0`, `"eur"`.
+fn minor_units<'de, D: serde::Deserializer<'de>>(json: D) -> Result<Money, D::Error> {
+    let mut json = serde_json::Value::deserialize(json)?;
+    let amount = match &json["amount"] {
+        serde_json::Value::String(text) => trim_invisible(text).parse().ok(),
+        // Every whole number up to 2^53 has one exact form.
+        serde_json::Value::Number(number) if !number.is_u64() => {
+            number.as_f64().filter(|it| it.fract() == 0.0 && (0.0..=9e15).contains(it)).map(|it| it as u64)
+        }
+        _ => None,
+    };
+    if let Some(amount) = amount {
+        json["amount"] = amount.into();
+    }
+    if let Some(currency) = json["currency"].as_str().map(|it| trim_invisible(it).to_uppercase()) {
+        json["currency"] = currency.into();
+    }
+    serde_json::from_value(json).map_err(serde::de::Error::custom)
+}

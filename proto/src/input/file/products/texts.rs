@@ -1,0 +1,108 @@
+//! The name, description, tags and image of a listed product. What does not fit is left out with a note, since the
+//! product is still worth importing.
+
+use super::super::{InputError, Record, html, whole};
+use super::columns::{DESCRIPTION, NAME, TAGS, WOOCOMMERCE};
+use crate::input::{parse_image_url, single_line, trim_invisible};
+
+/// The limits of the API.
+const NAME_MAX: usize = 200;
+const DESCRIPTION_MAX: usize = 20_000;
+const IMAGE_URL_MAX: usize = 2_000;
+const TAGS_MAX: usize = 16;
+const TAG_MAX: usize = 64;
+
+/// Exports put a `'` before a text that a spreadsheet would take for a formula.
+pub(super) fn without_formula_guard(text: &str) -> Result<&str, InputError> {
+    whole(text.strip_prefix('\'').filter(|text| text.starts_with(['=', '+', '-', '@'])).unwrap_or(text))
+}
+
+/// WooCommerce has entities such as `&amp;` also in names and tags.
+fn line(record: &Record, text: &str) -> String {
+    single_line(&if record.has(WOOCOMMERCE) {
+        html::to_text(&text.replace('<', "&lt;"), false)
+    } else {
+        text.to_owned()
+    })
+}
+
+pub(super) fn name(record: &Record) -> Result<String, InputError> {
+    let (name, most) = (line(record, without_formula_guard(record.get(NAME).unwrap_or_default())?), NAME_MAX);
+    if name.chars().count() > most {
+        return Err(invalid!("input-product-name-long", "its name has more than {most} characters", most));
+    }
+    Ok(name)
+}
+
+pub(super) fn description(record: &Record, notes: &mut Vec<InputError>) -> Result<String, InputError> {
+    let typed = without_formula_guard(record.get(DESCRIPTION).unwrap_or_default())?;
+    let mut text = if record.has(WOOCOMMERCE) {
+        // It writes a line break as `\n`, and those two letters as `\\n`.
+        let parts: Vec<String> = typed
+            .split(r"\\n")
+            .map(|part| part.replace("\r\n\\n", "\n").replace("\n\\n", "\n").replace(r"\n", "\n"))
+            .collect();
+        html::to_text(&parts.join(r"\n"), true)
+    } else if html::is_html(typed) {
+        html::to_text(typed, false)
+    } else if record.has(&["bodyhtml"]) {
+        html::to_text(&typed.replace('<', "&lt;"), true)
+    } else {
+        typed.to_owned()
+    };
+    if let Some((end, _)) = text.char_indices().nth(DESCRIPTION_MAX) {
+        text.truncate(end);
+        let most = DESCRIPTION_MAX;
+        notes.push(invalid!("input-note-description", "its description is cut after {most} characters", most));
+    }
+    Ok(text)
+}
+
+pub(super) fn tags(record: &Record, notes: &mut Vec<InputError>) -> Result<Vec<String>, InputError> {
+    // WooCommerce writes a comma within a tag as `\,`.
+    let all = whole(record.get(TAGS).unwrap_or_default())?.replace(r"\,", "\0");
+    let (mut tags, mut others) = (Vec::new(), Vec::new());
+    for tag in all.split(',').map(trim_invisible).filter(|tag| !tag.is_empty()) {
+        let tag = line(record, &without_formula_guard(tag)?.replace('\0', ","));
+        let fits = tags.len() < TAGS_MAX && (1..=TAG_MAX).contains(&tag.chars().count());
+        if fits { &mut tags } else { &mut others }.push(tag);
+    }
+    if !others.is_empty() {
+        let (most, length, left_out) = (TAGS_MAX, TAG_MAX, others.join(", ").chars().take(200).collect::<String>());
+        notes.push(invalid!(
+            "input-note-tags",
+            "a product has at most {most} tags of {length} characters, so these are left out: {left_out}",
+            most,
+            length,
+            left_out
+        ));
+    }
+    Ok(tags)
+}
+
+/// The first image that pages can show. `cells` are those of all rows of the product.
+pub(super) fn image_url(cells: &[String], notes: &mut Vec<InputError>) -> Option<String> {
+    // WooCommerce lists all images in one cell.
+    let lists = cells.iter().flat_map(|cell| cell.split(", "));
+    let all: Vec<&str> = lists.flat_map(split_urls).collect();
+    let usable = |typed: &&str| parse_image_url(typed).ok().filter(|url| url.len() <= IMAGE_URL_MAX);
+    let found = all.iter().find_map(usable);
+    match (&found, all.first()) {
+        (None, Some(first)) => {
+            let text: String = first.chars().take(60).collect();
+            notes.push(invalid!("input-note-image", "its image is left out: `{text}` is not a usable https URL", text));
+        }
+        (Some(_), Some(first)) if all.iter().any(|other| other != first) => {
+            notes.push(invalid!("input-note-images", "only one of its images is imported"));
+        }
+        _ => {}
+    }
+    found
+}
+
+/// Splits at commas that another URL follows. Others are part of a URL.
+fn split_urls(list: &str) -> Vec<&str> {
+    let starts = list.match_indices(",http").map(|(at, _)| at + 1);
+    let starts: Vec<usize> = std::iter::once(0).chain(starts).chain([list.len() + 1]).collect();
+    starts.windows(2).map(|range| &list[range[0]..range[1] - 1]).collect()
+}
