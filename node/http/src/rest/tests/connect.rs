@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use livedrop_config::{Flags, NodeConfig};
+use livedrop_consensus::backend::read_state;
 use livedrop_domain::{members, state_version};
 use livedrop_testing::FakeBackend;
 use livedrop_workers::payments::Gateways;
@@ -120,6 +121,29 @@ async fn a_suspended_account_pauses_the_sale_until_the_creator_resumes_it() {
     assert!(problem["detail"].as_str().unwrap().contains("suspended"), "{problem}");
     shop.review("active").await;
     assert_eq!(resume().await.expect(200).text_at("status"), "live");
+}
+
+#[tokio::test]
+async fn only_the_owner_of_a_drop_has_the_account_read_again_by_resuming() {
+    let shop = Shop::new(CONNECT, state_version::LATEST).await;
+    shop.onboard("DE").await.expect(200);
+    shop.review("active").await;
+    let drop = shop.schedule().await.expect(201).text_at("id");
+    let account = shop.review("restricted").await["account"].take();
+    let checked_at = || {
+        let id = account["id"].as_str().unwrap();
+        let read = read_state(&*shop.node.backend, |view| livedrop_domain::connect::account(view, id));
+        read.unwrap().value.unwrap().checked_at
+    };
+    let before = checked_at();
+    let stranger = shop.node.account("mal", "creator").await;
+    shop.node.backend.advance(120_000);
+
+    let path = format!("/v1/drops/{drop}/resume");
+    shop.node.call("POST", &path).token(&stranger).send().await.expect_problem(404, "not_found");
+    assert_eq!(checked_at(), before);
+    shop.node.call("POST", &path).token(&shop.creator).send().await.expect(409);
+    assert_ne!(checked_at(), before);
 }
 
 #[tokio::test]

@@ -1,5 +1,11 @@
 //! Tests of protected drops, with the payment worker and the sandbox gateway.
 
+use std::collections::BTreeSet;
+
+use base64::Engine;
+use base64::engine::general_purpose::{STANDARD_NO_PAD, URL_SAFE_NO_PAD};
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::orders;
 use livedrop_proto::proof;
 use livedrop_schema::format;
 use serde_json::{Value, json};
@@ -7,7 +13,7 @@ use tempfile::TempDir;
 
 use super::messaging::with_mail;
 use super::payments::Fixture;
-use super::{NOW, TestResponse, caller_limits};
+use super::{NOW, OPERATOR_TOKEN, TestResponse, caller_limits};
 
 async fn selling(mut terms: Value) -> (Fixture, TempDir) {
     let (node, outbox) = with_mail(caller_limits());
@@ -55,6 +61,38 @@ async fn a_mailbox_and_a_card_each_get_one_share() {
     );
     let paid = shop.pay_as(&lou, &second, "pm_card_ok").await;
     assert_eq!((&paid["status"], paid.get("card_unchecked")), (&json!("confirmed"), None));
+}
+
+#[tokio::test]
+async fn no_response_or_export_has_the_digest_of_a_mailbox_or_card() {
+    let (shop, _outbox) = selling(json!({})).await;
+    let kim = shop.confirmed("kim").await;
+    let order = shop.reserve_as(&kim, "key").await.expect(201).text_at("id");
+    assert_eq!(shop.pay_as(&kim, &order, "pm_card_shared").await["status"], "confirmed");
+    let stored = read_state(&*shop.node.backend, |view| orders::get(view, order.parse().unwrap()));
+    let stored = stored.unwrap().value.unwrap();
+    let claims = stored.claims.as_ref().unwrap();
+    let spellings = [claims.mailbox.0, claims.card.unwrap().0].map(|digest| {
+        let hex: String = digest.iter().map(|byte| format!("{byte:02x}")).collect();
+        [hex, STANDARD_NO_PAD.encode(digest), URL_SAFE_NO_PAD.encode(digest), json!(digest).to_string()]
+    });
+
+    let document = shop.node.get("/openapi.json").send().await.json();
+    let routes = document["paths"].as_object().unwrap().iter().filter(|(_, methods)| methods["get"].is_object());
+    let routes = routes.filter(|(_, methods)| !methods["get"].to_string().contains("text/event-stream"));
+    let ids = [shop.drop.clone(), order.clone(), stored.buyer_id.to_string()];
+    let paths: BTreeSet<String> = routes.flat_map(|(path, _)| ids.iter().map(|id| path.replace("{id}", id))).collect();
+    let mut mentions = 0;
+    for path in paths.iter().filter(|path| !path.contains('{')) {
+        for token in [kim.as_str(), shop.creator.as_str(), OPERATOR_TOKEN] {
+            let body = shop.node.get(path).token(token).send().await.text;
+            mentions += usize::from(body.contains(&order));
+            for spelling in spellings.as_flattened() {
+                assert!(!body.contains(spelling), "{path}: {body}");
+            }
+        }
+    }
+    assert!(mentions >= 5, "only {mentions} responses were about the order");
 }
 
 #[tokio::test]

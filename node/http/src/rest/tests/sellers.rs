@@ -103,6 +103,20 @@ async fn what_is_taken_down_exists_only_for_its_creator_and_operators() {
 }
 
 #[tokio::test]
+async fn a_takedown_closes_the_streams_of_the_drop() {
+    let node = shop(SellerPolicy::default());
+    let cora = node.account("cora", "creator").await;
+    let (drop, other) = (node.drop(&cora, json!({"stock": 5})).await, node.drop(&cora, json!({"stock": 5})).await);
+    let mut stream = node.get(&format!("/v1/drops/{drop}/events")).stream().await;
+    let mut other_stream = node.get(&format!("/v1/drops/{other}/events")).stream().await;
+
+    take_down(&node, &drop).await.expect(200);
+    assert!(stream.ends_with_bye().await);
+    node.call("POST", &format!("/v1/drops/{other}/pause")).token(&cora).send().await.expect(200);
+    while other_stream.event().await.kind != "drop.paused" {}
+}
+
+#[tokio::test]
 async fn pages_of_lists_stay_full_around_hidden_entries() {
     let node = shop(SellerPolicy::default());
     let cora = node.account("cora", "creator").await;

@@ -134,6 +134,8 @@ pub async fn resume(
     if let Ok(drop_id) = parse_id(&id) {
         let account = read_state(&*state.backend, |view| {
             let drop = drops::get(view, drop_id)?.filter(|drop| drop.phase == drops::Phase::Paused);
+            // Otherwise any creator could cause calls to Stripe about somebody else's account.
+            let drop = drop.filter(|drop| manager.manages(drop));
             drop.as_ref()
                 .and_then(Drop::stripe_account)
                 .map_or(Ok(None), |id| livedrop_domain::connect::account(view, id))
