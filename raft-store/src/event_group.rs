@@ -40,6 +40,7 @@ impl EventGroup {
                 | accounts::Event::SigningKeyRevoked { .. } => Some(EventGroup::Sessions),
             },
             Event::Products(_) | Event::Drops(_) | Event::Draws(_) => Some(EventGroup::Catalog),
+            Event::Notifications(_) => None,
             Event::Sellers(_) => Some(EventGroup::Catalog),
             Event::Payments(payments::Event::Due { .. }) => Some(EventGroup::Payments),
             Event::Payments(payments::Event::AccountProblem { .. }) => None,

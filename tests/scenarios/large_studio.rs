@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, ensure};
 use livedrop_harness::api::PASSWORD;
 use livedrop_harness::cluster::{Cluster, Options};
+use livedrop_harness::gateway::since_epoch;
 
 use super::Report;
 use business::{Business, RARE_NAME};
@@ -96,7 +97,7 @@ impl Studio {
         let session = shop.api.try_sign_in(&shop.urls[0], &shop.creator.name, PASSWORD).await?;
         let session = session.expect_status(201, "signing in")?.body;
         let token = |name: &str| session[name].as_str().context("a session has its tokens");
-        let expires = jiff::Timestamp::now().as_second() + session["expires_in"].as_i64().unwrap_or_default();
+        let expires = since_epoch().as_secs() + session["expires_in"].as_u64().unwrap_or_default();
         let cookie = format!("livedrop_session={expires}~{}~{}", token("access_token")?, token("refresh_token")?);
         let client = reqwest::Client::builder().no_proxy().redirect(reqwest::redirect::Policy::none()).build()?;
         Ok(Studio { business, client, cookie })

@@ -31,7 +31,7 @@ pub const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("waitlist", &["claims", "drops", "orders", "payments"]),
     ("draws", &["claims", "accounts", "drops", "orders", "waitlist"]),
     ("notifications", &["accounts", "follows", "drops", "orders", "shipping", "waitlist"]),
-    ("messaging", &["sellers", "accounts", "follows", "notifications", "drops", "orders", "shipping"]),
+    ("messaging", &["sellers", "accounts", "follows", "notifications", "draws", "drops", "orders", "shipping"]),
     ("reports", &["messaging", "sellers", "shipping"]),
     ("withdrawals", &["drops", "messaging", "orders", "payments", "shipping"]),
     (

@@ -100,6 +100,8 @@ pub enum Command {
     /// Show every node, and whether the cluster can sell; exit code 1 when it cannot
     Status,
     /// Compare the state hashes of all nodes at one log index; exit code 1 when they differ (operators)
+    // The alias is an abbreviation that was unique in the release.
+    #[command(alias = "ha")]
     Hash(hash::HashArgs),
     /// Make load balancers avoid a node, for example before maintenance (operators)
     // The alias is an abbreviation that was unique in the release.

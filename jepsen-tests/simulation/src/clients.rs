@@ -382,6 +382,7 @@ pub fn product(product_id: ProductId, creator_id: AccountId) -> Command {
         tags: vec![],
         pictures: None,
         safety_information: None,
+        draft: None,
     };
     products::Command::Create(lamp).into()
 }

@@ -341,7 +341,7 @@ mod tests {
     #[test]
     fn the_script_for_other_sites_knows_the_digits_of_every_currency() {
         let script = std::str::from_utf8(&ASSETS["embed.js"].bytes).expect("scripts are text");
-        let (_, table) = script.split_once("const DIGITS = {").expect("the script has a table");
+        let (_, table) = script.split_once("const DIGITS = Object.entries({").expect("the script has a table");
         let listed = [0, 3, 4].map(|digits| {
             let (_, codes) = table.split_once(&format!(" {digits}: \"")).expect("they are listed");
             (digits, codes.split('"').next().unwrap_or_default().split(' ').collect::<Vec<_>>())

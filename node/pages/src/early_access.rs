@@ -72,8 +72,3 @@ pub async fn opened_main_drop(context: &RequestContext, drop: &Drop) -> Option<S
     let main = load_drop(context, drop.main_drop_id.as_deref().filter(|_| is_over)?).await.ok()?;
     (!matches!(main.status, DropStatus::Upcoming | DropStatus::Cancelled)).then_some(main.id)
 }
-
-/// The drop whose studio page lists the orders of this one. That is the drop itself if it cannot be read.
-pub async fn listing_drop(context: &RequestContext, drop_id: String) -> String {
-    load_drop(context, &drop_id).await.ok().and_then(|drop| drop.main_drop_id).unwrap_or(drop_id)
-}

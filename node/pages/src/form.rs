@@ -6,12 +6,10 @@ use bytes::Bytes;
 use http::header::CONTENT_TYPE;
 use http::{HeaderMap, StatusCode};
 use http_body_util::BodyExt;
-use livedrop_proto::input;
 use livedrop_proto::rest::Problem;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::{Text, t, text};
-use serde::de::{DeserializeOwned, Error};
-use serde::{Deserialize, Deserializer};
+use livedrop_texts::{Text, t};
+use serde::de::DeserializeOwned;
 
 use crate::error_page::PageError;
 use crate::request_context::RequestContext;
@@ -117,12 +115,6 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Form<T> {
     }
 }
 
-/// Deserializes a whole number as people type it.
-pub fn count<'de, D: Deserializer<'de>>(typed: D) -> Result<u64, D::Error> {
-    let count = input::parse_count(&String::deserialize(typed)?);
-    count.map_err(|why| D::Error::custom(why.translated(text, Text::with)))
-}
-
 /// The API's validation errors as sentences, one each. `labels` has the id of each field's name, by the first segment of
 /// its JSON pointer.
 pub fn field_error_text(problem: &Problem, labels: &[(&str, &'static str)]) -> String {
@@ -187,23 +179,5 @@ mod tests {
         problem.errors = errors.into();
         let message = || field_error_text(&problem, &[("country", "address-country")]);
         assert_eq!([message(), Language::German.within(message)], ["Country 42. Something 42.", "Land 42. Etwas 42."]);
-    }
-
-    #[test]
-    fn a_wrong_number_is_explained_in_the_language_of_the_page() {
-        #[derive(Debug, Deserialize)]
-        struct Typed {
-            #[serde(deserialize_with = "count")]
-            units: u64,
-        }
-        let typed = |units: &str| parse::<Typed>(format!("units={units}").as_bytes());
-        assert_eq!(typed("1000").map(|typed| typed.units).ok(), Some(1_000));
-        let why = || typed("many").expect_err("it is no number").message();
-        let messages = Language::ALL.map(|language| language.within(why));
-        assert!(
-            messages[0].starts_with("Nothing was changed: ") && messages[1].starts_with("Es wurde nichts geändert: ")
-        );
-        let end = |text: &str| text.split_once(": ").map(|(_, why)| why.to_owned());
-        assert_ne!(end(&messages[0]), end(&messages[1]));
     }
 }

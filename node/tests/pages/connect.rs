@@ -31,7 +31,7 @@ async fn a_creator_leaves_onboarding_and_finishes_it_later() {
     let mut nora = Browser::signed_in(&shop, "nora").await;
     assert!(nora.get("/studio").await.text.contains("You need a Stripe account"));
     let refused = nora.submit_form(PAGE, PAGE, &[("country", "US")]).await;
-    assert!(refused.text.contains("The country must be one of DE, FR."), "{}", refused.text);
+    assert!(refused.text.contains("Must be one of DE, FR."), "{}", refused.text);
     assert_eq!(nora.submit_form(PAGE, PAGE, &[("country", "FR")]).await.location(), SANDBOX);
 
     assert_eq!(nora.get("/studio/payments/return").await.location(), PAGE);
@@ -52,7 +52,8 @@ async fn a_creator_sees_the_books_and_is_told_why_the_sale_has_paused() {
     let page = nora.get(PAGE).await.text;
     assert!([">€40<", ">€1<", ">€39<"].iter().all(|sum| page.contains(sum)), "{page}");
     nora.submit_form(SANDBOX, SANDBOX, &[("status", "restricted")]).await;
-    assert!(nora.get("/studio").await.text.contains("Stripe has suspended card payments"));
+    assert!(nora.get("/studio").await.text.contains("Check your Stripe account"));
+    assert!(nora.get(PAGE).await.text.contains("Stripe has suspended card payments"));
     assert!(nora.get("/studio/drops/drp_lamp").await.text.contains("check your Stripe account"));
 }
 

@@ -4,10 +4,9 @@ use axum::body::Body;
 use http::{Request, StatusCode, header};
 use livedrop_consensus::propose::ProposeError;
 use livedrop_test_shop::{Fault, PASSWORD};
-use serde_json::json;
 
-use super::browser::{Browser, PageResponse};
-use super::sample_shop::{NOW, add_drop, add_product, sample_shop};
+use super::browser::Browser;
+use super::sample_shop::{NOW, sample_shop};
 
 #[tokio::test]
 async fn buying_and_paying_work_without_scripts() {

@@ -105,7 +105,7 @@ async fn revenue_is_by_period_without_shipping_and_tax_and_after_refunds() {
     let week = mira.get("/studio?period=7").await.text;
     assert_has(&week, &["<dd>€200.00<small>+100% vs. previous period", "<dd>€123.90</dd>", "3 orders to ship"]);
     assert_has(&week, &["Highest: €200.00 (1 Dec)", "<span>€200</span>", ">25 Nov</text>"]);
-    for url in ["/studio", "/studio?period=12m", "/studio?period=nonsense&funds=XXX"] {
+    for url in ["/studio", "/studio?period=12m", "/studio?period=nonsense&funds=ZZZ"] {
         assert_has(&mira.get(url).await.text, &["<dd>€300.00</dd>"]);
     }
     for url in ["/studio/drops", "/studio/drops/drp_lamp"] {

@@ -1,43 +1,11 @@
-//! Protected drops: the choice in the studio, and what buyers read.
+//! Protected drops: what buyers read.
 
 use http::StatusCode;
 use livedrop_domain::accounts::{ChangeEmail, Command};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::browser::Browser;
 use super::sample_shop::{add_drop, sample_shop, shop_with_terms};
-
-#[tokio::test]
-async fn a_new_drop_with_a_limit_is_protected_by_default() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let page = mira.get("/studio/drops/new?step=2&product=prd_live").await.text;
-    assert!(page.contains(r#"name="protection" value="protected" checked"#), "{page}");
-    for choice in ["limit=1&protection=protected", "limit=1&protection=open", "limit=0&protection=protected"] {
-        let third = format!("/studio/drops/new?step=3&product=prd_live&stock=5&{choice}");
-        let created = mira.submit_form(&third, "/studio/drops/new", &[("start", "now")]).await;
-        assert_eq!(created.status, StatusCode::SEE_OTHER, "{choice}");
-        let protected = shop.requests().iter().filter(|request| request.contains(r#""protected":true"#)).count();
-        assert_eq!(protected, 1, "only the first one is protected: {choice}");
-    }
-}
-
-#[tokio::test]
-async fn the_protection_of_a_planned_drop_can_be_changed() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let (page, form) = ("/studio/drops/drp_soon", "/studio/drops/drp_soon/plan");
-    assert!(mira.get(page).await.text.contains(r#"value="open" checked"#));
-    for (choice, expected) in
-        [("protected", json!([true, true])), ("email", json!([null, true])), ("open", json!([null, null]))]
-    {
-        let fields = [("stock", "100"), ("limit", "1"), ("hold", "10"), ("offer", "24"), ("protection", choice)];
-        assert_eq!(mira.submit_form(page, form, &fields).await.location(), page);
-        let drop: Value = shop.get("", "/v1/drops/drp_soon").await;
-        assert_eq!(json!([drop["protected"], drop["verified_email"]]), expected);
-        assert!(mira.get(page).await.text.contains(&format!(r#"value="{choice}" checked"#)));
-    }
-}
 
 #[tokio::test]
 async fn a_refused_buyer_learns_why_and_what_to_do() {

@@ -101,6 +101,8 @@ pub mod code {
     pub const DROP_ENDED: &str = "drop_ended";
     /// 409: what is asked cannot be done in this status.
     pub const WRONG_STATUS: &str = "wrong_status";
+    /// 409: the order does not cost `expected_amount`.
+    pub const AMOUNT_CHANGED: &str = "amount_changed";
     /// 409: the order needs an address before it can be paid.
     pub const ADDRESS_REQUIRED: &str = "address_required";
     /// 409: the e-mail address of the account is not confirmed.

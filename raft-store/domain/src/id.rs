@@ -161,6 +161,14 @@ impl MailId {
         let low_48_bits = |number: u64| u128::from(number & 0xffff_ffff_ffff);
         MailId::from_u128(low_48_bits(at.0) << 80 | low_48_bits(index) << 32 | u128::from(ordinal))
     }
+
+    /// One of the mails that follow from an event for many orders: 48 bits of time, and 80 of a hash.
+    pub fn of_event_and_order(at: Timestamp, position: (u64, u32), order: OrderId) -> MailId {
+        let mut bytes = MailId::of_event(at, position).bytes();
+        let hash = blake3::hash(&[bytes, order.bytes()].concat());
+        bytes[6..].copy_from_slice(&hash.as_bytes()[..10]);
+        MailId::from_bytes(bytes)
+    }
 }
 
 #[cfg(test)]

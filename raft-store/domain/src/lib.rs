@@ -28,6 +28,7 @@ pub mod follows;
 pub mod handles;
 mod id;
 mod idempotency;
+mod index_progress;
 pub mod invariants;
 mod iso_code;
 pub mod keys;

@@ -139,6 +139,7 @@ mod tests {
             tags: None,
             pictures: None,
             safety_information: None,
+            draft: None,
         }))
     }
 

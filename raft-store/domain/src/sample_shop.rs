@@ -30,6 +30,7 @@ pub fn product(n: u128, creator: u128) -> Create {
         tags: vec![],
         pictures: None,
         safety_information: None,
+        draft: None,
     }
 }
 

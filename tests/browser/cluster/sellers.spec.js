@@ -1,6 +1,6 @@
 // A shop that approves its sellers and pays them with Connect.
 import { expect, test } from "../support/fixtures.js";
-import { idInUrl, pay, reserve, signIn } from "../support/steps.js";
+import { idInUrl, pay, publishDrop, reserve, signIn } from "../support/steps.js";
 
 const { PASSWORD, APPLICANT, BUYER, OPERATOR } = process.env;
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -28,12 +28,8 @@ async function openDrop(seller) {
   await seller.goto("/studio/products/new");
   await seller.getByLabel("Name", { exact: true }).fill("Bottle Lamp");
   await seller.getByLabel("Price").fill("40");
-  await press(seller, "Save and schedule a drop");
-  await seller.getByLabel("How many are there?").fill("20");
-  await seller.getByRole("radio", { name: /^Open/ }).check();
-  await press(seller, "Next");
-  await press(seller, "Start the drop");
-  await seller.waitForURL(/studio\/drops\/drp_/);
+  await press(seller, "Continue to drop");
+  await publishDrop(seller, { quantity: 20 });
   return idInUrl(seller);
 }
 

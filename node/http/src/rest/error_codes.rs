@@ -173,6 +173,12 @@ pub static SELLER_ACCOUNT_INACTIVE: ErrorCode = code(
 );
 pub static WRONG_STATUS: ErrorCode =
     code(409, named::WRONG_STATUS, "problem-wrong_status", "The current status of the resource does not allow this.");
+pub static AMOUNT_CHANGED: ErrorCode = code(
+    409,
+    named::AMOUNT_CHANGED,
+    "problem-amount_changed",
+    "Nothing was charged. Read the order, show its `amount` to the buyer, and pay with a new idempotency key.",
+);
 pub static ADDRESS_REQUIRED: ErrorCode = code(
     409,
     named::ADDRESS_REQUIRED,
@@ -348,7 +354,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 62] = [
+pub static ALL: [&ErrorCode; 63] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,
@@ -379,6 +385,7 @@ pub static ALL: [&ErrorCode; 62] = [
     &SELLER_ACCOUNT_INACTIVE,
     &WRONG_STATUS,
     &ADDRESS_REQUIRED,
+    &AMOUNT_CHANGED,
     &EMAIL_NOT_VERIFIED,
     &DRAW_ONLY,
     &DRAW_CLOSED,

@@ -164,6 +164,12 @@ const SINGLE_LINE_FIELDS: &[(&str, &str)] = &[
     ("Address", "postal_code"),
     ("Address", "city"),
     ("Address", "region"),
+    ("ShippingAddress", "name"),
+    ("ShippingAddress", "line1"),
+    ("ShippingAddress", "line2"),
+    ("ShippingAddress", "postal_code"),
+    ("ShippingAddress", "city"),
+    ("ShippingAddress", "region"),
 ];
 
 pub fn to_json(mut document: Document) -> Bytes {

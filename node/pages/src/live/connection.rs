@@ -36,7 +36,7 @@ pub struct LiveParams {
     /// An order of the visitor.
     #[serde(default)]
     order: String,
-    /// The version of the order that the page was loaded with.
+    /// The version of the order, or of the heading of a creator's drop, that the page was loaded with.
     #[serde(default)]
     shown: String,
     /// A drop of the visitor, whose sales figures only its creator sees.
@@ -62,10 +62,10 @@ pub async fn follow(
     let ids = params.drops.split(',').filter(|id| id.starts_with("drp_") && is_id(id));
     let last_event = headers.get("last-event-id").and_then(|id| id.to_str().ok()).map(str::to_owned);
     let shown = last_event.unwrap_or(params.shown);
-    let order = is_id(&params.order).then(|| order::follow(context.clone(), &params.order, shown));
+    let order = is_id(&params.order).then(|| order::follow(context.clone(), &params.order, shown.clone()));
     let numbers = is_id(&params.numbers).then(|| {
         let changes = pages.0.drop_feeds.subscribe(&params.numbers);
-        studio::drop::follow(context.clone(), params.numbers.clone(), changes)
+        studio::drop::live::follow(context.clone(), params.numbers.clone(), shown, changes)
     });
     let cluster = params.cluster.then(|| ops::dashboard::follow(context.clone(), pages.0.monitor.clone()));
     let sources: Vec<_> =

@@ -90,8 +90,8 @@ mod tests {
     #[test]
     fn a_refusal_follows_the_name_of_its_field() {
         let why = parse_sizes("M 1, M 2").expect_err("M is there twice");
-        assert_eq!(wrong_input("schedule-name-sizes")(why.clone()), format!("Sizes: {why}."));
-        let french = Language::French.within(|| refusal_of("schedule-name-sizes", t("schedule-before-draw")));
-        assert_eq!(french, "Tailles\u{a0}: c'est avant le tirage au sort.");
+        assert_eq!(wrong_input("planner-size")(why.clone()), format!("Size: {why}."));
+        let french = Language::French.within(|| refusal_of("planner-size", "M"));
+        assert_eq!(french, "Taille\u{a0}: M.");
     }
 }

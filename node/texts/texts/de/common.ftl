@@ -101,3 +101,24 @@ month-short-9 = Sept.
 month-short-10 = Okt.
 month-short-11 = Nov.
 month-short-12 = Dez.
+
+list-next-page = Nächste Seite
+# As in English
+layout-details = Details
+
+studio-nav-overview = Übersicht
+# As in English
+studio-nav-drops = Drops
+studio-nav-products = Produkte
+studio-nav-orders = Bestellungen
+studio-nav-shipping = Versand
+studio-nav-followers = Follower
+studio-nav-earnings = Einnahmen
+studio-nav-settings = Einstellungen
+studio-nav-profile = Profil
+studio-nav-seller-details = Verkäuferangaben
+studio-nav-payouts = Auszahlungen
+studio-nav-defaults = Versand und Steuern
+studio-nav-site = Deine Website
+# As in English
+studio-nav-webhooks = Webhooks

@@ -1,7 +1,6 @@
 ### Die Stripe-Konten der Creators und die Gebühr des Shops.
 
 problem-seller_account_inactive = Das Konto des Verkäufers kann keine Zahlungen annehmen
-connect-title = Zahlungen
 connect-lead = Käufer zahlen direkt auf dein eigenes Stripe-Konto, und Stripe zahlt auf dein Bankkonto aus.
 connect-lead-shop = Käufer zahlen an den Shop, und sein Betreiber zahlt dich aus. Du musst nichts einrichten.
 connect-fee = Die Gebühr des Shops beträgt { $percent } % jeder Zahlung, inklusive Versand und Steuer. Ein Drop behält die Gebühr, mit der er geplant wurde.
@@ -27,7 +26,6 @@ connect-account = Konto { $id }, { $country }
 connect-country = Land
 connect-country-hint = Wo du wohnst oder dein Unternehmen sitzt. Sobald Stripe dein Konto prüft, lässt es sich nicht mehr ändern.
 connect-country-choose = Land auswählen
-connect-the-country = Das Land
 connect-continue = Weiter zu Stripe
 connect-leaving = Die Seite von Stripe öffnet sich gleich.
 connect-check = Status prüfen

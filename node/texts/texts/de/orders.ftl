@@ -33,7 +33,6 @@ order-still-held = Deine Bestellung ist weiter reserviert.
 order-pay-until = Bezahle bis { $time }.
 order-confirm = Bestellung bestätigen
 order-pay = { $amount } bezahlen
-order-pay-with = Bezahlen mit
 order-cancel = Bestellung stornieren
 order-pay-elsewhere = Bezahle die Bestellung <code data-copy tabindex="0">{ $id }</code> an der eigenen Kasse dieses Shops.
 order-needs-script = Für die Kartenzahlung brauchst du JavaScript: Deine Kartennummer geht direkt an Stripe und nie an diesen Shop. Deine Bestellung bleibt bis { $time } reserviert. Schalte JavaScript ein und lade die Seite neu, oder storniere die Bestellung.

@@ -5,7 +5,6 @@
 # As in English
 studio = Studio
 studio-save = Speichern
-studio-export = Exportieren
 studio-your-drops = Deine Drops
 studio-refused = { $field }: { $why }.
 

@@ -62,7 +62,6 @@ takedown-reference = Referenz
 takedown-badge = Gesperrt
 takedown-list-title = Sperren
 takedown-list-empty = Nichts von dir ist gesperrt
-takedown-list-more = Ältere Sperren anzeigen
 takedown-order = Dieser Artikel wird zurzeit nicht verkauft. Die Bestellung kann deshalb nicht bezahlt werden.
 mail-suspended-text = Der Betreiber des Shops hat dein Konto deaktiviert oder dir die Verkaufserlaubnis entzogen. Deine Seite und deine Produkte sind ausgeblendet und deine Drops bis auf Weiteres gestoppt.
 mail-restored-subject =

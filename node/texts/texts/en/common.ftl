@@ -5,19 +5,20 @@
 ###
 ###   drop                    a timed sale of one product
 ###   creator                 a person who sells here
-###   hold, held for you      units that are set aside until they are paid
-###   waiting list            those who get what comes back, in order; "It's your turn"
+###   reserve, reserved       of units that are set aside until they are paid
+###   waitlist                buyers who are offered returned units, in order; "It's your turn"
 ###   draw, enter, entry      all who enter in time have the same chance
 ###   early access            a drop that some can buy before others
 ###   sold out, on sale       of a drop
-###   stock, stock ledger     units of a drop, and the public list of what became of them
+###   stock, sales record     units of a drop, and the public list of what became of them
 ###   unit, variant, size     of what is sold
 ###   order, receipt, refund
-###   parcel, postage, carrier, tracking number
+###   shipment, shipping, carrier, tracking number
 ###   follow, follower
-###   inbox, alert            news on a page, and a message that a device shows
+###   inbox, push notification
+###   email, email address
 ###   sign in, sign up, sign out
-###   passkey, authenticator app, second step
+###   passkey, authenticator app, two-factor authentication
 ###   studio                  the pages for creators
 
 language = Language
@@ -92,3 +93,21 @@ month-short-9 = Sep
 month-short-10 = Oct
 month-short-11 = Nov
 month-short-12 = Dec
+
+list-next-page = Next page
+layout-details = Details
+
+studio-nav-overview = Overview
+studio-nav-drops = Drops
+studio-nav-products = Products
+studio-nav-orders = Orders
+studio-nav-shipping = Shipping
+studio-nav-followers = Followers
+studio-nav-earnings = Earnings
+studio-nav-settings = Settings
+studio-nav-profile = Profile
+studio-nav-seller-details = Seller details
+studio-nav-payouts = Payouts
+studio-nav-defaults = Shipping and tax
+studio-nav-site = Your website
+studio-nav-webhooks = Webhooks

@@ -1,7 +1,6 @@
 ### Creators' Stripe accounts and the shop's fee.
 
 problem-seller_account_inactive = The seller's account cannot take payments
-connect-title = Payments
 connect-lead = Buyers pay directly into your own Stripe account, and Stripe pays out to your bank.
 connect-lead-shop = Buyers pay the shop, and its operator pays you. There is nothing to set up.
 connect-fee = The shop's fee is { $percent }% of each payment, including shipping and tax. A drop keeps the fee that it was scheduled with.
@@ -27,7 +26,6 @@ connect-account = Account { $id }, { $country }
 connect-country = Country
 connect-country-hint = Where you or your business are based. It cannot be changed once Stripe reviews your account.
 connect-country-choose = Choose a country
-connect-the-country = The country
 connect-continue = Continue to Stripe
 connect-leaving = Stripe's page opens in a moment.
 connect-check = Check status

@@ -33,7 +33,6 @@ order-still-held = Your order is still reserved.
 order-pay-until = You have until { $time } to pay.
 order-confirm = Confirm order
 order-pay = Pay { $amount }
-order-pay-with = Pay with
 order-cancel = Cancel order
 order-pay-elsewhere = Pay for order <code data-copy tabindex="0">{ $id }</code> in this shop's own checkout.
 order-needs-script = Paying by card needs JavaScript, because your card number goes straight to Stripe. Your order is reserved until { $time }. Turn on JavaScript and reload this page, or cancel the order.

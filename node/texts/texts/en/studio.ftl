@@ -4,7 +4,6 @@
 
 studio = Studio
 studio-save = Save
-studio-export = Export
 studio-your-drops = Your drops
 studio-refused = { $field }: { $why }.
 

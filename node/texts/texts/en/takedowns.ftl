@@ -62,7 +62,6 @@ takedown-reference = Reference
 takedown-badge = Taken down
 takedown-list-title = Takedowns
 takedown-list-empty = Nothing of yours is taken down
-takedown-list-more = Show older takedowns
 takedown-order = This item is currently not for sale, so the order cannot be paid.
 mail-suspended-text = The shop's operator has disabled your account or removed your permission to sell. Your page and your products are hidden, and your drops are stopped until further notice.
 mail-restored-subject =

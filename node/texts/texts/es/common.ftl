@@ -96,3 +96,23 @@ month-short-9 = sept
 month-short-10 = oct
 month-short-11 = nov
 month-short-12 = dic
+
+list-next-page = Página siguiente
+layout-details = Detalles
+
+studio-nav-overview = Resumen
+# As in English
+studio-nav-drops = Drops
+studio-nav-products = Productos
+studio-nav-orders = Pedidos
+studio-nav-shipping = Envíos
+studio-nav-followers = Seguidores
+studio-nav-earnings = Ingresos
+studio-nav-settings = Ajustes
+studio-nav-profile = Perfil
+studio-nav-seller-details = Datos del vendedor
+studio-nav-payouts = Cobros
+studio-nav-defaults = Envío e impuestos
+studio-nav-site = Tu sitio web
+# As in English
+studio-nav-webhooks = Webhooks

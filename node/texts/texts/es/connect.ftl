@@ -1,7 +1,6 @@
 ### Las cuentas de Stripe de los creadores y la comisión de la tienda.
 
 problem-seller_account_inactive = La cuenta del vendedor no puede aceptar pagos
-connect-title = Pagos
 connect-lead = Los compradores pagan directamente a tu propia cuenta de Stripe, y Stripe transfiere el dinero a tu banco.
 connect-lead-shop = Los compradores pagan a la tienda, y su operador te paga a ti. No hay nada que configurar.
 connect-fee = La comisión de la tienda es el { $percent } % de cada pago, con envío e impuestos incluidos. Un drop conserva la comisión con la que se programó.
@@ -27,7 +26,6 @@ connect-account = Cuenta { $id }, { $country }
 connect-country = País
 connect-country-hint = Donde resides o donde está tu empresa. No se puede cambiar una vez que Stripe revise tu cuenta.
 connect-country-choose = Elige un país
-connect-the-country = El país
 connect-continue = Continuar en Stripe
 connect-leaving = La página de Stripe se abrirá en un momento.
 connect-check = Comprobar estado

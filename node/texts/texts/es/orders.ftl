@@ -33,7 +33,6 @@ order-still-held = Tu pedido sigue reservado.
 order-pay-until = Puedes pagar hasta { $time }.
 order-confirm = Confirmar pedido
 order-pay = Pagar { $amount }
-order-pay-with = Pagar con
 order-cancel = Cancelar pedido
 order-pay-elsewhere = Paga el pedido <code data-copy tabindex="0">{ $id }</code> en la página de pago de esta tienda.
 order-needs-script = Para pagar con tarjeta hace falta JavaScript: el número de tu tarjeta va directo a Stripe y nunca a esta tienda. Tu pedido sigue reservado hasta { $time }. Activa JavaScript y recarga esta página, o cancela el pedido.

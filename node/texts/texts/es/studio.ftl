@@ -4,7 +4,6 @@
 
 studio = Estudio
 studio-save = Guardar
-studio-export = Exportar
 studio-your-drops = Tus drops
 studio-refused = { $field }: { $why }.
 

@@ -62,7 +62,6 @@ takedown-reference = Referencia
 takedown-badge = Retirado
 takedown-list-title = Retiradas
 takedown-list-empty = No se ha retirado nada tuyo
-takedown-list-more = Ver retiradas anteriores
 takedown-order = Este artículo no está a la venta en este momento, así que no se puede pagar el pedido.
 mail-suspended-text = El operador de la tienda ha desactivado tu cuenta o te ha retirado el permiso para vender. Tu página y tus productos están ocultos, y tus drops, detenidos hasta nuevo aviso.
 mail-restored-subject =

@@ -128,3 +128,23 @@ month-short-9 = sept.
 month-short-10 = oct.
 month-short-11 = nov.
 month-short-12 = déc.
+
+list-next-page = Page suivante
+layout-details = Détails
+
+studio-nav-overview = Aperçu
+# As in English
+studio-nav-drops = Drops
+studio-nav-products = Produits
+studio-nav-orders = Commandes
+studio-nav-shipping = Expéditions
+studio-nav-followers = Abonnés
+studio-nav-earnings = Revenus
+studio-nav-settings = Paramètres
+studio-nav-profile = Profil
+studio-nav-seller-details = Informations vendeur
+studio-nav-payouts = Versements
+studio-nav-defaults = Livraison et taxes
+studio-nav-site = Votre site
+# As in English
+studio-nav-webhooks = Webhooks

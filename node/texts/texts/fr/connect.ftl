@@ -1,7 +1,6 @@
 ### Les comptes Stripe des créateurs et la commission de la boutique.
 
 problem-seller_account_inactive = Le compte du vendeur ne peut pas accepter de paiements
-connect-title = Paiements
 connect-lead = Les acheteurs paient directement sur votre propre compte Stripe, et Stripe verse l'argent sur votre compte bancaire.
 connect-lead-shop = Les acheteurs paient la boutique, et son exploitant vous reverse l'argent. Il n'y a rien à configurer.
 connect-fee = La commission de la boutique est de { $percent } % de chaque paiement, livraison et taxes comprises. Un drop conserve la commission en vigueur lors de sa programmation.
@@ -27,7 +26,6 @@ connect-account = Compte { $id }, { $country }
 connect-country = Pays
 connect-country-hint = Celui de votre domicile ou de votre entreprise. Il ne peut plus changer dès que Stripe vérifie votre compte.
 connect-country-choose = Choisir un pays
-connect-the-country = Le pays
 connect-continue = Continuer sur Stripe
 connect-leaving = La page de Stripe va s'ouvrir.
 connect-check = Vérifier l'état

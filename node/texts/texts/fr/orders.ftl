@@ -33,7 +33,6 @@ order-still-held = Votre commande est toujours réservée.
 order-pay-until = Date limite de paiement : { $time }.
 order-confirm = Confirmer la commande
 order-pay = Payer { $amount }
-order-pay-with = Payer avec
 order-cancel = Annuler la commande
 order-pay-elsewhere = Payez la commande <code data-copy tabindex="0">{ $id }</code> à la caisse de cette boutique.
 order-needs-script = Pour payer par carte, il faut JavaScript : votre numéro de carte va directement à Stripe, jamais à cette boutique. Votre commande reste réservée jusqu'au { $time }. Activez JavaScript et rechargez cette page, ou annulez la commande.

@@ -5,7 +5,6 @@
 # As in English
 studio = Studio
 studio-save = Enregistrer
-studio-export = Exporter
 studio-your-drops = Vos drops
 studio-refused = { $field } : { $why }.
 

@@ -62,7 +62,6 @@ takedown-reference = Référence
 takedown-badge = Retiré
 takedown-list-title = Retraits
 takedown-list-empty = Aucun de vos contenus n’est retiré
-takedown-list-more = Voir les retraits plus anciens
 takedown-order = Cet article n’est pas en vente actuellement. La commande ne peut donc pas être payée.
 mail-suspended-text = L’opérateur de la boutique a désactivé votre compte ou retiré votre autorisation de vendre. Votre page et vos produits sont masqués, et vos drops arrêtés jusqu’à nouvel ordre.
 mail-restored-subject =

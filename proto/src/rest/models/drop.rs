@@ -18,7 +18,7 @@ use crate::rest::seller_details::SellerDetails;
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct NewDrop {
-    /// `prd_…`, one of the creator's own.
+    /// `prd_…`, one of the creator's own. A draft is published by the drop.
     pub product_id: String,
     /// In the past or absent: live at once. A time may name a place instead of an offset, as
     /// `2027-06-15T18:00[Europe/Berlin]`: it is local time there, and the drop keeps the place as its `time_zone`.
@@ -82,6 +82,9 @@ pub struct NewDrop {
     /// `followers_since`, and the same product, limit and protection. Leave out `ends_at`: it ends when the main drop
     /// opens or its draw closes, and unsold units then move there. The limit applies to both drops together.
     pub main_drop_id: Option<String>,
+    /// `true`: the creator's defaults (`/v1/me/drop_defaults`) apply where `ships_to`, `tax_percent` or `seller` is
+    /// absent. Send an empty `ships_to` for a drop that is not shipped.
+    pub use_defaults: Option<bool>,
 }
 
 /// `PATCH /v1/drops/{id}`: what is given changes, the rest stays. Bounds as in [`NewDrop`].

@@ -16,8 +16,10 @@ mod drop;
 mod order;
 mod parcel;
 mod product;
+mod shipping_address;
 
 pub use drop::{ChangeDrop, ChangeDropBuilder, Drop, DropBuilder, NewDrop, NewDropBuilder};
 pub use order::{Order, OrderBuilder};
 pub use parcel::{Parcel, ParcelBuilder};
 pub use product::{ChangeProduct, ChangeProductBuilder, NewProduct, NewProductBuilder, Product, ProductBuilder};
+pub use shipping_address::{ShippingAddress, ShippingAddressBuilder};

@@ -24,6 +24,8 @@ pub struct Parcel {
     #[schema(required)]
     #[serialize_always]
     pub address: Option<Address>,
+    /// The recipient's phone number, if one was given. It is deleted with the address.
+    pub phone: Option<String>,
     /// When a withdrawal notice was received. Such an order is usually refunded instead of shipped.
     #[schema(format = DateTime)]
     pub withdrawn_at: Option<String>,

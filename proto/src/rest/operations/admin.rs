@@ -153,6 +153,19 @@ operations! {
         response: messaging::AdminMail,
     }
 
+    /// Report bounces and spam complaints.
+    ReportBounces {
+        POST "/v1/admin/mail/bounces",
+        body: crate::rest::bounces::ReportBounces,
+        response: crate::rest::bounces::BouncesReported,
+    }
+
+    /// Resume the invitations of a creator.
+    ResumeInvitations(id) {
+        DELETE "/v1/admin/creators/{id}/invitation_stop",
+        response: (),
+    }
+
     /// Send a test mail.
     TestMail {
         POST "/v1/admin/mail/test",

@@ -69,6 +69,12 @@ operations! {
         response: messaging::PeopleInvited,
     }
 
+    /// Read how many of the caller's invitations were delivered.
+    ReadInvitationDelivery {
+        GET "/v1/me/invitations/delivery",
+        response: crate::rest::bounces::InvitationDelivery,
+    }
+
     /// Read an invitation, by the link in its mail.
     ReadInvitation(id) {
         GET "/v1/invitations/{id}",

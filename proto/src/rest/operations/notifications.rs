@@ -31,6 +31,12 @@ operations! {
         response: notifications::Preferences,
     }
 
+    /// Read whether the caller gets receipts by email.
+    ReadEmailStatus {
+        GET "/v1/me/email_status",
+        response: messaging::EmailStatus,
+    }
+
     /// Read which notifications the caller gets by each channel.
     ReadChannels {
         GET "/v1/me/channels",

@@ -4,7 +4,7 @@
 use super::{Drop, Filter, Stage, table};
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
-use crate::{AccountId, DropId, FatalError, View, scheduler};
+use crate::{AccountId, DropId, FatalError, View, index_progress};
 
 fn prefix(creator: AccountId, stage: Stage) -> Vec<u8> {
     key(keys::DROP_BY_CREATOR_STAGE, &[&creator.bytes(), &[stage as u8]])
@@ -33,7 +33,7 @@ pub fn list_of_creator(
     limit: usize,
 ) -> Result<Vec<Drop>, FatalError> {
     let prefix = match stage {
-        Some(stage) if scheduler::has_creator_indexes(view)? => prefix(creator, stage),
+        Some(stage) if index_progress::has_creator_indexes(view)? => prefix(creator, stage),
         _ => return table::list(view, Filter { stage, creator: Some(creator), product: None }, before, limit),
     };
     let before = before.map(|id| id.bytes());

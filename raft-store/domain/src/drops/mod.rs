@@ -27,6 +27,7 @@
 mod cache;
 mod cancellation;
 mod change_status;
+mod creator_index;
 mod direct;
 mod draw_link;
 mod early;
@@ -45,6 +46,8 @@ mod waitlist_link;
 pub(crate) use cache::{DecodedDropCache, get as get_cached, write_stock};
 pub(crate) use cancellation::{pending_cancellations, save_cancellation_progress};
 pub(crate) use change_status::cancel_any;
+pub(crate) use creator_index::creator_stage_key;
+pub use creator_index::list_of_creator;
 pub use direct::live_on_account;
 pub(crate) use direct::pause_on_account;
 pub(crate) use draw_link::{close_draw, fail_draw, finish_draw};
@@ -59,6 +62,7 @@ pub use messages::{
 };
 pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
+pub(crate) use schedule::terms_are_well_formed;
 pub use table::{Filter, get, list, of_product, starting, stock, units_of};
 pub(crate) use table::{all, due, ensure_product_index, list_after, was_in_drop};
 pub use takedown::is_taken_down;

@@ -56,6 +56,7 @@ pub(super) fn put(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
     }
     tx.put(drop_key(drop.id), drop);
     super::direct::index(tx, drop, before);
+    super::creator_index::update(tx, drop, before);
     if before.is_none_or(|before| stage_key(before) != stage_key(drop)) {
         tx.put_empty(stage_key(drop));
     }

@@ -6,7 +6,7 @@ use super::{Edge, table};
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{AccountId, Entry, FatalError, Timestamp, View, codec, scheduler, state_version};
+use crate::{AccountId, Entry, FatalError, Timestamp, View, codec, index_progress, state_version};
 
 /// A day (UTC) on which the followers of a creator changed.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
@@ -69,7 +69,7 @@ pub fn newest_followers(
     limit: usize,
 ) -> Result<Vec<(Timestamp, AccountId)>, FatalError> {
     let error = || FatalError::new("listing followers", "a follower without a time");
-    if !scheduler::has_creator_indexes(view)? {
+    if !index_progress::has_creator_indexes(view)? {
         let followers = table::followers(view, creator, after.map(|(_, follower)| follower), limit)?;
         let with_time = |follower| Ok((table::edge(view, follower, creator)?.ok_or_else(error)?.at, follower));
         return followers.into_iter().map(with_time).collect();

@@ -1,10 +1,11 @@
 //! Row keys and typed reads.
 
+use super::history::time_key;
 use super::{Counts, Edge};
 use crate::keys::{self, key};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{AccountId, FatalError, View, codec, transaction};
+use crate::{AccountId, FatalError, View, codec, state_version, transaction};
 
 /// The followers of a creator are partitioned into 16 buckets of about the same size, which can be processed in
 /// parallel. The last bytes of a ULID are random, so no hash is needed.
@@ -29,16 +30,26 @@ fn counts_key(account: AccountId) -> [u8; 17] {
     keys::of_id(keys::FOLLOW_COUNTS, account.bytes())
 }
 
-/// Stores both rows. The caller updates the counts.
-pub(super) fn put(tx: &mut Tx, follower: AccountId, creator: AccountId, edge: Edge) {
+/// Stores the rows of a relationship. The caller updates the counts.
+pub(super) fn put(tx: &mut Tx, follower: AccountId, creator: AccountId, edge: Edge) -> Result<(), FatalError> {
     tx.put_empty(follower_key(creator, follower));
     tx.put(following_key(follower, creator), &edge);
+    if state_version::current(tx)? >= 4 {
+        tx.put_empty(time_key(creator, edge.at, follower));
+    }
+    Ok(())
 }
 
-/// Deletes both rows. The caller updates the counts.
-pub(super) fn delete(tx: &mut Tx, follower: AccountId, creator: AccountId) {
+/// Deletes the rows of a relationship. The caller updates the counts.
+pub(super) fn delete(tx: &mut Tx, follower: AccountId, creator: AccountId) -> Result<(), FatalError> {
+    if state_version::current(tx)? >= 4
+        && let Some(edge) = edge(tx, follower, creator)?
+    {
+        tx.delete(time_key(creator, edge.at, follower));
+    }
     tx.delete(follower_key(creator, follower));
     tx.delete(following_key(follower, creator));
+    Ok(())
 }
 
 pub(super) fn put_counts(tx: &mut Tx, account: AccountId, counts: Counts) {
@@ -111,7 +122,7 @@ pub(crate) fn all_counts(view: &dyn View) -> Result<Vec<(AccountId, Counts)>, Fa
     rows.iter().map(|(row, bytes)| Ok((account_at(row, 1)?, codec::decode(bytes, "follow counts")?))).collect()
 }
 
-fn account_at(row: &[u8], at: usize) -> Result<AccountId, FatalError> {
+pub(super) fn account_at(row: &[u8], at: usize) -> Result<AccountId, FatalError> {
     let id = keys::id_at(row, at).map(AccountId::from_bytes);
     id.ok_or_else(|| FatalError::new("reading follow relationships", "a key without an account id"))
 }

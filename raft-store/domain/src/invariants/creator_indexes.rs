@@ -16,7 +16,9 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
         }
     }
     match expected.pop_first() {
-        Some(key) if scheduler::has_creator_indexes(view)? => Err(Violation::CreatorIndex { key, what: "is missing" }),
+        Some(key) if crate::index_progress::has_creator_indexes(view)? => {
+            Err(Violation::CreatorIndex { key, what: "is missing" })
+        }
         _ => Ok(()),
     }
 }

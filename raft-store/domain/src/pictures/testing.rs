@@ -65,6 +65,7 @@ impl Machine {
                 tags: None,
                 pictures,
                 safety_information: None,
+                draft: None,
             }),
         };
         self.run(command).map(|reply| match reply {

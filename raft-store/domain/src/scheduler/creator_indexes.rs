@@ -1,31 +1,9 @@
 //! Backfills the indexes of state version 4 that list a creator's drops by stage and followers by time.
 
-use minicbor::{Decode, Encode};
-
-use crate::transaction::{self, Tx};
+use crate::index_progress::{Progress, SOURCES, has_creator_indexes, next_key};
+use crate::transaction::Tx;
 use crate::view::ScanOrder;
 use crate::{FatalError, View, codec, drops, follows, keys, state_version};
-
-/// The rows that are indexed, in this order.
-const SOURCES: [u8; 2] = [keys::FOLLOWING, keys::DROP];
-
-#[derive(Debug, Encode, Decode)]
-struct Progress {
-    /// The first key that is not indexed yet; empty when all are.
-    #[cbor(n(0), with = "minicbor::bytes")]
-    next: Vec<u8>,
-}
-
-fn next_key(view: &dyn View) -> Result<Vec<u8>, FatalError> {
-    let stored: Option<Progress> =
-        transaction::read_row(view, &[keys::CREATOR_INDEX_BACKFILL], "the backfill of creators' indexes")?;
-    Ok(stored.map_or(vec![SOURCES[0]], |progress| progress.next))
-}
-
-/// Whether both indexes are complete.
-pub(crate) fn has_creator_indexes(view: &dyn View) -> Result<bool, FatalError> {
-    Ok(next_key(view)?.is_empty())
-}
 
 pub(super) fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
     Ok(state_version::current(view)? >= 4 && !has_creator_indexes(view)?)

@@ -148,6 +148,9 @@ mod tests {
             machine.run(command).expect("the creator is allowed");
         }
         machine.request_mail(1, 1, messaging::Kind::ResetPassword);
+        let delivery = messaging::InvitationDelivery { sent: 1, ..Default::default() };
+        let key = keys::of_id(keys::INVITATION_DELIVERY, CREATOR.bytes());
+        machine.view.0.insert(key.to_vec(), crate::codec::encode(&delivery));
         let (order_id, drop_id) = (crate::OrderId::from_u128(1), drop(1).drop_id);
         let place = crate::orders::PlaceOrder { order_id, buyer_id: CREATOR, drop_id, sku: None, quantity: 1 };
         let terms = crate::state_machine::testing::payment_terms();

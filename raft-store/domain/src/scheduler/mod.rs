@@ -17,7 +17,7 @@ mod tick;
 use backfill::BackfillProgress;
 use minicbor::{Decode, Encode};
 
-pub(crate) use creator_indexes::{expected_creator_index_keys, has_creator_indexes};
+pub(crate) use creator_indexes::expected_creator_index_keys;
 pub(crate) use tick::tick;
 
 pub use crate::event_log::Retention;

@@ -590,7 +590,12 @@ mod tests {
         for code in [76_672, 76_673] {
             let (refresh_hash, lifetime_ms, session_epoch, device) = ([1; 32], 1_000, None, None);
             let sign_in = SignIn { session_id, account_id, refresh_hash, lifetime_ms, session_epoch, device };
-            let command = messaging::Command::SignInByCode(messaging::SignInByCode { sign_in, code, session: None, is_repeatable: None });
+            let command = messaging::Command::SignInByCode(messaging::SignInByCode {
+                sign_in,
+                code,
+                session: None,
+                is_repeatable: None,
+            });
             machine.run(command).expect("it is never rejected");
         }
         let actions: Vec<_> = records(&machine)[before..].iter().map(|record| record.action).collect();

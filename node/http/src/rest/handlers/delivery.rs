@@ -10,8 +10,8 @@ use livedrop_domain::shipping::{self, NewParcel, Ship, ShipResult, TRACKING_MAX}
 use livedrop_domain::{AccountId, FatalError, OrderId, View, drops, payments};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest;
-use livedrop_proto::rest::{Consistency, List};
 use livedrop_proto::rest::delivery as api;
+use livedrop_proto::rest::{Consistency, List};
 use livedrop_texts::{Text, text};
 
 use super::orders::read::may_see;

@@ -3,9 +3,12 @@
 mod cache;
 pub mod calendar;
 pub mod checks;
+pub mod defaults;
+pub mod duplicate;
 mod early;
 pub mod ledger;
 pub mod orders;
+pub mod own;
 pub mod parcels;
 pub mod refunds;
 pub mod schedule;
@@ -69,7 +72,7 @@ pub async fn read(
 ) -> Result<ApiResponse, Problem> {
     // The router cannot match a suffix.
     match id.strip_suffix(".ics") {
-        Some(id) => calendar::read(&state, id).await,
+        Some(id) => calendar::read(&state, id, &uri).await,
         None => read_unrouted(&state, &id, &uri, &headers).await,
     }
 }

@@ -197,6 +197,15 @@ impl OptionalIdempotencyKey {
         OptionalIdempotencyKey(self.0.map(|(digest, _)| (digest, fingerprint(request_parts))))
     }
 
+    /// The key of one of the commands of a request.
+    pub fn part(&self, index: usize) -> Self {
+        let derive = |(digest, body_hash): (KeyDigest, [u8; 16])| {
+            let as_sent = fingerprint(&[&digest.bare.unwrap_or(digest.as_sent), &(index as u64).to_be_bytes()]);
+            (KeyDigest { as_sent, bare: None }, body_hash)
+        };
+        OptionalIdempotencyKey(self.0.map(derive))
+    }
+
     /// Proposes a command on behalf of an account.
     pub async fn propose<C: TypedCommand>(
         self,

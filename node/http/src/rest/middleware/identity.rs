@@ -66,13 +66,16 @@ pub enum Manager {
 }
 
 impl Manager {
+    pub fn manages(&self, drop: &livedrop_domain::drops::Drop) -> bool {
+        match self {
+            Manager::Operator(_) => true,
+            Manager::Creator(id) => drop.creator_id == *id,
+        }
+    }
+
     /// Rejects drops of other creators as not found.
     pub fn ensure_manages(&self, drop: Option<livedrop_domain::drops::Drop>) -> Result<(), Problem> {
-        match (self, drop) {
-            (Manager::Operator(_), Some(_)) => Ok(()),
-            (Manager::Creator(id), Some(drop)) if drop.creator_id == *id => Ok(()),
-            _ => Err(Problem::not_found("drop")),
-        }
+        if drop.is_some_and(|drop| self.manages(&drop)) { Ok(()) } else { Err(Problem::not_found("drop")) }
     }
 }
 

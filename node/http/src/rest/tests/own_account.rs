@@ -321,7 +321,9 @@ async fn the_data_of_an_account_is_one_document_without_that_of_others() {
         &[
             "sites",
             "profile",
+            "handle",
             "seller_details",
+            "drop_defaults",
             "products",
             "drops",
             "webhook_endpoints",

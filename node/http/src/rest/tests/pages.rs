@@ -344,8 +344,8 @@ async fn the_studio_finds_nothing_of_another_creator() {
         node.call(method, &format!("/studio/{path}")).header("host", "localhost").header("cookie", session)
     };
     let of_drop = |page: &str| format!("drops/{}{page}", shop.drop);
-    let pages = ["", "/buyers.csv", "/parcels", "/parcels.csv", "/site.html", "/slips"].map(of_drop);
-    for path in pages.into_iter().chain([format!("products/{product}")]) {
+    let pages = ["", "/buyers.csv", "/parcels.csv", "/site.html", "/slips"].map(of_drop);
+    for path in pages.into_iter().chain([format!("products/{product}"), format!("shipping?drop={}", shop.drop)]) {
         assert_eq!(call("GET", &path, &owner).send().await.status, 200, "{path}");
         assert_eq!(call("GET", &path, &other).send().await.status, 404, "{path}");
     }

@@ -107,6 +107,7 @@ impl TestShop {
             tags: tags.split(", ").map(str::to_owned).collect(),
             pictures: None,
             safety_information: None,
+            draft: None,
         }))
         .await
     }
@@ -132,6 +133,7 @@ impl TestShop {
             tags: None,
             pictures: None,
             safety_information: None,
+            draft: None,
         }))
         .await
     }
