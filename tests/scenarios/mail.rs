@@ -272,14 +272,19 @@ async fn request_code(shop: &Shop) -> Result<()> {
 /// again and again.
 async fn ensure_untouched(cluster: &mut Cluster, relay: &Relay, api: &Api, order: &str) -> Result<()> {
     wait::until("a receipt", STATE_TIMEOUT, async || receipt_of(cluster, api, order).await).await?;
-    let (entries, connections) = (wait_quiescent(cluster).await?, relay.connections());
-    wait::until("further connections", RELAY_TIMEOUT, async || {
-        ensure!(relay.connections() >= connections + 2, "there were {}", relay.connections() - connections);
+    // Other work that follows from the order can write late entries. If connections did, no period would be without.
+    wait::until("connections without a log entry", RELAY_TIMEOUT, async || {
+        let (entries, connections) = (wait_quiescent(cluster).await?, relay.connections());
+        wait::until("further connections", RELAY_TIMEOUT, async || {
+            ensure!(relay.connections() >= connections + 2, "there were {}", relay.connections() - connections);
+            Ok(())
+        })
+        .await?;
+        let grown = wait_quiescent(cluster).await? - entries;
+        ensure!(grown == 0, "{grown} log entries were written for a relay that takes nothing");
         Ok(())
     })
     .await?;
-    let grown = wait_quiescent(cluster).await? - entries;
-    ensure!(grown == 0, "{grown} log entries were written for a relay that takes nothing");
     let mail = receipt_of(cluster, api, order).await?;
     ensure!(mail["state"] == "pending" && mail["tries"] == 0, "this was tried: {mail}");
     Ok(())

@@ -13,6 +13,8 @@ pub enum Command {
     /// List mails, newest first (operators)
     List(ListMailArgs),
     /// Send a mail again: one that failed, or of which the relay did not say what became of it (operators)
+    // The aliases are abbreviations that were unique in the release.
+    #[command(aliases = ["r", "re", "res"])]
     Resend { id: String },
     /// Send a test mail and show the relay's answer; exit code 1 if it refused (operators)
     Test {

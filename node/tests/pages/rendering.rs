@@ -263,7 +263,7 @@ async fn user_input_has_its_own_text_direction() {
             for (tag, text) in texts {
                 // The direction of input fields is set by the stylesheet.
                 let is_unseen = tag.starts_with("textarea") || tag == DATA;
-                let has_its_own = tag.contains("dir=\"auto\"") || tag == "bdi" || is_unseen;
+                let has_its_own = tag.contains("dir=\"auto\"") || tag.starts_with("bdi") || is_unseen;
                 assert!(has_its_own, "{address}: <{tag}>{text}");
                 seen += 1;
             }

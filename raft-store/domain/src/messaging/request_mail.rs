@@ -63,11 +63,14 @@ fn pause_ms(count: u32) -> u64 {
     (PAUSE_MS << doublings).min(PAUSE_MAX_MS)
 }
 
-/// Deletes at most `limit` rows of a closed account: its devices, and its requests for mails. Returns how many.
+/// Deletes at most `limit` rows of a closed account: its requests for mails, its devices, and the counts of its
+/// invitations. Returns how many.
 pub(crate) fn forget(tx: &mut Tx, _entry: &Entry, account: AccountId, limit: usize) -> Result<usize, FatalError> {
-    let requests = tx.delete_rows(&keys::of_id(keys::MAIL_REQUESTS, account.bytes()), limit)?;
-    let channels = tx.delete_rows(&keys::of_id(keys::CHANNELS, account.bytes()), limit - requests)?;
-    Ok(requests + channels)
+    let mut done = 0;
+    for prefix in [keys::MAIL_REQUESTS, keys::CHANNELS, keys::INVITATION_DELIVERY] {
+        done += tx.delete_rows(&keys::of_id(prefix, account.bytes()), limit - done)?;
+    }
+    Ok(done)
 }
 
 /// Opens a session with the code that was mailed last. The address is confirmed by that, too.

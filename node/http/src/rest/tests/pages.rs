@@ -362,10 +362,15 @@ async fn the_studio_finds_nothing_of_another_creator() {
         (of_drop("/rules"), "limit=wrong"),
         (of_drop("/withdraw"), "quantity=1"),
         (of_drop("/delay"), ""),
-        (of_drop("/parcels"), "table=wrong"),
         (of_drop("/cancel"), ""),
     ] {
         let response = call("POST", &path, &other).body(format!("form_token={token}&{fields}")).send().await;
         assert_eq!(response.status, 404, "{path}");
     }
+    // An import can have orders of any drop, so it is refused row by row.
+    let table = format!("form_token={token}&table=order_id,carrier%0A{order},DHL");
+    let page = call("POST", &of_drop("/parcels"), &other).body(table).send().await.expect(200).text;
+    assert!(page.to_lowercase().contains("line 2"), "{page}");
+    let to_ship = call("GET", &of_drop("/parcels.csv"), &owner).send().await.expect(200).text;
+    assert!(to_ship.contains(&order), "{to_ship}");
 }
