@@ -217,13 +217,16 @@ pub async fn run_with_failing_relay(cluster: &mut Cluster, relay: &Relay, seed: 
         cluster.move_clock(id, DAY_SECONDS)?;
     }
     shop.sign_in_again().await?;
-    let before = relay.message_count();
+    // The creator gets a mail about the first sale.
+    let buyer = format!("{}@example.com", shop.buyers[0].name);
+    let to_buyer = || relay.messages().into_iter().filter(|message| message.to == buyer).collect::<Vec<_>>();
+    let before = to_buyer().len();
     relay.plan(|plan| plan.clear());
     wait_receipts(relay, &late, 1).await?;
     let receipt = wait_mail(cluster, &shop.api, "receipt", "sent").await?;
     ensure!(receipt["tries"] == 1, "the relay that was down has used up tries: {receipt}");
     wait_mail(cluster, &shop.api, "sign_in_code", "dropped").await?;
-    ensure!(relay.message_count() == before + 1, "a code that was over was sent");
+    ensure!(to_buyer().len() == before + 1, "a code that was over was sent");
     report.add_line("after a day without a relay the receipt was sent, and the code that was over was not");
 
     wait_idle(relay).await?;
@@ -246,10 +249,10 @@ pub async fn run_with_failing_relay(cluster: &mut Cluster, relay: &Relay, seed: 
 
     // People wait for codes, so these are sent again without being asked.
     relay.plan(|plan| plan.next(Step::Answer, Fault::HangUp));
-    let before = relay.message_count();
+    let before = to_buyer().len();
     request_code(&shop).await?;
     wait::until("the code to come twice", RELAY_TIMEOUT, async || {
-        let sent = relay.messages().split_off(before);
+        let sent = to_buyer().split_off(before);
         ensure!(sent.len() == 2 && sent[0].id == sent[1].id, "{} messages were sent", sent.len());
         Ok(())
     })
