@@ -372,5 +372,6 @@ async fn the_studio_finds_nothing_of_another_creator() {
     let page = call("POST", &of_drop("/parcels"), &other).body(table).send().await.expect(200).text;
     assert!(page.to_lowercase().contains("line 2"), "{page}");
     let to_ship = call("GET", &of_drop("/parcels.csv"), &owner).send().await.expect(200).text;
-    assert!(to_ship.contains(&order), "{to_ship}");
+    // The file is in UTF-16.
+    assert!(to_ship.replace('\0', "").contains(&order), "{to_ship}");
 }
