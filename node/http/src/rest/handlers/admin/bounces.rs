@@ -57,7 +57,7 @@ pub async fn report(
 ///
 /// Bounces and complaints are counted anew. People whose invitation was not sent can be invited again.
 #[utoipa::path(delete, path = "/v1/admin/creators/{id}/invitation_stop", operation_id = "resume_invitations", tag = "operations", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`acc_…`")), responses(
+    params(("id" = String, Path, description = "`usr_…`")), responses(
     (status = 204, description = "The creator can invite people again."),
     (status = 404, description = "`not_found`: the invitations are not stopped.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
