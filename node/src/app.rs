@@ -257,6 +257,7 @@ async fn serve(
         auth,
         limits: rate_limits,
         body_cache: rest::BodyCache::new(config.http.cache_bytes),
+        page_cache: Arc::new(livedrop_pages::PageCache::new(config.http.page_cache_bytes)),
         node_id: config.node.id,
         operator_token: Some(
             rest::load_or_create_operator_token(&config.node.data_dir).context("creating the operator token")?,

@@ -51,6 +51,8 @@ section! {
         drain_ms: u64 = 0, milliseconds(0..=600_000);
         /// The size of the cache for public responses (products, creators). The least used ones are evicted.
         cache_bytes: usize = 33_554_432, bytes(65_536..=68_719_476_736);
+        /// The size of the cache for the public parts of the shop's pages. 0 renders them for each request.
+        page_cache_bytes: usize = 33_554_432, bytes(0..=68_719_476_736);
         /// The proxies in front of the nodes. Only these may name the client's address in a header; otherwise the
         /// address of the connection counts. If they are missing here, all their clients share one rate limit.
         trusted_proxies: Vec<IpNetwork> = Vec::new(), IpNetworks;
@@ -118,7 +120,8 @@ section! {
 section! {
     /// Memory for the two databases, and disk space. The maximum memory of a node is approximately the sum of
     /// log_cache_bytes, state_cache_bytes, row_cache_bytes, twelve times write_buffer_bytes (eight for the state and
-    /// four for the log, while the disk cannot keep up), http.cache_bytes, events.buffer_bytes, search.writer_bytes, 16
+    /// four for the log, while the disk cannot keep up), http.cache_bytes, http.page_cache_bytes,
+    /// events.buffer_bytes, search.writer_bytes, 16
     /// bits for each row of the state and as much again for each idempotency key and each customer of a drop (filters),
     /// 200 MiB for the program and its threads, and 20 KB for each open connection. For some seconds after the upload
     /// of a picture, a second process may use up to 1 GiB.

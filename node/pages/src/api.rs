@@ -11,6 +11,7 @@ use http::header::{ACCEPT_LANGUAGE, AUTHORIZATION, CONTENT_TYPE, ETAG, USER_AGEN
 use http::{Extensions, HeaderMap, HeaderName, HeaderValue, Request, Response, StatusCode};
 use http_body_util::BodyExt;
 use livedrop_proto::rest::operations::{self as op, Operation};
+use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::{
     IDEMPOTENCY_KEY_HEADER, INDEX_HEADER, MIN_INDEX_HEADER, NODE_HEADER, Problem, REQUEST_ID_HEADER,
 };
@@ -18,30 +19,39 @@ use livedrop_texts::Language;
 use serde::de::DeserializeOwned;
 use tower::ServiceExt;
 
+use crate::engine::{Call, Engine, Participation, Reply, SignedIn};
 use crate::error_page::PageError;
 
 /// The extensions that the node attached to the page's request, wrapped in one type: the page router stores its path
 /// parameters among a request's extensions, and the API's own router would read them as its own.
 #[derive(Clone)]
-pub struct ForwardedExtensions(pub Extensions);
+pub struct ForwardedExtensions(pub Arc<Extensions>);
+
+/// The two ways to the API of this node.
+#[derive(Clone)]
+pub struct ApiHandle {
+    pub router: Router,
+    pub engine: Arc<dyn Engine>,
+}
 
 /// A client for one visitor.
 #[derive(Clone)]
 pub struct ApiClient {
-    router: Router,
+    api: ApiHandle,
     /// The extensions of the page's request: the client address, the request id.
-    extensions: Extensions,
+    extensions: Arc<Extensions>,
     request_id: Option<HeaderValue>,
     /// By it people recognize their sessions.
     user_agent: Option<HeaderValue>,
-    bearer: Option<HeaderValue>,
+    /// The access token of the session.
+    token: Option<Arc<str>>,
     state: Arc<Mutex<State>>,
 }
 
 #[derive(Default)]
 struct State {
     /// The node that answered last, and the log index of its answer.
-    last_response: Option<(String, u64)>,
+    last_response: Option<(u64, u64)>,
     /// The log index of the visitor's newest write. Reads are at least this new, so that people see what they have just
     /// saved even when their node lags behind the leader.
     min_index: Option<u64>,
@@ -54,32 +64,37 @@ struct State {
 impl ApiClient {
     /// An unauthenticated client for the sender of a request with these headers and extensions. `min_index` is the log
     /// index of their newest write.
-    pub fn for_request(router: Router, headers: &HeaderMap, extensions: Extensions, min_index: Option<u64>) -> Self {
+    pub fn for_request(api: ApiHandle, headers: &HeaderMap, extensions: Extensions, min_index: Option<u64>) -> Self {
         ApiClient {
-            router,
-            extensions,
+            api,
+            extensions: Arc::new(extensions),
             request_id: headers.get(REQUEST_ID_HEADER).cloned(),
             user_agent: headers.get(USER_AGENT).cloned(),
-            bearer: None,
+            token: None,
             state: Arc::new(Mutex::new(State { min_index, ..State::default() })),
         }
     }
 
     /// An unauthenticated client without a request.
-    pub fn anonymous(router: Router) -> Self {
+    pub fn anonymous(api: ApiHandle) -> Self {
         ApiClient {
-            router,
-            extensions: Extensions::new(),
+            api,
+            extensions: Arc::default(),
             request_id: None,
             user_agent: None,
-            bearer: None,
+            token: None,
             state: Arc::default(),
         }
     }
 
+    /// A client for the same request that knows nothing of its visitor.
+    pub fn for_everybody(&self) -> Self {
+        ApiClient { token: None, user_agent: None, state: Arc::default(), ..self.clone() }
+    }
+
     /// Authenticates with a session's access token.
     pub fn with_token(mut self, access_token: &str) -> Self {
-        self.bearer = HeaderValue::try_from(format!("Bearer {access_token}")).ok();
+        self.token = Some(access_token.into());
         self
     }
 
@@ -89,8 +104,8 @@ impl ApiClient {
     }
 
     /// The node that answered last, and the log index of its answer.
-    pub fn last_response(&self) -> Option<(String, u64)> {
-        self.state().last_response.clone()
+    pub fn last_response(&self) -> Option<(u64, u64)> {
+        self.state().last_response
     }
 
     /// The log index of the visitor's newest write, if known.
@@ -117,14 +132,46 @@ impl ApiClient {
         if let Some(seconds) = text("retry-after").and_then(|seconds| seconds.parse().ok()) {
             self.state().retry_after = Some(seconds);
         }
-        let index = text(INDEX_HEADER).and_then(|index| index.parse().ok());
-        if let (Some(node), Some(index)) = (text(NODE_HEADER), index) {
-            let mut state = self.state();
-            state.last_response = Some((node.to_owned(), index));
-            if changes {
-                state.min_index = state.min_index.max(Some(index));
-            }
+        let number = |name| text(name)?.parse().ok();
+        if let (Some(node), Some(index)) = (number(NODE_HEADER), number(INDEX_HEADER)) {
+            self.record_index(changes, node, index);
         }
+    }
+
+    fn record_index(&self, changes: bool, node: u64, index: u64) {
+        let mut state = self.state();
+        state.last_response = Some((node, index));
+        if changes {
+            state.min_index = state.min_index.max(Some(index));
+        }
+    }
+
+    /// See [`Engine::read_account`].
+    pub async fn read_account(&self, checks_inbox: bool) -> Result<SignedIn, PageError> {
+        self.result_of(false, self.api.engine.read_account(self.call(), checks_inbox).await)
+    }
+
+    /// See [`Engine::read_participation`].
+    pub async fn read_participation(&self, drop_id: &str) -> Result<Participation, PageError> {
+        self.result_of(false, self.api.engine.read_participation(self.call(), drop_id).await)
+    }
+
+    /// See [`Engine::place_order`].
+    pub async fn place_order(&self, idempotency_key: &str, order: PlaceOrder) -> Result<String, PageError> {
+        self.result_of(true, self.api.engine.place_order(self.call(), idempotency_key, order).await)
+    }
+
+    fn call(&self) -> Call<'_> {
+        Call {
+            token: self.token.as_deref().unwrap_or_default(),
+            min_index: self.min_index(),
+            extensions: &self.extensions,
+        }
+    }
+
+    fn result_of<T>(&self, changes: bool, reply: Reply<T>) -> Result<T, PageError> {
+        self.record_index(changes, self.api.engine.node_id(), reply.index);
+        reply.result.map_err(PageError::Refused)
     }
 
     /// Sends an operation that reads, and returns its response.
@@ -164,7 +211,8 @@ impl ApiClient {
         request.extensions_mut().insert(ForwardedExtensions(self.extensions.clone()));
         let headers = request.headers_mut();
         headers.insert(ACCEPT_LANGUAGE, HeaderValue::from_static(Language::current().code()));
-        headers.extend(self.bearer.clone().map(|bearer| (AUTHORIZATION, bearer)));
+        let bearer = self.token.as_ref().and_then(|token| HeaderValue::try_from(format!("Bearer {token}")).ok());
+        headers.extend(bearer.map(|bearer| (AUTHORIZATION, bearer)));
         headers.extend(self.user_agent.clone().map(|program| (USER_AGENT, program)));
         if let Some(id) = &self.request_id {
             headers.insert(REQUEST_ID_HEADER, id.clone());
@@ -182,7 +230,7 @@ impl ApiClient {
     async fn stream(&self, request: HttpRequest) -> Result<Response<Body>, PageError> {
         let request = request?;
         let changes = !request.method().is_safe();
-        let Ok(response) = self.router.clone().oneshot(request).await;
+        let Ok(response) = self.api.router.clone().oneshot(request).await;
         self.record_response(changes, response.headers());
         if response.status().is_success() || response.status() == StatusCode::NOT_MODIFIED {
             return Ok(response);

@@ -132,7 +132,7 @@ fn prepare(name: &str, bytes: Cow<'static, [u8]>) -> Option<Asset> {
         _ => ("text/plain; charset=utf-8", Bytes::from(bytes.into_owned())),
     };
     let sha256 = <[u8; 32]>::try_from(digest(&SHA256, &bytes).as_ref()).ok()?;
-    let packed = gzip(&bytes).ok()?;
+    let packed = gzip(&bytes, Compression::best()).ok()?;
     Some(Asset { hash: short_hash(&sha256), sha256, media_type, bytes, gzipped: packed })
 }
 
@@ -155,8 +155,8 @@ pub fn short_hash(sha256: &[u8]) -> String {
     sha256.iter().take(8).map(|byte| format!("{byte:02x}")).collect()
 }
 
-fn gzip(bytes: &[u8]) -> std::io::Result<Bytes> {
-    let mut packing = GzEncoder::new(Vec::with_capacity(bytes.len() / 2), Compression::best());
+pub fn gzip(bytes: &[u8], level: Compression) -> std::io::Result<Bytes> {
+    let mut packing = GzEncoder::new(Vec::with_capacity(bytes.len() / 2), level);
     packing.write_all(bytes)?;
     packing.finish().map(Bytes::from)
 }

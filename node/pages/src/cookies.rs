@@ -46,6 +46,11 @@ impl CookieJar {
         found.map(|(_, value)| value).filter(|value| !value.is_empty())
     }
 
+    /// The log index of the browser's last write.
+    pub fn min_index(self, headers: &HeaderMap) -> Option<u64> {
+        self.read(headers, MIN_INDEX_COOKIE)?.parse().ok()
+    }
+
     /// An `HttpOnly` cookie. Without `max_age_s` it lasts until the browser is closed.
     pub fn set(self, name: &str, value: &str, max_age_s: Option<u64>) -> HeaderValue {
         let secure = if self.secure { "; Secure" } else { "" };

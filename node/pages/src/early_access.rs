@@ -6,10 +6,10 @@ use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::{Consistency, Money};
 
+use crate::drop_page::load_drop;
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
 use crate::request_context::RequestContext;
-use crate::shop::drop::load_drop;
 
 /// The view of a drop with the units of its early access, from the result of [`load_stats`].
 pub fn view(drop: &Drop, stats: Option<&DropStats>, now: Timestamp) -> DropView {

@@ -85,8 +85,8 @@ impl Frame {
 
     /// The node that served the page and its log index, for the footer.
     pub fn served_by(&self) -> String {
-        let served_by = |(node, index): (String, u64)| {
-            text("layout-served-by").with("node", node).with("entry", index.to_string()).to_string()
+        let served_by = |(node, index): (u64, u64)| {
+            text("layout-served-by").with("node", node.to_string()).with("entry", index.to_string()).to_string()
         };
         self.api().last_response().map(served_by).unwrap_or_default()
     }

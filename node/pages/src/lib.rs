@@ -1,9 +1,9 @@
 //! The web pages: the shop, the studio for creators, and the cluster dashboard.
 //!
 //! ```text
-//!  browser ──► request_context ──► a page ──► api ──► the REST API's own router, in this process
-//!              authentication,     shop, …    with the visitor's access token
-//!              cookies, errors
+//!  browser ──► public_page ──► request_context ──► a page ──► api ─┬─► the REST API's own router, in this process
+//!              cached for      authentication,     shop, …         └─► engine: typed calls for what a crowd does
+//!              strangers       cookies, errors
 //! ```
 //!
 //! Pages get all data from the REST API, so they share its rules, limits and errors.
@@ -25,6 +25,7 @@ mod drop_page;
 mod drop_view;
 mod early_access;
 mod earnings;
+pub mod engine;
 mod error_page;
 mod following;
 mod form;
@@ -40,10 +41,12 @@ mod links;
 mod live;
 mod ops;
 mod orders;
+mod page_cache;
 mod pagination;
 mod placeholder_images;
 mod product_image;
 mod product_lookup;
+mod public_page;
 mod qr_code;
 mod request_context;
 mod sale_terms;
@@ -63,12 +66,14 @@ use axum::middleware::from_fn_with_state;
 use axum::routing::{get, post};
 use jiff::Timestamp;
 
+use api::ApiHandle;
 pub use api::{ApiClient, ForwardedExtensions};
 pub use assets::accepts_gzip;
 pub use branding::{Branding, BrandingSources};
 pub use card_payments::CardPayments;
 pub use form::UnreadForm;
 pub use livedrop_texts::{t, text};
+pub use page_cache::{CacheStats, PageCache};
 pub use placeholder_images::draw_products;
 pub use request_context::{OffersGuests, StoresPhoneNumbers};
 
@@ -112,7 +117,8 @@ pub struct DemoAccount {
 pub struct Pages(Arc<Inner>);
 
 struct Inner {
-    api: Router,
+    api: ApiHandle,
+    cache: Arc<PageCache>,
     settings: Settings,
     sessions: session::SessionRefresher,
     drop_feeds: live::DropFeeds,
@@ -120,15 +126,26 @@ struct Inner {
     monitor: Arc<ops::ClusterMonitor>,
 }
 
-/// The router of all pages. `api` is the node's own REST API router.
-pub fn router(api: Router, settings: Settings) -> Router {
-    let drop_feeds = live::DropFeeds::new(api.clone(), settings.now);
-    let monitor = ops::ClusterMonitor::start(api.clone(), settings.now);
-    let pages =
-        Pages(Arc::new(Inner { api, settings, sessions: session::SessionRefresher::default(), drop_feeds, monitor }));
-    let visited = routes().layer(from_fn_with_state(pages.clone(), request_context::provide_context));
-    // The node has checked the length.
-    visited.merge(static_routes()).layer(DefaultBodyLimit::disable()).with_state(pages)
+impl Pages {
+    /// `api` is the node's own REST API router.
+    pub fn new(api: Router, engine: Arc<dyn engine::Engine>, cache: Arc<PageCache>, settings: Settings) -> Self {
+        let api = ApiHandle { router: api, engine };
+        let drop_feeds = live::DropFeeds::new(api.clone(), settings.now);
+        let monitor = ops::ClusterMonitor::start(api.clone(), settings.now);
+        Pages(Arc::new(Inner { api, cache, settings, sessions: Default::default(), drop_feeds, monitor }))
+    }
+
+    /// The router of all pages.
+    pub fn router(&self) -> Router {
+        let visited = routes().layer(from_fn_with_state(self.clone(), public_page::serve));
+        // The node has checked the length.
+        visited.merge(static_routes()).layer(DefaultBodyLimit::disable()).with_state(self.clone())
+    }
+
+    /// The present moment, for a visitor whose last write has the log index `min_index`.
+    fn lookup(&self, min_index: Option<u64>) -> page_cache::Lookup {
+        page_cache::Lookup { now: (self.0.settings.now)(), applied: self.0.api.engine.applied(), min_index }
+    }
 }
 
 /// The routes that depend on the visitor.

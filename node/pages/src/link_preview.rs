@@ -1,5 +1,7 @@
 //! What chats and search engines show of a page: Open Graph tags, and schema.org as JSON.
 
+use std::sync::OnceLock;
+
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use livedrop_proto::input::find_time_zone;
@@ -30,12 +32,24 @@ pub struct LinkPreview {
     pub kind: &'static str,
     /// For search engines, without the page's URL.
     data: Option<Value>,
+    /// The same as it stands in the page, which a cached preview is asked for again and again.
+    json_ld: OnceLock<Option<String>>,
 }
 
 impl LinkPreview {
     fn new(branding: &Branding, path: &str, kind: &'static str, title: String, description: String) -> Self {
         let (origin, path) = (branding.public_url().to_owned(), links::encode(path));
-        LinkPreview { alt: title.clone(), title, description, origin, path, image: None, kind, data: None }
+        LinkPreview {
+            alt: title.clone(),
+            title,
+            description,
+            origin,
+            path,
+            image: None,
+            kind,
+            data: None,
+            json_ld: OnceLock::new(),
+        }
     }
 
     /// Sets the canonical path, which is not percent-encoded.
@@ -62,7 +76,17 @@ impl LinkPreview {
     }
 
     /// The data for search engines; insert it unescaped.
-    pub fn json_ld(&self) -> Option<String> {
+    pub fn json_ld(&self) -> Option<&str> {
+        self.json_ld.get_or_init(|| self.write_json_ld()).as_deref()
+    }
+
+    /// An estimate of the memory that it holds. JSON values take several times the room of their text.
+    pub fn bytes(&self) -> usize {
+        let texts = [&self.title, &self.description, &self.origin, &self.path, &self.alt];
+        texts.iter().map(|text| text.len()).sum::<usize>() + 8 * self.json_ld().map_or(0, str::len)
+    }
+
+    fn write_json_ld(&self) -> Option<String> {
         let mut data = self.data.clone()?;
         data["@context"] = json!("https://schema.org");
         data["url"] = json!(self.url());

@@ -10,7 +10,7 @@ use axum::body::{Body, to_bytes};
 use http::{HeaderMap, Method, Request, Response, StatusCode, header};
 use http_body_util::BodyExt;
 use livedrop_consensus::backend::Backend;
-use livedrop_pages::{Branding, Settings};
+use livedrop_pages::{Branding, PageCache, Pages, Settings};
 use livedrop_test_shop::{PASSWORD, PUBLIC_URL, Shop, email};
 use livedrop_testing::FakeBackend;
 use tower::ServiceExt;
@@ -74,9 +74,14 @@ impl Browser {
         Browser::with_settings(shop, settings())
     }
 
+    /// Nothing is cached, since the clock stands still and faults change responses without a log entry.
     pub fn with_settings(shop: &Shop, settings: Settings) -> Self {
+        Browser::with_cache(shop, settings, Arc::new(PageCache::new(0)))
+    }
+
+    pub fn with_cache(shop: &Shop, settings: Settings, cache: Arc<PageCache>) -> Self {
         CLOCK.set(Some(shop.backend().clone()));
-        let pages = livedrop_pages::router(shop.router(0), settings);
+        let pages = Pages::new(shop.router(0), shop.engine(), cache, settings).router();
         Browser {
             shop: shop.clone(),
             pages,

@@ -2,6 +2,7 @@
 
 mod branding;
 mod browser;
+mod cache;
 mod checkout;
 mod connect;
 mod delivery;

@@ -49,6 +49,11 @@ pub async fn wait_until_fresh(
     if requested.unwrap_or(default) == Consistency::Linearizable {
         state.backend.linearizable().await?;
     }
+    wait_for(state, min_index).await
+}
+
+/// Waits until this node has applied the index, if there is one.
+pub async fn wait_for(state: &AppState, min_index: Option<u64>) -> Result<(), Problem> {
     if let Some(index) = min_index.filter(|index| state.backend.applied() < *index) {
         catch_up(state, index).await?;
     }

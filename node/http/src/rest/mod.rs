@@ -21,6 +21,7 @@ mod long_reads;
 mod middleware;
 mod openapi;
 mod operator_token;
+mod page_engine;
 mod pagination;
 mod problem;
 mod response;
@@ -38,7 +39,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
 
 use livedrop_domain::{MailId, OperatorIdentity, Outcome, Request, Timestamp, TypedCommand, reports};
-use livedrop_pages::{Branding, CardPayments, DemoAccount};
+use livedrop_pages::{Branding, CardPayments, DemoAccount, PageCache};
 use livedrop_texts::text;
 use metrics_exporter_prometheus::PrometheusHandle;
 use tokio::sync::Mutex;
@@ -49,6 +50,7 @@ pub use livedrop_workers::payments::PaymentConfig;
 pub use middleware::client_address::{TrustedProxies, subnet};
 pub use middleware::metrics::install as install_metrics;
 pub use operator_token::{OPERATOR_TOKEN_FILE, OperatorToken, load_or_create_operator_token};
+pub use page_engine::PageEngine;
 pub use server::{HttpService, RequestLimits};
 
 use crate::auth::{Auth, RelyingParty};
@@ -104,6 +106,8 @@ pub struct Parts {
     pub limits: Option<Arc<ClusterLimiter>>,
     /// Cache of rendered public responses.
     pub body_cache: BodyCache,
+    /// Cache of the public parts of pages.
+    pub page_cache: Arc<PageCache>,
     pub node_id: u64,
     /// Digest of the operator token in this node's data directory.
     pub operator_token: Option<OperatorToken>,
@@ -180,8 +184,8 @@ impl AppState {
     /// Builds the service of all routes, for [`server::serve`].
     pub fn service(&self, limits: RequestLimits) -> HttpService {
         let metrics = HttpMetrics::new(ROUTES.table.labels());
-        let router = web::merge_pages(ROUTES.router.clone().with_state(self.clone()), self, limits.body_bytes);
-        HttpService::new(self.clone(), router, &ROUTES.table, metrics, limits)
+        let (router, pages) = web::merge_pages(ROUTES.router.clone().with_state(self.clone()), self, limits.body_bytes);
+        HttpService::new(self.clone(), router, pages, &ROUTES.table, metrics, limits)
     }
 
     /// The metrics of this node in the Prometheus text format; `None` if metrics are disabled.
@@ -196,6 +200,7 @@ impl AppState {
         let mut collected = Exposition::default();
         self.backend.collect(&mut collected);
         self.body_cache.collect(&mut collected);
+        web::collect_cache(&self.page_cache, &mut collected);
         Some(metrics.render() + collected.text())
     }
 

@@ -161,6 +161,11 @@ impl Problem {
         self.0.code
     }
 
+    /// The log index of the rejection.
+    pub fn index(&self) -> Option<u64> {
+        self.0.index
+    }
+
     pub fn detail(&self) -> &Text {
         &self.0.detail
     }

@@ -338,7 +338,7 @@ fn service_routes(routes: &mut Registry) {
     routes.add(routes!(openapi::document));
 }
 
-/// The pages that need more than the default policy. Their handlers are registered by [`livedrop_pages::router`].
+/// The pages that need more than the default policy. Their handlers are registered by [`livedrop_pages::Pages::router`].
 fn page_policies(routes: &mut Registry) {
     routes.page(Method::POST, "/studio/pictures").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/profile").body_limit(BodyLimit::Pictures);

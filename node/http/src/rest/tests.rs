@@ -226,6 +226,7 @@ impl Node {
             auth: Arc::new(Auth::new("double", Options::with_cheap_hashes())),
             limits: Some(ClusterLimiter::new(1, limits, Arc::new(NoPeers)).0),
             body_cache: BodyCache::new(1 << 20),
+            page_cache: Arc::new(livedrop_pages::PageCache::new(1 << 20)),
             node_id: 1,
             operator_token: Some(OperatorToken::of(OPERATOR_TOKEN)),
             metrics: Some(PrometheusBuilder::new().build_recorder().handle()),

@@ -3,7 +3,8 @@
 //! ```text
 //!  server ───► serve_page ──► page handler ──► serve_api_call ──► API routes
 //!              body,          (livedrop-pages) same request id and address,
-//!              streams                         same limits for writes of an account
+//!              streams          │              same limits for writes of an account
+//!                               └────────────► page_engine, for the calls of a crowd
 //! ```
 
 use std::net::{IpAddr, Ipv4Addr};
@@ -18,10 +19,9 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, Method, header};
 use http_body_util::BodyExt;
 use livedrop_domain::payments::Gateway;
-use livedrop_pages::{ForwardedExtensions, Settings};
+use livedrop_pages::{CacheStats, ForwardedExtensions, PageCache, Pages, Settings};
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
-use super::AppState;
 use super::context::{Context, RequestId};
 use super::middleware::client_address::subnet;
 use super::middleware::identity::bearer;
@@ -31,14 +31,16 @@ use super::problem::{Problem, requested_language};
 use super::response::{INDEX, NODE, REQUEST_ID};
 use super::routes::ROUTES;
 use super::server::{Connection, ConnectionTimer, InFlightGuard, Streaming, take_problem};
+use super::{AppState, PageEngine};
 use crate::auth::TokenHash;
 use livedrop_consensus::clock;
+use livedrop_consensus::exposition::Exposition;
 
 /// The client address of the node's own requests.
 pub const INTERNAL_CLIENT: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);
 
 /// Adds the pages to the API routes. `body_bytes` is the maximum body size of the requests that pages send.
-pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> Router {
+pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> (Router, Pages) {
     let rate_limiter = state.limits.clone().map(RateLimiter::new).map(Arc::new);
     let api_state = PageApiState { state: state.clone(), rate_limiter, body_bytes };
     let api_service = api.clone().layer(from_fn_with_state(api_state, serve_api_call));
@@ -54,9 +56,18 @@ pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> Router {
         bucket: state.pictures.bucket_origin(),
         draw_delay_s: state.beacon.gap_ms() / 1_000,
     };
-    let pages = livedrop_pages::router(api_service, settings);
-    let pages = pages.layer(map_request_with_state((state.clone(), Arc::default()), offer_guests));
-    api.merge(pages.layer(from_fn_with_state(state.clone(), serve_page)))
+    let pages = Pages::new(api_service, Arc::new(PageEngine::new(state.clone())), state.page_cache.clone(), settings);
+    let router = pages.router().layer(map_request_with_state((state.clone(), Arc::default()), offer_guests));
+    (api.merge(router.layer(from_fn_with_state(state.clone(), serve_page))), pages)
+}
+
+/// Adds the metrics of the page cache.
+pub fn collect_cache(cache: &PageCache, to: &mut Exposition) {
+    let CacheStats { bytes, limit_bytes, hits, renders } = cache.stats();
+    to.gauge("livedrop_page_cache_bytes", "Memory held by cached pages and their public parts.", bytes as f64);
+    to.gauge("livedrop_page_cache_limit_bytes", "Memory limit of the page cache.", limit_bytes as f64);
+    to.counter("livedrop_page_cache_hits_total", "Pages and public parts served from the cache.", hits as f64);
+    to.counter("livedrop_page_cache_misses_total", "Pages and public parts that had to be rendered.", renders as f64);
 }
 
 /// Tells the pages whether they can create guests and store phone numbers. That never ends, so the state is only read until it begins.
@@ -127,7 +138,7 @@ async fn serve_api_call(State(state): State<PageApiState>, request: Request, nex
     // same either way.
     if let Some(rate_limiter) = rate_limiter.filter(|_| parts.method != Method::GET)
         && let Some(caller) = &caller
-        && let Err(problem) = rate_limiter.admit_account(caller).await
+        && let Err(problem) = rate_limiter.admit_account(&caller.identity).await
     {
         return problem.render(request_id.as_str(), language);
     }

@@ -25,15 +25,15 @@ pub struct Listing {
 }
 
 impl Listing {
-    pub async fn load(context: &RequestContext, drop: &Drop) -> Result<Self, PageError> {
+    pub async fn load(context: &RequestContext, drop: Drop) -> Result<Self, PageError> {
         let (product, creator, early_access, links) = tokio::join!(
             context.api().get(op::ReadProduct::new(&drop.product.id)),
             context.api().get_optional(op::ReadCreator::new(&drop.creator_id)),
-            find_early_access(context, drop),
+            find_early_access(context, &drop),
             Links::load(context, [drop.id.as_str(), drop.creator_id.as_str()]),
         );
         let (path, creator_path) = (links.path(&drop.id), links.path(&drop.creator_id));
-        Ok(Listing { drop: drop.clone(), product: product?, creator: creator?, early_access, path, creator_path })
+        Ok(Listing { drop, product: product?, creator: creator?, early_access, path, creator_path })
     }
 
     pub fn creator_name(&self) -> &str {

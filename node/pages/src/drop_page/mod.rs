@@ -2,18 +2,20 @@
 //! it can be shared between requests.
 //!
 //! ```text
-//!  Listing (public reads) ──language, time──► PublicPart ──┐
-//!                                                          ├──► the page
-//!  Visitor (their own reads), Feedback ─────► Panel ───────┘
+//!  Listing (public reads) ──language, time──► PublicPart ──► SharedDrop (cached) ──┐
+//!                                                                                  ├──► the page
+//!  Visitor (their own read), Feedback ──────► Panel ───────────────────────────────┘
 //! ```
 
 mod listing;
 mod panel;
 mod public_part;
 mod purchase_form;
+mod shared_drop;
 mod visitor;
 
 pub use listing::Listing;
 pub use panel::Panel;
 pub use public_part::PublicPart;
+pub use shared_drop::{SharedDrop, load_drop};
 pub use visitor::Visitor;

@@ -5,13 +5,13 @@
 
 use askama::Template;
 use askama::filters::HtmlSafe;
-use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::waitlist::WaitlistPlace;
 
 use super::purchase_form::PurchaseForm;
 use super::{Listing, Visitor};
 use crate::draw_result::position_in_line;
 use crate::drop_view::DropView;
+use crate::engine::UnpaidOrder;
 use crate::format;
 use crate::html::{HtmlText, t};
 use crate::layout::Frame;
@@ -70,7 +70,7 @@ impl<'a> Panel<'a> {
 }
 
 impl Hold {
-    fn new(context: &RequestContext, visitor: &Visitor, order: &Order) -> Self {
+    fn new(context: &RequestContext, visitor: &Visitor, order: &UnpaidOrder) -> Self {
         let is_offer = visitor.waiting.as_ref().is_some_and(|place| place.order_id.as_ref() == Some(&order.id));
         let headline = match (is_offer, &visitor.entry) {
             (true, Some(_)) => t("drop-won"),

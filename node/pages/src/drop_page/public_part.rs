@@ -114,6 +114,12 @@ impl PublicPart {
             reload_after_s: reload_after_s(&view, now),
         }
     }
+
+    /// The memory that it holds.
+    pub fn bytes(&self) -> usize {
+        let parts = [&self.gallery, &self.summary, &self.conditions, &self.details];
+        self.preview.bytes() + parts.iter().map(|html| html.0.capacity()).sum::<usize>()
+    }
 }
 
 fn who_may_buy(sentence: &'static str, listing: &Listing, access: &DropAccess) -> HtmlText {

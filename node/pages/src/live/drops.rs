@@ -5,7 +5,6 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use askama::Template;
-use axum::Router;
 use axum::body::Body;
 use bytes::Bytes;
 use http_body_util::BodyExt;
@@ -15,8 +14,9 @@ use livedrop_proto::rest::drops::{DropStatus, ReadDrop};
 use livedrop_proto::rest::operations as op;
 use livedrop_texts::Language;
 use tokio::sync::watch;
+use tokio::time::{Instant, sleep_until};
 
-use crate::api::ApiClient;
+use crate::api::{ApiClient, ApiHandle};
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
 
@@ -24,6 +24,11 @@ use crate::error_page::PageError;
 const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// How often a drop that cannot be read is looked for again.
 const MISSING_DELAY: Duration = Duration::from_secs(10);
+
+/// How long mere changes of numbers are held back for each page that follows a drop. Writing to a page takes about a tenth
+/// of that, and purchases need the CPU more. A new status is sent at once.
+const PAUSE_PER_PAGE: Duration = Duration::from_micros(250);
+const PAUSE_MAX: Duration = Duration::from_secs(5);
 
 #[derive(Clone)]
 pub struct DropFeeds(Arc<Inner>);
@@ -46,7 +51,7 @@ struct DropUpdate {
 }
 
 impl DropFeeds {
-    pub fn new(api: Router, now: fn() -> Timestamp) -> Self {
+    pub fn new(api: ApiHandle, now: fn() -> Timestamp) -> Self {
         DropFeeds(Arc::new(Inner { api: ApiClient::anonymous(api), now, feeds: Mutex::default() }))
     }
 
@@ -108,26 +113,48 @@ impl DropFeeds {
             Err(PageError::Refused(problem)) if problem.code == "stopping" => return FeedEnd::Closed,
             Err(_) => return FeedEnd::Retry,
         };
+        let mut quiet_until = Instant::now();
         loop {
             // What the stream reports has already been applied on this node.
             let read = op::ReadDrop::new(drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
-            match self.0.api.get(read).await {
-                Ok(drop) => {
-                    let drop = DropView::new(&drop, (self.0.now)());
-                    let update = DropUpdate { drop };
-                    sender.send_replace(sse_message(&update));
-                    *before = Some(update.drop);
-                }
+            let drop = match self.0.api.get(read).await {
+                Ok(drop) => DropView::new(&drop, (self.0.now)()),
                 Err(PageError::Refused(problem)) if problem.status == 404 => return FeedEnd::Missing,
                 Err(_) => return FeedEnd::Retry,
+            };
+            let is_held_back =
+                Instant::now() < quiet_until && before.as_ref().is_some_and(|before| differs_in_numbers(before, &drop));
+            if !is_held_back {
+                let update = DropUpdate { drop };
+                sender.send_replace(sse_message(&update));
+                *before = Some(update.drop);
+                quiet_until = Instant::now() + pause(sender.receiver_count());
             }
-            match next_event(&mut events).await {
-                Some(FeedEvent::Changed) => {}
-                Some(FeedEvent::Closing) => return FeedEnd::Closed,
-                None => return FeedEnd::Retry,
+            tokio::select! {
+                event = next_event(&mut events) => match event {
+                    Some(FeedEvent::Changed) => {}
+                    Some(FeedEvent::Closing) => return FeedEnd::Closed,
+                    None => return FeedEnd::Retry,
+                },
+                () = sleep_until(quiet_until), if is_held_back => {}
             }
         }
     }
+}
+
+/// The time between two updates of numbers for so many pages.
+fn pause(pages: usize) -> Duration {
+    PAUSE_PER_PAGE.saturating_mul(u32::try_from(pages).unwrap_or(u32::MAX)).min(PAUSE_MAX)
+}
+
+/// Whether visitors can do the same as before, at the same times.
+fn differs_in_numbers(before: &DropView, now: &DropView) -> bool {
+    let terms = |drop: &DropView| {
+        let sizes_on_sale: Vec<bool> = drop.items.iter().map(|item| item.available > 0).collect();
+        let draw = drop.draw.as_ref().map(|draw| (draw.status, draw.closes_at.clone()));
+        (drop.class(), drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
+    };
+    terms(before) == terms(now)
 }
 
 enum FeedEnd {
@@ -166,4 +193,14 @@ pub fn sse_message(template: &impl Template) -> Bytes {
     let mut text = lines.fold(String::with_capacity(html.len() + 32), |all, line| all + "data: " + line + "\n");
     text.push('\n');
     text.into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_larger_audience_hears_of_numbers_less_often() {
+        assert_eq!([1, 4_000, usize::MAX].map(pause), [PAUSE_PER_PAGE, Duration::from_secs(1), PAUSE_MAX]);
+    }
 }

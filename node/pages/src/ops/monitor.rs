@@ -5,7 +5,6 @@ use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, Weak};
 use std::time::Duration;
 
-use axum::Router;
 use jiff::Timestamp;
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::operations as op;
@@ -14,7 +13,7 @@ use tokio::sync::watch;
 use super::chart::Chart;
 use super::cluster_diff;
 use super::metrics_parser::{Metrics, quantile};
-use crate::api::ApiClient;
+use crate::api::{ApiClient, ApiHandle};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// Five minutes.
@@ -57,7 +56,7 @@ pub struct ClusterMonitor {
 
 impl ClusterMonitor {
     /// Polls until it is dropped. Without a runtime it does not poll.
-    pub fn start(api: Router, now: fn() -> Timestamp) -> Arc<Self> {
+    pub fn start(api: ApiHandle, now: fn() -> Timestamp) -> Arc<Self> {
         let (polled, _) = watch::channel(());
         let monitor =
             Arc::new(ClusterMonitor { api: ApiClient::anonymous(api), now, history: Mutex::default(), polled });

@@ -6,6 +6,7 @@ use livedrop_proto::rest::search::FoundProduct;
 
 use crate::drop_view::DropView;
 use crate::links::Links;
+use crate::page_cache::estimate_bytes;
 use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
 use crate::{format, live};
@@ -18,6 +19,7 @@ const MARKUP_BYTES: usize = 580;
 /// The room for cards on a page, in bytes.
 pub const CARDS_BYTES: usize = 11_500;
 
+#[derive(Clone)]
 pub struct ProductCard {
     pub product_id: String,
     pub name: String,
@@ -80,6 +82,12 @@ impl ProductCard {
     fn bytes(&self) -> usize {
         MARKUP_BYTES + self.name.len() + self.creator.len() + self.picture.len() + self.url.len()
     }
+}
+
+/// An estimate of the memory that cards hold.
+pub fn memory(cards: &[ProductCard]) -> usize {
+    let variants = |card: &ProductCard| card.drop.as_ref().map_or(0, |drop| estimate_bytes(&drop.items));
+    cards.iter().map(|card| card.bytes() + variants(card)).sum()
 }
 
 /// The first card of each product, at most `count` of them in `bytes`.

@@ -11,6 +11,7 @@ use super::follow_button::FollowButton;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::link_preview::LinkPreview;
+use crate::page_cache::{Cacheable, Subject, estimate_bytes};
 use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
 use crate::{format, links};
@@ -21,9 +22,9 @@ const CARDS_BYTES_MIN: usize = 3_000;
 
 #[derive(Template)]
 #[template(path = "shop/creator.html")]
-struct CreatorPage {
+struct CreatorPage<'a> {
     frame: Frame,
-    shop: CreatorShop,
+    shop: &'a CreatorShop,
     follow: FollowButton,
 }
 
@@ -39,9 +40,16 @@ struct CreatorShop {
     live: Option<String>,
 }
 
+impl Cacheable for CreatorShop {
+    fn bytes(&self) -> usize {
+        self.preview.bytes() + estimate_bytes(&self.creator) + card::memory(&self.cards)
+    }
+}
+
 impl CreatorShop {
-    async fn load(context: &RequestContext, id: &str, path: String) -> Result<Self, PageError> {
+    async fn load(context: RequestContext, id: &str) -> Result<Self, PageError> {
         let creator = context.api().get(op::ReadCreator::new(id)).await?;
+        let path = links::path(&context, id).await;
         let search = |status, sort| {
             let (creator_id, limit) = (Some(creator.id.clone()), Some(CARDS_MAX as u32));
             let query = SearchProducts { creator_id, status, sort: Some(sort), limit, ..SearchProducts::default() };
@@ -56,7 +64,7 @@ impl CreatorShop {
         let total = newest.as_ref().map_or(0, |page| page.total);
         let products: Vec<FoundProduct> =
             [on_sale, upcoming, newest].into_iter().flatten().flat_map(|page| page.items).collect();
-        let cards = ProductCard::load_all(context, &products).await;
+        let cards = ProductCard::load_all(&context, &products).await;
         let cards = cards.into_iter().map(|card| ProductCard { creator: String::new(), ..card });
         // Each link is also in the data for search engines.
         let links_bytes: usize = creator.links.iter().map(|link| 2 * link.len() + 100).sum();
@@ -75,13 +83,13 @@ impl CreatorShop {
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    view(&context, &id, links::path(&context, &id).await).await
+    view(&context, &id).await
 }
 
-/// `path` is the page's canonical one.
-pub async fn view(context: &RequestContext, id: &str, path: String) -> Result<Page, PageError> {
-    let (shop, follow) = tokio::join!(CreatorShop::load(context, id, path), FollowButton::load(context, id));
-    Page::render(&CreatorPage { frame: context.frame(), shop: shop?, follow })
+pub async fn view(context: &RequestContext, id: &str) -> Result<Page, PageError> {
+    let load = |context| CreatorShop::load(context, id);
+    let shop = context.shared(Subject::Creator(id.to_owned()), context.min_index_before(), load).await?;
+    Page::render(&CreatorPage { frame: context.frame(), shop: &shop, follow: FollowButton::load(context, id).await })
 }
 
 /// A link as people read it: without its `https://`.

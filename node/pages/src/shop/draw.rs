@@ -6,8 +6,8 @@ use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::draws::{BeaconName, DrawEntry, DrawStatus, DropDraw};
 
-use super::drop::load_drop;
 use crate::draw_result::find_entry;
+use crate::drop_page::load_drop;
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};

@@ -3,13 +3,9 @@
 use askama::Template;
 use axum::extract::Path;
 use http::StatusCode;
-use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::drops::ReadDrop;
-use livedrop_proto::rest::models::Drop;
-use livedrop_proto::rest::operations as op;
 
 use super::feedback::{Choice, Feedback};
-use crate::drop_page::{Listing, Panel, PublicPart, Visitor};
+use crate::drop_page::{Panel, PublicPart, SharedDrop, Visitor};
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
@@ -38,61 +34,51 @@ struct ExpressPage<'a> {
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    view(&context, load_drop(&context, &id).await?).await
+    view(&context, &id).await
 }
 
 /// The page as it is opened by a link, whose query may preselect a size and a quantity.
-pub async fn view(context: &RequestContext, drop: Drop) -> Result<Page, PageError> {
-    if let Some(main_id) = crate::early_access::opened_main_drop(context, &drop).await {
+pub async fn view(context: &RequestContext, id: &str) -> Result<Page, PageError> {
+    let shared = SharedDrop::get(context, id).await?;
+    if let Some(main_id) = &shared.opened_main_id {
         return Ok(Page::redirect(&format!("/drops/{main_id}")));
     }
+    let visitor = Visitor::load(context, &shared.listing.drop).await;
     let feedback = Feedback { choice: Choice::from_url(context.address()), ..Feedback::default() };
-    render(context, drop, StatusCode::OK, feedback).await
+    render(context, &shared, &visitor, StatusCode::OK, &feedback)
 }
 
 /// The page with the outcome of one of its forms.
-pub async fn render(
+pub fn render(
     context: &RequestContext,
-    drop: Drop,
+    shared: &SharedDrop,
+    visitor: &Visitor,
     status: StatusCode,
-    feedback: Feedback,
+    feedback: &Feedback,
 ) -> Result<Page, PageError> {
-    let (listing, visitor) = tokio::join!(Listing::load(context, &drop), Visitor::load(context, &drop));
-    let listing = listing?;
     let page = DropPage {
         frame: context.frame(),
-        drop_id: &drop.id,
-        public: &PublicPart::render(&listing, context.branding(), context.now()),
-        panel: Panel::new(context, &listing, &visitor, &feedback),
-        feedback: &feedback,
+        drop_id: &shared.listing.drop.id,
+        public: &shared.public,
+        panel: Panel::new(context, &shared.listing, visitor, feedback),
+        feedback,
         notice_role: if status == StatusCode::OK { "status" } else { "alert" },
     };
     Page::render_with_status(status, &page)
 }
 
 pub async fn express(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    let drop = load_drop(&context, &id).await?;
-    let (listing, visitor) = tokio::join!(Listing::load(&context, &drop), Visitor::load(&context, &drop));
-    let (listing, feedback) =
-        (listing?, Feedback { choice: Choice::from_url(context.address()), ..Feedback::default() });
+    let SharedDrop { listing, public, .. } = &*SharedDrop::get(&context, &id).await?;
+    let visitor = Visitor::load(&context, &listing.drop).await;
+    let feedback = Feedback { choice: Choice::from_url(context.address()), ..Feedback::default() };
     // A visitor who has closed the checkout and presses again gets back to it, and no second order.
     let sites = listing.creator.as_ref().filter(|_| visitor.unpaid_order.is_none());
     Page::render(&ExpressPage {
         frame: context.frame(),
-        public: &PublicPart::render(&listing, context.branding(), context.now()),
-        panel: Panel::new(&context, &listing, &visitor, &feedback),
+        public,
+        panel: Panel::new(&context, listing, &visitor, &feedback),
         sites: sites.map(|creator| creator.sites.join(" ")).unwrap_or_default(),
     })
-}
-
-/// A drop as this node knows it, so that it can also be seen without a majority. One that this node does not know may
-/// be new.
-pub async fn load_drop(context: &RequestContext, id: &str) -> Result<Drop, PageError> {
-    let local = op::ReadDrop::new(id).with_query(ReadDrop::new(Some(Consistency::Local)));
-    match context.api().get_optional(local).await? {
-        Some(drop) => Ok(drop),
-        None => context.api().get(op::ReadDrop::new(id)).await,
-    }
 }
 
 /// The URL of a form, opened as a page.

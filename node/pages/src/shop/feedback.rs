@@ -33,7 +33,10 @@ pub struct Choice {
 impl Choice {
     /// The choice in the query of a link. What is invalid there counts as not selected.
     pub fn from_url(url: &str) -> Self {
-        let query = url.split_once('?').map_or("", |(_, query)| query);
+        Choice::from_query(url.split_once('?').map_or("", |(_, query)| query))
+    }
+
+    pub fn from_query(query: &str) -> Self {
         let pairs: Vec<(String, String)> = serde_urlencoded::from_str(query).unwrap_or_default();
         let find = |wanted: &str| pairs.iter().find(|(name, _)| name == wanted).map(|(_, value)| value);
         Choice { sku: find("sku").cloned(), quantity: find("quantity").and_then(|quantity| quantity.parse().ok()) }
@@ -41,9 +44,14 @@ impl Choice {
 
     /// The link to a drop's page with this choice.
     pub fn url(&self, drop_id: &str) -> String {
+        format!("/drops/{drop_id}{}", self.query())
+    }
+
+    /// With its `?`; empty if nothing is selected.
+    pub fn query(&self) -> String {
         match serde_urlencoded::to_string(self).unwrap_or_default() {
-            query if query.is_empty() => format!("/drops/{drop_id}"),
-            query => format!("/drops/{drop_id}?{query}"),
+            query if query.is_empty() => query,
+            query => format!("?{query}"),
         }
     }
 }

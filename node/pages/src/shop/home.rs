@@ -9,6 +9,7 @@ use super::card::{self, CARDS_BYTES, ProductCard};
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::link_preview::LinkPreview;
+use crate::page_cache::{Cacheable, Subject};
 use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
 
@@ -18,9 +19,9 @@ const UPCOMING_MIN: usize = 4;
 
 #[derive(Template)]
 #[template(path = "shop/home.html")]
-struct HomePage {
+struct HomePage<'a> {
     frame: Frame,
-    preview: LinkPreview,
+    preview: &'a LinkPreview,
     on_sale: Vec<ProductCard>,
     upcoming: Vec<ProductCard>,
     live: Option<String>,
@@ -32,8 +33,15 @@ struct Storefront {
     cards: Vec<ProductCard>,
 }
 
+impl Cacheable for Storefront {
+    fn bytes(&self) -> usize {
+        self.preview.bytes() + card::memory(&self.cards)
+    }
+}
+
 impl Storefront {
-    async fn load(context: &RequestContext) -> Result<Self, PageError> {
+    async fn load(context: RequestContext) -> Result<Self, PageError> {
+        let context = &context;
         let search = |status, sort| {
             // More than are shown, since restricted drops are left out.
             let limit = Some(CARDS_MAX as u32 + 4);
@@ -79,11 +87,11 @@ async fn followed_cards(context: &RequestContext) -> Vec<ProductCard> {
 }
 
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
-    let (storefront, followed) = tokio::join!(Storefront::load(&context), followed_cards(&context));
-    let Storefront { preview, cards } = storefront?;
+    let storefront = context.shared(Subject::Home, context.min_index_before(), Storefront::load).await?;
+    let (Storefront { preview, cards }, followed) = (&*storefront, followed_cards(&context).await);
     let has = |card: &ProductCard, status| card.drop.as_ref().is_some_and(|drop| drop.status == status);
     let (on_sale, others): (Vec<_>, Vec<_>) =
-        followed.into_iter().chain(cards).partition(|card| has(card, DropStatus::Live));
+        followed.into_iter().chain(cards.iter().cloned()).partition(|card| has(card, DropStatus::Live));
     let upcoming = others.into_iter().filter(|card| has(card, DropStatus::Upcoming));
     let upcoming = card::fit(upcoming, CARDS_MAX, &mut { CARDS_BYTES });
     let mut bytes = CARDS_BYTES;

@@ -7,7 +7,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::PlaceOrder;
 use serde::Deserialize;
 
-use super::drop::load_drop;
+use crate::drop_page::load_drop;
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
 use crate::form::Form;

@@ -1,20 +1,41 @@
 //! The pages at readable links. Former handles and slugs, and other spellings, redirect to the current ones.
 
+use std::sync::Arc;
+
 use axum::extract::Path;
 use livedrop_proto::rest::links::Link;
-use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::operations::{self as op, Operation};
 
 use super::{creator, drop, product};
 use crate::error_page::PageError;
 use crate::layout::Page;
 use crate::links;
+use crate::page_cache::{Cacheable, Subject, estimate_bytes};
 use crate::request_context::RequestContext;
 
+impl Cacheable for Link {
+    fn bytes(&self) -> usize {
+        estimate_bytes(self)
+    }
+}
+
+/// A handle has no slash, so the paths of creators and products differ.
+async fn find<O>(context: &RequestContext, path: String, operation: impl Fn() -> O) -> Result<Arc<Link>, PageError>
+where
+    O: Operation<Response = Link>,
+{
+    let load = |context: RequestContext| {
+        let operation = operation();
+        async move { context.api().get(operation).await }
+    };
+    context.shared(Subject::Link(path), context.min_index_before(), load).await
+}
+
 pub async fn show_creator(context: RequestContext, Path(handle): Path<String>) -> Result<Page, PageError> {
-    let link = context.api().get(op::FindCreatorLink::new(&handle)).await?;
+    let link = find(&context, handle.clone(), || op::FindCreatorLink::new(&handle)).await?;
     match redirect(&context, &link) {
         Some(redirect) => Ok(redirect),
-        None => creator::view(&context, &link.id, link.path.clone()).await,
+        None => creator::view(&context, &link.id).await,
     }
 }
 
@@ -23,10 +44,10 @@ pub async fn show_product(
     context: RequestContext,
     Path((handle, slug)): Path<(String, String)>,
 ) -> Result<Page, PageError> {
-    let link = context.api().get(op::FindProductLink::new(&handle, &slug)).await?;
+    let link = find(&context, format!("{handle}/{slug}"), || op::FindProductLink::new(&handle, &slug)).await?;
     match (redirect(&context, &link), &link.drop_id) {
         (Some(redirect), _) => Ok(redirect),
-        (None, Some(id)) => drop::view(&context, drop::load_drop(&context, id).await?).await,
+        (None, Some(id)) => drop::view(&context, id).await,
         (None, None) => product::view(&context, &link.id).await,
     }
 }

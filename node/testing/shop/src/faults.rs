@@ -200,15 +200,25 @@ pub async fn serve(shop: Shop, node: usize, request: Request<Body>) -> Response 
     response
 }
 
-fn problem(status: u16, code: &str) -> Response {
-    let problem = json!({
+/// Records a typed call of a page as a request to the first node, and returns the fault that decides about it.
+pub fn record_call(shop: &Shop, line: String, body: String) -> Option<Fault> {
+    let request = RecordedRequest { line, headers: HeaderMap::new(), body: body.into() };
+    lock(&shop.0.faults).take(0, request).into_iter().find(|fault| fault.is_exclusive())
+}
+
+pub fn problem_json(status: u16, code: &str) -> Value {
+    json!({
         "type": format!("/problems/{code}"),
         "title": code,
         "status": status,
         "detail": "A test injects this error.",
         "code": code,
         "request_id": INJECTED_REQUEST_ID,
-    });
+    })
+}
+
+fn problem(status: u16, code: &str) -> Response {
+    let problem = problem_json(status, code);
     let headers = [(header::CONTENT_TYPE, "application/problem+json"), (header::RETRY_AFTER, "0")];
     (StatusCode::from_u16(status).expect("it is a status"), headers, problem.to_string()).into_response()
 }

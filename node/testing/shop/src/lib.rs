@@ -10,6 +10,7 @@
 //! need not wait for them. Tests write names such as `drp_live` for ids; see [`Shop::name`].
 
 mod accounts;
+mod engine;
 mod faults;
 mod members;
 mod names;

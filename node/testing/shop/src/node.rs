@@ -122,6 +122,7 @@ impl Node {
             auth: Arc::new(Auth::new(CLUSTER_ID, auth_options())),
             limits: None,
             body_cache: BodyCache::new(1 << 20),
+            page_cache: Arc::new(livedrop_pages::PageCache::new(1 << 20)),
             node_id: index as u64 + 1,
             operator_token: Some(operator_digest),
             metrics: Some(PrometheusBuilder::new().build_recorder().handle()),

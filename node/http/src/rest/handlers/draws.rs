@@ -12,6 +12,7 @@ use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::orders::{self, Status};
 use livedrop_domain::waitlist::QUANTITY_MAX;
 use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View, accounts};
+use livedrop_pages::engine::Entry;
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
@@ -253,20 +254,34 @@ pub async fn hand_in(
 }
 
 /// An entry with what its response needs besides.
-struct FoundEntry {
+pub struct FoundEntry {
     entrant: Entrant,
     sku: String,
     /// Decides the places, once there has been a draw.
     seed: Option<[u8; 32]>,
 }
 
-fn load_entry(view: &dyn View, drop: DropId, alias: AliasId) -> Result<Option<FoundEntry>, FatalError> {
+pub fn load_entry(view: &dyn View, drop: DropId, alias: AliasId) -> Result<Option<FoundEntry>, FatalError> {
     let Some(entrant) = draws::entrant(view, drop, alias)? else { return Ok(None) };
     let item = drops::stock(view, drop)?.0.into_iter().nth(entrant.item.into());
     let item = item.ok_or_else(|| FatalError::new("reading an entrant", format!("{drop} has no such variant")))?;
     let draw = draws::get(view, drop)?.filter(|draw| draw.stage == Stage::Drawn);
     let seed = draw.and_then(|draw| Some(draws::seed(drop, &draw.root?, &draws::randomness(&draw.signature?))));
     Ok(Some(FoundEntry { entrant, sku: item.sku, seed }))
+}
+
+impl FoundEntry {
+    /// The entrant's place, once the draw has taken place.
+    async fn place(&self, state: &AppState, drop_id: DropId, alias: AliasId) -> Result<Option<u64>, Problem> {
+        let Some(seed) = self.seed.filter(|_| self.entrant.status == EntrantStatus::In) else { return Ok(None) };
+        Ok(Some(state.places().number(state, drop_id, &seed, (alias, self.entrant.item)).await?))
+    }
+
+    /// What a drop's page shows of it; `None` for an entrant who takes no part any more.
+    pub async fn for_page(self, state: &AppState, drop_id: DropId, alias: AliasId) -> Result<Option<Entry>, Problem> {
+        let place = self.place(state, drop_id, alias).await?;
+        Ok((self.entrant.status == EntrantStatus::In).then_some(Entry { sku: self.sku, place }))
+    }
 }
 
 async fn entry_response(
@@ -276,11 +291,8 @@ async fn entry_response(
     read: Versioned<Option<FoundEntry>>,
 ) -> Result<ApiResponse, Problem> {
     let found = read.value.ok_or_else(|| Problem::missing("detail-no-draw-entry").at(read.index))?;
-    let FoundEntry { entrant, sku, seed } = found;
-    let place = match seed.filter(|_| entrant.status == EntrantStatus::In) {
-        Some(seed) => Some(state.places().number(state, drop_id, &seed, (alias, entrant.item)).await?),
-        None => None,
-    };
+    let place = found.place(state, drop_id, alias).await?;
+    let FoundEntry { entrant, sku, .. } = found;
     let statement = || api::Statement {
         iss: state.public_url.clone(),
         kind: api::StatementKind::Entry,

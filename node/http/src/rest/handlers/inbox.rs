@@ -41,18 +41,28 @@ pub async fn list(
     let before = paged.request.after.as_ref().map(|InboxCursor(position)| *position);
     let begin = |view: &dyn View| InboxQuery::new(view, caller.account_id(), before, paged.request.limit);
     let mut read = paged.read(&state, begin).await?;
-    let notifications::Page { notifications, read_through, next } = loop {
-        if let Some(page) = read_state(&*state.backend, |view| read.value.step(view))?.value {
-            break page;
-        }
-        // Lets other tasks, such as applying, run between two reads.
-        tokio::task::yield_now().await;
-    };
+    let notifications::Page { notifications, read_through, next } = finish(&state, &mut read.value).await?;
     let items = notifications
         .iter()
         .filter_map(|(position, notice)| notification_shape(*position, notice, read_through))
         .collect();
     Ok(paged.respond_until::<api::Notification>(items, next.map(InboxCursor)).at(read.index))
+}
+
+async fn finish(state: &AppState, query: &mut InboxQuery) -> Result<notifications::Page, Problem> {
+    loop {
+        if let Some(page) = read_state(&*state.backend, |view| query.step(view))?.value {
+            return Ok(page);
+        }
+        // Lets other tasks, such as applying, run between two reads.
+        tokio::task::yield_now().await;
+    }
+}
+
+/// Whether the newest notification that a query finds is unread.
+pub async fn is_newest_unread(state: &AppState, mut query: InboxQuery) -> Result<bool, Problem> {
+    let page = finish(state, &mut query).await?;
+    Ok(page.notifications.first().is_some_and(|(position, _)| Some(*position) > page.read_through))
 }
 
 /// Mark a notification and all older ones as read.

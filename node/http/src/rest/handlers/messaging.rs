@@ -594,7 +594,7 @@ pub fn optional_kinds(channel: Channel) -> impl Iterator<Item = Kind> {
     Kind::ALL.into_iter().filter(move |kind| kind.is_optional(channel))
 }
 
-fn channels_shape(channels: &Channels) -> api::Channels {
+pub fn channels_shape(channels: &Channels) -> api::Channels {
     let wanted = |channel: Channel| {
         let kinds = optional_kinds(channel).filter(|kind| channels.wants(channel, *kind));
         kinds.map(|kind| kind.name().to_owned()).collect()

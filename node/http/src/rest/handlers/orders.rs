@@ -25,7 +25,7 @@ use quick_cache::sync::Cache;
 use serde::Deserialize;
 
 use crate::rest::context::Context;
-use crate::rest::middleware::idempotency::{propose_idempotent, required_key};
+use crate::rest::middleware::idempotency::{IdempotencyKey, KeyDigest, fingerprint, propose_idempotent, required_key};
 use crate::rest::middleware::identity::Caller;
 use crate::rest::middleware::rights;
 use crate::rest::openapi::Problems;
@@ -78,9 +78,40 @@ struct PlaceOrderBody<'a> {
 /// Places an order without the router.
 pub async fn purchase(state: &AppState, headers: &HeaderMap, context: &Context) -> Result<ApiResponse, Problem> {
     let caller = Caller::authenticate(state, headers, context).await?;
-    let buyer_id = caller.account_id();
-    let idempotency = required_key(headers, buyer_id, "POST", PATH, &context.body)?;
+    let idempotency = required_key(headers, caller.account_id(), "POST", PATH, &context.body)?;
     let body: PlaceOrderBody = body::parse(headers, &context.body)?;
+    let (order, payment, commit) = propose_purchase(state, &caller, context, idempotency, body).await?;
+    let response = order_response(StatusCode::CREATED, &order, payment.as_deref()).at(commit);
+    let mut location = Text::with_capacity(48);
+    location.raw("/v1/orders/").id(OrderId::PREFIX, order.id.bytes());
+    Ok(response.with_text(header::LOCATION, location.into_bytes()))
+}
+
+/// Places an order for a page. Its key has the same outcome as with this order's JSON sent to [`place`].
+pub async fn purchase_typed(
+    state: &AppState,
+    caller: &Caller,
+    context: &Context,
+    key: &str,
+    order: api::PlaceOrder,
+) -> Result<(OrderId, u64), Problem> {
+    let json = serde_json::to_vec(&order).expect("API types serialize to JSON");
+    let request = fingerprint(&[b"POST", PATH.as_bytes(), &json]);
+    let idempotency = IdempotencyKey::new(KeyDigest::parse(key.as_bytes())?, caller.account_id(), request);
+    let api::PlaceOrder { drop_id, sku, quantity, payment_method } = order;
+    let body = PlaceOrderBody { drop_id: drop_id.into(), sku, quantity, payment_method };
+    let (order, _, commit) = propose_purchase(state, caller, context, idempotency, body).await?;
+    Ok((order.id, commit.index))
+}
+
+async fn propose_purchase(
+    state: &AppState,
+    caller: &Caller,
+    context: &Context,
+    idempotency: IdempotencyKey,
+    body: PlaceOrderBody<'_>,
+) -> Result<(Order, Option<Box<Payment>>, CommitInfo), Problem> {
+    let buyer_id = caller.account_id();
     if !(1..=QUANTITY_MAX).contains(&body.quantity) {
         return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
     }
@@ -101,10 +132,7 @@ pub async fn purchase(state: &AppState, headers: &HeaderMap, context: &Context) 
     let ((order, payment), commit) = propose_idempotent(state, context, idempotency, command).await?;
     // The write path may have retried this very request. Then this is the first response and not a replay.
     let commit = CommitInfo { replayed: commit.replayed && order.id != order_id, ..commit };
-    let response = order_response(StatusCode::CREATED, &order, payment.as_deref()).at(commit);
-    let mut location = Text::with_capacity(48);
-    location.raw("/v1/orders/").id(OrderId::PREFIX, order.id.bytes());
-    Ok(response.with_text(header::LOCATION, location.into_bytes()))
+    Ok((order, payment, commit))
 }
 
 /// Rejects a key that only buys from one creator if the drop is of another one.

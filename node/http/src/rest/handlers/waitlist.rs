@@ -103,7 +103,11 @@ fn not_waiting() -> Problem {
 }
 
 /// The position or the open offer of an account.
-fn read_place(view: &dyn View, drop_id: DropId, account: AccountId) -> Result<Option<api::WaitlistPlace>, FatalError> {
+pub fn read_place(
+    view: &dyn View,
+    drop_id: DropId,
+    account: AccountId,
+) -> Result<Option<api::WaitlistPlace>, FatalError> {
     let Some(status) = waitlist::status(view, drop_id, account)? else { return Ok(None) };
     Ok(Some(match status {
         WaitlistStatus::Waiting { item, quantity, position } => {

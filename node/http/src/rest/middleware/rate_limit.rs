@@ -81,8 +81,8 @@ impl RateLimiter {
     /// Counts a write that a web page sends for an account. The page itself has counted towards its address.
     ///
     /// Rejects with 429 `rate_limited`.
-    pub async fn admit_account(&self, caller: &KnownCaller) -> Result<(), Problem> {
-        self.count(subject_of(&caller.identity), Instant::now()).await.map(drop)
+    pub async fn admit_account(&self, identity: &Identity) -> Result<(), Problem> {
+        self.count(subject_of(identity), Instant::now()).await.map(drop)
     }
 
     /// Counts a request that arrived at this moment, and returns how many remain.

@@ -17,7 +17,7 @@ use http::{HeaderMap, Method, Request, StatusCode, Uri};
 use http_body_util::BodyExt;
 use livedrop_consensus::clock;
 use livedrop_consensus::telemetry::{InlineRequestId, Kind, Span};
-use livedrop_pages::UnreadForm;
+use livedrop_pages::{Pages, UnreadForm};
 use livedrop_texts::{Language, text};
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tower::Service;
@@ -95,6 +95,7 @@ enum Dispatch<'a> {
 pub struct HttpService {
     state: AppState,
     router: Router,
+    pages: Pages,
     routes: &'static RouteTable,
     metrics: HttpMetrics,
     limits: RequestLimits,
@@ -114,6 +115,7 @@ impl HttpService {
     pub fn new(
         state: AppState,
         router: Router,
+        pages: Pages,
         routes: &'static RouteTable,
         metrics: HttpMetrics,
         limits: RequestLimits,
@@ -125,6 +127,7 @@ impl HttpService {
             drop_route: routes.find(&Method::GET, "/v1/drops/id"),
             state,
             router,
+            pages,
             routes,
             metrics,
             limits,
@@ -187,17 +190,10 @@ impl HttpService {
                     Dispatch::Router if is_preflight(&parts) => {
                         cors::preflight(&self.state, &parts.headers).into_response()
                     }
-                    Dispatch::Router => {
-                        let unpacks = livedrop_pages::accepts_gzip(&parts.headers);
-                        parts.extensions.insert(context);
-                        parts.extensions.insert(Connection(timer.clone()));
-                        let mut router = self.router.clone();
-                        let Ok(mut response) = router.call(Request::from_parts(parts, Body::empty())).await;
-                        match compression::should_compress(&mut response) && unpacks {
-                            true => Box::pin(compression::compress(response)).await,
-                            false => response,
-                        }
-                    }
+                    Dispatch::Router => match self.pages.cached_response(&parts) {
+                        Some(page) => page,
+                        None => self.route(parts, context, timer).await,
+                    },
                 }
             }
             Err(problem) => problem.render(request_id.as_str(), language()),
@@ -225,6 +221,18 @@ impl HttpService {
             events::render_closed_stream(&mut response, code);
         }
         response
+    }
+
+    /// Passes a request to the router.
+    async fn route(&self, mut parts: Parts, context: Context, timer: &Arc<ConnectionTimer>) -> Response {
+        let unpacks = livedrop_pages::accepts_gzip(&parts.headers);
+        parts.extensions.insert(context);
+        parts.extensions.insert(Connection(timer.clone()));
+        let Ok(mut response) = self.router.clone().call(Request::from_parts(parts, Body::empty())).await;
+        match compression::should_compress(&mut response) && unpacks {
+            true => Box::pin(compression::compress(response)).await,
+            false => response,
+        }
     }
 
     /// Finds the route of a request. The two most frequent requests need no lookup.

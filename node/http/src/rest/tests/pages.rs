@@ -375,3 +375,23 @@ async fn the_studio_finds_nothing_of_another_creator() {
     // The file is in UTF-16.
     assert!(to_ship.replace('\0', "").contains(&order), "{to_ship}");
 }
+
+#[tokio::test]
+async fn a_stranger_gets_a_compressed_page_from_the_cache_without_the_leader() {
+    let node = Node::new();
+    let drop = node.drop(&node.account("nora", "creator").await, json!({"stock": 3})).await;
+    node.backend.fail_with(Some(livedrop_consensus::propose::ProposeError::NoQuorum));
+    let page = || node.get(&format!("/drops/{drop}"));
+    let plain = page().send().await.expect(200);
+    assert!(!plain.has("content-encoding"));
+    for _ in 0..3 {
+        let (head, body) = page().header("accept-encoding", "gzip").send_streaming().await.into_parts();
+        assert_eq!(head.headers["content-encoding"], "gzip");
+        assert!(head.headers.get_all("vary").iter().any(|vary| vary == "Accept-Encoding"));
+        assert!(head.headers.contains_key("content-security-policy"));
+        let compressed = body.collect().await.expect("it is in memory").to_bytes();
+        let html = io::read_to_string(flate2::read::GzDecoder::new(&compressed[..])).expect("it is gzip");
+        assert_eq!(html.split_once("<head>").map(|page| page.1), plain.text.split_once("<head>").map(|page| page.1));
+    }
+    assert!(node.state.page_cache.stats().hits > 0);
+}

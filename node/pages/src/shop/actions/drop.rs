@@ -12,11 +12,11 @@ use super::intent::Intent;
 use super::public_form::{PublicForm, browser_key};
 use super::refusal::{render_prompt, render_refusal};
 use super::reserve::reserve;
+use crate::drop_page::SharedDrop;
 use crate::error_page::PageError;
 use crate::form::{EmptyForm, Form};
 use crate::layout::Page;
 use crate::request_context::RequestContext;
-use crate::shop::drop::load_drop;
 use crate::shop::feedback::{Action, Choice};
 
 /// A button that was pressed, with what was chosen.
@@ -91,7 +91,7 @@ async fn submit(
         Action::Verify => true,
         // For those who are signed in, the API decides. That saves the crowd a read.
         _ if action == Action::Unlock || context.account().is_some() => false,
-        _ => needs_confirmed_email(&load_drop(context, &press.drop_id).await?),
+        _ => needs_confirmed_email(&SharedDrop::get(context, &press.drop_id).await?.listing.drop),
     };
     match identify(context, form.fields.parse()?, needs_proof, &Intent::Drop(press.clone())).await? {
         Identity::Known(context) => carry_out(&context, &press).await,

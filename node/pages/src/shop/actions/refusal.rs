@@ -8,10 +8,11 @@ use livedrop_proto::rest::problem::code;
 use super::drop::Press;
 use super::identify::{Prompt, send_code};
 use super::intent::Intent;
+use crate::drop_page::{SharedDrop, Visitor};
 use crate::error_page::PageError;
 use crate::layout::Page;
 use crate::request_context::RequestContext;
-use crate::shop::drop::{load_drop, render};
+use crate::shop::drop::render;
 use crate::shop::feedback::{Action, Choice, CodeStep, Feedback, LatePress};
 use crate::t;
 
@@ -49,7 +50,8 @@ pub async fn render_prompt(context: &RequestContext, press: &Press, prompt: Prom
     } else {
         feedback.email_error = error;
     }
-    render(context, load_drop(context, &press.drop_id).await?, status, feedback).await
+    let shared = SharedDrop::get(context, &press.drop_id).await?;
+    render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, status, &feedback)
 }
 
 /// Shows the drop's current state with the reason why the API refused a press.
@@ -72,7 +74,12 @@ pub async fn render_refusal(context: &RequestContext, press: &Press, error: Page
         }
         _ => (StatusCode::CONFLICT, message(&error)?),
     };
-    let drop = load_drop(context, &press.drop_id).await?;
+    let mut shared = SharedDrop::get(context, &press.drop_id).await?;
+    // This waits until the node has applied the press, so that all who need a newer page can share one render.
+    let visitor = Visitor::load(context, &shared.listing.drop).await;
+    if !shows_reason(&shared.listing.drop, &press.choice, &error) {
+        shared = SharedDrop::latest(context, &press.drop_id).await?;
+    }
     feedback.notice = Some(notice);
     feedback.needs_access_code = press.action == Action::Unlock || error.code() == Some(code::ACCESS_NEEDED);
     feedback.needs_confirmation = error.code() == Some(code::EMAIL_NOT_VERIFIED);
@@ -80,7 +87,7 @@ pub async fn render_refusal(context: &RequestContext, press: &Press, error: Page
         && problem.code == code::SOLD_OUT
         && press.action == Action::Buy
     {
-        match units_left(&drop, &press.choice) {
+        match units_left(&shared.listing.drop, &press.choice) {
             // There is no waitlist yet, and nothing to explain.
             left if (1..u64::from(press.choice.quantity.unwrap_or(1))).contains(&left) => {
                 feedback.notice = Some(problem.detail);
@@ -90,13 +97,26 @@ pub async fn render_refusal(context: &RequestContext, press: &Press, error: Page
             _ => feedback.sold_out = Some(LatePress { key: press.key.clone(), choice: press.choice.clone() }),
         }
     }
-    render(context, drop, status, feedback).await
+    render(context, &shared, &visitor, status, &feedback)
+}
+
+/// Whether a drop from the cache, which may be a moment behind, is in the state that the press was refused for.
+fn shows_reason(drop: &Drop, choice: &Choice, error: &PageError) -> bool {
+    match (error.code(), drop.status) {
+        (Some(code::SOLD_OUT), DropStatus::Live) => units_left(drop, choice) == 0,
+        (Some(code::SOLD_OUT), DropStatus::SoldOut)
+        | (Some(code::DROP_NOT_OPEN), DropStatus::Upcoming)
+        | (Some(code::DROP_PAUSED), DropStatus::Paused)
+        | (Some(code::DROP_ENDED), DropStatus::Ended) => true,
+        _ => false,
+    }
 }
 
 /// Shows the drop's current state with the reason why the API refused a form that has no fields.
 pub async fn render_problem(context: &RequestContext, drop_id: &str, error: PageError) -> Result<Page, PageError> {
     let feedback = Feedback { notice: Some(message(&error)?), ..Feedback::default() };
-    render(context, load_drop(context, drop_id).await?, StatusCode::CONFLICT, feedback).await
+    let shared = SharedDrop::latest(context, drop_id).await?;
+    render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, StatusCode::CONFLICT, &feedback)
 }
 
 fn message(error: &PageError) -> Result<String, PageError> {

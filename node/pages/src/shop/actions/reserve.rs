@@ -24,7 +24,7 @@ pub async fn reserve(context: &RequestContext, press: &Press) -> Result<String, 
     {
         return Ok(order.id);
     }
-    Ok(context.api().request(op::PlaceOrder::new(wanted)).idempotency_key(&press.key).send().await?.id)
+    context.api().place_order(&press.key, wanted).await
 }
 
 async fn find_reservation(context: &RequestContext, wanted: &PlaceOrder) -> Result<Option<Order>, PageError> {

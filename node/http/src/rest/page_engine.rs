@@ -1,0 +1,173 @@
+//! The typed calls of pages. They use the code of the handlers, without JSON or the router.
+
+use bytes::Bytes;
+use http::HeaderMap;
+use livedrop_consensus::backend::{Versioned, read_state};
+use livedrop_domain::drops::{self, Drop, Phase};
+use livedrop_domain::notifications::InboxQuery;
+use livedrop_domain::{AccountId, FatalError, View, accounts, follows, messaging, orders};
+use livedrop_pages::engine::{Call, Engine, Participation, Pending, Reply, SignedIn, UnpaidOrder};
+use livedrop_proto::rest::orders::PlaceOrder;
+use livedrop_schema::format;
+use livedrop_texts::text;
+
+use super::context::{Context, RequestId};
+use super::handlers::accounts::{account_shape, load_account};
+use super::handlers::messaging::channels_shape;
+use super::handlers::{self, draws, inbox, waitlist};
+use super::middleware::identity::{Caller, identify};
+use super::middleware::rate_limit::RateLimiter;
+use super::problem::Problem;
+use super::web::INTERNAL_CLIENT;
+use super::{AppState, consistency};
+use crate::auth::ApiKeyToken;
+
+/// An unpaid order is looked for among this many of the buyer's newest.
+const ORDERS_SEARCHED: usize = 20;
+/// The same in a drop without a limit, which does not record who has an order at all.
+const ORDERS_SEARCHED_WITHOUT_LIMIT: usize = 5;
+
+pub struct PageEngine {
+    state: AppState,
+    rate_limiter: Option<RateLimiter>,
+}
+
+impl PageEngine {
+    pub fn new(state: AppState) -> Self {
+        PageEngine { rate_limiter: state.limits.clone().map(RateLimiter::new), state }
+    }
+
+    /// Pages have sessions. An API key in their cookie is refused, since these calls do not check its scopes.
+    async fn authenticate(&self, call: Call<'_>) -> Result<Caller, Problem> {
+        if call.token.starts_with(ApiKeyToken::PREFIX) {
+            return Err(Problem::unauthenticated(text("detail-bad-token")));
+        }
+        identify(&self.state, call.token).await.map(Caller)
+    }
+
+    async fn account(&self, call: Call<'_>, checks_inbox: bool) -> Result<Versioned<SignedIn>, Problem> {
+        let (state, id) = (&self.state, self.authenticate(call).await?.account_id());
+        consistency::wait_for(state, call.min_index).await?;
+        let Versioned { value: (account, query), index } = read_state(&*state.backend, |view| {
+            Ok((accounts::get(view, id)?, checks_inbox.then(|| InboxQuery::new(view, id, None, 1)).transpose()?))
+        })?;
+        let account = match account {
+            Some(account) => account,
+            // The token is valid, so the account exists and this node has not applied it yet.
+            None => load_account(state, id).await?,
+        };
+        let has_unread = match query {
+            Some(query) => inbox::is_newest_unread(state, query).await?,
+            None => false,
+        };
+        Ok(Versioned { value: SignedIn { account: account_shape(&account), has_unread }, index })
+    }
+
+    async fn participation(&self, call: Call<'_>, drop_id: &str) -> Result<Versioned<Participation>, Problem> {
+        let (state, account) = (&self.state, self.authenticate(call).await?.account_id());
+        let drop_id = drop_id.parse().map_err(|_| Problem::not_found("drop"))?;
+        consistency::wait_for(state, call.min_index).await?;
+        // Loading the key reads the state, which must not happen within another read.
+        let key = state.statement_key().ok();
+        let Versioned { value: (mut participation, entry), index } = read_state(&*state.backend, |view| {
+            let Some(drop) = drops::get(view, drop_id)? else { return Ok(Default::default()) };
+            let entry = match key.filter(|_| drop.draw.is_some()).map(|key| key.alias(drop_id, account)) {
+                Some(alias) => draws::load_entry(view, drop_id, alias)?.map(|entry| (alias, entry)),
+                None => None,
+            };
+            Ok((read_participation(view, &drop, account)?, entry))
+        })?;
+        if let Some((alias, entry)) = entry {
+            participation.entry = entry.for_page(state, drop_id, alias).await?;
+        }
+        Ok(Versioned { value: participation, index })
+    }
+
+    async fn order(&self, call: Call<'_>, key: &str, order: PlaceOrder) -> Result<Versioned<String>, Problem> {
+        let caller = self.authenticate(call).await?;
+        // The page has counted towards its address.
+        if let Some(rate_limiter) = &self.rate_limiter {
+            rate_limiter.admit_account(&caller.0).await?;
+        }
+        let (id, index) =
+            handlers::orders::purchase_typed(&self.state, &caller, &self.context(call), key, order).await?;
+        Ok(Versioned { value: id.to_string(), index })
+    }
+
+    fn context(&self, call: Call<'_>) -> Context {
+        let (request_id, client) = match call.extensions.get::<Context>() {
+            Some(page) => (page.request_id.clone(), page.client),
+            None => (RequestId::from_headers(&HeaderMap::new()), INTERNAL_CLIENT),
+        };
+        Context { request_id, client, body: Bytes::new(), caller: None, arrived_at: self.state.now() }
+    }
+
+    fn reply<T>(&self, call: Call<'_>, result: Result<Versioned<T>, Problem>) -> Reply<T> {
+        match result {
+            Ok(Versioned { value, index }) => Reply { result: Ok(value), index },
+            Err(problem) => Reply {
+                result: Err(Box::new(problem.shape(self.context(call).request_id.as_str()))),
+                index: problem.index().unwrap_or_else(|| self.state.backend.applied()),
+            },
+        }
+    }
+}
+
+impl Engine for PageEngine {
+    fn node_id(&self) -> u64 {
+        self.state.node_id
+    }
+
+    fn applied(&self) -> u64 {
+        self.state.backend.applied()
+    }
+
+    fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn> {
+        Box::pin(async move { self.reply(call, self.account(call, checks_inbox).await) })
+    }
+
+    fn read_participation<'a>(&'a self, call: Call<'a>, drop_id: &'a str) -> Pending<'a, Participation> {
+        Box::pin(async move { self.reply(call, self.participation(call, drop_id).await) })
+    }
+
+    fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {
+        Box::pin(async move { self.reply(call, self.order(call, idempotency_key, order).await) })
+    }
+}
+
+/// Everything but the entry in a draw.
+fn read_participation(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Participation, FatalError> {
+    if drop.phase == Phase::Scheduled {
+        let follows = follows::edge(view, account, drop.creator_id)?.is_some();
+        let channels = follows.then(|| messaging::channels(view, account)).transpose()?;
+        return Ok(Participation { channels: channels.as_ref().map(channels_shape), ..Participation::default() });
+    }
+    let waiting = waitlist::read_place(view, drop.id, account)?;
+    // An offered order is as old as the place in line, so it may be far down in the list.
+    let offered = waiting.as_ref().and_then(|place| place.order_id.as_ref()?.parse().ok());
+    let order = match newest_unpaid(view, drop, account)? {
+        Some(order) => Some(order),
+        None => offered.map(|id| orders::get(view, id)).transpose()?.flatten().filter(is_unpaid),
+    };
+    let unpaid_order = order.map(|order| UnpaidOrder {
+        id: order.id.to_string(),
+        quantity: order.quantity,
+        hold_expires_at: format::time(order.held_until()),
+    });
+    Ok(Participation { unpaid_order, waiting, ..Participation::default() })
+}
+
+fn newest_unpaid(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Option<orders::Order>, FatalError> {
+    let searched = match drop.per_customer_limit {
+        0 => ORDERS_SEARCHED_WITHOUT_LIMIT,
+        // Nearly everybody at an opening has nothing, and this lookup costs much less than a scan.
+        _ if drops::units_of(view, drop.limit_drop_id(), account)? == 0 => return Ok(None),
+        _ => ORDERS_SEARCHED,
+    };
+    let newest = orders::of_buyer(view, account, None, searched)?;
+    Ok(newest.into_iter().find(|order| order.drop_id == drop.id && is_unpaid(order)))
+}
+
+fn is_unpaid(order: &orders::Order) -> bool {
+    matches!(order.status, orders::Status::Reserved | orders::Status::Paying)
+}

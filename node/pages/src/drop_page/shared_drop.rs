@@ -1,0 +1,62 @@
+//! Everything about a drop's page that does not depend on the visitor.
+
+use std::sync::Arc;
+
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::drops::ReadDrop;
+use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::operations as op;
+
+use super::{Listing, PublicPart};
+use crate::early_access::opened_main_drop;
+use crate::error_page::PageError;
+use crate::page_cache::{Cacheable, Subject, estimate_bytes};
+use crate::request_context::RequestContext;
+
+pub struct SharedDrop {
+    pub listing: Listing,
+    pub public: PublicPart,
+    /// For an early access that is over: the id of the drop that its link leads on to.
+    pub opened_main_id: Option<String>,
+}
+
+impl SharedDrop {
+    /// Includes what the visitor had written before this request.
+    pub async fn get(context: &RequestContext, id: &str) -> Result<Arc<Self>, PageError> {
+        SharedDrop::including(context, id, context.min_index_before()).await
+    }
+
+    /// Includes what the visitor has written in this request, too. In a crowd that takes a render for each log entry.
+    pub async fn latest(context: &RequestContext, id: &str) -> Result<Arc<Self>, PageError> {
+        SharedDrop::including(context, id, context.api().min_index()).await
+    }
+
+    async fn including(context: &RequestContext, id: &str, index: Option<u64>) -> Result<Arc<Self>, PageError> {
+        context.shared(Subject::Drop(id.to_owned()), index, |context| SharedDrop::load(context, id)).await
+    }
+
+    async fn load(context: RequestContext, id: &str) -> Result<Self, PageError> {
+        let drop = load_drop(&context, id).await?;
+        let opened_main_id = opened_main_drop(&context, &drop).await;
+        let listing = Listing::load(&context, drop).await?;
+        let public = PublicPart::render(&listing, context.branding(), context.now());
+        Ok(SharedDrop { listing, public, opened_main_id })
+    }
+}
+
+impl Cacheable for SharedDrop {
+    fn bytes(&self) -> usize {
+        let Listing { drop, product, creator, .. } = &self.listing;
+        estimate_bytes(&(drop, product, creator)) + self.public.bytes()
+    }
+}
+
+/// A drop as this node knows it, so that it can also be seen without a majority. One that this node does not know may
+/// be new.
+pub async fn load_drop(context: &RequestContext, id: &str) -> Result<Drop, PageError> {
+    let local = op::ReadDrop::new(id).with_query(ReadDrop::new(Some(Consistency::Local)));
+    match context.api().get_optional(local).await? {
+        Some(drop) => Ok(drop),
+        None => context.api().get(op::ReadDrop::new(id)).await,
+    }
+}

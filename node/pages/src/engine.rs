@@ -1,0 +1,78 @@
+//! The calls that every visitor of an opening causes. They take and return typed values, without JSON or the router.
+//!
+//! The node implements them with the code of the API's handlers, so authorization, limits and errors are the same.
+
+use futures_util::future::BoxFuture;
+use http::Extensions;
+use livedrop_proto::rest::Problem;
+use livedrop_proto::rest::accounts::Account;
+use livedrop_proto::rest::messaging::Channels;
+use livedrop_proto::rest::orders::PlaceOrder;
+use livedrop_proto::rest::waitlist::WaitlistPlace;
+
+/// The node that serves the pages.
+pub trait Engine: Send + Sync + 'static {
+    fn node_id(&self) -> u64;
+
+    /// The log index that this node has applied.
+    fn applied(&self) -> u64;
+
+    /// Reads the caller's account from this node, as `GET /v1/me` does, and with `checks_inbox` the unread mark.
+    fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn>;
+
+    /// Reads what the caller has to do with a drop, from one snapshot of this node.
+    fn read_participation<'a>(&'a self, call: Call<'a>, drop_id: &'a str) -> Pending<'a, Participation>;
+
+    /// Places an order, as `POST /v1/orders` does, and returns its id.
+    fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String>;
+}
+
+/// On whose behalf the engine is called.
+#[derive(Clone, Copy)]
+pub struct Call<'a> {
+    /// The access token of the visitor's session.
+    pub token: &'a str,
+    /// Reads wait until the node has applied this log index.
+    pub min_index: Option<u64>,
+    /// What the node attached to the page's request: the client address and the request id.
+    pub extensions: &'a Extensions,
+}
+
+pub type Pending<'a, T> = BoxFuture<'a, Reply<T>>;
+
+/// The result of a call, and the log index that it reflects.
+pub struct Reply<T> {
+    pub result: Result<T, Box<Problem>>,
+    pub index: u64,
+}
+
+/// What the header of every page shows.
+pub struct SignedIn {
+    pub account: Account,
+    pub has_unread: bool,
+}
+
+/// What one account has to do with a drop.
+#[derive(Default)]
+pub struct Participation {
+    pub unpaid_order: Option<UnpaidOrder>,
+    pub waiting: Option<WaitlistPlace>,
+    /// Absent if the account has left the draw.
+    pub entry: Option<Entry>,
+    /// Before the opening, and only for a follower of the creator: how the account is notified.
+    pub channels: Option<Channels>,
+}
+
+/// An order that holds units.
+pub struct UnpaidOrder {
+    pub id: String,
+    pub quantity: u32,
+    pub hold_expires_at: String,
+}
+
+/// An entry in a draw.
+pub struct Entry {
+    pub sku: String,
+    /// Absent until the draw has taken place.
+    pub place: Option<u64>,
+}

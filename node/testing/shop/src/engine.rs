@@ -1,0 +1,67 @@
+//! The typed calls of pages, recorded and refused like the requests that they stand for.
+
+use std::sync::Arc;
+
+use livedrop_http::rest::PageEngine;
+use livedrop_pages::engine::{Call, Engine, Participation, Pending, Reply, SignedIn};
+use livedrop_proto::rest::orders::PlaceOrder;
+
+use crate::Shop;
+use crate::faults::{self, Fault};
+
+struct FaultyEngine {
+    shop: Shop,
+    engine: PageEngine,
+}
+
+impl Shop {
+    /// The engine of the first node. Of the faults, only refusals apply to it.
+    pub fn engine(&self) -> Arc<dyn Engine> {
+        Arc::new(FaultyEngine { shop: self.clone(), engine: PageEngine::new(self.0.nodes[0].state.clone()) })
+    }
+}
+
+impl FaultyEngine {
+    /// `line` is the method and path of the request, and `body` its JSON.
+    fn call<'a, T: Send + 'a>(&'a self, line: String, body: String, call: Pending<'a, T>) -> Pending<'a, T> {
+        Box::pin(async move {
+            let refusal = |status, code| {
+                let problem = serde_json::from_value(faults::problem_json(status, code)).expect("it is a problem");
+                Reply { result: Err(problem), index: self.applied() }
+            };
+            let fault = faults::record_call(&self.shop, line, body);
+            if let Some(Fault::Refuse(status, code)) = fault {
+                return refusal(status, code);
+            }
+            self.shop.catch_up("").await;
+            let reply = call.await;
+            match fault {
+                Some(Fault::ApplyThenRefuse(status, code)) => refusal(status, code),
+                _ => reply,
+            }
+        })
+    }
+}
+
+impl Engine for FaultyEngine {
+    fn node_id(&self) -> u64 {
+        self.engine.node_id()
+    }
+
+    fn applied(&self) -> u64 {
+        self.engine.applied()
+    }
+
+    fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn> {
+        self.call("GET /v1/me".into(), String::new(), self.engine.read_account(call, checks_inbox))
+    }
+
+    fn read_participation<'a>(&'a self, call: Call<'a>, drop_id: &'a str) -> Pending<'a, Participation> {
+        self.call("GET /v1/me/orders".into(), String::new(), self.engine.read_participation(call, drop_id))
+    }
+
+    fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {
+        let body = serde_json::to_string(&order).expect("API types serialize to JSON");
+        self.call("POST /v1/orders".into(), body, self.engine.place_order(call, idempotency_key, order))
+    }
+}
