@@ -17,18 +17,18 @@ binaries := --locked --package livedrop-node --package livedrop-client --bins
 last := $(CARGO_TARGET_DIR)/last
 remember = ln -sfn $(1) $(last)
 
-help: ## what there is
+help: ## lists the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
 
-set-up: ## installs what a build needs and the machine lacks (libclang, by apt)
+set-up: ## installs missing build dependencies (libclang, with apt)
 	@scripts/set-up build
 
-build: set-up ## livedropd and livedropctl, in the target folder
+build: set-up ## builds livedropd and livedropctl in the target folder
 	@cargo build --release $(binaries)
 	@$(call remember,$(bin))
 	@echo "built $(bin)/livedropd and $(bin)/livedropctl"
 
-profile: set-up ## measures a run of purchases, for all later `make dist`; takes LLVM's llvm-profdata
+profile: set-up ## records a purchase profile for later `make dist` builds (PGO); needs llvm-profdata
 	@CARGO_TARGET_DIR=$(CARGO_TARGET_DIR) scripts/profile $(profiles)
 
 # The newest one, if there is any.
@@ -36,11 +36,11 @@ profiles := $(CARGO_TARGET_DIR)/profile
 measured = $(lastword $(sort $(wildcard $(profiles)/*.profdata)))
 by-profile = $(and $(measured),--config 'target."cfg(all())".rustflags=["-Cprofile-use=$(measured)"]')
 
-dist: set-up ## the same for packages: each program optimised as a whole, which takes some minutes more
+dist: set-up ## builds the binaries for packages, with link-time optimisation; takes a few minutes longer
 	@cargo $(by-profile) build --profile dist $(binaries)
 	@echo "built $(dist)/livedropd and $(dist)/livedropctl"
 
-dist-test: dist ## the tests that start real nodes, with the binaries for packages
+dist-test: dist ## runs the cluster tests with the binaries for packages
 	@LIVEDROPD=$(dist)/livedropd LIVEDROPCTL=$(dist)/livedropctl cargo nextest run -E 'binary(cluster) or binary(campaign)'
 
 harness: set-up
@@ -53,18 +53,18 @@ demo-build: set-up
 	@cargo build $(binaries)
 	@$(call remember,$(dev))
 
-demo: demo-build ## three nodes with a seeded shop on 8081, 8082, 8083; DEMO="--empty --dir DIR" passes flags on
+demo: demo-build ## runs three nodes with sample data on 8081, 8082, 8083; DEMO="--empty --dir DIR" passes flags
 	@exec $(dev)/livedropd demo $(DEMO)
 
-screenshots: demo-build ## retakes the README's screenshots from a new demo; installs Chromium if it is missing
+screenshots: demo-build ## retakes the screenshots in docs/images from a new demo; installs Chromium if it is missing
 	@scripts/set-up browser
 	@scripts/screenshots $(dev)/livedropd
 
-package: dist ## a Debian package of the binaries; TO=DIR says where to
+package: dist ## builds a Debian package; TO=DIR sets the output folder
 	@scripts/set-up package
 	@cluster-config/debian/build $(dist) $(or $(TO),$(bin))
 
-check: format clippy ## formatting, clippy and the tests that start no cluster
+check: format clippy ## checks formatting and clippy, and runs the tests that need no cluster
 	@cargo nextest run --locked --profile quick
 
 format:
@@ -73,21 +73,21 @@ format:
 clippy: set-up
 	@cargo clippy --workspace --all-targets --locked -- --deny warnings
 
-lint: set-up ## the rules for dependencies, scripts, stylesheets, and files for containers
+lint: set-up ## lints dependencies, scripts, stylesheets and container files
 	@scripts/lint
 
 # It lists the missing system packages and, on a terminal, asks before it installs them. Tools are installed while the
 # tests compile. A test whose tool is missing is counted as ignored, with the reason. With CI=true that fails the run if the
 # tool could have been installed; with REQUIRE_ALL=1 every skipped test does.
-test: ## everything that a change must pass
+test: ## runs everything that a change must pass
 	@scripts/test
 
-countries: ## the tables of countries and address formats, after an update of scripts/countries or tests/tools/addresses
+countries: ## regenerates the country and address format tables, after a change to scripts/countries or tests/tools/addresses
 	@scripts/set-up countries
 	@node scripts/countries/generate.mjs
 	@node scripts/countries/addresses.mjs
 
-proto: ## the Rust code of the peer protocol from proto/proto/*.proto, after a change there
+proto: ## regenerates the Rust code of the peer protocol from proto/proto/*.proto
 	@cp Cargo.lock proto/generate/Cargo.lock
 	@cd proto && cargo run --quiet --manifest-path generate/Cargo.toml
 
@@ -95,10 +95,10 @@ proto: ## the Rust code of the peer protocol from proto/proto/*.proto, after a c
 ledger := $(CARGO_TARGET_DIR)/LEDGER.jsonl
 now = --commit $$(git describe --always --exclude '*' --abbrev=10 --dirty=+) --when $$(date -u +%FT%TZ)
 
-scenarios: harness ## the long versions of the cluster tests, with their figures; SCENARIO="--help" lists them
+scenarios: harness ## runs the long cluster tests and prints their figures; SCENARIO="--help" lists them
 	@exec $(bin)/scenarios --ledger $(ledger) $(SCENARIO)
 
-jepsen: harness ## torments clusters in every way there is, and checks every answer; JEPSEN="--help" says how
+jepsen: harness ## injects faults into real clusters and checks every response; JEPSEN="--help" lists the options
 	@exec $(bin)/jepsen --folder $(CARGO_TARGET_DIR)/jepsen --ledger $(ledger) $(JEPSEN)
 
 # The simulation has a workspace of its own, with the versions and the profiles of this one: it replaces RocksDB and is
@@ -110,7 +110,7 @@ simulation-profile = release
 simulation-build simulation-test: simulation-profile = dev
 SEEDS ?= 500
 
-simulation: set-up ## whole clusters in one thread, each from one seed; goes on where it stopped, SEEDS=500 further ones
+simulation: set-up ## runs deterministic cluster simulations, continuing after the last seed; SEEDS=500 sets how many
 	@$(call simulate) -- many --seeds $(SEEDS) --jobs $$(nproc) --ledger $(ledger) $(now)
 
 simulation-build: set-up
@@ -122,7 +122,7 @@ simulation-test: simulation-build
 	@$(call simulate) -- many --from $$((RANDOM * 32768 + RANDOM + 1000000)) --seeds 100 --jobs $$(nproc)
 	@$(call simulate) -- decoders --cases 10000 --seed $$RANDOM
 
-decoders: set-up ## whatever reads bytes from outside, given bytes that are nearly right; CASES=1000000 for each
+decoders: set-up ## fuzzes the decoders of external input; CASES=1000000 sets the cases for each
 	@$(call simulate) -- decoders --cases $(or $(CASES),1000000) --seed $$RANDOM --ledger $(ledger) $(now)
 
 ledger: harness ## prints the results of all runs of scenarios, jepsen, simulation and decoders, as tables
@@ -135,11 +135,11 @@ injected-bugs: set-up ## injects bugs into the simulation, and prints which inva
 measure = cd bench && cargo run --profile $(2) --quiet --locked -- $(1) \
 	--bin $(CARGO_TARGET_DIR)/$(2) --to $(CARGO_TARGET_DIR)/bench --commit $$(git describe --always --dirty) --when $$(date -u +%FT%TZ)
 
-bench: build ## every workload on a new cluster, in three rounds: a table, JSON and a plot; BENCH="--help" says how
+bench: build ## benchmarks every workload in three rounds and writes a table, JSON and a plot; BENCH="--help" lists the options
 	@$(call measure,workloads,release) $(BENCH)
 
 # What is missing is found before minutes of compiling.
-bench-peers: ## purchases beside the same shop on Postgres, Redis and etcd: rate, processor time, latency; PEERS="--help" says how
+bench-peers: ## compares purchases with the same shop on Postgres, Redis and etcd: rate, CPU time, latency; PEERS="--help" lists the options
 	@scripts/set-up peers
 	@$(MAKE) --no-print-directory dist
 	@$(call measure,peers,dist) $(PEERS)
