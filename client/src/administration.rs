@@ -1,5 +1,7 @@
 //! The state of the cluster and its administration. Use [`Client::at`] to ask one node.
 
+use std::time::Duration;
+
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts::{Account, Role};
 use livedrop_proto::rest::admin::{
@@ -8,6 +10,7 @@ use livedrop_proto::rest::admin::{
 };
 use livedrop_proto::rest::audit::{AuditRecord, ReadAudit};
 use livedrop_proto::rest::cluster::Cluster;
+use livedrop_proto::rest::doctor::{DoctorQuery, DoctorReport};
 use livedrop_proto::rest::health::ClusterHealth;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
@@ -122,6 +125,12 @@ impl Client {
     /// The status of the responding node.
     pub async fn node_status(&self) -> Result<NodeStatus, Error> {
         Ok(self.execute(Call::new(op::ReadNodeStatus::new())).await?.body)
+    }
+
+    /// Has the responding node check the shop's setup. Nodes before version 0.3.0 respond with `not_found`.
+    pub async fn doctor(&self, query: &DoctorQuery) -> Result<DoctorReport, Error> {
+        let client = self.with_longer_timeout(Duration::from_secs(20));
+        Ok(client.execute(Call::new(op::ReadDoctorReport::new().with_query(query.clone()))).await?.body)
     }
 
     /// The state hash of the responding node, at a log index or at what it has applied.

@@ -38,6 +38,7 @@ use livedrop_http::auth::RelyingParty;
 use livedrop_http::event_streams::{self, Hub};
 use livedrop_http::limits::ClusterLimiter;
 use livedrop_http::rest::{self, AppState};
+use livedrop_workers::doctor::{self, Doctor};
 use livedrop_workers::draws::{self, Beacon};
 use livedrop_workers::mail::{MailWorker, Mailer};
 use livedrop_workers::payments::worker::PaymentWorker;
@@ -176,6 +177,9 @@ async fn serve(
     peer_services.set_operator_handler(members.clone());
     peer_services.set_join_handler(members.clone());
     consensus_runtime.spawn(members.run(stop.clone()));
+    if let Some(own) = settings::initial_members(config).remove(&config.node.id) {
+        consensus_runtime.spawn(members::record_own_addresses(consensus.clone(), own, stop.clone()));
+    }
     let mut removed =
         consensus_runtime.spawn(members::wait_until_removed(consensus.clone(), reader.clone(), stop.clone()));
     let registration = consensus_runtime.spawn(join::join_and_register(
@@ -197,7 +201,7 @@ async fn serve(
         reads,
         telemetry: telemetry.clone(),
         readiness,
-        peer_tls,
+        peer_tls: peer_tls.clone(),
     });
     let backend = Arc::new(backend);
     let auth = background::spawn_auth(config, &consensus, &reader, &proposer, &stop);
@@ -251,7 +255,16 @@ async fn serve(
         search::spawn(settings::search(config, incarnation), source, search, stop.clone())
     });
     let indexer = indexer.transpose().context("starting search")?;
+    let checked = doctor::Parts {
+        backend: backend.clone(),
+        mailer: mailer.clone(),
+        peer_tls,
+        http_tls: http_tls.clone(),
+        public_url: public_url.clone(),
+        legal_pages: branding.pages(),
+    };
     let state = AppState::new(rest::Parts {
+        doctor: Some(Doctor::new(config, checked)?),
         event_hub: feed.clone(),
         backend,
         auth,

@@ -2,12 +2,15 @@
 
 use std::net::TcpListener;
 use std::path::Path;
+use std::process::Command;
 use std::time::{Duration, Instant};
 
-use livedrop_harness::api::{Account, Api};
+use livedrop_harness::api::{Account, Api, PASSWORD};
 use livedrop_harness::cluster::{Demo, Ports};
 use rustix::process::{Pid, Signal, kill_process, test_kill_process};
 use serde_json::json;
+
+use crate::browser::Browser;
 
 /// A timeout far above the usual duration.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -111,4 +114,30 @@ fn a_demo_starts_nothing_when_a_port_is_taken() {
     let lines_read = String::from_utf8_lossy(&output.stderr);
     assert!(lines_read.contains(&format!("port {} (node 1, for HTTP) is taken", ports.port(0))), "{lines_read}");
     assert!(!directory.exists());
+}
+
+#[tokio::test]
+async fn an_empty_demo_offers_only_accounts_that_exist_and_says_how_to_begin() {
+    let (directory, ports) = (tempfile::tempdir().unwrap(), Ports::reserve(Demo::PORTS).unwrap());
+    let mut command = Demo::command(directory.path(), Some(&ports)).unwrap();
+    // Without a path, the demo names the `livedropctl` beside it.
+    command.args(["--empty", "--nodes", "1"]).env("PATH", "");
+    let mut demo = Demo::run(command).unwrap();
+    let lines = demo.wait_line("ready").unwrap();
+    let node = format!("http://127.0.0.1:{}", ports.port(0));
+    let sign_in_page = async || Browser::new(&node).unwrap().get("/sign-in").await.unwrap().1;
+    let page = sign_in_page().await;
+    assert!(page.contains("no sample accounts") && !page.contains("@demo.example"), "{page}");
+
+    let create = lines.iter().find(|line| line.contains("account create")).expect("it says how to begin");
+    let created = Command::new("sh").args(["-c", create]).env("LIVEDROPCTL_PASSWORD", PASSWORD).output().unwrap();
+    assert!(created.status.success(), "{created:?}");
+    let mut operator = Browser::signed_in(&node, "you@example.com", PASSWORD).await.unwrap();
+    assert_eq!(operator.get("/ops").await.unwrap().0, 200);
+
+    let password = "demo-willow-teapot-7";
+    let ada = json!({ "email": "ada@demo.example", "password": password, "display_name": "Ada", "role": "buyer" });
+    Api::new().unwrap().post(&format!("{node}/v1/accounts"), None, ada).await.unwrap();
+    let page = sign_in_page().await;
+    assert!(page.contains("ada@demo.example") && !page.contains("nora@demo.example"), "{page}");
 }

@@ -3,10 +3,12 @@
 #![allow(clippy::unwrap_used, reason = "a panic fails the test")]
 
 mod accounts;
+mod browser;
 mod certificates;
 mod connect;
 mod crowds;
 mod demo;
+mod doctor;
 mod draws;
 mod health;
 mod load;

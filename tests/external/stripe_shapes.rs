@@ -70,6 +70,17 @@ async fn make_every_call(cluster: &mut Cluster, gateway: &Gateway) -> Result<()>
         .await?;
     ensure!(gateway.domains(&account) == ["shop.example"], "wallets need the domain on each account");
     gateway.set_access(&account, false)?;
+    // `livedropctl doctor` makes these two requests, but it would also connect to the public URL.
+    gateway.set_webhook_endpoint("https://shop.example/v1/webhooks/stripe", &["*"], true);
+    for path in ["/v1/account", "/v1/webhook_endpoints?limit=100"] {
+        let request = reqwest::Client::builder().no_proxy().build()?.get(format!("{}{path}", gateway.url()));
+        request
+            .bearer_auth("sk_test_double")
+            .header("stripe-version", "2024-06-20")
+            .send()
+            .await?
+            .error_for_status()?;
+    }
     // The double has no route that the shop does not need.
     for operation in Operation::ALL {
         wait_for_request(gateway, &format!("{operation:?}"), |it| it.operation == Some(operation)).await?;

@@ -23,6 +23,7 @@ pub enum Exit {
     Unreachable = 3,
     NotFound = 4,
     Refused = 5,
+    Warning = 6,
 }
 
 impl From<Exit> for ExitCode {
@@ -160,9 +161,9 @@ fn advice_on(code: &str, status: u16) -> &'static str {
         (code::NO_QUORUM, _) => "start more nodes (`livedropctl status`), then repeat",
         (code::OUTCOME_UNKNOWN, _) => MAY_BE_APPLIED,
         (code::UNAUTHENTICATED, _) => "run `livedropctl login`, or use a valid --token-file",
-        (code::BAD_CREDENTIALS, _) => "check the address, and the password or the code",
+        (code::BAD_CREDENTIALS, _) => "check the email address, and the password or the code",
         (code::SIGN_IN_AGAIN, _) => "run `livedropctl login`, then repeat it",
-        (code::MISSING_RIGHT, _) => "sign in, or use a key with this right (`livedropctl api-key create`)",
+        (code::MISSING_RIGHT, _) => "sign in, or use a key with this scope (`livedropctl api-key create`)",
         (code::FORBIDDEN, _) => "use an account with the required role; operators can use --token-file",
         (code::DROP_NOT_OPEN, _) => "repeat it when the drop is open",
         (code::ADDRESS_REQUIRED, _) => {
@@ -170,8 +171,10 @@ fn advice_on(code: &str, status: u16) -> &'static str {
         }
         (code::DRAW_ONLY, _) => "enter with `livedropctl draw enter`",
         (code::ACCESS_NEEDED, _) => "if you have its code, open it with `livedropctl drop unlock`",
-        (code::EMAIL_TAKEN, _) => "sign in to that account, or use another address",
-        (code::EMAIL_NOT_VERIFIED, _) => "open the link in the mail to you; the settings in the shop send it again",
+        (code::EMAIL_TAKEN, _) => "sign in to that account, or use another email address",
+        (code::EMAIL_NOT_VERIFIED, _) => {
+            "open the link in your confirmation email; you can resend it from the shop's settings page"
+        }
         (code::WEAK_PASSWORD, _) => "use several unrelated words",
         (code::IDEMPOTENCY_KEY_REUSED, _) => "use a new key for a new purchase",
         (code::PICTURES_FULL, _) => "take pictures off products; they are removed a day later",

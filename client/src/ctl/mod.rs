@@ -17,6 +17,7 @@ mod connect;
 mod context;
 mod defaults;
 mod delivery;
+mod doctor;
 mod drain;
 mod draw;
 mod drop;
@@ -30,6 +31,7 @@ mod hash;
 mod inbox;
 mod key;
 mod list_file;
+mod local_node;
 mod login;
 mod mail;
 mod member;
@@ -62,6 +64,7 @@ use std::pin::Pin;
 use std::process::ExitCode;
 use std::sync::OnceLock;
 
+use clap::parser::ValueSource;
 use clap::{CommandFactory, FromArgMatches};
 
 use context::Context;
@@ -77,18 +80,20 @@ pub fn set_version(version: &'static str) {
 
 /// Parses the arguments and runs the command.
 pub fn main() -> ExitCode {
-    let cli = match tree().try_get_matches().and_then(|matches| Cli::from_arg_matches(&matches)) {
-        Ok(cli) => cli,
-        Err(error) => {
-            // Help and version are printed to standard output. A closed pipe is no error.
-            let _ = error.print();
-            return if error.use_stderr() { Exit::Usage.into() } else { Exit::Ok.into() };
-        }
-    };
+    let (cli, matches) =
+        match tree().try_get_matches().and_then(|matches| Ok((Cli::from_arg_matches(&matches)?, matches))) {
+            Ok(parsed) => parsed,
+            Err(error) => {
+                // Help and version are printed to standard output. A closed pipe is no error.
+                let _ = error.print();
+                return if error.use_stderr() { Exit::Usage.into() } else { Exit::Ok.into() };
+            }
+        };
+    let has_endpoints = matches.value_source("endpoints") != Some(ValueSource::DefaultValue);
     let runtime =
         tokio::runtime::Builder::new_current_thread().enable_all().build().expect("the runtime can be started");
     // Boxed, so that the runtime's code is compiled for one future type only.
-    let running: Pin<Box<dyn Future<Output = _>>> = Box::pin(run(cli));
+    let running: Pin<Box<dyn Future<Output = _>>> = Box::pin(run(cli, has_endpoints));
     match runtime.block_on(running) {
         Ok(exit) => exit.into(),
         Err(CommandError::PipeClosed) => Exit::Ok.into(),
@@ -104,11 +109,15 @@ pub fn tree() -> clap::Command {
     Cli::command().version(VERSION.get().copied().unwrap_or(env!("CARGO_PKG_VERSION")))
 }
 
-async fn run(cli: Cli) -> Result<Exit, CommandError> {
+async fn run(mut cli: Cli, has_endpoints: bool) -> Result<Exit, CommandError> {
+    if !has_endpoints && cli.command.contacts_nodes() {
+        local_node::apply_defaults(&mut cli.global)?;
+    }
     let global = if cli.command.contacts_nodes() { cli.global } else { cli.global.without_credentials() };
     let context = Context::new(global)?;
     match cli.command {
         Command::Status => status::run(&context).await,
+        Command::Doctor => doctor::run(&context).await,
         Command::Hash(args) => hash::run(&context, args).await,
         Command::Drain(args) => drain::run(&context, args).await,
         Command::Trace(args) => trace::run(&context, args).await,

@@ -19,7 +19,8 @@ Exit codes:
   2  invalid command line, or an import skipped entries
   3  no node can be reached, or the cluster has no majority
   4  not found
-  5  refused: sold out, limit reached, payment declined, not allowed, …";
+  5  refused: sold out, limit reached, payment declined, not allowed, …
+  6  doctor has only warnings, or checks that could not run";
 
 /// Use and operate a Live Drops cluster.
 #[derive(Debug, Parser)]
@@ -35,7 +36,7 @@ pub struct Cli {
 #[derive(Debug, Args)]
 #[command(next_help_heading = "Global options")]
 pub struct GlobalArgs {
-    /// The addresses of the nodes, separated by commas; if one does not respond, the next is tried
+    /// The URLs of the nodes, separated by commas; if one does not respond, the next is tried
     #[arg(
         long,
         env = "LIVEDROPCTL_ENDPOINTS",
@@ -56,7 +57,7 @@ pub struct GlobalArgs {
     /// Files with bearer tokens, such as a node's operator.token, which are tried in turn
     #[arg(long, env = "LIVEDROPCTL_TOKEN_FILE", global = true, value_name = "FILE,…", value_delimiter = ',')]
     pub token_file: Vec<PathBuf>,
-    /// The certificate of the cluster's authority, to verify the nodes
+    /// The certificate of the cluster's CA, to verify the nodes
     #[arg(long, env = "LIVEDROPCTL_AUTHORITY", global = true, value_name = "FILE")]
     pub authority: Option<PathBuf>,
     /// Your own certificate, for operator commands that use the nodes' peer ports
@@ -99,6 +100,12 @@ pub enum Format {
 pub enum Command {
     /// Show every node, and whether the cluster can sell; exit code 1 when it cannot
     Status,
+    /// Check the shop's setup on every node, and say what to fix (operators)
+    ///
+    /// Each node checks the payment gateway, Stripe's webhook, the mail relay, the public URL, the proxy, certificates,
+    /// its clock and disk, the legal pages and the last backup. Nothing is changed. The exit code is 1 if there is an
+    /// error, and 6 if there are only warnings or checks that could not run.
+    Doctor,
     /// Compare the state hashes of all nodes at one log index; exit code 1 when they differ (operators)
     // The alias is an abbreviation that was unique in the release.
     #[command(alias = "ha")]
@@ -117,7 +124,7 @@ pub enum Command {
     /// Manage accounts
     #[command(subcommand)]
     Account(account::Command),
-    /// Manage API keys, with which programs use your account
+    /// Manage API keys
     #[command(subcommand)]
     ApiKey(api_key::Command),
     /// Manage products
@@ -138,7 +145,7 @@ pub enum Command {
     /// Manage drops: timed sales with limited stock
     #[command(subcommand)]
     Drop(drop::Command),
-    /// Enter draws, and check that they were fair
+    /// Enter draws and verify their results
     #[command(subcommand)]
     Draw(draw::Command),
     /// Manage orders
@@ -153,7 +160,7 @@ pub enum Command {
     // The alias is an abbreviation that was unique in the release.
     #[command(alias = "e")]
     Events(events::EventsArgs),
-    /// Join or leave the waiting list of a sold-out drop
+    /// Join or leave the waitlist of a sold-out drop
     #[command(subcommand)]
     Waitlist(waitlist::Command),
     /// Follow creators and list followers
@@ -170,10 +177,10 @@ pub enum Command {
     /// Take down drops, products and creators, and restore them
     #[command(subcommand)]
     Takedown(takedown::Command),
-    /// List mails, send them again, and test the relay (operators)
+    /// List emails, send them again, and test the relay (operators)
     #[command(subcommand)]
     Mail(mail::Command),
-    /// Test the alerts on your devices
+    /// Test push notifications on your devices
     #[command(subcommand)]
     Push(push::Command),
     /// List payments, and reconcile them with orders and the payment gateway

@@ -107,6 +107,10 @@ pub struct DemoAccount {
     pub landing_path: &'static str,
 }
 
+/// A request extension with the demo accounts that exist. An empty demo has none.
+#[derive(Debug, Clone, Default)]
+pub struct ExistingDemoAccounts(pub Vec<DemoAccount>);
+
 /// The state that all pages share.
 #[derive(Clone)]
 pub struct Pages(Arc<Inner>);
@@ -270,6 +274,7 @@ fn routes() -> Router<Pages> {
         .route("/studio/webhooks/{id}/{what}", post(studio::webhooks::change))
         .route("/studio/webhooks/{id}/resend/{delivery}", post(studio::webhooks::resend))
         .route("/ops", get(ops::show))
+        .route("/ops/checklist", get(ops::checklist::show))
         .route("/ops/reports", get(ops::reports::list_open))
         .route("/ops/reports/all", get(ops::reports::list_all))
         .route("/ops/reports/{id}", get(ops::reports::show).post(ops::reports::decide))

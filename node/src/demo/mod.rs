@@ -130,6 +130,9 @@ async fn serve(plan: &Plan, options: &Options, events: &mut mpsc::Receiver<Event
         }
     };
     output::print_summary(plan, &pids, shop.as_ref());
+    if options.empty {
+        output::print_first_steps(plan);
+    }
     output::print_ready(plan, began.elapsed());
 
     // Aborted when this function returns.

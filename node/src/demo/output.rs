@@ -8,6 +8,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitStatus;
 use std::time::Duration;
 
+use livedrop_http::rest::OPERATOR_TOKEN_FILE;
+
 use crate::app::settings;
 use crate::demo::certificates;
 use crate::demo::plan::Plan;
@@ -92,6 +94,24 @@ pub(super) fn print_summary(plan: &Plan, pids: &Pids, shop: Option<&SeededShop>)
     print_line("\nTry");
     for command in commands(plan, shop) {
         print_line(format_args!("  {command}"));
+    }
+    print_line("");
+}
+
+/// How to begin without sample data.
+pub(super) fn print_first_steps(plan: &Plan) {
+    let first = &plan.nodes[0];
+    let url = &first.own_member().http;
+    let token = relative_path(&first.node.data_dir.join(OPERATOR_TOKEN_FILE));
+    print_line("To begin");
+    print_line(format_args!("  1. Create an operator, who can sign in at {url}/ops:"));
+    print_line(format_args!(
+        "     {} --endpoints {url} --token-file {token} account create --role operator --email you@example.com",
+        ctl_path()
+    ));
+    print_line(format_args!("  2. Sign up as a seller at {url}/sign-up, and schedule a drop at {url}/studio"));
+    if settings::outbox(first).is_some() {
+        print_line(format_args!("  3. Read the emails that the demo would send at {url}/outbox"));
     }
     print_line("");
 }

@@ -87,7 +87,7 @@ impl Plan {
 
     /// The processes to start.
     pub fn programs(&self) -> anyhow::Result<Vec<Program>> {
-        let executable = std::env::current_exe().context("the path of this program is unknown")?;
+        let executable = std::env::current_exe().context("the path of this binary is unknown")?;
         let program = |node: &NodeConfig| {
             let id = node.node.id;
             Program {

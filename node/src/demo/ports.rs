@@ -16,7 +16,7 @@ pub(super) fn check(plan: &Plan) -> anyhow::Result<()> {
     if !taken.is_empty() {
         let with = if plan.is_new { "" } else { ", with another --dir" };
         bail!(
-            "{}\nstop the programs that use them, or choose other ports with --http-base and --peer-base{with}",
+            "{}\nstop the processes that use them, or choose other ports with --http-base and --peer-base{with}",
             taken.join("\n")
         );
     }

@@ -5,6 +5,7 @@
 pub mod address_retention;
 pub mod cdn;
 mod creator_alerts;
+pub mod doctor;
 pub mod draws;
 mod http_client;
 mod http_response;

@@ -107,6 +107,7 @@ export async function pagesByRole({ nora, ada }) {
     ],
     operator: [
       "/ops",
+      "/ops/checklist",
       "/ops/requests?id=req_unknown",
       "/ops/sellers",
       "/ops/reports",

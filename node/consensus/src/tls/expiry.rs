@@ -15,8 +15,8 @@ const WARN_INTERVAL: Duration = Duration::from_secs(DAY_SECONDS);
 
 /// The expiry of the certificates in use, in seconds since 1970.
 pub(super) struct Expiry {
-    own: CertificateInfo,
-    authority: Option<u64>,
+    pub own: CertificateInfo,
+    pub authority: Option<CertificateInfo>,
 }
 
 /// The time of the last warning.
@@ -25,7 +25,7 @@ pub(super) struct Warned(Option<Instant>);
 
 impl Expiry {
     pub fn from_certificates(contents: &Certificates) -> Self {
-        Expiry { own: contents.own.clone(), authority: contents.authority_until }
+        Expiry { own: contents.own.clone(), authority: contents.authority.clone() }
     }
 
     /// The expiry of the node's own certificate.
@@ -41,7 +41,8 @@ impl Expiry {
     pub fn report(&self, port: &'static str, warned: &mut Warned) {
         let now = crate::clock::now().0 / 1_000;
         let mut near = false;
-        for (certificate, until) in [("own", Some(self.own.not_after)), ("authority", self.authority)] {
+        let authority = self.authority.as_ref().map(|info| info.not_after);
+        for (certificate, until) in [("own", Some(self.own.not_after)), ("authority", authority)] {
             let Some(until) = until else { continue };
             let labels = [("port", port), ("certificate", certificate)];
             metrics::gauge!("livedrop_tls_certificate_expiry_seconds", &labels).set(until as f64);
@@ -69,6 +70,6 @@ impl Expiry {
 pub(super) fn describe() {
     metrics::describe_gauge!(
         "livedrop_tls_certificate_expiry_seconds",
-        "Expiry of the certificate and the authority of a port, in seconds since 1970."
+        "Expiry of a port's certificate and CA certificate, in seconds since 1970."
     );
 }

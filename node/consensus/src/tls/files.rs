@@ -35,8 +35,8 @@ pub(super) struct Certificates {
     pub key: PrivateKeyDer<'static>,
     /// The content of this node's own certificate.
     pub own: CertificateInfo,
-    /// The latest expiry of an authority, in seconds since 1970.
-    pub authority_until: Option<u64>,
+    /// The authority that expires last.
+    pub authority: Option<CertificateInfo>,
 }
 
 impl Files {
@@ -71,11 +71,11 @@ impl Files {
     pub(super) fn parse(&self, texts: &FileContents) -> Result<Certificates, ConfigError> {
         const PEM: &str = "Use the PEM format, as created by `livedropctl cert`.";
         let mut authorities = RootCertStore::empty();
-        let mut authority_until: Option<u64> = None;
+        let mut latest: Option<CertificateInfo> = None;
         if let Some((path, text)) = self.authority.as_ref().zip(texts.authority.as_ref()) {
             for (line, authority) in self.parse_certificates("authority", path, text)? {
-                let until = CertificateInfo::from_der(&authority).ok().map(|about| about.not_after);
-                authority_until = authority_until.max(until);
+                let info = CertificateInfo::from_der(&authority).ok();
+                latest = latest.into_iter().chain(info).max_by_key(|info| info.not_after);
                 let added = authorities.add(authority);
                 added.map_err(|error| self.invalid("authority", path, line, &error.to_string()))?;
             }
@@ -92,7 +92,7 @@ impl Files {
         let own = CertificateInfo::from_der(own).map_err(|error| unreadable(error.to_string()))?;
         let key = PrivateKeyDer::from_pem_slice(texts.key.as_bytes())
             .map_err(|_| self.mistake("key", format!("{} holds no private key", self.key.display()), PEM))?;
-        Ok(Certificates { authorities, chain, key, own, authority_until })
+        Ok(Certificates { authorities, chain, key, own, authority: latest })
     }
 
     /// The certificates of a PEM file, each with the line in which it begins.

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use livedrop_certificates::CertificateInfo;
 use livedrop_config::{ConfigError, NodeConfig};
 use rustls::ServerConfig;
 use rustls::sign::SingleCertAndKey;
@@ -46,6 +47,11 @@ impl HttpTls {
     /// Reloads changed files until `stop`.
     pub async fn run(self, stop: CancellationToken) {
         self.0.run(stop).await;
+    }
+
+    /// The certificate in use.
+    pub fn certificate(&self) -> CertificateInfo {
+        self.0.certificate()
     }
 
     /// Reloads the files now, like SIGHUP.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use livedrop_certificates::Holder;
+use livedrop_certificates::{CertificateInfo, Holder};
 use livedrop_config::{ConfigError, NodeConfig};
 use rustls::pki_types::{CertificateDer, UnixTime};
 use rustls::server::danger::ClientCertVerifier;
@@ -76,6 +76,16 @@ impl PeerTls {
         self.reloading.expires_at()
     }
 
+    /// The certificate in use.
+    pub fn certificate(&self) -> CertificateInfo {
+        self.reloading.certificate()
+    }
+
+    /// The trusted CA that expires last.
+    pub fn authority(&self) -> Option<CertificateInfo> {
+        self.reloading.authority()
+    }
+
     /// Reloads the files now, like SIGHUP.
     pub fn reload(&self) -> ReloadOutcome {
         self.reloading.reload(true)
@@ -130,22 +140,22 @@ impl TlsMaterial {
         match &contents.own.holder {
             Ok(named) if *named == expected => {}
             other => {
-                let named = other.as_ref().map_or_else(ToString::to_string, |named| format!("it is that of {named}"));
+                let named = other.as_ref().map_or_else(ToString::to_string, |named| format!("it belongs to {named}"));
                 let problem = format!("{} is not the certificate of {expected}: {named}", files.certificate.display());
                 let advice =
-                    format!("Create it with `livedropctl cert node --id {node}`, signed by this cluster's authority.");
+                    format!("Create it with `livedropctl cert node --id {node}`, signed by this cluster's CA.");
                 return Err(files.mistake("certificate", problem, &advice));
             }
         }
         let roots = Arc::new(contents.authorities.clone());
         let verifier = client_verifier(&roots, cluster)
-            .map_err(|problem| files.mistake("authority", problem, "Use the authority's certificate."))?;
+            .map_err(|problem| files.mistake("authority", problem, "Use the CA certificate."))?;
         // Verified in the same way as by the peers, so that an error shows up here first.
         let now = UnixTime::since_unix_epoch(std::time::Duration::from_millis(crate::clock::now().0));
         verifier.verify_client_cert(&own.cert[0], &own.cert[1..], now).map_err(|error| {
             let (_, detail) = super::reject_reason(&std::io::Error::other(error));
             let problem = format!("{} would be rejected by the other nodes: {detail}", files.certificate.display());
-            files.mistake("certificate", problem, "Create a new one with `livedropctl cert node` and this authority.")
+            files.mistake("certificate", problem, "Create a new one with `livedropctl cert node` and this CA.")
         })?;
         let server = server_config(&own, verifier).map_err(|error| files.unusable(&error))?;
         Ok(TlsMaterial { server: Arc::new(server), own, roots })

@@ -4,6 +4,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use arc_swap::ArcSwap;
+use livedrop_certificates::CertificateInfo;
 use livedrop_config::ConfigError;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
@@ -70,6 +71,14 @@ impl<T: Send + Sync + 'static> Reloading<T> {
     /// The expiry of the certificate in use, in seconds since 1970.
     pub fn expires_at(&self) -> u64 {
         self.state.lock().unwrap_or_else(PoisonError::into_inner).expiry.at()
+    }
+
+    pub fn certificate(&self) -> CertificateInfo {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner).expiry.own.clone()
+    }
+
+    pub fn authority(&self) -> Option<CertificateInfo> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner).expiry.authority.clone()
     }
 
     /// Checks the files until `stop`: every few seconds, and immediately on SIGHUP.

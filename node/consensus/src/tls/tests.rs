@@ -128,10 +128,7 @@ fn invalid_files_are_reported_with_their_option() {
         &["peer.tls.certificate: ", "is that of livedrop://shop/node/2", "livedrop://shop/node/1"],
     );
     assert_error(Files { key: two.key, ..good() }, &["peer.tls.key: ", "does not match the certificate"]);
-    assert_error(
-        folder.put("node-1", &other.pair(1)),
-        &["peer.tls.certificate: ", "not signed by this cluster's authority"],
-    );
+    assert_error(folder.put("node-1", &other.pair(1)), &["peer.tls.certificate: ", "not signed by this cluster's CA"]);
     let ended = Validity { not_before: 1_000_000_000, not_after: 1_000_100_000 };
     let old = folder.authority.issue_node(None, 1, &[], ended).expect("the certificate is issued");
     assert_error(folder.put("node-1", &old), &["peer.tls.certificate: ", "expired"]);

@@ -36,9 +36,7 @@ pub(super) fn holder(certificate: &CertificateDer<'_>, cluster: &str) -> Result<
         .holder
         .map_err(|error| unknown(&error))?;
     match holder {
-        Holder::Authority { .. } => {
-            Err(untrusted(RejectReason::UnknownName, "it is an authority's certificate".to_owned()))
-        }
+        Holder::Authority { .. } => Err(untrusted(RejectReason::UnknownName, "it is a CA certificate".to_owned())),
         holder if holder.cluster() != cluster => {
             let detail = format!("the certificate is for {holder}, but this is cluster {cluster}");
             Err(untrusted(RejectReason::OtherCluster, detail))
@@ -197,7 +195,7 @@ fn describe_tls_error(error: &Error) -> String {
         Error::NoCertificatesPresented => "it presented no certificate".to_owned(),
         Error::InvalidCertificate(CertificateError::Other(OtherError(other))) => other.to_string(),
         Error::InvalidCertificate(CertificateError::UnknownIssuer | CertificateError::BadSignature) => {
-            "its certificate is not signed by this cluster's authority".to_owned()
+            "its certificate is not signed by this cluster's CA".to_owned()
         }
         other => other.to_string(),
     }

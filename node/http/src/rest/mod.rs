@@ -61,6 +61,7 @@ use livedrop_consensus::exposition::Exposition;
 use livedrop_consensus::propose::ProposeError;
 use livedrop_consensus::telemetry::Telemetry;
 use livedrop_files::address_keys::AddressKeys;
+use livedrop_workers::doctor::Doctor;
 use livedrop_workers::draws::Beacon;
 use livedrop_workers::mail::Mailer;
 use livedrop_workers::payments::connect::Connect;
@@ -146,6 +147,8 @@ pub struct Parts {
     pub event_hub: Arc<Hub>,
     /// `None` if search is disabled.
     pub search: Option<Search>,
+    /// Checks the setup of this node; `None` in tests without a configuration.
+    pub doctor: Option<Arc<Doctor>>,
     /// Names the round that decides a draw.
     pub beacon: Arc<Beacon>,
     /// Set when the node is stopping or drained: `/readyz` fails, and requests in flight complete.

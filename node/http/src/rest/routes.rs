@@ -20,7 +20,7 @@ pub use policy::{BodyLimit, Policy, Wait};
 pub use table::{Route, RouteTable};
 
 use super::handlers::{
-    abuse_reports, accounts, admin, api_keys, catalog, connect, creators, delivery, draws, drops, earnings,
+    abuse_reports, accounts, admin, api_keys, catalog, connect, creators, delivery, doctor, draws, drops, earnings,
     email_status, events, follows, guests, health, inbox, invitations, links, messaging, orders, own_account, own_data,
     own_followers, passkeys, payments, pictures, product_batches, products, profiles, sales, search, second_factor,
     seller_alerts, seller_details, sellers, sessions, statements, stripe, takedowns, waitlist, webhooks, withdrawals,
@@ -289,6 +289,8 @@ fn webhook_routes(routes: &mut Registry) {
 fn operator_routes(routes: &mut Registry) {
     routes.add(routes!(health::cluster));
     routes.add(routes!(health::cluster_health));
+    routes.add(routes!(doctor::echo));
+    routes.add(routes!(doctor::report)).wait(Wait::LongPoll);
     routes.add(routes!(admin::status));
     routes.add(routes!(admin::hash));
     routes.add(routes!(admin::nodes::list));

@@ -250,6 +250,7 @@ impl Node {
             time_zone: None,
             sellers: super::SellerPolicy::default(),
             demo_sign_ins: &[],
+            doctor: None,
             search: Some(Search::default()),
             beacon: BEACON.clone(),
             draining: AtomicBool::new(false),

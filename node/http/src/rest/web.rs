@@ -17,8 +17,9 @@ use axum::middleware::{Next, from_fn_with_state, map_request_with_state};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, Method, header};
 use http_body_util::BodyExt;
+use livedrop_domain::accounts;
 use livedrop_domain::payments::Gateway;
-use livedrop_pages::{ForwardedExtensions, Settings};
+use livedrop_pages::{DemoAccount, ExistingDemoAccounts, ForwardedExtensions, Settings};
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
 use super::AppState;
@@ -32,6 +33,7 @@ use super::response::{INDEX, NODE, REQUEST_ID};
 use super::routes::ROUTES;
 use super::server::{Connection, ConnectionTimer, InFlightGuard, Streaming, take_problem};
 use crate::auth::TokenHash;
+use livedrop_consensus::backend::read_state;
 use livedrop_consensus::clock;
 
 /// The client address of the node's own requests.
@@ -70,7 +72,18 @@ async fn offer_guests(State((state, is_known)): State<(AppState, Arc<AtomicBool>
             request.extensions_mut().insert(livedrop_pages::OffersGuests);
         }
     }
+    if !state.demo_sign_ins.is_empty() && request.uri().path().starts_with("/sign-in") {
+        request.extensions_mut().insert(existing_demo_accounts(&state));
+    }
     request
+}
+
+fn existing_demo_accounts(state: &AppState) -> ExistingDemoAccounts {
+    let exists = |account: &&DemoAccount| {
+        read_state(&*state.backend, |view| accounts::by_email(view, account.email))
+            .is_ok_and(|read| read.value.is_some())
+    };
+    ExistingDemoAccounts(state.demo_sign_ins.iter().filter(exists).copied().collect())
 }
 
 fn now() -> jiff::Timestamp {

@@ -10,6 +10,7 @@
 pub mod accounts;
 pub mod applications;
 pub mod chart;
+pub mod checklist;
 mod cluster_diff;
 pub mod dashboard;
 pub mod drops;

@@ -11,6 +11,7 @@ use crate::t;
 /// Path and label. A page that extends `ops/base.html` names its path in its field `section`.
 pub const SECTIONS: &[(&str, &str)] = &[
     ("/ops", "Cluster"),
+    ("/ops/checklist", "Checklist"),
     ("/ops/sellers", "Applications"),
     ("/ops/reports", "Reports"),
     ("/ops/takedowns", "Takedowns"),

@@ -1,6 +1,7 @@
 //! Signing in and out.
 
 use askama::Template;
+use axum::Extension;
 use axum::extract::{Query, State};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode};
@@ -18,7 +19,7 @@ use crate::layout::{Frame, Page};
 use crate::request_context::{RequestContext, local_redirect};
 use crate::session::Tokens;
 use crate::sign_in_queue::{self, SessionOutcome, SessionRequest};
-use crate::{Pages, t};
+use crate::{DemoAccount, ExistingDemoAccounts, Pages, t};
 
 #[derive(Template)]
 #[template(path = "shop/sign_in.html")]
@@ -29,6 +30,14 @@ struct SignInPage<'a> {
     wrong: Option<&'static str>,
     /// Whether the visitor has just chosen a new password.
     has_new_password: bool,
+    demo_accounts: Vec<DemoAccount>,
+}
+
+/// Only the requests of a demo have the extension.
+type Demo = Option<Extension<ExistingDemoAccounts>>;
+
+fn demo_accounts(demo: Demo) -> Vec<DemoAccount> {
+    demo.map(|Extension(ExistingDemoAccounts(accounts))| accounts).unwrap_or_default()
 }
 
 /// The page to go to afterwards.
@@ -59,7 +68,7 @@ pub struct PasskeyForm {
     next: Option<String>,
 }
 
-pub async fn show(context: RequestContext, Query(params): Query<SignInParams>) -> Result<Page, PageError> {
+pub async fn show(context: RequestContext, demo: Demo, Query(params): Query<SignInParams>) -> Result<Page, PageError> {
     context.ensure_known()?;
     let next = local_redirect(params.next.as_deref());
     let account = context.account();
@@ -68,13 +77,15 @@ pub async fn show(context: RequestContext, Query(params): Query<SignInParams>) -
     }
     let email = account.map_or("", |account| account.email.as_str());
     let has_new_password = params.new_password.is_some();
-    Page::render(&SignInPage { frame: context.frame(), next, email, wrong: None, has_new_password })
+    let demo_accounts = demo_accounts(demo);
+    Page::render(&SignInPage { frame: context.frame(), next, email, wrong: None, has_new_password, demo_accounts })
 }
 
 pub async fn submit(
     State(pages): State<Pages>,
     context: RequestContext,
     headers: HeaderMap,
+    demo: Demo,
     Form(form): Form<SignInForm>,
 ) -> Result<Response, PageError> {
     let (next, email) = (local_redirect(form.next.as_deref()), form.email.trim());
@@ -87,13 +98,26 @@ pub async fn submit(
         Ok(SessionOutcome::Queued(waiting)) => waiting.respond(&pages, &context, next, wrong_password),
         Err(error) => match second_step::address(&context, &error, next) {
             Some(address) => Ok(Page::redirect(&address).into_response()),
-            None => Ok(render_refused(&context, next, email, wrong_password(error)?)?.into_response()),
+            None => Ok(render_refused(&context, demo, next, email, wrong_password(error)?)?.into_response()),
         },
     }
 }
 
-fn render_refused(context: &RequestContext, next: &str, email: &str, wrong: &'static str) -> Result<Page, PageError> {
-    let page = SignInPage { frame: context.frame(), next, email, wrong: Some(wrong), has_new_password: false };
+fn render_refused(
+    context: &RequestContext,
+    demo: Demo,
+    next: &str,
+    email: &str,
+    wrong: &'static str,
+) -> Result<Page, PageError> {
+    let page = SignInPage {
+        frame: context.frame(),
+        next,
+        email,
+        wrong: Some(wrong),
+        has_new_password: false,
+        demo_accounts: demo_accounts(demo),
+    };
     Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
 }
 
@@ -107,6 +131,7 @@ pub async fn submit_passkey(
     State(pages): State<Pages>,
     context: RequestContext,
     headers: HeaderMap,
+    demo: Demo,
     Form(form): Form<PasskeyForm>,
 ) -> Result<Page, PageError> {
     let wrong_passkey = t("sign-in-wrong-passkey");
@@ -122,7 +147,7 @@ pub async fn submit_passkey(
         // The script submits the form without an answer if the browser cannot give one.
         Err(_) => wrong_passkey,
     };
-    render_refused(&context, next, context.account().map_or("", |account| &account.email), wrong)
+    render_refused(&context, demo, next, context.account().map_or("", |account| &account.email), wrong)
 }
 
 /// Why a form to sign in was refused: `if_wrong` for input that is not right. Other errors are returned.

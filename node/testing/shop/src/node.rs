@@ -142,6 +142,7 @@ impl Node {
             time_zone: None,
             sellers: livedrop_http::rest::SellerPolicy::from(&shared.config.sellers),
             demo_sign_ins: &[],
+            doctor: None,
             event_hub,
             search: Some(shared.search.clone()),
             beacon: shared.beacon.clone(),

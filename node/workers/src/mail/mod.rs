@@ -193,8 +193,28 @@ impl Mailer {
                 | Delivery::Blocked(answer)
                 | Delivery::Unknown(answer),
             ) => MailTested { accepted: false, answer },
-            Err(_) => MailTested { accepted: false, answer: "the relay did not answer within 20 seconds".to_owned() },
+            Err(_) => MailTested { accepted: false, answer: "the relay did not respond within 20 seconds".to_owned() },
         }
+    }
+
+    /// Connects, signs in and names each sender, without sending mail. Returns the failures, each with the kind of
+    /// mail that it concerns.
+    pub async fn probe(&self, limit: Duration) -> Vec<(&'static str, String)> {
+        let (orders, news) = tokio::join!(self.probe_as(Sender::Orders, limit), self.probe_as(Sender::News, limit));
+        [("email", orders), ("news", news)]
+            .into_iter()
+            .filter_map(|(kind, result)| Some((kind, result.err()?)))
+            .collect()
+    }
+
+    async fn probe_as(&self, sender: Sender, limit: Duration) -> Result<(), String> {
+        if sender == Sender::News && !self.has_own_news {
+            return Ok(());
+        }
+        let connection = tokio::time::timeout(limit, self.connect(sender)).await;
+        let connection = connection.map_err(|_| format!("no response within {} seconds", limit.as_secs()))?;
+        connection.map_err(|error| error.to_string())?.quit().await;
+        Ok(())
     }
 
     pub fn has_outbox(&self) -> bool {

@@ -1,7 +1,7 @@
 //! The state of nodes and cluster, and the documentation of the API.
 
 use super::Raw;
-use crate::rest::{cluster, health};
+use crate::rest::{cluster, doctor, health};
 
 operations! {
     /// Check whether the process is alive.
@@ -34,6 +34,19 @@ operations! {
     ReadClusterHealth {
         GET "/v1/cluster/health",
         response: health::ClusterHealth,
+    }
+
+    /// Show how a request arrives.
+    ReadEcho {
+        GET "/v1/cluster/echo",
+        response: doctor::Echo,
+    }
+
+    /// Check the setup of this node.
+    ReadDoctorReport {
+        GET "/v1/admin/doctor",
+        query: doctor::DoctorQuery,
+        response: doctor::DoctorReport,
     }
 
     /// Read the OpenAPI document.

@@ -15,6 +15,7 @@ mod status;
 mod topology;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus};
 use std::time::Duration;
@@ -46,6 +47,7 @@ pub struct Cluster {
     folder: tempfile::TempDir,
     data: PathBuf,
     api: Api,
+    authority: PathBuf,
     placement: Placement,
     /// The library that gives nodes their own clocks.
     clocks: Option<PathBuf>,
@@ -57,6 +59,7 @@ pub struct Cluster {
     /// Nodes that were removed from the cluster.
     removed: BTreeSet<usize>,
     slow_sync: Option<SlowSync>,
+    trusted_cas: Option<PathBuf>,
 }
 
 impl Cluster {
@@ -93,10 +96,11 @@ impl Cluster {
         let slow_sync = options.slow_disks.then(|| SlowSync::build(folder.path())).transpose()?;
         Ok(Self {
             nodes: (0..options.nodes).map(|_| None).collect(),
-            urls: (1..=options.nodes).map(|id| site.url(id)).collect(),
+            urls: (1..=options.nodes).map(|id| options.url(&site, id)).collect(),
             binary: options.program.clone().map_or_else(|| binary::find("livedropd"), Ok)?,
             config,
-            api: Api::new()?,
+            api: if options.client_tls { Api::trusting(&certificates.authority())? } else { Api::new()? },
+            authority: certificates.authority(),
             folder,
             placement: site,
             clocks,
@@ -106,6 +110,7 @@ impl Cluster {
             removed: BTreeSet::new(),
             data,
             slow_sync,
+            trusted_cas: options.trusted_cas.clone(),
         })
     }
 
@@ -126,6 +131,21 @@ impl Cluster {
 
     pub fn urls(&self) -> &[String] {
         &self.urls
+    }
+
+    /// The nodes' addresses for clients.
+    pub fn http_addresses(&self) -> Vec<SocketAddr> {
+        (1..=self.nodes.len()).map(|id| self.placement.http(id)).collect()
+    }
+
+    /// A client that trusts the nodes' certificates.
+    pub fn api(&self) -> &Api {
+        &self.api
+    }
+
+    /// The PEM file of the cluster's CA.
+    pub fn authority(&self) -> PathBuf {
+        self.authority.clone()
     }
 
     pub fn folder(&self) -> &Path {
@@ -167,6 +187,9 @@ impl Cluster {
         if let Some(library) = &self.clocks {
             self.move_clock(id, 0)?;
             clock::use_clock_file(&mut command, library, &self.clock_file(id));
+        }
+        if let Some(file) = &self.trusted_cas {
+            command.env("SSL_CERT_FILE", file);
         }
         if let Some(slow) = &self.slow_sync {
             command.envs(slow.environment(id));

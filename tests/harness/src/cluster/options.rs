@@ -28,6 +28,10 @@ pub struct Options {
     pub(super) own_clocks: bool,
     /// Whether disks can be made slow.
     pub(super) slow_disks: bool,
+    /// The only CAs that nodes trust for other services; the system's by default.
+    pub(super) trusted_cas: Option<PathBuf>,
+    /// Whether clients connect with TLS.
+    pub(super) client_tls: bool,
     settings: BTreeMap<(String, String), String>,
 }
 
@@ -47,6 +51,8 @@ impl Options {
             program: None,
             topology: Topology::Loopback,
             own_clocks: false,
+            client_tls: false,
+            trusted_cas: None,
             settings: BTreeMap::new(),
         }
         .set("auth", "password_memory_kib", 64)
@@ -83,9 +89,25 @@ impl Options {
         Self { topology, ..self }.set("http", "insecure_beyond_loopback", true)
     }
 
+    /// Serves clients over TLS, with the nodes' own certificates. Only [`Cluster::api`](super::Cluster::api) trusts
+    /// them, and no node can join later.
+    pub fn with_client_tls(self) -> Self {
+        Self { client_tls: true, ..self }
+    }
+
+    /// The URL of a node for clients.
+    pub(super) fn url(&self, site: &Placement, id: usize) -> String {
+        if self.client_tls { format!("https://{}", site.http(id)) } else { site.url(id) }
+    }
+
     /// Gives each node a clock of its own, if there is a C compiler.
     pub fn with_own_clocks(self) -> Self {
         Self { own_clocks: true, ..self }
+    }
+
+    /// Makes the nodes trust the CAs in a PEM file in place of the system's.
+    pub fn trusting(self, file: &Path) -> Self {
+        Self { trusted_cas: Some(file.to_owned()), ..self }
     }
 
     /// Puts the data into `folder`, which is not removed.
@@ -118,12 +140,15 @@ impl Options {
             certificates.config_section()
         );
         for id in 1..=self.nodes {
-            let (peer, http) = (site.peer(id), site.url(id));
+            let (peer, http) = (site.peer(id), self.url(site, id));
             // Writing to a String cannot fail.
             let _ = writeln!(file, "    {{ id = {id}, peer = \"{peer}\", http = \"{http}\" }},");
         }
         file.push_str("]\n");
         self.add_settings(&mut file, CLUSTER_SECTION);
+        if self.client_tls {
+            file += &certificates.http_section();
+        }
         file
     }
 

@@ -54,6 +54,7 @@ fn admit(inner: &Inner, method: &Method, uri: &Uri, headers: &HeaderMap, body: &
     }
     let call = Call::parse(method, uri, headers, body)?;
     let mut state = inner.state();
+    state.own_account.admit(&header(headers, "authorization").unwrap_or_default(), call.operation)?;
     if !state.limit.admits(Instant::now()) {
         return Err(GatewayResponse::invalid(429, "invalid_request_error", "rate_limit", "Too many requests."));
     }
@@ -113,7 +114,7 @@ fn claim(state: &mut Known, call: &Call) -> Result<(), GatewayResponse> {
 }
 
 fn execute(state: &mut Known, call: &Call, fault: Option<&Fault>) -> (GatewayResponse, Vec<Event>) {
-    let Known { intents, accounts, domains, events, .. } = state;
+    let Known { intents, accounts, own_account, domains, events, .. } = state;
     let (account, id, parameters) = (call.account.as_deref(), call.id.as_str(), call.parameters.as_slice());
     if matches!(call.operation, Operation::Create | Operation::Confirm)
         && let Err(response) = accounts.check_charge(account, parameters)
@@ -136,6 +137,8 @@ fn execute(state: &mut Known, call: &Call, fault: Option<&Fault>) -> (GatewayRes
         Operation::RetrieveMethod => intents.cards.retrieve_method(account, id),
         Operation::RetrieveToken => intents.cards.retrieve_token(account, id),
         Operation::CreateDomain => domains.create(account, parameters),
+        Operation::RetrieveOwnAccount => own_account.retrieve(),
+        Operation::ListWebhookEndpoints => own_account.list_endpoints(parameters),
         Operation::CreateAccount => accounts.create(&call.json),
         Operation::RetrieveAccount => accounts.retrieve(id, parameters),
         Operation::ListAccounts => accounts.list(parameters),

@@ -58,6 +58,7 @@ impl Gateway {
 
     /// Sets the targets of the events of connected accounts. Without it none are sent.
     pub fn send_connect_webhooks_to(&self, targets: WebhookTargets) {
+        targets.urls.iter().for_each(|url| self.set_webhook_endpoint(url, &["*"], true));
         self.inner.connect_webhooks.set_targets(targets);
     }
 }

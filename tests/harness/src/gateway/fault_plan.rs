@@ -28,10 +28,12 @@ pub enum Operation {
     RetrieveAccount,
     ListAccounts,
     CreateAccountLink,
+    RetrieveOwnAccount,
+    ListWebhookEndpoints,
 }
 
 impl Operation {
-    pub const ALL: [Operation; 16] = [
+    pub const ALL: [Operation; 18] = [
         Self::Create,
         Self::Confirm,
         Self::Cancel,
@@ -48,6 +50,8 @@ impl Operation {
         Self::RetrieveAccount,
         Self::ListAccounts,
         Self::CreateAccountLink,
+        Self::RetrieveOwnAccount,
+        Self::ListWebhookEndpoints,
     ];
 
     /// Whether it is read-only.

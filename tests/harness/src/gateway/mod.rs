@@ -24,6 +24,7 @@ mod idempotency;
 pub mod ledger;
 mod limit;
 mod onboarding;
+mod own_account;
 mod payment_intents;
 pub mod recording;
 mod request;
@@ -48,6 +49,8 @@ use fault_plan::FaultPlan;
 use idempotency::IdempotencyKeys;
 use ledger::PaymentLedger;
 use limit::Limit;
+pub use own_account::KeyAccess;
+use own_account::OwnAccount;
 use payment_intents::PaymentIntents;
 pub use payment_intents::{Balance, Books, Charge};
 use recording::{Recorder, Recording};
@@ -80,6 +83,7 @@ struct Inner {
 struct State {
     intents: PaymentIntents,
     accounts: Accounts,
+    own_account: OwnAccount,
     domains: Domains,
     events: EventLog,
     recording: Recorder,
@@ -133,6 +137,7 @@ impl Gateway {
 
     /// Sets the targets and the reliability of webhooks. Without it none are sent.
     pub fn send_webhooks_to(&self, listeners: webhooks::WebhookTargets) {
+        listeners.urls.iter().for_each(|url| self.set_webhook_endpoint(url, &["*"], true));
         self.inner.webhooks.set_targets(listeners);
     }
 

@@ -80,6 +80,8 @@ pub fn route<'a>(method: &Method, path: &'a str) -> Option<(Operation, &'a str)>
         (&Method::GET, ["v1", "payment_methods", id]) => (Operation::RetrieveMethod, *id),
         (&Method::GET, ["v1", "confirmation_tokens", id]) => (Operation::RetrieveToken, *id),
         (&Method::POST, ["v1", "payment_method_domains"]) => (Operation::CreateDomain, ""),
+        (&Method::GET, ["v1", "account"]) => (Operation::RetrieveOwnAccount, ""),
+        (&Method::GET, ["v1", "webhook_endpoints"]) => (Operation::ListWebhookEndpoints, ""),
         (&Method::POST, ["v2", "core", "accounts"]) => (Operation::CreateAccount, ""),
         (&Method::GET, ["v2", "core", "accounts"]) => (Operation::ListAccounts, ""),
         (&Method::GET, ["v2", "core", "accounts", id]) => (Operation::RetrieveAccount, *id),

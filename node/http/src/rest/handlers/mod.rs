@@ -11,6 +11,7 @@ pub mod catalog;
 pub mod connect;
 pub mod creators;
 pub mod delivery;
+pub mod doctor;
 pub mod draws;
 pub mod drops;
 pub mod earnings;

@@ -14,6 +14,7 @@ use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::read_state;
+use livedrop_workers::doctor::WebhookKind;
 use livedrop_workers::payments::gateway::{Gateway, GatewayError, IntentState};
 use livedrop_workers::payments::signature::{SignatureError, StripeEvent};
 use livedrop_workers::payments::{is_supported, steps};
@@ -36,7 +37,8 @@ pub async fn take(State(state): State<AppState>, headers: HeaderMap, context: Co
     let Some(stripe) = &state.stripe else {
         return Err(Problem::missing("detail-no-stripe"));
     };
-    let event = stripe.verify(signature(&headers), &context.body, state.now()).map_err(bad_signature)?;
+    let event = stripe.verify(signature(&headers), &context.body, state.now());
+    let event = record_signature(&state, WebhookKind::Shop, event)?;
     let looked = match event {
         Some(event) => refresh_payment(&state, &*stripe.gateway, None, &context, &event).await?,
         None => false,
@@ -63,7 +65,8 @@ pub async fn take_connect(
         return Err(Problem::missing("detail-no-stripe"));
     }
     let respond = |looked| Ok(ApiResponse::ok(&api::WebhookTaken { looked }));
-    let event = state.connect.verify(signature(&headers), &context.body, state.now()).map_err(bad_signature)?;
+    let event = state.connect.verify(signature(&headers), &context.body, state.now());
+    let event = record_signature(&state, WebhookKind::Connect, event)?;
     let Some(event) = event else { return respond(false) };
     let account = consistency::read_existing(&state, |view| connect::account(view, &event.account_id)).await?;
     let Some(gateway) = account.and_then(|account| state.connect.stripe_for(&account)) else { return respond(false) };
@@ -80,6 +83,14 @@ pub async fn take_connect(
 
 fn signature(headers: &HeaderMap) -> &str {
     headers.get(SIGNATURE).and_then(|header| header.to_str().ok()).unwrap_or_default()
+}
+
+/// Tells the setup checks whether the secret matched, and rejects the event if it was not verified.
+fn record_signature<T>(state: &AppState, kind: WebhookKind, event: Result<T, SignatureError>) -> Result<T, Problem> {
+    if let (Some(doctor), Ok(_) | Err(SignatureError::Forged)) = (&state.doctor, &event) {
+        doctor.record_signature(kind, event.is_ok());
+    }
+    event.map_err(bad_signature)
 }
 
 fn bad_signature(why: SignatureError) -> Problem {

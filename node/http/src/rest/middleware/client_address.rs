@@ -3,11 +3,12 @@
 //! Each proxy appends the address of its peer. So the list is read from the right, past the trusted addresses.
 //! Everything to the left of the first untrusted address is under its control and ignored.
 
-use std::net::{IpAddr, Ipv6Addr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 
 use http::header::FORWARDED;
 use http::{HeaderMap, HeaderName};
 use livedrop_config::{ClientAddress, IpNetwork};
+use livedrop_proto::rest::doctor::Forwarding;
 
 const X_FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
@@ -36,10 +37,7 @@ impl TrustedProxies {
         if !self.trusts(nearest) {
             return nearest;
         }
-        let (name, address): (_, fn(&str) -> Option<IpAddr>) = match self.header {
-            ClientAddress::XForwardedFor => (X_FORWARDED_FOR, parse_address),
-            ClientAddress::Forwarded => (FORWARDED, forwarded_for),
-        };
+        let (name, address) = syntax(self.header);
         for value in headers.get_all(name).iter().rev() {
             let Ok(hops) = value.to_str() else { return nearest };
             for hop in hops.rsplit(',') {
@@ -54,8 +52,38 @@ impl TrustedProxies {
         nearest
     }
 
+    /// What became of the headers of a request whose [`client`](Self::client) is known.
+    pub fn forwarding(&self, client: IpAddr, headers: &HeaderMap) -> Forwarding {
+        let first_hop = |header| {
+            let (name, address) = syntax(header);
+            address(headers.get(name)?.to_str().ok()?.split(',').next()?)
+        };
+        // An untrusted proxy on the client's machine has the address that it names.
+        let loopback = [Ipv4Addr::LOCALHOST.into(), Ipv6Addr::LOCALHOST.into(), client];
+        let trusts_none = match client.is_loopback() {
+            true => !loopback.into_iter().any(|address| self.trusts(address)),
+            false => self.trusted.is_empty(),
+        };
+        match first_hop(self.header) {
+            Some(first) if first == client && !trusts_none => Forwarding::Accepted,
+            Some(_) => Forwarding::UntrustedProxy,
+            None if first_hop(ClientAddress::XForwardedFor).or(first_hop(ClientAddress::Forwarded)).is_some() => {
+                Forwarding::OtherHeader
+            }
+            None => Forwarding::Absent,
+        }
+    }
+
     fn trusts(&self, address: IpAddr) -> bool {
         self.trusted.iter().any(|network| network.contains(address))
+    }
+}
+
+/// The name of a header, and the parser of one of its elements.
+fn syntax(header: ClientAddress) -> (HeaderName, fn(&str) -> Option<IpAddr>) {
+    match header {
+        ClientAddress::XForwardedFor => (X_FORWARDED_FOR, parse_address),
+        ClientAddress::Forwarded => (FORWARDED, forwarded_for),
     }
 }
 
@@ -117,6 +145,24 @@ mod tests {
         assert_eq!(through(&["1.1.1.1", "198.51.100.9:4711", "[fd00::1]:80"]), "198.51.100.9");
         assert_eq!(through(&["2001:db8::7"]), "2001:db8::7");
         assert_eq!(through(&["10.9.9.9, 10.2.2.2"]), "10.9.9.9", "all trusted, so the farthest one");
+    }
+
+    #[test]
+    fn a_proxy_that_is_not_believed_is_noticed() {
+        for (trusted, peer, name, value, expected) in [
+            ("10.0.0.1", "10.0.0.1", X_FORWARDED_FOR, "192.0.2.1", Forwarding::Accepted),
+            ("127.0.0.1", "127.0.0.1", X_FORWARDED_FOR, "::1", Forwarding::Accepted),
+            ("10.0.0.1", "10.0.0.2", X_FORWARDED_FOR, "192.0.2.1", Forwarding::UntrustedProxy),
+            ("10.0.0.1", "10.0.0.1", X_FORWARDED_FOR, "192.0.2.1, 198.51.100.9", Forwarding::UntrustedProxy),
+            ("10.0.0.1", "127.0.0.1", X_FORWARDED_FOR, "127.0.0.1", Forwarding::UntrustedProxy),
+            ("10.0.0.1", "10.0.0.1", FORWARDED, "for=192.0.2.1", Forwarding::OtherHeader),
+            ("10.0.0.1", "10.0.0.1", X_FORWARDED_FOR, "unknown", Forwarding::Absent),
+        ] {
+            let proxies = TrustedProxies::new(vec![trusted.parse().unwrap()], ClientAddress::XForwardedFor);
+            let headers = HeaderMap::from_iter([(name, HeaderValue::from_static(value))]);
+            let client = proxies.client(peer.parse().unwrap(), &headers);
+            assert_eq!(proxies.forwarding(client, &headers), expected, "{value} from {peer}");
+        }
     }
 
     #[test]

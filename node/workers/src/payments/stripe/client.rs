@@ -29,7 +29,7 @@ use crate::payments::gateway::GatewayError;
 /// The last API version that is a plain date. It includes everything that is used here (`latest_charge` instead of
 /// `charges` since 2022-11-15, explicit `payment_method_types` since 2023-08-16); nothing here depends on changes of
 /// later versions. Without this header the account's default version would apply, which can change in the dashboard.
-const API_VERSION: &str = "2024-06-20";
+pub(super) const API_VERSION: &str = "2024-06-20";
 /// Accounts are created with API v2, which the version above does not have.
 const API_V2_VERSION: &str = "2026-12-16.endive";
 /// Largest response body that is read.

@@ -11,6 +11,7 @@ mod charges;
 mod client;
 mod parse;
 mod rate_limit;
+pub mod setup;
 mod types;
 
 #[cfg(test)]

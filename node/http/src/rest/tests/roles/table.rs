@@ -158,6 +158,9 @@ pub const TABLE: &[Row] = &[
     row("POST /v1/webhook_endpoints/{id}/deliveries/{delivery}/resend", "401 403 404 404 403", "401 403 404 404 403"),
     row("GET /v1/cluster", "200 200 200 200 200", ""),
     row("GET /v1/cluster/health", "200 200 200 200 200", ""),
+    // These nodes have no configuration to check; the cluster tests have.
+    row("GET /v1/cluster/echo", "404 404 404 404 404", ""),
+    row("GET /v1/admin/doctor", "401 403 403 403 404", ""),
     row("GET /v1/admin/status", "401 403 403 403 200", ""),
     row("GET /v1/admin/hash", "401 403 403 403 200", ""),
     row("GET /v1/admin/nodes", "401 403 403 403 200", ""),

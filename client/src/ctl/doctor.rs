@@ -1,0 +1,156 @@
+//! `doctor`: has every node check the shop's setup, and prints what they have found.
+
+use std::collections::BTreeMap;
+
+use futures_util::future::join_all;
+use livedrop_proto::rest::cluster::ClusterNode;
+use livedrop_proto::rest::doctor::{DoctorQuery, DoctorReport, Finding, FindingStatus};
+use serde::Serialize;
+
+use super::context::Context;
+use super::error::{CommandError, ErrorContext, Exit};
+use super::output::printable;
+use crate::{Client, Endpoint, Policy};
+
+const WHAT: &str = "the setup cannot be checked";
+/// The width of the status and of the title of a check.
+const STATUS_WIDTH: usize = 9;
+const TITLE_WIDTH: usize = 20;
+
+#[derive(Serialize)]
+struct Report {
+    /// The worst status. It is at least `unknown` if a member was not checked.
+    status: FindingStatus,
+    nodes: Vec<DoctorReport>,
+    unchecked: Vec<Unchecked>,
+}
+
+/// A member that gave no report.
+#[derive(Serialize)]
+struct Unchecked {
+    node_id: String,
+    message: String,
+    advice: &'static str,
+}
+
+pub async fn run(context: &Context) -> Result<Exit, CommandError> {
+    let report = collect(context).await?;
+    if context.output.is_table() {
+        context.output.text(&printable(&render(&report)))?;
+    } else {
+        context.output.json(&report)?;
+    }
+    Ok(match report.status {
+        FindingStatus::Ok | FindingStatus::Skipped => Exit::Ok,
+        FindingStatus::Error => Exit::Failed,
+        _ => Exit::Warning,
+    })
+}
+
+/// Asks the nodes of `--endpoints`, and then the other members at the URLs that the cluster reports.
+async fn collect(context: &Context) -> Result<Report, CommandError> {
+    let members = context.client.cluster().await.context(WHAT)?.nodes;
+    let mut reports = BTreeMap::new();
+    let mut errors = Vec::new();
+    for result in join_all(context.client.endpoints().iter().map(|endpoint| ask(context, endpoint))).await {
+        match result {
+            Ok(report) => drop(reports.insert(report.node_id.clone(), report)),
+            Err(error) => errors.push(error),
+        }
+    }
+    if reports.is_empty() {
+        // An endpoint that is down says less than one that has refused.
+        errors.sort_by_key(|error| matches!(error, CommandError::Report(report) if report.exit == Exit::Unreachable));
+        return Err(errors.swap_remove(0));
+    }
+    let others = members.iter().filter(|member| !reports.contains_key(&member.id));
+    let mut unchecked = Vec::new();
+    for result in join_all(others.map(|member| ask_member(context, member))).await {
+        match result {
+            Ok(report) => drop(reports.insert(report.node_id.clone(), report)),
+            Err(member) => unchecked.push(member),
+        }
+    }
+    let mut nodes: Vec<DoctorReport> = reports.into_values().collect();
+    nodes.sort_by_key(|report| report.node_id.parse::<u64>().ok());
+    let least = if unchecked.is_empty() { FindingStatus::Ok } else { FindingStatus::Unknown };
+    let statuses = nodes.iter().flat_map(|report| &report.findings).map(|finding| finding.status);
+    Ok(Report { status: statuses.fold(least, Ord::max), nodes, unchecked })
+}
+
+async fn ask(context: &Context, endpoint: &Endpoint) -> Result<DoctorReport, CommandError> {
+    let query = DoctorQuery::builder().max_age_seconds(0).wait(true).build();
+    let read = async |client: Client| client.with_policy(Policy::never()).doctor(&query).await;
+    context.signed_in_at(Some(endpoint), WHAT, read).await
+}
+
+async fn ask_member(context: &Context, member: &ClusterNode) -> Result<DoctorReport, Unchecked> {
+    const ADD_ENDPOINT: &str = "Check that it runs, and add a URL at which you reach it to --endpoints.";
+    let unchecked = |reason: &str, advice| {
+        let message = format!("Node {} was not checked: {reason}", member.id);
+        Unchecked { node_id: member.id.clone(), message, advice }
+    };
+    let endpoint = member.http.parse::<Endpoint>().map_err(|error| unchecked(&error.to_string(), ADD_ENDPOINT))?;
+    match ask(context, &endpoint).await {
+        Ok(report) if report.node_id == member.id => Ok(report),
+        Ok(report) => Err(unchecked(&format!("node {} responds at {endpoint}", report.node_id), ADD_ENDPOINT)),
+        Err(CommandError::PipeClosed) => Err(unchecked("the output was closed", ADD_ENDPOINT)),
+        Err(CommandError::Report(error)) => {
+            let advice = match error.exit {
+                Exit::Refused => {
+                    "A node's token is valid at that node only. Run doctor there, or use `livedropctl login` as an \
+                     operator."
+                }
+                Exit::NotFound => "Upgrade it: older versions have no checks.",
+                _ => ADD_ENDPOINT,
+            };
+            Err(unchecked(&error.why, advice))
+        }
+    }
+}
+
+/// One line for each finding and one for its advice. What several nodes have found alike is printed once.
+fn render(report: &Report) -> String {
+    let mut merged: Vec<(&Finding, Vec<&str>)> = Vec::new();
+    for node in &report.nodes {
+        for finding in &node.findings {
+            if let Some((_, nodes)) = merged.iter_mut().find(|(known, _)| *known == finding) {
+                nodes.push(&node.node_id);
+                continue;
+            }
+            let after = merged.iter().rposition(|(known, _)| known.check == finding.check);
+            merged.insert(after.map_or(merged.len(), |index| index + 1), (finding, vec![node.node_id.as_str()]));
+        }
+    }
+    let mut text = String::new();
+    for (finding, nodes) in &merged {
+        let message = match nodes.as_slice() {
+            all if all.len() == report.nodes.len() && (all.len() > 1 || report.unchecked.is_empty()) => String::new(),
+            [node] => format!("[node {node}] "),
+            nodes => format!("[nodes {}] ", nodes.join(", ")),
+        } + &finding.message;
+        text += &line(finding.status, &finding.title, &message, finding.advice.as_deref());
+    }
+    for member in &report.unchecked {
+        text += &line(FindingStatus::Unknown, "Cluster", &member.message, Some(member.advice));
+    }
+    let count = |status| merged.iter().filter(|(finding, _)| finding.status == status).count();
+    let unknown = count(FindingStatus::Unknown) + count(FindingStatus::Pending) + report.unchecked.len();
+    let summary = match (count(FindingStatus::Error), count(FindingStatus::Warning), unknown) {
+        (0, 0, 0) => "No problems found.".to_owned(),
+        (errors, warnings, unknown) => format!("Errors: {errors}. Warnings: {warnings}. Not checked: {unknown}."),
+    };
+    format!("{text}\n{summary}")
+}
+
+fn line(status: FindingStatus, title: &str, message: &str, advice: Option<&str>) -> String {
+    let status = match status {
+        FindingStatus::Ok => "ok",
+        FindingStatus::Skipped => "skipped",
+        FindingStatus::Warning => "WARNING",
+        FindingStatus::Error => "ERROR",
+        _ => "UNKNOWN",
+    };
+    let advice = advice.map(|advice| format!("{:STATUS_WIDTH$}{:TITLE_WIDTH$}do: {advice}\n", "", ""));
+    format!("{status:STATUS_WIDTH$}{title:TITLE_WIDTH$}{}\n{}", message.replace('\n', " "), advice.unwrap_or_default())
+}

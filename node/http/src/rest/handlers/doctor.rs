@@ -1,0 +1,53 @@
+//! The checks of a shop's setup, and the route by which they test the public URL.
+
+use axum::extract::State;
+use http::HeaderMap;
+use livedrop_proto::rest::doctor as api;
+
+use crate::rest::body::Params;
+use crate::rest::context::Context;
+use crate::rest::middleware::client_address::TrustedProxies;
+use crate::rest::middleware::identity::Operator;
+use crate::rest::openapi::Problems;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, error_codes};
+
+/// Check the setup of this node.
+///
+/// The node asks Stripe, connects to the mail relay, fetches the public URL, and looks at its certificates, clock, disk,
+/// legal pages and the last backup. It changes nothing. Concurrent requests share one run.
+#[utoipa::path(get, path = "/v1/admin/doctor", operation_id = "read_doctor_report", tag = "operations", security(("bearer" = [])), params(api::DoctorQuery), responses(
+    (status = 200, description = "The findings.", body = api::DoctorReport),
+    Problems,
+))]
+pub async fn report(
+    State(state): State<AppState>,
+    _: Operator,
+    Params(query): Params<api::DoctorQuery>,
+) -> Result<ApiResponse, Problem> {
+    Ok(ApiResponse::ok(&state.doctor.as_ref().ok_or_else(disabled)?.report(&query).await))
+}
+
+/// Show how a request arrives.
+///
+/// Names the cluster, the node, and the IP address that it takes for the client's. Use it to test a proxy.
+#[utoipa::path(get, path = "/v1/cluster/echo", operation_id = "read_echo", tag = "operations", responses(
+    (status = 200, description = "How the request arrived.", body = api::Echo),
+    Problems,
+))]
+pub async fn echo(State(state): State<AppState>, headers: HeaderMap, context: Context) -> Result<ApiResponse, Problem> {
+    let config = state.doctor.as_ref().ok_or_else(disabled)?.config();
+    let proxies = TrustedProxies::new(config.http.trusted_proxies.clone(), config.http.client_address_header);
+    let echo = api::Echo::builder()
+        .cluster_id(config.cluster.id.clone())
+        .node_id(state.node_id.to_string())
+        .client_ip(context.client.to_string())
+        .forwarding(proxies.forwarding(context.client, &headers))
+        .tls(config.http.tls.is_on());
+    Ok(ApiResponse::ok(&echo.build()))
+}
+
+fn disabled() -> Problem {
+    Problem::new(&error_codes::NOT_FOUND, "This node does not check its setup.")
+}

@@ -1,0 +1,94 @@
+//! The checks, and constructors for their findings.
+
+use livedrop_proto::rest::doctor::{Finding, FindingStatus};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Check {
+    Gateway,
+    Webhook,
+    Relay,
+    PublicUrl,
+    Proxy,
+    PublicCertificate,
+    HttpCertificate,
+    PeerCertificate,
+    Clock,
+    Disk,
+    LegalPages,
+    Backup,
+    Cluster,
+}
+
+/// Name and title of each check, in the order of the report.
+const NAMES: [(Check, &str, &str); 13] = [
+    (Check::Gateway, "gateway", "Gateway"),
+    (Check::Webhook, "webhook", "Webhook"),
+    (Check::Relay, "relay", "Mail relay"),
+    (Check::PublicUrl, "public_url", "Public URL"),
+    (Check::Proxy, "proxy", "Proxy"),
+    (Check::PublicCertificate, "public_certificate", "Public certificate"),
+    (Check::HttpCertificate, "http_certificate", "HTTP certificate"),
+    (Check::PeerCertificate, "peer_certificate", "Peer certificate"),
+    (Check::Clock, "clock", "Clock"),
+    (Check::Disk, "disk", "Disk"),
+    (Check::LegalPages, "legal_pages", "Legal pages"),
+    (Check::Backup, "backup", "Backup"),
+    (Check::Cluster, "cluster", "Cluster"),
+];
+
+impl Check {
+    pub fn position_of(finding: &Finding) -> Option<usize> {
+        NAMES.iter().position(|(_, name, _)| *name == finding.check)
+    }
+
+    pub fn ok(self, message: impl Into<String>) -> Finding {
+        self.finding(FindingStatus::Ok, message.into(), None)
+    }
+
+    pub fn skipped(self, message: impl Into<String>) -> Finding {
+        self.finding(FindingStatus::Skipped, message.into(), None)
+    }
+
+    pub fn pending(self) -> Finding {
+        self.finding(FindingStatus::Pending, "Checking…".to_owned(), None)
+    }
+
+    pub fn unknown(self, message: impl Into<String>, advice: impl Into<String>) -> Finding {
+        self.finding(FindingStatus::Unknown, message.into(), Some(advice.into()))
+    }
+
+    pub fn warning(self, message: impl Into<String>, advice: impl Into<String>) -> Finding {
+        self.finding(FindingStatus::Warning, message.into(), Some(advice.into()))
+    }
+
+    pub fn error(self, message: impl Into<String>, advice: impl Into<String>) -> Finding {
+        self.finding(FindingStatus::Error, message.into(), Some(advice.into()))
+    }
+
+    /// An error, or a warning if it is not severe.
+    pub fn problem(self, is_severe: bool, message: impl Into<String>, advice: impl Into<String>) -> Finding {
+        if is_severe { self.error(message, advice) } else { self.warning(message, advice) }
+    }
+
+    fn finding(self, status: FindingStatus, message: String, advice: Option<String>) -> Finding {
+        let (_, name, title) = NAMES.iter().find(|(check, ..)| *check == self).expect("every check has a name");
+        let finding = Finding::builder().check((*name).to_owned()).title((*title).to_owned());
+        finding.status(status).message(message).maybe_advice(advice).build()
+    }
+}
+
+/// The problems, or `passed` if there are none.
+pub(super) fn problems_or(problems: Vec<Finding>, passed: Finding) -> Vec<Finding> {
+    if problems.is_empty() { vec![passed] } else { problems }
+}
+
+/// `3 days`, `26 hours`, `5 minutes` or `45 seconds`, rounded down.
+pub(super) fn duration(seconds: u64) -> String {
+    let (count, unit) = match seconds {
+        172_800.. => (seconds / 86_400, "day"),
+        7_200.. => (seconds / 3_600, "hour"),
+        120.. => (seconds / 60, "minute"),
+        _ => (seconds, "second"),
+    };
+    format!("{count} {unit}{}", if count == 1 { "" } else { "s" })
+}

@@ -1,0 +1,126 @@
+//! The mail relay, and what a node knows without asking anybody: its disk, the last backup and the other members.
+
+use livedrop_domain::{View, backups, state_version};
+use livedrop_proto::rest::doctor::Finding;
+
+use super::finding::{Check, duration, problems_or};
+use super::{Doctor, REQUEST_TIMEOUT, certificates, legal_pages};
+use livedrop_consensus::backend::read_state;
+
+/// With less free space there is a warning, even if the reserve is small.
+const FREE_BYTES_MIN: u64 = 1 << 30;
+
+pub(super) async fn check(doctor: &Doctor) -> Vec<Finding> {
+    let mut findings = certificates::of_node(doctor);
+    findings.extend(disk(doctor));
+    findings.push(legal_pages::check(&doctor.parts.legal_pages));
+    findings.extend(backup(doctor));
+    findings.extend(cluster(doctor));
+    findings
+}
+
+pub(super) async fn relay(doctor: &Doctor) -> Vec<Finding> {
+    let check = Check::Relay;
+    let Some(mailer) = doctor.parts.mailer.as_ref().filter(|mailer| !mailer.has_outbox()) else {
+        return vec![check.warning(
+            "There is no relay, so the shop sends no receipts, sign-in codes or password resets.",
+            "Set mail.server and mail.from on every node.",
+        )];
+    };
+    let problem = |(kind, error): (&str, String)| {
+        check.error(
+            format!("This node cannot send {kind} through the relay: {error}"),
+            "Check its host and port, the login and the sender in [mail], and that outbound SMTP is allowed.",
+        )
+    };
+    let problems = mailer.probe(REQUEST_TIMEOUT).await.into_iter().map(problem).collect();
+    problems_or(problems, check.ok("The relay accepts this node and the sender. No email was sent."))
+}
+
+fn disk(doctor: &Doctor) -> Vec<Finding> {
+    let (check, status) = (Check::Disk, doctor.parts.backend.status());
+    let Some(free) = status.disk_free_bytes else {
+        return vec![check.unknown("The free space could not be read.", "Check node.data_dir with `df`.")];
+    };
+    let reserve = doctor.config.storage.reserve_bytes as u64;
+    let has_alarm = |name: &str| status.alarms.iter().any(|alarm| alarm.starts_with(name));
+    let space = format!("{} are free on the data disk", size(free));
+    let enlarge = "Free some space, or enlarge the disk.";
+    let mut problems = Vec::new();
+    if has_alarm("disk:") {
+        problems.push(check.error(format!("{space}, which is too little: the node is not ready."), enlarge));
+    } else if free < FREE_BYTES_MIN.max(2 * reserve) {
+        let message = format!("Only {space}; the node needs a reserve of {}.", size(reserve));
+        problems.push(check.warning(message, enlarge));
+    } else if has_alarm("disk_tight:") {
+        problems.push(check.warning(format!("Only {space}, less than compacting the database can need."), enlarge));
+    }
+    if has_alarm("disk_slow:") {
+        problems.push(check.warning(
+            "Syncs take longer than storage.slow_sync_ms, so this node avoids leadership.",
+            "Check what else uses the disk, or move the data to a faster one.",
+        ));
+    }
+    problems_or(problems, check.ok(format!("{space}.")))
+}
+
+fn size(bytes: u64) -> String {
+    if bytes < 1_000_000_000 { format!("{} MB", bytes / 1_000_000) } else { format!("{:.1} GB", bytes as f64 / 1e9) }
+}
+
+fn backup(doctor: &Doctor) -> Vec<Finding> {
+    let (check, backend) = (Check::Backup, &*doctor.parts.backend);
+    let read = read_state(backend, |view: &dyn View| Ok((state_version::current(view)?, backups::status(view)?)));
+    let status = match read.map(|read| read.value) {
+        Ok((4.., status)) => status,
+        Ok(_) => {
+            let message = "Backups are not recorded until all nodes run this version.";
+            return vec![check.unknown(message, "Finish the upgrade, then try again.")];
+        }
+        Err(_) => return vec![check.unknown("The state could not be read.", "See this node's log.")],
+    };
+    let mut findings = Vec::from_iter(status.failure.map(|failure| {
+        let message = format!("The last backup failed: {}", failure.reason);
+        check.error(message, "See the job's log, for example with `journalctl -u livedrop-backup`.")
+    }));
+    let age_ms = status.last_success.map(|taken_at| backend.now().0.saturating_sub(taken_at.0));
+    findings.push(match age_ms {
+        None => check.warning(
+            "No backup has been recorded.",
+            "Schedule backups, as docs/operators/backups.md describes. If you use another tool, have it run \
+             `livedropctl backup record`.",
+        ),
+        Some(age_ms) if age_ms > backups::OVERDUE_AFTER_MS => check.error(
+            format!("The last good backup is {} old.", duration(age_ms / 1_000)),
+            "Check that the job runs, for example with `systemctl list-timers livedrop-backup.timer`.",
+        ),
+        Some(age_ms) if age_ms < 120_000 => check.ok("The last good backup is less than 2 minutes old."),
+        Some(age_ms) => check.ok(format!("The last good backup is {} old.", duration(age_ms / 1_000))),
+    });
+    findings
+}
+
+fn cluster(doctor: &Doctor) -> Vec<Finding> {
+    let (check, health) = (Check::Cluster, doctor.parts.backend.health());
+    if health.nodes.is_empty() {
+        return vec![check.unknown("The members have not been polled yet.", "Try again in a few seconds.")];
+    }
+    let status = "Run `livedropctl status`, and see the nodes' logs.";
+    let mut problems = Vec::new();
+    if health.leader.is_none() {
+        problems.push(check.error("This node sees no leader.", status));
+    } else if health.writes_blocked {
+        problems.push(check.error("The leader's writes do not complete.", status));
+    }
+    for node in &health.nodes {
+        problems.extend(node.alarms.iter().map(|alarm| {
+            let advice = if alarm.starts_with("settings:") { "Use the same settings on every node." } else { status };
+            check.warning(format!("Node {}: {alarm}.", node.id), advice)
+        }));
+    }
+    let passed = match health.nodes.len() {
+        1 => "The only node is healthy.".to_owned(),
+        count => format!("All {count} nodes are healthy, and none reports different shared settings."),
+    };
+    problems_or(problems, check.ok(passed))
+}

@@ -1,0 +1,98 @@
+//! Checks of a shop's setup, as shown by `livedropctl doctor` and the operator's checklist.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use utoipa::{IntoParams, ToSchema};
+
+/// Query parameters of `GET /v1/admin/doctor`.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, Builder)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct DoctorQuery {
+    /// The checks run again if their results are older than this. 30 by default; less than 2 counts as 2.
+    pub max_age_seconds: Option<u32>,
+    /// Whether to wait for all checks, which take up to eight seconds. Otherwise those that take more than a second are
+    /// `pending`.
+    pub wait: Option<bool>,
+}
+
+/// `GET /v1/admin/doctor`: what the responding node has found.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct DoctorReport {
+    #[schema(example = "1")]
+    pub node_id: String,
+    /// When the checks began, by the node's clock.
+    #[schema(format = DateTime)]
+    pub checked_at: String,
+    /// At least one for each check, including those that passed.
+    pub findings: Vec<Finding>,
+}
+
+/// A result of one check. Its texts are in English.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct Finding {
+    /// One of `gateway`, `webhook`, `relay`, `public_url`, `proxy`, `public_certificate`, `http_certificate`,
+    /// `peer_certificate`, `clock`, `disk`, `legal_pages`, `backup` and `cluster`. More may be added.
+    #[schema(example = "public_url")]
+    pub check: String,
+    /// The name of the check for people.
+    #[schema(example = "Public URL")]
+    pub title: String,
+    pub status: FindingStatus,
+    /// What was observed.
+    pub message: String,
+    /// What to do. Present if the status is `unknown`, `warning` or `error`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub advice: Option<String>,
+}
+
+/// In ascending order of severity.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum FindingStatus {
+    /// The check does not apply to this setup.
+    Skipped,
+    Ok,
+    /// The check is still running.
+    Pending,
+    /// The check could not run.
+    Unknown,
+    /// The shop works, but something is missing or at risk.
+    Warning,
+    /// Something does not work, or is unsafe for a public shop.
+    Error,
+}
+
+/// `GET /v1/cluster/echo`: who received a request, and whom it took for the client.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct Echo {
+    pub cluster_id: String,
+    #[schema(example = "1")]
+    pub node_id: String,
+    /// The IP address that rate limits count the request towards.
+    #[schema(example = "192.0.2.7")]
+    pub client_ip: String,
+    pub forwarding: Forwarding,
+    /// Whether the node itself serves TLS.
+    pub tls: bool,
+}
+
+/// What became of the headers in which proxies name the client.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Forwarding {
+    /// No header names a client.
+    Absent,
+    /// The client's IP address is the first one in the header.
+    Accepted,
+    /// `client_ip` is a proxy that is not in `http.trusted_proxies`.
+    UntrustedProxy,
+    /// Only a header other than `http.client_address_header` names a client.
+    OtherHeader,
+}
