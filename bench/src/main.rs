@@ -5,6 +5,7 @@ mod cluster;
 mod interrupt;
 mod machine;
 mod mixed_workload;
+mod pages;
 mod peer_comparison;
 mod peers;
 mod plot;
@@ -39,7 +40,7 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Runs every workload of `livedropctl bench` on a new cluster, round after round
+    /// Runs every workload of `livedropctl bench` and the pages on a new cluster, round after round
     Workloads(workloads::WorkloadsArgs),
     /// Buys from a new cluster and from the same shop on other stores, in turn, round after round
     Peers(peer_comparison::PeersArgs),

@@ -102,7 +102,7 @@ pub fn run(args: &PeersArgs) -> anyhow::Result<()> {
     let selected = PEERS.into_iter().filter(|peer| args.run.is_selected(peer.name));
     let (peers, absent): (Vec<Peer>, Vec<Peer>) = selected.partition(|peer| peer.missing().is_empty());
     for peer in &absent {
-        skip(&mut results, peer.name, &format!("not installed: apt-get install {}", peer.missing().join(" ")));
+        results.skip(peer.name, &format!("not installed: apt-get install {}", peer.missing().join(" ")));
     }
     ensure!(absent.is_empty() || peers.iter().any(Peer::has_store), "none of these stores is installed");
     ensure!(
@@ -114,7 +114,7 @@ pub fn run(args: &PeersArgs) -> anyhow::Result<()> {
     if args.history == 0 && peers.iter().any(|peer| is_timed(peer.name)) {
         match check_memory(args) {
             Ok(()) => places.push(Data::InMemory),
-            Err(error) => skip(&mut results, "data in memory", &format!("{error:#}")),
+            Err(error) => results.skip("data in memory", &format!("{error:#}")),
         }
     }
     results.history = args.history;
@@ -123,7 +123,7 @@ pub fn run(args: &PeersArgs) -> anyhow::Result<()> {
     // An error late in a run does not lose what was measured before it. An interrupted run leaves earlier results alone.
     if measured.is_ok() || (interrupt::check().is_ok() && !results.groups.is_empty()) {
         if let Err(error) = &measured {
-            skip(&mut results, "the rest of the run", &format!("{error:#}"));
+            results.skip("the rest of the run", &format!("{error:#}"));
         }
         results.compare_with(&[TO_THE_LEADER, THROUGH_ALL, LOCAL, LINEARIZABLE]);
         results.publish(&args.run.to)?;
@@ -152,18 +152,13 @@ fn measure_rounds(
                     // An interrupted measurement has not failed.
                     interrupt::check()?;
                     let what = format!("{}{}", peer.name, data.suffix());
-                    skip(results, &what, &format!("failed in round {round}: {error:#}"));
+                    results.skip(&what, &format!("failed in round {round}: {error:#}"));
                     failed.push((data, peer.name));
                 }
             }
         }
     }
     Ok(())
-}
-
-fn skip(results: &mut Results, what: &str, why: &str) {
-    eprintln!("==================== SKIPPED: {what}: {why} ====================");
-    results.skipped.push(format!("{what}: {why}"));
 }
 
 /// Whether the data of one round fits into memory.

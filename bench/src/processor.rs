@@ -44,6 +44,11 @@ impl Spent {
         each_us(busiest, purchases)
     }
 
+    /// The microseconds of each part for a request.
+    pub fn each_us(&self, requests: u64) -> impl Iterator<Item = f64> {
+        self.0.iter().map(move |(_, time)| each_us(*time, requests))
+    }
+
     /// The microseconds of each part for a purchase, as text.
     pub fn summary(&self, purchases: u64) -> String {
         let parts = self.0.iter().map(|(part, time)| format!("{} {:.1}", part.name, each_us(*time, purchases)));

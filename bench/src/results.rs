@@ -74,6 +74,12 @@ impl Results {
         rows[place].record(number);
     }
 
+    /// Records that something could not be measured.
+    pub fn skip(&mut self, what: &str, why: &str) {
+        eprintln!("==================== SKIPPED: {what}: {why} ====================");
+        self.skipped.push(format!("{what}: {why}"));
+    }
+
     /// The latest result of a row.
     pub fn newest(&self, group: &str, row: &str) -> Option<f64> {
         let group = self.groups.iter().find(|one| one.name == group)?;

@@ -1,4 +1,4 @@
-//! The workloads of `make bench`: everything that `livedropctl bench` measures, on one cluster.
+//! The workloads of `make bench`: everything that `livedropctl bench` measures, and the pages, on one cluster.
 
 use anyhow::{Context, ensure};
 use clap::Args;
@@ -7,7 +7,7 @@ use tempfile::TempDir;
 use crate::cluster::Cluster;
 use crate::process::{Process, StopSignal};
 use crate::results::Results;
-use crate::{RunArgs, interrupt, mixed_workload};
+use crate::{RunArgs, interrupt, mixed_workload, pages};
 
 #[derive(Debug, Args)]
 pub struct WorkloadsArgs {
@@ -97,6 +97,7 @@ pub fn run(args: &WorkloadsArgs) -> anyhow::Result<()> {
         let make = ["bench", "search", "--duration", "0", "--products", &products];
         ensure!(cluster.command(cluster.ports(), &make).status()?.success(), "the products cannot be created");
     }
+    let has_pages = args.run.is_selected(pages::NAME) && pages::can_run(&mut results);
     for round in 1..=args.run.rounds {
         eprintln!("round {round} of {}", args.run.rounds);
         for workload in &workloads {
@@ -105,6 +106,9 @@ pub fn run(args: &WorkloadsArgs) -> anyhow::Result<()> {
         }
         if args.run.is_selected(mixed_workload::NAME) {
             mixed_workload::measure(&args.run, &cluster, &mut results).context(mixed_workload::NAME)?;
+        }
+        if has_pages {
+            pages::measure(&args.run, &cluster, folder.path(), &mut results).context(pages::NAME)?;
         }
     }
     results.publish(&args.run.to)

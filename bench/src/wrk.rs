@@ -2,13 +2,17 @@
 
 use std::path::Path;
 use std::process::Command;
-use std::time::Duration;
+use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::{Context, ensure};
 use serde::Deserialize;
 
 const PURCHASE: &str = include_str!("purchase.lua");
+const REQUESTS: &str = include_str!("requests.lua");
 const SUMMARY: &str = include_str!("summary.lua");
+
+/// Stands for a new idempotency key in [`Requests`].
+pub const FRESH_KEY: &str = "FRESH-KEY-FOR-EACH-REQUEST";
 
 /// The target of purchases.
 pub struct Target<'a> {
@@ -30,6 +34,16 @@ impl Target<'_> {
 pub struct ReadTarget<'a> {
     pub port: u16,
     pub path: &'a str,
+    /// For the script.
+    pub folder: &'a Path,
+}
+
+/// Prepared requests to a port on loopback.
+pub struct Requests<'a> {
+    pub port: u16,
+    pub texts: &'a [String],
+    /// Whether all responses must have status 400 or above. Otherwise none may.
+    pub are_refused: bool,
     /// For the script.
     pub folder: &'a Path,
 }
@@ -74,6 +88,28 @@ pub fn reads_per_second(target: &ReadTarget<'_>, connections: u32, duration: Dur
     Ok(finish(wrk)?.per_second())
 }
 
+/// Sends the requests in turn for a while.
+pub fn repeat(requests: &Requests<'_>, connections: u32, duration: Duration) -> anyhow::Result<Summary> {
+    let (script, file) = (requests.folder.join("requests.lua"), requests.folder.join("requests"));
+    std::fs::write(&script, [REQUESTS, SUMMARY].join("\n"))?;
+    std::fs::write(&file, requests.texts.join("\x0c") + "\x0c")?;
+    let mut wrk = wrk(1, connections, duration, &script);
+    wrk.arg(format!("http://127.0.0.1:{}", requests.port));
+    wrk.env("REQUESTS", file).env("KEY", FRESH_KEY).env("RUN", unique_run());
+    if !requests.are_refused {
+        return finish(wrk);
+    }
+    let summary = run(wrk)?;
+    let Summary { requests, refused, failed, .. } = summary;
+    ensure!(refused == requests && failed == 0, "of {requests} requests {refused} were refused and {failed} failed");
+    Ok(summary)
+}
+
+/// Digits that differ between calls, for names and keys.
+pub fn unique_run() -> String {
+    UNIX_EPOCH.elapsed().unwrap_or_default().as_micros().to_string()
+}
+
 fn wrk(threads: u32, connections: u32, duration: Duration, script: &Path) -> Command {
     let mut wrk = Command::new("wrk");
     wrk.arg(format!("--threads={threads}")).arg(format!("--connections={}", connections / threads * threads));
@@ -82,13 +118,17 @@ fn wrk(threads: u32, connections: u32, duration: Duration, script: &Path) -> Com
 }
 
 /// Runs the load. A run with errors is invalid, as error responses are cheaper.
-fn finish(mut wrk: Command) -> anyhow::Result<Summary> {
+fn finish(wrk: Command) -> anyhow::Result<Summary> {
+    let summary = run(wrk)?;
+    let Summary { requests, refused, failed, .. } = summary;
+    ensure!(refused + failed == 0, "of {requests} requests {refused} were refused and {failed} got no answer");
+    Ok(summary)
+}
+
+fn run(mut wrk: Command) -> anyhow::Result<Summary> {
     let output = wrk.output().context("wrk cannot be started")?;
     let text = String::from_utf8_lossy(&output.stdout);
     let summary = text.lines().rev().find(|line| line.starts_with('{'));
     let summary = summary.with_context(|| format!("wrk failed: {text}{}", String::from_utf8_lossy(&output.stderr)))?;
-    let summary: Summary = serde_json::from_str(summary)?;
-    let Summary { requests, refused, failed, .. } = summary;
-    ensure!(refused + failed == 0, "of {requests} requests {refused} were refused and {failed} got no answer");
-    Ok(summary)
+    Ok(serde_json::from_str(summary)?)
 }
