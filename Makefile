@@ -5,7 +5,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package check format clippy lint test countries proto scenarios jepsen simulation simulation-build simulation-test decoders ledger injected-bugs bench bench-peers
+.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package go-live-test check format clippy lint test countries proto scenarios jepsen simulation simulation-build simulation-test decoders ledger injected-bugs bench bench-peers
 
 # Absolute, so that the other workspaces (bench, simulation) share what is compiled.
 export CARGO_TARGET_DIR ?= $(CURDIR)/target
@@ -63,6 +63,10 @@ screenshots: demo-build ## retakes the screenshots in docs/images from a new dem
 package: dist ## builds a Debian package; TO=DIR sets the output folder
 	@scripts/set-up package
 	@cluster-config/debian/build $(dist) $(or $(TO),$(bin))
+
+go-live-test: harness ## follows docs/operators/go-live.md in a disposable copy of this machine; needs root
+	@scripts/set-up package && scripts/set-up mail
+	@cluster-config/debian/test-go-live $(bin)
 
 check: format clippy ## checks formatting and clippy, and runs the tests that need no cluster
 	@cargo nextest run --locked --profile quick
@@ -136,6 +140,7 @@ measure = cd bench && cargo run --profile $(2) --quiet --locked -- $(1) \
 	--bin $(CARGO_TARGET_DIR)/$(2) --to $(CARGO_TARGET_DIR)/bench --commit $$(git describe --always --dirty) --when $$(date -u +%FT%TZ)
 
 bench: build ## benchmarks every workload in three rounds and writes a table, JSON and a plot; BENCH="--help" lists the options
+	@scripts/set-up bench || true
 	@$(call measure,workloads,release) $(BENCH)
 
 # What is missing is found before minutes of compiling.

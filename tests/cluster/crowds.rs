@@ -6,9 +6,35 @@ use std::time::Duration;
 use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::push_service::PushService;
 use livedrop_harness::relay::{Relay, Upstream};
-use livedrop_scenarios::{come_back, many_followers, push, reach, search, search_load, sign_in_rush, slow_disk};
+use livedrop_scenarios::{
+    come_back, many_followers, many_pages, opening, push, reach, search, search_load, sign_in_rush, slow_disk,
+};
 
 use crate::seed;
+
+async fn run_opening(test: &str, kill_leader: bool) {
+    let (mut seed, program) = (seed(test), env!("CARGO_BIN_EXE_scenarios").into());
+    let size = opening::Parameters { visitors: 200, units: 20, within: Duration::from_secs(3), kill_leader, program };
+    opening::run(Options::three(), &mut seed, size).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_visitor_of_an_opening_gets_a_true_result() {
+    run_opening("every_visitor_of_an_opening_gets_a_true_result", false).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_results_of_an_opening_are_true_though_the_leader_dies() {
+    run_opening("the_results_of_an_opening_are_true_though_the_leader_dies", true).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn pages_of_many_drops_are_shown_in_the_right_language() {
+    let mut seed = seed("pages_of_many_drops_are_shown_in_the_right_language");
+    let size = many_pages::Parameters { drops: 100, rounds: 1, round: Duration::from_secs(2) };
+    let run = async |cluster: &mut Cluster| many_pages::run(cluster, &mut seed, size).await;
+    Cluster::with(many_pages::options(Options::three()), run).await.unwrap();
+}
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn all_followers_are_notified_of_a_live_drop_with_few_log_entries() {

@@ -3,6 +3,7 @@
 
 pub mod addresses;
 pub mod automatic_membership;
+pub mod backups;
 pub mod blackout;
 pub mod catch_up;
 pub mod closing;
@@ -28,10 +29,12 @@ pub mod lost_entries;
 pub mod mail;
 pub mod mail_quota;
 pub mod many_followers;
+pub mod many_pages;
 pub mod membership;
 pub mod membership_change;
 pub mod memory_plateau;
 pub mod metrics;
+pub mod opening;
 pub mod payments;
 pub mod picture_uploads;
 pub mod pictures;

@@ -1,11 +1,12 @@
 //! A client for the REST API. It keeps connections alive, and neither retries nor validates.
 
 use std::net::IpAddr;
+use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use axum::body::Bytes;
-use reqwest::{Client, Method, RequestBuilder};
+use reqwest::{Certificate, Client, ClientBuilder, Method, RequestBuilder};
 use serde_json::{Value, json};
 
 use crate::outcome::Outcome;
@@ -69,8 +70,17 @@ impl Api {
 
     /// A client with another request timeout.
     pub fn with_timeout(timeout: Duration) -> Result<Self> {
-        let client = Client::builder().timeout(timeout).pool_max_idle_per_host(1024).no_proxy().build()?;
-        Ok(Self { client, forwarded_for: None })
+        Self::build(Client::builder().timeout(timeout))
+    }
+
+    /// A client for nodes with TLS, which trusts the CA in this PEM file.
+    pub fn trusting(authority: &Path) -> Result<Self> {
+        let authority = Certificate::from_pem(&std::fs::read(authority)?)?;
+        Self::build(Client::builder().timeout(REQUEST_TIMEOUT).tls_certs_only([authority]))
+    }
+
+    fn build(client: ClientBuilder) -> Result<Self> {
+        Ok(Self { client: client.pool_max_idle_per_host(1024).no_proxy().build()?, forwarded_for: None })
     }
 
     /// The same client with an `X-Forwarded-For` header, which the nodes trust or not.

@@ -6,8 +6,10 @@
 
 pub mod api;
 pub mod beacon;
+pub mod browser;
 pub mod bucket;
 pub mod cluster;
+pub mod cpu_time;
 pub mod edge;
 pub mod external;
 pub mod gateway;
@@ -16,6 +18,7 @@ pub mod kubernetes;
 pub mod open_files;
 pub mod outcome;
 pub mod photos;
+pub mod prometheus;
 pub mod push_service;
 pub mod relay;
 pub mod rng;

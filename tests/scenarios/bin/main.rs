@@ -1,6 +1,7 @@
 //! `scenarios`: runs the scenarios of the cluster tests at full size, and prints their figures.
 
 mod run;
+mod stripe_double;
 
 use std::path::PathBuf;
 
@@ -9,7 +10,7 @@ use clap::{Parser, Subcommand};
 use livedrop_harness::cluster::Options;
 use livedrop_harness::rng::SeededRng;
 use livedrop_jepsen::ledger::LedgerEntry;
-use livedrop_scenarios::{Report, earnings, failover};
+use livedrop_scenarios::{Report, earnings, failover, opening};
 use serde_json::{Value, json};
 
 /// Runs scenarios on real processes. Exit code 0 only when everything passed.
@@ -141,6 +142,9 @@ enum Scenario {
     },
     /// Delivery addresses after their retention, also in backups and on a node that was away.
     Addresses,
+    /// Scheduled backups with restic and moto: alerts, key deletion, and a restore from the bucket. Needs
+    /// `scripts/set-up backups`.
+    Backups,
     /// A backup in the middle of a sale is restored: no unit is sold twice, and the audit names the lost charges.
     RestoreMidSale {
         #[arg(long, default_value_t = 3_000)]
@@ -165,6 +169,9 @@ enum Scenario {
     MailQuota {
         #[arg(long, default_value_t = 100_000, value_parser = clap::value_parser!(u32).range(2_000..=100_000))]
         invitations: u32,
+        /// Refuse the account until the mail alert fires in a real Prometheus, which takes five more minutes.
+        #[arg(long)]
+        prometheus: bool,
     },
     /// A drop opens, and the devices of all followers hear of it, with the leader killed meanwhile; then purchases
     /// during openings.
@@ -244,6 +251,35 @@ enum Scenario {
         /// Maximum 99th percentile of purchases meanwhile, in milliseconds.
         #[arg(long, default_value_t = 250)]
         within: u64,
+    },
+    /// A whole opening through pages and over TLS: visitors with the drop's page and its live stream open press within
+    /// seconds, and the winners pay. LIVEDROPD in the environment names another binary to measure.
+    Opening {
+        /// Every other one is signed in.
+        #[arg(long, default_value_t = 20_000, value_parser = clap::value_parser!(u32).range(2..=1_000_000))]
+        visitors: u32,
+        /// At most half as many as visitors.
+        #[arg(long, default_value_t = 500)]
+        units: usize,
+        /// The time in which they press, in seconds.
+        #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u64).range(0..=30))]
+        seconds: u64,
+        /// Kills the leader while the units are being sold.
+        #[arg(long)]
+        kill_leader: bool,
+    },
+    /// Some of the visitors of `opening`, which starts it.
+    #[command(hide = true)]
+    OpeningGroup,
+    /// Drops are viewed at random in four languages: pages per second, memory, and the size of the page cache.
+    ManyPages {
+        #[arg(long, default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(1..))]
+        drops: u32,
+        #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..))]
+        rounds: u32,
+        /// Duration of a round, in seconds.
+        #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..))]
+        seconds: u64,
     },
     /// A drop opens, and thousands of people sign in within ten seconds, by passkeys and by sessions: how long each
     /// waits, and how much slower purchases of another drop are.
@@ -351,6 +387,9 @@ enum Scenario {
     },
     /// All of the above in sequence, each with its defaults.
     All,
+    /// Serves the Stripe double for a shop outside the harness, which gets its webhooks.
+    #[command(hide = true)]
+    StripeDouble { shop_url: String },
     /// Installs a cluster and replaces its first voter as the guide says, with a real Kubernetes control plane. Not part
     /// of `all`; needs `scripts/set-up kubernetes` and namespaces.
     Kubernetes {
@@ -363,6 +402,9 @@ enum Scenario {
 #[tokio::main]
 async fn main() -> Result<()> {
     let arguments = Arguments::parse();
+    if matches!(arguments.scenario, Scenario::OpeningGroup) {
+        return tokio::task::spawn_blocking(opening::serve_group).await?;
+    }
     let mut line: Vec<String> = std::env::args().collect();
     line[0] = "scenarios".to_owned();
     let mut seed = SeededRng::for_run(&line.join(" "));
@@ -370,6 +412,7 @@ async fn main() -> Result<()> {
     let options = arguments.set.iter().fold(Options::of(arguments.nodes), apply);
     let scenarios = match arguments.scenario {
         Scenario::All => all_scenarios(),
+        Scenario::StripeDouble { shop_url } => return stripe_double::serve(shop_url, &seed).await,
         one => vec![one],
     };
     for scenario in scenarios {
@@ -433,7 +476,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::RestoreMidSale { units: 3_000 },
         Scenario::Closing { followers: 100_000, buyers: 200 },
         Scenario::Mail { receipts: 10_000, kills: 24 },
-        Scenario::MailQuota { invitations: 100_000 },
+        Scenario::MailQuota { invitations: 100_000, prometheus: false },
         Scenario::Push { devices: 100_000, rounds: 5 },
         Scenario::Reach { followers: 1_000_000 },
         Scenario::HttpCache { edits: 40, sell_outs: 40 },
@@ -444,6 +487,9 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::RateLimits { rounds: 5, seconds: 5, times: 1.2 },
         Scenario::SignInRush { people: 10_000, passwords: 1_000, seconds: 10, rate: 200, within: 250 },
         Scenario::ComeBack { people: 10_000, rounds: 5 },
+        Scenario::Opening { visitors: 20_000, units: 500, seconds: 4, kill_leader: false },
+        Scenario::Opening { visitors: 20_000, units: 500, seconds: 4, kill_leader: true },
+        Scenario::ManyPages { drops: 10_000, rounds: 3, seconds: 10 },
         Scenario::Search { products: 100_000, rate: 500, seconds: 30, rounds: 5 },
         Scenario::Pictures { pictures: 10_000, reads: 1_000, rounds: 5 },
         Scenario::Draw { entrants: 1_000_000, rounds: 5 },

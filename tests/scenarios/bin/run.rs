@@ -8,6 +8,7 @@ use livedrop_harness::cluster::{Cluster, Options, binary};
 use livedrop_harness::edge::Varnish;
 use livedrop_harness::external;
 use livedrop_harness::gateway::{self, Gateway};
+use livedrop_harness::prometheus::Prometheus;
 use livedrop_harness::push_service::PushService;
 use livedrop_harness::relay::{OpenSmtpd, Relay, Upstream};
 use livedrop_harness::rng::SeededRng;
@@ -16,9 +17,10 @@ use livedrop_scenarios::membership_change::Victim;
 use livedrop_scenarios::{
     Report, addresses, blackout, catch_up, closing, come_back, cpu_starvation, crash_matrix, disk_corruption, draw,
     draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, large_studio, load_balancer,
-    lost_entries, mail, mail_quota, many_followers, membership, memory_plateau, payments, pictures, push, quorum, race,
-    rate_limits, reach, rejected_refunds, reseller, restore_mid_sale, retention_limits, rolling_restart, sale, search,
-    search_load, sell_out, sign_in_load, sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
+    lost_entries, mail, mail_quota, many_followers, many_pages, membership, memory_plateau, opening, payments,
+    pictures, push, quorum, race, rate_limits, reach, rejected_refunds, reseller, restore_mid_sale, retention_limits,
+    rolling_restart, sale, search, search_load, sell_out, sign_in_load, sign_in_rush, slow_disk, streams, upgrade,
+    waitlist, wiped_node,
 };
 
 use super::Scenario;
@@ -123,6 +125,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let run = async |cluster: &mut Cluster| addresses::run(cluster, seed).await;
             reports.push(Cluster::with(addresses::options(options), run).await?);
         }
+        Scenario::Backups => reports.push(livedrop_scenarios::backups::run(options, seed).await?),
         Scenario::Closing { followers, buyers } => {
             let size = closing::Parameters { followers, buyers: buyers as usize };
             let run = async |cluster: &mut Cluster| closing::run(cluster, seed, size).await;
@@ -144,15 +147,17 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let run = async |cluster: &mut Cluster| mail::run_with_failing_relay(cluster, &relay, seed).await;
             reports.push(Cluster::with(mail::options(options, &relay), run).await?);
         }
-        Scenario::MailQuota { invitations } => {
+        Scenario::MailQuota { invitations, prometheus } => {
             if let Err(why) = OpenSmtpd::require() {
                 external::skip("a quota in front of a real relay", &format!("{why:#}"))?;
             } else {
                 let (smtpd, invitations) = (OpenSmtpd::start().await?, invitations as usize);
                 let (relay, mailbox) = (Relay::start(Upstream::At(smtpd.address()))?, || smtpd.messages());
                 let options = mail_quota::options(options.with_own_clocks(), &relay, invitations);
-                let run =
-                    async |cluster: &mut Cluster| mail_quota::run(cluster, &relay, &mailbox, seed, invitations).await;
+                let run = async |cluster: &mut Cluster| {
+                    let prometheus = if prometheus { Some(Prometheus::start(cluster).await?) } else { None };
+                    mail_quota::run(cluster, &relay, &mailbox, seed, invitations, prometheus.as_ref()).await
+                };
                 reports.push(Cluster::with(options, run).await?);
             }
         }
@@ -232,6 +237,17 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let size = come_back::Parameters { people, rounds, within };
             let run = async |cluster: &mut Cluster| come_back::run(cluster, seed, size).await;
             reports.push(Cluster::with(come_back::options(options), run).await?);
+        }
+        Scenario::Opening { visitors, units, seconds, kill_leader } => {
+            let (within, program) = (Duration::from_secs(seconds), binary::find("scenarios")?);
+            let size = opening::Parameters { visitors: visitors as usize, units, within, kill_leader, program };
+            reports.push(opening::run(options, seed, size).await?);
+        }
+        Scenario::ManyPages { drops, rounds, seconds } => {
+            let round = Duration::from_secs(seconds);
+            let size = many_pages::Parameters { drops: drops as usize, rounds: rounds as usize, round };
+            let run = async |cluster: &mut Cluster| many_pages::run(cluster, seed, size).await;
+            reports.push(Cluster::with(many_pages::options(options), run).await?);
         }
         Scenario::Search { products, rate, seconds, rounds } => {
             let round = Duration::from_secs(5);
@@ -327,7 +343,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             }
         }
         Scenario::Kubernetes { repository } => reports.push(kubernetes::run(&repository).await?),
-        Scenario::All => unreachable!("`all` is expanded before"),
+        Scenario::All | Scenario::OpeningGroup | Scenario::StripeDouble { .. } => unreachable!("`main` handles it"),
     }
     Ok(reports)
 }

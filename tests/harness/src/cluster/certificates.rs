@@ -40,6 +40,16 @@ impl Certificates {
         Ok(Self { folder })
     }
 
+    pub fn authority(&self) -> PathBuf {
+        self.folder.join("authority.pem")
+    }
+
+    /// The section that makes nodes use their certificates for clients too.
+    pub fn http_section(&self) -> String {
+        let folder = self.folder.display();
+        format!("\n[http.tls]\ncertificate = \"{folder}/node-{{id}}.pem\"\nkey = \"{folder}/node-{{id}}.key\"\n")
+    }
+
     /// The TLS section of the shared configuration file.
     pub fn config_section(&self) -> String {
         let folder = self.folder.display();

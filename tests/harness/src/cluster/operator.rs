@@ -24,6 +24,21 @@ impl Cluster {
         output_of(command, &format!("livedropd {}", arguments.join(" ")))
     }
 
+    /// The output of `livedropd --version`.
+    pub fn version(&self) -> Result<String> {
+        let mut command = Command::new(&self.binary);
+        command.arg("--version");
+        output_of(command, "livedropd --version")
+    }
+
+    /// The configured or default value of an option whose key is unique; `None` if this version has no such option.
+    pub fn setting(&self, key: &str) -> Result<Option<String>> {
+        let mut command = Command::new(&self.binary);
+        command.env_clear().args(["check", "--node-id", "1", "--config"]).arg(&self.config);
+        let settings = output_of(command, "livedropd check")?;
+        Ok(settings.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(" = ")).map(str::to_owned))
+    }
+
     /// Runs `livedropctl ARGUMENTS` as an operator, with the running nodes. Returns its output; fails when it does.
     pub fn operate(&self, arguments: &[&str]) -> Result<String> {
         let mut command = self.operator_command()?;
@@ -74,6 +89,9 @@ impl Cluster {
             command.env_remove(name);
         });
         command.args(["--endpoints", &endpoints.join(","), "--token-file", &tokens.join(",")]);
+        if self.url(1).starts_with("https:") {
+            command.env("LIVEDROPCTL_AUTHORITY", &self.authority);
+        }
         Ok(command)
     }
 

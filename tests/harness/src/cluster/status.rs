@@ -43,6 +43,13 @@ impl Cluster {
         .await
     }
 
+    /// The same for the newest version that the binary supports.
+    pub async fn wait_newest_state_version(&mut self, deadline: Duration) -> Result<()> {
+        let text = self.version()?;
+        let newest = text.split_once(" 1 to ").and_then(|(_, rest)| rest.split(';').next()?.parse().ok());
+        self.wait_state_version(newest.with_context(|| format!("no state version in {text}"))?, deadline).await
+    }
+
     /// Whether a node reports that it is ready.
     pub async fn is_ready(&self, id: usize) -> bool {
         let answer = self.api.get(&format!("{}/readyz", self.url(id)), None).await;
@@ -187,6 +194,11 @@ impl Cluster {
             }
         }
         Ok(sum)
+    }
+
+    /// The CPU time of a node since it started.
+    pub fn cpu_time(&self, id: usize) -> Result<Duration> {
+        crate::cpu_time::of_process(self.process_id(id)?)
     }
 
     /// The sum of all series in `/metrics` whose names begin with `name`; 0 if there are none.

@@ -1,0 +1,82 @@
+//! Finds forms and links in the shop's pages. It uses regular expressions because a parser would take minutes for the pages
+//! of a crowd in an unoptimised build.
+
+use std::sync::LazyLock;
+
+use anyhow::Result;
+use regex::Regex;
+
+static FORM: LazyLock<Regex> = LazyLock::new(|| pattern("(?s)<form .*?</form>"));
+static INPUT: LazyLock<Regex> = LazyLock::new(|| pattern(r"<input\s[^>]*>"));
+static LIVE: LazyLock<Regex> = LazyLock::new(|| pattern(r#" hx-sse:connect="[^"]*""#));
+
+/// Compiles a regular expression that is part of the program.
+pub fn pattern(text: &str) -> Regex {
+    Regex::new(text).expect("the pattern is valid")
+}
+
+/// A form with the values of its inputs.
+#[derive(Debug, Clone)]
+pub struct Form {
+    pub action: String,
+    fields: Vec<(String, String)>,
+}
+
+impl Form {
+    /// The first form that is sent to `action`, by its own attribute or by a button's.
+    pub fn find(html: &str, action: &str) -> Option<Form> {
+        let wanted = format!("action=\"{action}\"");
+        let form = FORM.find_iter(html).map(|form| form.as_str()).find(|form| form.contains(&wanted))?;
+        let fields = INPUT.find_iter(form).filter_map(|input| {
+            let input = input.as_str();
+            let is_choice = matches!(attribute(input, "type").as_deref(), Some("radio" | "checkbox"));
+            let field = (attribute(input, "name")?, attribute(input, "value").unwrap_or_default());
+            (!is_choice || input.contains(" checked")).then_some(field)
+        });
+        Some(Form { action: action.to_owned(), fields: fields.collect() })
+    }
+
+    /// Fills in the input with this name, if the form has one and it is empty.
+    pub fn fill(mut self, name: &str, text: &str) -> Self {
+        if let Some((_, value)) = self.fields.iter_mut().find(|(other, value)| other == name && value.is_empty()) {
+            text.clone_into(value);
+        }
+        self
+    }
+
+    /// The body of its request.
+    pub fn encode(&self) -> Result<String> {
+        Ok(serde_urlencoded::to_string(&self.fields)?)
+    }
+}
+
+/// The path of the page's live stream.
+pub fn live_path(html: &str) -> Option<String> {
+    attribute(LIVE.find(html)?.as_str(), "hx-sse:connect")
+}
+
+/// The target of the first link whose URL begins with `prefix`.
+pub fn link(html: &str, prefix: &str) -> Option<String> {
+    attribute(&html[html.find(&format!(" href=\"{prefix}"))?..], "href")
+}
+
+fn attribute(tag: &str, name: &str) -> Option<String> {
+    let (_, rest) = tag.split_once(&format!(" {name}=\""))?;
+    Some(rest.split_once('"')?.0.replace("&#38;", "&").replace("&amp;", "&"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_form_sends_what_a_browser_would_send() {
+        let html = r#"<form action="/search"><input name="q"></form>
+            <form method="post" action="/address"><input type="hidden" name="key" value="a&amp;b">
+            <input type="email" name="email" value=""><input type="radio" name="card" value="bad">
+            <input type="radio" name="card" value="good" checked><button formaction="/pay">Pay</button></form>"#;
+        let form = Form::find(html, "/pay").unwrap().fill("key", "other").fill("email", "a@b").fill("absent", "1");
+        assert_eq!(form.encode().unwrap(), "key=a%26b&email=a%40b&card=good");
+        assert!(Form::find(html, "/cancel").is_none());
+    }
+}

@@ -1,0 +1,133 @@
+//! The figures of an opening, and whether what the visitors were told is true.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail, ensure};
+use livedrop_harness::workload::response_times::p99;
+use serde_json::Value;
+
+use super::Parameters;
+use super::visitor::{Outcome, Person, Told, email};
+use crate::Report;
+
+/// The target for the 99th percentile, unless the leader is killed.
+const RESULT_WITHIN: Duration = Duration::from_secs(1);
+/// The groups derive their times from the system's clock, each at another moment.
+const CLOCK_SLACK: Duration = Duration::from_millis(20);
+
+/// `outcomes` are in the order of `people`.
+pub fn report_figures(people: &[Person], outcomes: &[Outcome], kill_leader: bool, report: &mut Report) {
+    let visits = || people.iter().zip(outcomes);
+    let wait = |(person, outcome): (&Person, &Outcome)| outcome.result_at.saturating_sub(person.presses_at);
+    let waits: Vec<Duration> = visits().map(wait).collect();
+    report.add_percentiles("from the scheduled press to the result", &waits);
+    let mut by_result = BTreeMap::<_, Vec<Duration>>::new();
+    for visit @ (person, outcome) in visits() {
+        let who = if person.account_id.is_some() { "signed in" } else { "strangers" };
+        let result = match outcome.told {
+            Told::Order(_) => "an order",
+            Told::SoldOut => "sold out",
+            Told::SignIn => "only sent to sign in",
+            Told::Wrong(_) => "a wrong result",
+        };
+        by_result.entry((who, result)).or_default().push(wait(visit));
+    }
+    for ((who, result), waits) in by_result {
+        report.add_percentiles(&format!("  {who}, {result}"), &waits);
+    }
+    let delays: Vec<_> = visits().map(|(person, outcome)| outcome.sent_at.saturating_sub(person.presses_at)).collect();
+    report.add_percentiles("  of which the load was late in sending", &delays);
+    let in_time = waits.iter().filter(|wait| **wait <= RESULT_WITHIN).count();
+    report.add_line(format!("{in_time} of {} had their result within {RESULT_WITHIN:?}", waits.len()));
+    let informed = outcomes.iter().filter(|outcome| outcome.saw_opening).count();
+    report.add_line(format!("{informed} streams had reported the opening by the time of the result"));
+
+    let count = |is_meant: fn(Option<u16>) -> bool| failures(outcomes).filter(|failure| is_meant(*failure)).count();
+    report.add_line(format!(
+        "responses with 5xx: {}, with 429: {}; failed connections: {}",
+        count(|status| status >= Some(500)),
+        count(|status| status == Some(429)),
+        count(|status| status.is_none()),
+    ));
+    // A node sends 503 when it misses its deadline, which depends on the machine.
+    let unavailable = count(|status| status == Some(503));
+    report.check_target(kill_leader || unavailable == 0, format!("{unavailable} responses had status 503"));
+    if let Ok(p99) = p99(waits) {
+        let miss = format!("results took {p99:.0?} (p99); the limit is {RESULT_WITHIN:?}");
+        report.check_target(kill_leader || p99 <= RESULT_WITHIN, miss);
+    }
+}
+
+fn failures(outcomes: &[Outcome]) -> impl Iterator<Item = Option<u16>> {
+    outcomes.iter().flat_map(|outcome| outcome.failures.iter().copied())
+}
+
+/// Fails unless the orders are exactly those that the visitors were shown, and no request has failed without a reason.
+pub fn check(people: &[Person], outcomes: &[Outcome], orders: &[Value], size: &Parameters) -> Result<()> {
+    ensure!(outcomes.len() == people.len(), "{} of {} visitors have an outcome", outcomes.len(), people.len());
+    let mut unclaimed: BTreeMap<_, _> = orders.iter().map(|order| (order["id"].as_str(), order)).collect();
+    let sold_out_at = outcomes.iter().filter(|one| one.told == Told::SoldOut).map(|one| one.result_at).min();
+    for (Person { number, account_id, .. }, outcome) in people.iter().zip(outcomes) {
+        let id = match &outcome.told {
+            Told::Order(id) => id,
+            Told::SoldOut | Told::SignIn => continue,
+            Told::Wrong(error) => bail!("visitor {number}: {error}"),
+        };
+        let order = unclaimed.remove(&Some(id.as_str()));
+        let order = order.with_context(|| format!("visitor {number} was shown {id}, which is unknown or another's"))?;
+        let is_own = match account_id {
+            Some(account_id) => order["buyer_id"] == *account_id,
+            None => order["buyer_email"] == email(*number),
+        };
+        ensure!(is_own, "visitor {number} was shown another's order: {order}");
+        ensure!(order["status"] == "confirmed" && order["quantity"] == 1, "visitor {number} has paid for {order}");
+        // No unit comes back, so nobody can win after somebody was too late.
+        let is_in_order = sold_out_at.is_none_or(|at| outcome.sent_at <= at + CLOCK_SLACK);
+        ensure!(is_in_order, "visitor {number} has pressed and won after another was told that it is sold out");
+    }
+    ensure!(unclaimed.is_empty(), "nobody was told of these orders: {:?}", unclaimed.keys());
+    ensure!(orders.len() == size.units, "{} of {} units are sold", orders.len(), size.units);
+
+    let is_expected = |failure: &Option<u16>| *failure == Some(503) || size.kill_leader && failure.is_none();
+    let unexpected: Vec<_> = failures(outcomes).filter(|failure| !is_expected(failure)).collect();
+    match unexpected.first() {
+        Some(Some(status)) => {
+            bail!("the results are true, but {} requests failed, one with {status}", unexpected.len())
+        }
+        Some(None) => bail!("the results are true, but {} requests failed, one without a response", unexpected.len()),
+        None => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn untrue_results_and_failed_requests_are_found() {
+        let second = Duration::from_secs(1);
+        let people = [0, 1].map(|number| Person { number, account_id: None, presses_at: Duration::ZERO });
+        let size = Parameters { visitors: 2, units: 1, within: second, kill_leader: false, program: "".into() };
+        let orders = [json!({ "id": "ord_1", "buyer_email": email(0), "status": "confirmed", "quantity": 1 })];
+        let error = |change: fn(&mut [Outcome; 2])| {
+            let mut outcomes = [Told::Order("ord_1".to_owned()), Told::SoldOut].map(|told| Outcome {
+                told,
+                sent_at: Duration::ZERO,
+                result_at: second,
+                failures: Vec::new(),
+                saw_opening: true,
+            });
+            change(&mut outcomes);
+            check(&people, &outcomes, &orders, &size).err().map(|error| error.to_string()).unwrap_or_default()
+        };
+        assert_eq!(error(|_| {}), "");
+        assert!(error(|all| all[0].told = Told::SoldOut).contains("nobody was told"));
+        assert!(error(|all| all[1].told = all[0].told.clone()).contains("unknown or another's"));
+        assert!(error(|all| all.swap(0, 1)).contains("another's order"));
+        assert!(error(|all| all[0].sent_at = Duration::from_secs(2)).contains("won after another"));
+        assert!(error(|all| all[1].failures.push(Some(429))).contains("one with 429"));
+    }
+}

@@ -1,0 +1,255 @@
+//! One visitor of an opening: arrives, presses, reads the result, and pays.
+
+use std::net::{Ipv4Addr, SocketAddr};
+use std::sync::LazyLock;
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail, ensure};
+use livedrop_harness::api::PASSWORD;
+use livedrop_harness::browser::html::{self, Form, pattern};
+use livedrop_harness::browser::{Browser, ClosedStream, LiveStream, Page, Tls};
+use livedrop_harness::wait::{self, GiveUp};
+use regex::Regex;
+use serde::{Deserialize, Serialize};
+use tokio::time::{Instant, sleep_until, timeout, timeout_at};
+
+/// Each visitor has an address of their own, counted from this one.
+const FIRST_ADDRESS: Ipv4Addr = Ipv4Addr::new(127, 1, 0, 0);
+/// How long a person waits before sending a form again, and a browser before it opens a stream again.
+const RETRY_DELAY: Duration = Duration::from_secs(1);
+/// How long a visitor tries to get a result.
+const PATIENCE: Duration = Duration::from_secs(120);
+
+static NAME: LazyLock<Regex> = LazyLock::new(|| pattern("visitor[.][0-9]+"));
+static OPENED: LazyLock<Regex> = LazyLock::new(|| pattern(r#"class="state (live|sold-out)""#));
+static MESSAGE: LazyLock<Regex> = LazyLock::new(|| pattern(r#"(?s)(role="alert"|<h1).{0,200}"#));
+/// Only the page of a press that was too late has the form that asks why.
+static TOO_LATE: LazyLock<Regex> = LazyLock::new(|| pattern(r#"action="/drops/[^/"]+/why""#));
+
+/// A visitor's display name, and the local part of their email address.
+pub fn name(number: usize) -> String {
+    format!("visitor.{number}")
+}
+
+pub fn email(number: usize) -> String {
+    format!("{}@example.com", name(number))
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct Person {
+    pub number: usize,
+    /// Strangers have none.
+    pub account_id: Option<String>,
+    /// Counted from the first press, like all times here.
+    pub presses_at: Duration,
+}
+
+/// What the last page has told a visitor.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Told {
+    Order(String),
+    SoldOut,
+    /// Before 0.3.0, the button of strangers is a link to the sign-in page.
+    SignIn,
+    /// Anything else, or nothing.
+    Wrong(String),
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct Outcome {
+    pub told: Told,
+    pub sent_at: Duration,
+    pub result_at: Duration,
+    /// The status of each failed request, or none if the connection failed.
+    pub failures: Vec<Option<u16>>,
+    /// Whether the stream had reported the opening when the result came.
+    pub saw_opening: bool,
+}
+
+pub struct Visitor {
+    person: Person,
+    browser: Browser,
+    node: usize,
+    /// Where the button leads, and its encoded form unless it is a link.
+    button: (String, Option<String>),
+    live_path: String,
+    stream: Option<LiveStream>,
+    failures: Vec<Option<u16>>,
+}
+
+/// A visitor whose result has not been read yet.
+pub struct Pressed {
+    visitor: Visitor,
+    page: Result<Page>,
+    old_stream: Option<ClosedStream>,
+    sent_at: Duration,
+    result_at: Duration,
+}
+
+impl Visitor {
+    /// Signs in unless it is a stranger, loads the drop's page, fills in its form, and opens its stream.
+    pub async fn arrive(person: Person, tls: &Tls, nodes: &[SocketAddr], drop_id: &str) -> Result<Self> {
+        let number = person.number;
+        // Both kinds of visitors are spread over all nodes, and those of a dead node over the others.
+        let (node, mut nodes) = (number / 2 % nodes.len(), nodes.to_vec());
+        nodes.rotate_left(node);
+        let others = nodes.len() - 1;
+        nodes[1..].rotate_left(number / 2 / (others + 1) % others.max(1));
+        let address = Ipv4Addr::from_bits(FIRST_ADDRESS.to_bits() + u32::try_from(number)?);
+        let mut browser = Browser::new(tls.clone(), address.into(), nodes);
+
+        let path = format!("/drops/{drop_id}");
+        let sign_in_path = format!("/sign-in?next={path}");
+        let page = match person.account_id {
+            Some(_) => sign_in(&mut browser, &sign_in_path, number).await?,
+            None => load(&mut browser, &path, None).await?,
+        };
+        let html = page.expect_ok()?;
+        ensure!(page.path == path, "visitor {number} has arrived at {}", page.path);
+        check_names(&html, &person)?;
+        let button = match Form::find(&html, &format!("{path}/buy")) {
+            Some(form) => {
+                // The page's script makes the key of a stranger.
+                let form = form.fill("email", &email(number)).fill("key", &format!("key-{number}"));
+                (form.action.clone(), Some(form.encode()?))
+            }
+            None if person.account_id.is_none() && html.contains(&sign_in_path) => (sign_in_path, None),
+            None => bail!("the page of visitor {number} has no button"),
+        };
+
+        let live_path = html::live_path(&html).context("the drop's page has no live stream")?;
+        let mut stream = browser.open_stream(&live_path).await?;
+        let status = stream.status().await?;
+        ensure!(status == 200, "the stream of visitor {number} has status {status}");
+        Ok(Visitor { person, browser, node, button, live_path, stream: Some(stream), failures: Vec::new() })
+    }
+
+    /// Opens the second connection, which a browser has left from loading the page's files.
+    pub async fn connect(&mut self) -> Result<()> {
+        let status = self.browser.get("/robots.txt").await?.status;
+        ensure!(status == 200, "/robots.txt has status {status}");
+        Ok(())
+    }
+
+    /// This is the part that is measured, so it looks at nothing but headers.
+    pub async fn press(mut self, first_press: Instant, killed_node: Option<usize>) -> Pressed {
+        let due = first_press + self.person.presses_at;
+        if killed_node == Some(self.node) {
+            let _pressed_before = timeout_at(due, self.replace_stream()).await;
+        }
+        sleep_until(due).await;
+        let sent_at = first_press.elapsed();
+        let page = timeout(PATIENCE, self.send_until_decided()).await.context("there was no result in time");
+        let result_at = first_press.elapsed();
+
+        // The new page replaces the old one, and with it the stream. A late visitor is on the drop's page again.
+        let old_stream = self.stream.take().map(LiveStream::close);
+        if page.as_ref().is_ok_and(|page| page.status == 409) {
+            self.open_stream().await;
+        }
+        Pressed { visitor: self, page, old_stream, sent_at, result_at }
+    }
+
+    async fn replace_stream(&mut self) {
+        if let Some(stream) = &mut self.stream {
+            stream.ended().await;
+        }
+        self.stream = None;
+        self.browser.disconnect();
+        wait::delay(RETRY_DELAY).await;
+        self.open_stream().await;
+    }
+
+    async fn open_stream(&mut self) {
+        match self.browser.open_stream(&self.live_path).await {
+            Ok(stream) => self.stream = Some(stream),
+            Err(_) => self.failures.push(None),
+        }
+    }
+
+    /// Sends the same form again after every error page and every failed connection.
+    async fn send_until_decided(&mut self) -> Page {
+        loop {
+            match self.browser.navigate(&self.button.0, self.button.1.as_deref()).await {
+                Ok(page) if page.status < 500 && page.status != 429 => return page,
+                failed => self.failures.push(failed.ok().map(|page| page.status)),
+            }
+            wait::delay(RETRY_DELAY).await;
+        }
+    }
+
+    /// Reads the result, and pays if it is an order.
+    async fn act_on(&mut self, page: Page, drop_id: &str) -> Result<Told> {
+        let html = page.html()?;
+        check_names(&html, &self.person)?;
+        match (page.status, page.path.strip_prefix("/orders/")) {
+            (200, Some(order_id)) => {
+                // The sandbox's first card is selected, and its payments succeed.
+                let form = Form::find(&html, &format!("{}/pay", page.path)).context("the order cannot be paid")?;
+                self.button = (form.action.clone(), Some(form.encode()?));
+                // The node may have closed the connection by now.
+                self.browser.disconnect();
+                let paid = timeout(PATIENCE, self.send_until_decided()).await.context("paying took too long")?;
+                check_names(&paid.expect_ok()?, &self.person)?;
+                ensure!(paid.path == page.path, "paying for {order_id} has led to {}", paid.path);
+                Ok(Told::Order(order_id.to_owned()))
+            }
+            (409, None) if TOO_LATE.find(&html).is_some_and(|form| form.as_str().contains(drop_id)) => {
+                Ok(Told::SoldOut)
+            }
+            (200, None) if self.button == (page.path.clone(), None) => Ok(Told::SignIn),
+            (status, _) => {
+                bail!("{} has status {status}: {}", page.path, MESSAGE.find(&html).map_or("", |it| it.as_str()))
+            }
+        }
+    }
+}
+
+impl Pressed {
+    pub async fn finish(self, drop_id: &str) -> Result<Outcome> {
+        let Pressed { mut visitor, page, old_stream, sent_at, result_at } = self;
+        let saw_opening = old_stream.map(ClosedStream::text).transpose()?.is_some_and(|text| OPENED.is_match(&text));
+        if let Some(mut stream) = visitor.stream.take() {
+            match timeout(PATIENCE, stream.status()).await.ok().and_then(Result::ok) {
+                Some(200) => {}
+                failure => visitor.failures.push(failure),
+            }
+        }
+        let told = async { visitor.act_on(page?, drop_id).await }.await;
+        let told = told.unwrap_or_else(|error| Told::Wrong(format!("{error:#}")));
+        Ok(Outcome { told, sent_at, result_at, failures: visitor.failures, saw_opening })
+    }
+}
+
+/// Loads a page before the opening. On a busy machine a node may miss its deadline.
+async fn load(browser: &mut Browser, path: &str, form: Option<&str>) -> Result<Page> {
+    wait::until_every(RETRY_DELAY, path, PATIENCE, async || {
+        let page = browser.navigate(path, form).await.map_err(|error| GiveUp(format!("{error:#}")))?;
+        ensure!(page.status != 503, "it has status 503");
+        Ok(page)
+    })
+    .await
+}
+
+/// Returns the page that the sign-in leads to.
+async fn sign_in(browser: &mut Browser, path: &str, number: usize) -> Result<Page> {
+    let form =
+        Form::find(&load(browser, path, None).await?.expect_ok()?, "/sign-in").context("there is no sign-in form")?;
+    let form = form.fill("email", &email(number)).fill("password", PASSWORD);
+    let page = load(browser, &form.action, Some(&form.encode()?)).await?;
+    if page.path != form.action {
+        return Ok(page);
+    }
+    // The page of the queue, which ends when it is the visitor's turn.
+    let next = html::link(&page.expect_ok()?, "/sign-in/done");
+    load(browser, &next.with_context(|| format!("visitor {number} has left the queue without a session"))?, None).await
+}
+
+/// A page names no other visitor, and it names one who has signed in.
+fn check_names(html: &str, person: &Person) -> Result<()> {
+    let own = name(person.number);
+    let names: Vec<&str> = NAME.find_iter(html).map(|name| name.as_str()).collect();
+    ensure!(names.iter().all(|name| *name == own), "the page of {own} names {names:?}");
+    ensure!(person.account_id.is_none() || !names.is_empty(), "the page of {own} is a stranger's page");
+    Ok(())
+}
