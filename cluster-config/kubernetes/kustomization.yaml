@@ -1,4 +1,5 @@
-# A cluster of three voters, and learners that are scaled with the load. Run `begin` first, once: see docs/operators.md.
+# A cluster of three voters, and learners that are scaled with the load. Run `begin` first, once:
+# see docs/operators/configure.md.
 #
 #   kubectl apply --kustomize cluster-config/kubernetes
 apiVersion: kustomize.config.k8s.io/v1beta1

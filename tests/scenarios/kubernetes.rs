@@ -54,7 +54,7 @@ struct Guide {
 
 impl Guide {
     fn read(repository: &Path) -> Result<Self> {
-        let file = repository.join("docs/operators.md");
+        let file = repository.join("docs/operators/configure.md");
         let text = std::fs::read_to_string(&file).with_context(|| format!("reading {}", file.display()))?;
         let (_, section) = text.split_once("\n## Kubernetes\n").context("the guide has no section on Kubernetes")?;
         let block = section.split_once("```sh\n").and_then(|(_, rest)| rest.split_once("```"));
