@@ -17,6 +17,7 @@ mod commands;
 mod invite;
 mod list;
 mod lock;
+mod own_address;
 mod progress;
 mod promote;
 mod quorum;
@@ -30,13 +31,14 @@ mod transfer;
 use std::sync::Arc;
 use std::time::Duration;
 
-use livedrop_domain::{FatalError, OperatorIdentity, View, members};
+use livedrop_domain::{FatalError, OperatorIdentity, View, backups, members};
 use livedrop_proto::{join, operate as pb};
 use livedrop_store::Reader;
 use tokio::time::Instant;
 use tonic::Status;
 
 pub use invite::{InvalidToken, JoinToken};
+pub use own_address::record_own_addresses;
 pub use removal_watch::{NodeRemoved, wait_until_removed};
 
 use crate::propose::Proposer;
@@ -163,6 +165,10 @@ impl OperatorHandler for Members {
     async fn invite(&self, caller: OperatorCaller, request: pb::InviteRequest) -> Result<pb::Invitation, Status> {
         self.ensure_leader().await?;
         invite::invite(self, caller.operator, request).await
+    }
+
+    async fn record_backup(&self, caller: OperatorCaller, record: backups::Record) -> Result<(), Status> {
+        commands::propose(self, Some(&caller.operator), "backup", record).await
     }
 
     async fn execute(

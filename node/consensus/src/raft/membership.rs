@@ -30,6 +30,13 @@ pub struct Membership {
     pub settled: bool,
 }
 
+impl Membership {
+    /// Whether `node` is the only member, and is recorded with other addresses than these.
+    pub fn is_only_member_elsewhere(&self, node: u64, addresses: &Member) -> bool {
+        self.nodes.len() == 1 && self.nodes.get(&node).is_some_and(|recorded| recorded != addresses)
+    }
+}
+
 /// One membership change.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum MemberChange {
@@ -47,6 +54,11 @@ pub enum MemberChange {
     },
     Remove {
         node: u64,
+    },
+    /// Changes the addresses of the only member. Does nothing if there are others, which could miss the change.
+    MoveOnlyMember {
+        node: u64,
+        member: Member,
     },
 }
 
@@ -177,6 +189,10 @@ fn membership_changes(now: &Membership, change: &MemberChange) -> Option<ChangeM
             (!changes.is_empty()).then_some(ChangeMembers::Batch(changes))
         }
         MemberChange::Remove { node } => now.nodes.contains_key(node).then(|| remove(now, *node)),
+        MemberChange::MoveOnlyMember { node, member } => {
+            let has_moved = now.is_only_member_elsewhere(*node, member);
+            has_moved.then(|| ChangeMembers::SetNodes(BTreeMap::from([(*node, member.clone())])))
+        }
     }
 }
 
