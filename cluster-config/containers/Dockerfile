@@ -19,15 +19,16 @@ RUN --mount=type=cache,target=/usr/local/cargo/registry \
     && install --strip -D --target-directory=/binaries /target/dist/livedropd /target/dist/livedropctl
 
 FROM debian:bookworm-slim
-# CA certificates, for requests to payment gateways and webhooks; curl, for the health check. Always the newest
-# versions.
+# CA certificates, for requests to payment gateways and webhooks; curl, for the health check; restic, for backups.
+# Always the newest versions.
 # hadolint ignore=DL3008
 RUN apt-get update \
-    && apt-get install --yes --no-install-recommends ca-certificates curl \
+    && apt-get install --yes --no-install-recommends ca-certificates curl restic \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --system --uid 10001 --user-group --home-dir /var/lib/livedrop livedrop \
     && install --directory --owner=livedrop --group=livedrop --mode=0700 /var/lib/livedrop /certificates
 COPY --from=build /binaries/ /usr/local/bin/
+COPY cluster-config/backup/livedrop-backup /usr/local/bin/
 # Numeric, because Kubernetes cannot verify from a name that it is not root.
 USER 10001:10001
 ENV LIVEDROP_CONFIG=/etc/livedrop/livedrop.toml \

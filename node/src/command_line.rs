@@ -17,7 +17,7 @@ use livedrop_store::{FORMAT, StoreError};
 use crate::app::secrets::{self, Problems};
 use crate::app::settings;
 use crate::supervise::{EXIT_CONFIGURATION, EXIT_DATA_REFUSED, EXIT_REMOVED};
-use crate::{app, completions, demo, offline, supervise};
+use crate::{app, completions, demo, init, offline, supervise};
 use livedrop_consensus::join::JoinSetupError;
 use livedrop_consensus::members::NodeRemoved;
 use livedrop_consensus::raft::{JoinError, StartError};
@@ -55,6 +55,9 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum Command {
+    /// Set up a public shop with one node: configuration, secrets, certificates and a Caddyfile. Asks for the values
+    /// that no flag gives, and overwrites nothing
+    Init(Box<init::Options>),
     /// Check a configuration: print all errors at once (exit code 2), or the configuration with all defaults
     Check(NodeArguments),
     /// Create the data directory of a node of a new cluster from a backup; the node must be stopped
@@ -219,6 +222,7 @@ pub fn main() -> ExitCode {
     let arguments = Arguments::parse();
     match arguments.command {
         None => serve(&arguments.node),
+        Some(Command::Init(options)) => exit_code(init::run(&options)),
         Some(Command::Check(node)) => check(&node),
         Some(Command::Restore { restore, node }) => {
             run_offline(node.load(), |config| offline::restore(config, &restore, &mut std::io::stdout()).map(|()| true))
@@ -341,7 +345,10 @@ fn exit_code(result: anyhow::Result<()>) -> ExitCode {
     if error.chain().any(was_removed) {
         return ExitCode::from(EXIT_REMOVED);
     }
-    if error.chain().any(|cause| cause.is::<ConfigErrors>() || cause.is::<JoinSetupError>()) {
+    if error
+        .chain()
+        .any(|cause| cause.is::<ConfigErrors>() || cause.is::<JoinSetupError>() || cause.is::<init::UsageError>())
+    {
         return ExitCode::from(EXIT_CONFIGURATION);
     }
     if error.chain().any(is_data_refused) {

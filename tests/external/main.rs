@@ -10,6 +10,7 @@ mod browser;
 mod clients;
 mod draws;
 mod edge;
+mod init;
 mod languages;
 mod openapi;
 mod own_site;
@@ -35,6 +36,7 @@ fn main() -> ExitCode {
         clients::tests(),
         draws::tests(),
         edge::tests(),
+        init::tests(),
         languages::tests(),
         openapi::tests(),
         own_site::tests(),

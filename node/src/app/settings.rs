@@ -244,7 +244,7 @@ pub(crate) fn branding(config: &NodeConfig, public_url: &str) -> Result<&'static
         ConfigErrors(vec![ConfigError { path, origin: Origin::Unspecified, problem, advice }])
     };
     let unreadable = |path: &str, file: &str, reason: io::Error| {
-        error(path, format!("{file} cannot be read: {reason}"), "Name what this user can read.")
+        error(path, format!("{file} cannot be read: {reason}"), "Name a path that this user can read.")
     };
     let logo = (!shop.logo.is_empty()).then(|| fs::read(&shop.logo)).transpose();
     let logo = logo.map_err(|reason| unreadable("shop.logo", &shop.logo, reason))?;
@@ -269,7 +269,7 @@ pub(super) fn time_zone(config: &NodeConfig) -> Option<String> {
 }
 
 /// Name and text of each Markdown file, sorted by name.
-pub(super) fn read_pages(folder: &Path) -> io::Result<Vec<(String, String)>> {
+pub(crate) fn read_pages(folder: &Path) -> io::Result<Vec<(String, String)>> {
     let mut pages = Vec::new();
     for file in fs::read_dir(folder)? {
         let path = file?.path();

@@ -108,7 +108,7 @@ impl Health {
                 ("low", "Purchases work, but a node needs attention. See its alarm.")
             }
             (true, _) if all > 1 => ("good", "All systems are working."),
-            (true, _) => ("good", "A single node survives no failure. Add two more."),
+            (true, _) => ("good", "The shop runs on one node. Keep backups, and add two nodes for failover."),
             (false, 0) => ("low", "Purchases still work, but the next failure stops them. Bring a node back."),
             (false, _) => ("low", "Purchases still work. Bring the other nodes back."),
         };

@@ -1,12 +1,14 @@
-//! The proxies in front of a cluster: real Varnish, HAProxy and nginx processes with the configuration files of
-//! `cluster-config/edge`.
+//! The proxies in front of a cluster: real Varnish, HAProxy, nginx and Caddy processes with the configuration
+//! files of `cluster-config/edge`.
 
+mod caddy;
 mod daemon;
 mod haproxy;
 mod nginx;
 mod stub_backends;
 mod varnish;
 
+pub use caddy::Caddy;
 pub(crate) use daemon::Daemon;
 pub use daemon::find;
 pub use haproxy::Haproxy;
