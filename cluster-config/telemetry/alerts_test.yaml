@@ -20,8 +20,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page}
             exp_annotations:
-              summary: No node knows a leader with a majority, so no order can be decided
-              action: "`livedropctl status` names the nodes that do not answer; bring a majority of the voters back"
+              summary: No leader has a quorum, so nothing can be sold
+              action: "`livedropctl status` names the nodes that do not respond; bring a majority of the voters back"
   - name: a cluster that says nothing any more pages
     interval: 10s
     input_series:
@@ -35,8 +35,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page}
             exp_annotations:
-              summary: No node knows a leader with a majority, so no order can be decided
-              action: "`livedropctl status` names the nodes that do not answer; bring a majority of the voters back"
+              summary: No leader has a quorum, so nothing can be sold
+              action: "`livedropctl status` names the nodes that do not respond; bring a majority of the voters back"
   - name: one failure in fifty requests pages
     interval: 10s
     input_series:
@@ -51,7 +51,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: "2% of the requests fail"
-              action: "take the request_id of one and ask `livedropctl trace`"
+              action: "trace one with `livedropctl trace REQUEST_ID`"
   - name: a payment that waits for twenty minutes pages
     interval: 1m
     input_series:
@@ -65,7 +65,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: "A payment has waited for the gateway for 20m 0s"
-              action: "look at the gateway's own status; `livedropctl payments audit` tells what is open"
+              action: "look at the gateway's status page; `livedropctl payments audit` lists the open payments"
   - name: a voter that takes no entries is named across a change of leader, and a second failure pages
     interval: 10s
     input_series:
@@ -84,7 +84,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, peer: "3"}
             exp_annotations:
-              summary: "Node 3 does not keep up with the leader; if it votes, the cluster survives one failure less"
+              summary: "Node 3 does not keep up with the leader; if it votes, the cluster survives one failure fewer"
               action: "`livedropctl status` says why, and how many failures the cluster survives; restart or replace the node"
       - {eval_time: 2m, alertname: LivedropWritesBlocked, exp_alerts: []}
       - eval_time: 3m
@@ -93,7 +93,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: "The leader has a quorum, but its writes do not complete, so nothing can be sold"
-              action: "`livedropctl status` names the voters that take no entries; see their logs and disks, then restart or replace them"
+              action: "`livedropctl status` names the voters that store no entries; check their logs and disks, then restart or replace them"
   - name: a node that keeps other settings is named, and one that differs during a rolling restart is not
     interval: 1m
     input_series:
@@ -112,3 +112,57 @@ tests:
             exp_annotations:
               summary: "Node 4 differs from the others in options that must be the same on every node"
               action: "`livedropctl status` names the options; correct the configuration and restart the node"
+  - name: a failed backup alerts until the next good one
+    interval: 1m
+    input_series:
+      - series: 'livedrop_backup_failed{instance="a"}'
+        values: 0x4 1x14 0x9
+    alert_rule_test:
+      - {eval_time: 4m, alertname: LivedropBackupFailed, exp_alerts: []}
+      - eval_time: 15m
+        alertname: LivedropBackupFailed
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: "The last scheduled backup failed"
+              action: "`livedropctl doctor` names the step; see `journalctl -u livedrop-backup` or the log of the Kubernetes job"
+      - {eval_time: 25m, alertname: LivedropBackupFailed, exp_alerts: []}
+  - name: a backup that stopped running pages after 26 hours
+    interval: 1m
+    input_series:
+      - series: 'livedrop_backup_age_seconds{instance="a"}'
+        values: 93000+60x20
+    alert_rule_test:
+      - {eval_time: 10m, alertname: LivedropBackupOverdue, exp_alerts: []}
+      - eval_time: 20m
+        alertname: LivedropBackupOverdue
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations:
+              summary: "The last good backup is 1d 2h 10m 0s old"
+              action: "check that livedrop-backup.timer or the CronJob still runs, and read its log"
+  - name: a node that is cut off does not make backups overdue
+    interval: 1m
+    input_series:
+      - series: 'livedrop_backup_age_seconds{instance="a"}'
+        values: 600+60x20
+      - series: 'livedrop_backup_age_seconds{instance="b"}'
+        values: 100000+60x20
+    alert_rule_test:
+      - {eval_time: 20m, alertname: LivedropBackupOverdue, exp_alerts: []}
+  - name: a cluster without any backup alerts after an hour
+    interval: 1m
+    input_series:
+      - series: 'livedrop_backup_missing{instance="a"}'
+        values: 1x70 0x9
+    alert_rule_test:
+      - {eval_time: 50m, alertname: LivedropBackupMissing, exp_alerts: []}
+      - eval_time: 65m
+        alertname: LivedropBackupMissing
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: "This cluster has no recorded backup"
+              action: "schedule backups: docs/operators/backups.md"
+      - {eval_time: 65m, alertname: LivedropBackupOverdue, exp_alerts: []}
+      - {eval_time: 75m, alertname: LivedropBackupMissing, exp_alerts: []}

@@ -56,6 +56,12 @@ pub mod settings {
     include!("generated/livedrop.settings.v1.rs");
 }
 
+/// The results of jobs outside the cluster, such as scheduled backups.
+pub mod results {
+    #![allow(clippy::all)]
+    include!("generated/livedrop.results.v1.rs");
+}
+
 pub mod backup_file;
 pub mod beacon;
 pub mod input;

@@ -247,6 +247,9 @@ impl Backend for NodeBackend {
         let leads = has_quorum && status.role == raft::Role::Leader;
         collector::health(&self.consensus.health().latest(), leads, to);
         self.consensus.disk().collect(to);
+        if let Ok(state) = read_state(self, collector::backup_status) {
+            collector::backups(state.value.as_ref(), clock::now(), to);
+        }
     }
 
     fn checks(&self) -> Vec<Check> {

@@ -333,6 +333,9 @@ pub const INVITATION_DELIVERY: u8 = 0xf1;
 /// `keyed hash of an email address` → the creator whose invitation it got last.
 pub const LAST_INVITER: u8 = 0xf2;
 
+/// The results of scheduled backups: one row.
+pub const BACKUP_STATUS: u8 = 0xf8;
+
 /// Rows that end with their account: their keys begin with its id.
 pub const OF_ACCOUNT: [u8; 17] = [
     INVITATION_DELIVERY,

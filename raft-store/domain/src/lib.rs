@@ -12,6 +12,7 @@
 pub mod accounts;
 pub mod audit;
 pub mod backup_needs;
+pub mod backups;
 pub mod batch;
 pub mod cdn;
 pub mod claims;

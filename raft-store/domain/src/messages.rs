@@ -4,9 +4,9 @@
 use minicbor::{Decode, Encode};
 
 use crate::{
-    AccountId, accounts, cdn, connect, draws, drop_defaults, drops, earnings, follows, handles, members, messaging,
-    notifications, orders, payments, pictures, products, profiles, reports, sandbox, scheduler, seller_details,
-    sellers, shipping, waitlist, webhooks, withdrawals,
+    AccountId, accounts, backups, cdn, connect, draws, drop_defaults, drops, earnings, follows, handles, members,
+    messaging, notifications, orders, payments, pictures, products, profiles, reports, sandbox, scheduler,
+    seller_details, sellers, shipping, waitlist, webhooks, withdrawals,
 };
 
 /// A request: a command with its context. Encoded once, by the node that took it.
@@ -161,6 +161,9 @@ pub enum Command {
     /// Since state version 4.
     #[n(48)]
     DropDefaults(#[n(0)] drop_defaults::Command),
+    /// Since state version 4.
+    #[n(51)]
+    Backups(#[n(0)] backups::Command),
 }
 
 /// The reply to a successful command.
@@ -225,6 +228,9 @@ pub enum Reply {
     /// Since state version 4.
     #[n(48)]
     DropDefaults(#[n(0)] drop_defaults::Reply),
+    /// Since state version 4.
+    #[n(51)]
+    Backups(#[n(0)] backups::Reply),
 }
 
 /// The reason why a command was rejected. It wrote nothing.
@@ -290,6 +296,9 @@ pub enum Rejection {
     /// Since state version 4.
     #[n(48)]
     DropDefaults(#[n(0)] drop_defaults::Rejection),
+    /// Since state version 4.
+    #[n(51)]
+    Backups(#[n(0)] backups::Rejection),
 }
 
 impl Rejection {
@@ -381,6 +390,7 @@ impl_from!(
     reports => Reports: Command Reply Rejection,
     withdrawals => Withdrawals: Command Reply Rejection,
     drop_defaults => DropDefaults: Command Reply Rejection,
+    backups => Backups: Command Reply Rejection,
 );
 
 /// The encoding of a result: CBOR has no `Result`.

@@ -58,6 +58,7 @@ use crate::{FatalError, View};
 ///   Guests have an account without a password, and unconfirmed email addresses can be corrected.
 ///   Paid orders are listed and summed by creator and by drop. Sellers correct and undo shipments, correct addresses, and
 ///   refund the shipping cost.
+///   The results of scheduled backups are recorded.
 pub const LATEST: u32 = 4;
 
 /// The version of a new cluster.
@@ -122,8 +123,8 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
 /// The active version is newer than this program supports.
 #[derive(Debug, thiserror::Error)]
 #[error(
-    "the cluster uses state version {version}, but this program supports only versions up to {LATEST}: start a newer \
-     program, like the other nodes (`livedropctl status` shows their versions)"
+    "the cluster uses state version {version}, but this binary supports only versions up to {LATEST}: start a newer \
+     binary, like the other nodes (`livedropctl status` shows their versions)"
 )]
 pub struct UnsupportedVersion {
     pub version: u32,

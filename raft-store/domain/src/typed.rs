@@ -124,6 +124,7 @@ impl Command {
             Command::Withdrawals(command) => command.check_reply(reply),
             Command::SellerDetails(command) => command.check_reply(reply),
             Command::DropDefaults(command) => command.check_reply(reply),
+            Command::Backups(command) => command.check_reply(reply),
             Command::Draws(command) => command.check_reply(reply),
             Command::Earnings(command) => command.check_reply(reply),
             Command::Sellers(command) => command.check_reply(reply),

@@ -3,6 +3,7 @@
 mod contents;
 mod keys;
 mod pictures;
+mod record;
 mod take;
 
 use std::collections::BTreeSet;
@@ -28,8 +29,8 @@ pub struct BackupArgs {
     /// able to read it
     #[arg(value_name = "FILE")]
     file: Option<PathBuf>,
-    /// The file for the keys of delivery addresses, which the backup does not contain; keys that the cluster has
-    /// destroyed are removed from it [default: CLUSTER.address.keys beside the backup]
+    /// The file for the encryption keys of shipping addresses, which the backup does not contain; keys that the cluster
+    /// has destroyed are removed from it [default: CLUSTER.address.keys beside the backup]
     #[arg(long, value_name = "FILE")]
     keys: Option<PathBuf>,
     /// The folder for uploaded pictures, which the backup does not contain; what is missing there is added [default:
@@ -44,6 +45,8 @@ pub struct BackupArgs {
 enum Command {
     /// Verify a backup without contacting a node, and count the address keys and pictures that it needs and lacks
     Verify(VerifyArgs),
+    /// Record the result of a scheduled backup, which every node then reports in its metrics (operators)
+    Record(record::RecordArgs),
 }
 
 #[derive(Debug, Args)]
@@ -67,14 +70,15 @@ struct VerifyArgs {
 
 impl BackupArgs {
     pub fn contacts_nodes(&self) -> bool {
-        self.command.is_none()
+        !matches!(self.command, Some(Command::Verify(_)))
     }
 }
 
-/// Takes or verifies a backup.
+/// Takes or verifies a backup, or records its result.
 pub async fn run(context: &Context, args: BackupArgs) -> Result<Exit, CommandError> {
     match (args.command, args.file) {
         (Some(Command::Verify(args)), _) => verify(context, &args),
+        (Some(Command::Record(result)), _) => record::run(context, result, &args.reach).await,
         (None, Some(file)) => take(context, &file, (args.keys, args.pictures), &args.reach).await,
         (None, None) => {
             let advice = "`livedropctl backup FILE`, or `livedropctl backup verify FILE`";

@@ -1,7 +1,7 @@
 //! Proposes membership commands and maps their rejections to gRPC statuses.
 
 use livedrop_domain::members::Rejection;
-use livedrop_domain::{OperatorIdentity, Rejection as AnyRejection, Request, TypedCommand};
+use livedrop_domain::{OperatorIdentity, Rejection as AnyRejection, Request, TypedCommand, backups};
 use tonic::Status;
 
 use super::Members;
@@ -22,6 +22,9 @@ pub async fn propose<C: TypedCommand>(
     let outcome = outcome.typed::<C>().map_err(|error| Status::internal(error.to_string()))?;
     outcome.result.map_err(|rejection| match rejection {
         AnyRejection::Members(rejection) => rejection_status(&rejection),
+        AnyRejection::Backups(backups::Rejection::BadField) => {
+            Status::invalid_argument(format!("the reason must be one line of 1 to {} characters", backups::REASON_MAX))
+        }
         other => Status::internal(format!("the state machine returned an unexpected rejection: {other:?}")),
     })
 }
@@ -60,6 +63,6 @@ pub fn rejection_status(rejection: &Rejection) -> Status {
         Rejection::TooManyInvited => Status::resource_exhausted(
             "there are too many open invitations; remove some (`livedropctl member remove`) or wait a day",
         ),
-        Rejection::BadField => Status::invalid_argument("an address is too long, or the lifetime of the token is"),
+        Rejection::BadField => Status::invalid_argument("an address or the token's lifetime is too long"),
     }
 }

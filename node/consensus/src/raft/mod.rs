@@ -32,6 +32,7 @@ mod peer_services;
 mod peers;
 mod picture_service;
 mod read_index;
+mod results_service;
 mod server;
 mod service;
 mod settings;

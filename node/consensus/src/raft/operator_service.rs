@@ -4,6 +4,7 @@ use std::pin::Pin;
 use std::sync::Arc;
 
 use futures_util::{Stream, StreamExt};
+use livedrop_domain::backups;
 use livedrop_proto::operate as pb;
 use livedrop_proto::operate::operate_client::OperateClient;
 use tokio::sync::mpsc;
@@ -38,6 +39,9 @@ pub trait OperatorHandler: Send + Sync + 'static {
     async fn members(&self) -> Result<pb::MembersResponse, Status>;
 
     async fn invite(&self, caller: OperatorCaller, request: pb::InviteRequest) -> Result<pb::Invitation, Status>;
+
+    /// Records the result of a backup. Unlike the other methods, it also works on a follower.
+    async fn record_backup(&self, caller: OperatorCaller, record: backups::Record) -> Result<(), Status>;
 
     /// Executes a command and reports its progress. The last message is `done` or an error.
     async fn execute(

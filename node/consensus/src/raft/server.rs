@@ -13,6 +13,7 @@ use livedrop_proto::join::join_server::JoinServer;
 use livedrop_proto::limits::limits_server::LimitsServer;
 use livedrop_proto::operate::operate_server::OperateServer;
 use livedrop_proto::raft::raft_server::RaftServer;
+use livedrop_proto::results::results_server::ResultsServer;
 use livedrop_proto::settings::settings_server::SettingsServer;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpListener;
@@ -28,6 +29,7 @@ use super::limits::LimitsService;
 use super::operator_service::OperateService;
 use super::peer_services::PeerServices;
 use super::peers::{CONNECTION_WINDOW, KEEPALIVE, MESSAGE_BYTES_MAX, STREAM_WINDOW, Transport};
+use super::results_service::ResultsService;
 use super::service::{AdminService, RaftService};
 use super::settings_service::SettingsService;
 
@@ -70,6 +72,7 @@ async fn serve_connections<S: AsyncRead + AsyncWrite + Send + Unpin + 'static>(
     let join = JoinServer::new(JoinService::new(services.clone()));
     let backup = BackupServer::new(BackupService::new(services.clone())).max_decoding_message_size(MESSAGE_BYTES_MAX);
     let settings = SettingsServer::new(SettingsService(services.clone()));
+    let results = ResultsServer::new(ResultsService(services.clone()));
     let (close, closing) = oneshot::channel::<()>();
     let server = Server::builder()
         .http2_keepalive_interval(Some(KEEPALIVE))
@@ -85,6 +88,7 @@ async fn serve_connections<S: AsyncRead + AsyncWrite + Send + Unpin + 'static>(
         .add_service(join)
         .add_service(backup)
         .add_service(settings)
+        .add_service(results)
         .serve_with_incoming_shutdown(connections, async {
             let _ = closing.await;
         });

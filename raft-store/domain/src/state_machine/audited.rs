@@ -33,6 +33,7 @@ pub(super) fn event_for(
         | Command::Scheduler(_)
         | Command::Sandbox(_)
         | Command::Cdn(_)
+        | Command::Backups(_)
         | Command::Notifications(_)
         | Command::Pictures(_)
         | Command::Profiles(_)

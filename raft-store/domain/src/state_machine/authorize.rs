@@ -92,6 +92,7 @@ fn actor(command: &Command) -> Option<AccountId> {
         | Command::Accounts(_)
         | Command::Sandbox(_)
         | Command::Cdn(_)
+        | Command::Backups(_)
         | Command::Earnings(_)
         | Command::Connect(_)
         | Command::Pictures(_)

@@ -5,6 +5,7 @@
 //! change for running clusters; a new line is a new message or row. See `codec.rs` for the rules.
 
 mod accounts;
+mod backups;
 mod bounces;
 mod cdn;
 mod claims;
@@ -63,6 +64,7 @@ fn commands_keep_their_bytes() {
         bounces::commands(),
         planning::commands(),
         sales::commands(),
+        backups::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));
@@ -89,6 +91,7 @@ fn replies_keep_their_bytes() {
         notices::replies(),
         planning::replies(),
         sales::replies(),
+        backups::replies(),
     ];
     let all = [values::replies(), modules.concat()].concat();
     check("replies.txt", variants::replies(all));
@@ -117,6 +120,7 @@ fn rejections_keep_their_bytes() {
         bounces::rejections(),
         planning::rejections(),
         sales::rejections(),
+        backups::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();
     check("rejections.txt", variants::rejections(all));

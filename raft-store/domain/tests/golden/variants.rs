@@ -154,6 +154,7 @@ variants! { commands of Command:
     Command::Shipping(shipping::Command::UndoShipment(_)) => "shipping::UndoShipment",
     Command::Shipping(shipping::Command::CorrectAddress(_)) => "shipping::CorrectAddress",
     Command::Payments(payments::Command::ItemizedRefund(_)) => "payments::ItemizedRefund",
+    Command::Backups(livedrop_domain::backups::Command::Record(_)) => "backups::Record",
 }
 
 variants! { replies of Reply:
@@ -240,6 +241,7 @@ variants! { replies of Reply:
     Reply::Withdrawals(withdrawals::Reply::Revoked) => "withdrawals::Revoked",
     Reply::DropDefaults(livedrop_domain::drop_defaults::Reply::Set(_)) => "drop_defaults::Set",
     Reply::Shipping(shipping::Reply::Corrected) => "shipping::Corrected",
+    Reply::Backups(livedrop_domain::backups::Reply::Recorded) => "backups::Recorded",
 }
 
 variants! { rejections of Rejection:
@@ -434,6 +436,7 @@ variants! { rejections of Rejection:
     Rejection::Payments(payments::Rejection::NoShippingLeft) => "payments::NoShippingLeft",
     Rejection::Payments(payments::Rejection::RefundableChanged) => "payments::RefundableChanged",
     Rejection::Payments(payments::Rejection::RestockShipped) => "payments::RestockShipped",
+    Rejection::Backups(livedrop_domain::backups::Rejection::BadField) => "backups::BadField",
 }
 
 variants! { events of Event:

@@ -4,6 +4,7 @@
 //! of drops are relative to it, and versions, payment attempts and webhook events refer to the current state.
 
 mod accounts;
+mod backups;
 mod cdn;
 mod connect;
 mod draws;
@@ -80,6 +81,7 @@ fn modules() -> Vec<(u32, BoxedStrategy<Command>)> {
         (3, seller_details::seller_details_commands()),
         (3, drop_defaults::drop_defaults_commands()),
         (3, handles::handle_commands()),
+        (2, backups::backup_commands()),
         (20, draws::draw_commands()),
         (5, earnings::payout_commands()),
         (8, notices::notice_commands()),

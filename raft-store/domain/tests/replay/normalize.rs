@@ -245,6 +245,6 @@ fn reply(reply: Reply) -> Reply {
         }
         Reply::Sellers(_) | Reply::Handles(_) => reply,
         Reply::Connect(_) => reply,
-        Reply::DropDefaults(_) => reply,
+        Reply::DropDefaults(_) | Reply::Backups(_) => reply,
     }
 }

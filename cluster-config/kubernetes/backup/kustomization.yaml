@@ -1,0 +1,8 @@
+# Scheduled backups. Create the secret `livedrop-backup` first: see docs/operators/backups.md.
+#
+#   kubectl apply --kustomize cluster-config/kubernetes/backup
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources: [backup.yaml]
+images:
+  - { name: livedrop, newName: registry.example/livedrop, newTag: "0.3.0" }

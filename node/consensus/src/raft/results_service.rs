@@ -1,0 +1,30 @@
+//! Receives the results of scheduled backups. It is at the peer port, so that the job's certificate is sufficient.
+
+use livedrop_domain::backups::Record;
+use livedrop_domain::{Timestamp, state_version};
+use livedrop_proto::results as pb;
+use tonic::{Request, Response, Status};
+
+use super::operator_auth::{self, OperatorRole};
+use super::peer_services::PeerServices;
+
+pub(super) struct ResultsService(pub(super) PeerServices);
+
+#[tonic::async_trait]
+impl pb::results_server::Results for ResultsService {
+    async fn backup(&self, request: Request<pb::BackupRequest>) -> Result<Response<pb::BackupResponse>, Status> {
+        let caller = operator_auth::caller(&self.0, &request, OperatorRole::Operator).await?;
+        let version = self.0.consensus()?.reader.try_read(|view| state_version::current(view));
+        // Older nodes could not decode the command.
+        if version.map_err(|error| Status::internal(error.to_string()))? < 4 {
+            return Err(Status::unimplemented("results of backups are recorded once all nodes are upgraded"));
+        }
+        let request = request.into_inner();
+        let record = match request.taken_at_ms {
+            0 => Record::Failed { reason: request.failure },
+            ms => Record::Succeeded { taken_at: Timestamp(ms) },
+        };
+        self.0.operator_handler()?.record_backup(caller, record).await?;
+        Ok(Response::new(pb::BackupResponse::default()))
+    }
+}

@@ -1,0 +1,153 @@
+//! The results of scheduled backups, as their job reports them. Since state version 4.
+//!
+//! They are in the state so that every node knows them, also after a restart and if it has joined later.
+
+use minicbor::{Decode, Encode};
+
+use crate::error::ensure;
+use crate::keys::{self, key};
+use crate::transaction::{self, Tx};
+use crate::typed::replies;
+use crate::{ApplyError, Entry, FatalError, Timestamp, View, state_version};
+
+/// The age at which the last good backup is overdue. It leaves a daily job two hours; the shipped alerts use it too.
+pub const OVERDUE_AFTER_MS: u64 = 26 * 3_600_000;
+/// The longest reason for a failure, in characters.
+pub const REASON_MAX: usize = 200;
+
+/// The stored row.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct Status {
+    /// When the newest good backup was taken; `None` if none was recorded.
+    #[n(0)]
+    pub last_success: Option<Timestamp>,
+    /// Present if the last run failed.
+    #[n(1)]
+    pub failure: Option<Failure>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Failure {
+    #[n(0)]
+    pub at: Timestamp,
+    #[n(1)]
+    pub reason: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub enum Command {
+    #[n(0)]
+    Record(#[n(0)] Record),
+}
+
+/// Records the result of a run.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub enum Record {
+    /// A backup was verified and stored.
+    #[n(0)]
+    Succeeded {
+        #[n(0)]
+        taken_at: Timestamp,
+    },
+    #[n(1)]
+    Failed {
+        #[n(0)]
+        reason: String,
+    },
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub enum Reply {
+    #[n(0)]
+    Recorded,
+}
+
+replies! {
+    Backups:
+    Record(Record) -> () { Reply::Recorded => () }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub enum Rejection {
+    /// The reason is empty, too long or has control characters, or state version 4 is not active.
+    #[n(0)]
+    BadField,
+}
+
+fn row_key() -> Vec<u8> {
+    key(keys::BACKUP_STATUS, &[])
+}
+
+/// The recorded results; empty if there are none.
+pub fn status(view: &dyn View) -> Result<Status, FatalError> {
+    Ok(transaction::read_row(view, &row_key(), "the status of backups")?.unwrap_or_default())
+}
+
+/// Rejects: `BadField`.
+pub(crate) fn apply(tx: &mut Tx, entry: &Entry, Command::Record(record): Command) -> Result<Reply, ApplyError> {
+    ensure(state_version::current(tx)? >= 4, Rejection::BadField)?;
+    let last_success = status(tx)?.last_success;
+    let status = match record {
+        // A time in the future would silence the alert until then.
+        Record::Succeeded { taken_at } => {
+            Status { last_success: last_success.max(Some(taken_at.min(entry.now))), failure: None }
+        }
+        Record::Failed { reason } => {
+            let has_valid_length = (1..=REASON_MAX).contains(&reason.chars().count());
+            ensure(has_valid_length && !reason.chars().any(char::is_control), Rejection::BadField)?;
+            Status { last_success, failure: Some(Failure { at: entry.now, reason }) }
+        }
+    };
+    tx.put(row_key(), &status);
+    Ok(Reply::Recorded)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state_machine::testing::Machine;
+
+    fn record(machine: &mut Machine, record: Record) -> Result<Status, crate::Rejection> {
+        machine.run(Command::Record(record))?;
+        Ok(status(&machine.view).expect("in-memory reads do not fail"))
+    }
+
+    fn succeeded(ms: u64) -> Record {
+        Record::Succeeded { taken_at: Timestamp(ms) }
+    }
+
+    fn failed(reason: &str) -> Record {
+        Record::Failed { reason: reason.to_owned() }
+    }
+
+    #[test]
+    fn a_failure_keeps_the_last_good_backup_and_ends_with_the_next_one() {
+        let mut machine = Machine::with_creator();
+        assert_eq!(record(&mut machine, succeeded(5)), Err(Rejection::BadField.into()), "before state version 4");
+        machine.activate_latest_version();
+        record(&mut machine, succeeded(5)).expect("it is valid");
+        let status = record(&mut machine, failed("disk full")).expect("it is valid");
+        assert_eq!(status.last_success, Some(Timestamp(5)));
+        assert_eq!(status.failure, Some(Failure { at: machine.now, reason: "disk full".to_owned() }));
+        assert_eq!(record(&mut machine, succeeded(9)), Ok(Status { last_success: Some(Timestamp(9)), failure: None }));
+    }
+
+    #[test]
+    fn the_last_good_backup_is_never_in_the_future_and_never_gets_older() {
+        let mut machine = Machine::with_creator();
+        machine.activate_latest_version();
+        let newest = record(&mut machine, succeeded(u64::MAX)).expect("it is valid").last_success;
+        assert_eq!(newest, Some(machine.now));
+        assert_eq!(record(&mut machine, succeeded(5)).expect("it is valid").last_success, newest);
+    }
+
+    #[test]
+    fn a_reason_is_one_short_line() {
+        let mut machine = Machine::with_creator();
+        machine.activate_latest_version();
+        for reason in ["", "two\nlines", "\u{1b}[2J", &"ü".repeat(REASON_MAX + 1)] {
+            assert_eq!(record(&mut machine, failed(reason)), Err(Rejection::BadField.into()), "{reason:?}");
+        }
+        record(&mut machine, failed(&"ü".repeat(REASON_MAX))).expect("characters count, not bytes");
+    }
+}
