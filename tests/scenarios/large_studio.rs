@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
 use livedrop_harness::api::PASSWORD;
-use livedrop_harness::cluster::{Cluster, Options};
+use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::gateway::since_epoch;
 
 use super::Report;
@@ -16,6 +16,8 @@ use business::{Business, RARE_NAME};
 
 /// The most by which ten times the data may slow a page down.
 const RATIO_MAX: f64 = 2.0;
+/// How often a first search is timed at most. Each time needs a restart.
+const RESTARTS_MAX: usize = 3;
 
 /// The size of the larger creator.
 #[derive(Debug, Clone, Copy)]
@@ -36,18 +38,20 @@ pub async fn run(options: Options, size: Parameters) -> Result<Report> {
     Cluster::with(options.clone(), both).await
 }
 
-async fn compare(large: &mut Cluster, small: &mut Cluster, size: Parameters) -> Result<Report> {
+async fn compare(large_cluster: &mut Cluster, small_cluster: &mut Cluster, size: Parameters) -> Result<Report> {
     let Parameters { products, drops, orders, rounds } = size;
     let mut report = Report::new(&format!("{products} products, {drops} drops and {orders} orders, against a tenth"));
     let began = Instant::now();
     let tenth = Parameters { products: products / 10, drops: drops / 10, orders: orders / 10, rounds };
-    let (small, large) = (Business::set_up(small, tenth).await?, Business::set_up(large, size).await?);
+    let (small, large) = (Business::set_up(small_cluster, tenth).await?, Business::set_up(large_cluster, size).await?);
     let (small, large) = (Studio::open(small).await?, Studio::open(large).await?);
     report.add_line(format!("set up in {:.0} s", began.elapsed().as_secs_f64()));
 
-    let first_search = "/studio/orders?q=Kim";
-    let (of_small, of_large) = (small.time(first_search).await?, large.time(first_search).await?);
-    report.add_line(format!("the first search, which builds a node's index: {}", times(of_small, of_large)));
+    let of_small = small.time_first_searches(small_cluster, rounds).await?;
+    let of_large = large.time_first_searches(large_cluster, rounds).await?;
+    for ((name, of_small), (_, of_large)) in of_small.into_iter().zip(of_large) {
+        report.add_line(format!("the first search on a node, {name}: {}", times(of_small, of_large)));
+    }
     for ((name, small_path), (_, large_path)) in small.pages().into_iter().zip(large.pages()) {
         let (mut of_small, mut of_large) = (Vec::new(), Vec::new());
         // In turns, so that other load on the machine slows both down alike.
@@ -148,6 +152,34 @@ impl Studio {
         let began = Instant::now();
         self.get(path).await?;
         Ok(began.elapsed())
+    }
+
+    /// Restarts the node, which then has no index of orders, and opens a page.
+    async fn restart(&self, cluster: &mut Cluster, path: &str) -> Result<()> {
+        cluster.stop(1).await?;
+        cluster.start(1)?;
+        cluster.wait_ready(STATE_TIMEOUT).await?;
+        self.get(path).await.map(drop)
+    }
+
+    /// Times searches on a node that has yet to build its index. Afterwards it has one.
+    async fn time_first_searches(&self, cluster: &mut Cluster, rounds: usize) -> Result<[(&'static str, Duration); 3]> {
+        let rare_search = format!("/studio/orders?q={RARE_NAME}");
+        let mut common = Vec::new();
+        for _ in 0..rounds.min(RESTARTS_MAX) {
+            self.restart(cluster, "/studio/profile").await?;
+            common.push(self.time("/studio/orders?q=Kim").await?);
+        }
+        let waiting = self.time(&rare_search).await?;
+        self.restart(cluster, "/studio").await?;
+        // The creator reads the overview for longer than the index took.
+        tokio::time::sleep(2 * waiting).await;
+        let prepared = self.time(&rare_search).await?;
+        Ok([
+            ("at once for a common name", median(common)?),
+            ("at once for the oldest order, which waits for the index", waiting),
+            ("for the oldest order, after the overview was open for twice that time", prepared),
+        ])
     }
 
     /// Follows the links to the next page. Returns the ids in all links that begin with `prefix`, and the number of pages.

@@ -162,6 +162,25 @@ async fn every_drop_is_reached_by_paging_by_state_and_by_searching() {
 }
 
 #[tokio::test]
+async fn a_search_lists_the_newest_drops_first_however_many_products_match() {
+    let shop = new_shop().await;
+    for number in 10..50 {
+        shop.advance(1);
+        let name = if number % 3 == 0 { "Fern print" } else { "Heron print" };
+        add_drop(&shop, &format!("n{number}"), name, json!({})).await;
+    }
+    for number in 0..70 {
+        add_product(&shop, &format!("unsold{number}"), "Heron without a drop").await;
+    }
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    for (query, is_fern) in [("heron", false), ("heron+print", false), ("fern", true)] {
+        let numbers = (10..50).rev().filter(|number| (number % 3 == 0) == is_fern);
+        let expected: Vec<String> = numbers.map(|number| format!("n{number}")).collect();
+        assert_eq!(listed_drops(&mut mira, &format!("/studio/drops?q={query}")).await, expected, "{query}");
+    }
+}
+
+#[tokio::test]
 async fn followers_are_counted_by_day_and_listed_newest_first() {
     let shop = new_shop().await;
     assert_has(&Browser::signed_in(&shop, "mira").await.get("/studio/followers").await.text, &["No followers yet"]);

@@ -64,7 +64,7 @@ pub async fn show(context: RequestContext, Query(params): Query<DropsParams>) ->
     let from = PageParams { cursor: params.cursor };
     let mut page = from.fetch(&context, list, DROPS_PER_PAGE, &url).await?;
     if page.items.is_empty() && page.more.is_some() {
-        // A search ends a page early after many products that had no drop.
+        // A search ends a page early after many drops that do not match.
         page = from.fetch_filtered(&context, list, 1, &url).await?;
     }
     Page::render(&DropsPage {

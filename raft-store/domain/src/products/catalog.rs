@@ -26,6 +26,28 @@ pub struct CatalogQuery<'a> {
     pub text: &'a str,
 }
 
+impl CatalogQuery<'_> {
+    /// Whether [`catalog`] lists this product.
+    pub fn matches(&self, product: &Product) -> bool {
+        let terms = self.terms();
+        product.creator_id == self.creator
+            && !product.retired
+            && (!terms.is_empty() || self.text.trim().is_empty())
+            && self.matches_terms(&terms, &Summary::of(product))
+    }
+
+    fn terms(&self) -> Vec<String> {
+        let mut terms = words::split(self.text);
+        terms.truncate(TERMS_MAX);
+        terms
+    }
+
+    fn matches_terms(&self, terms: &[String], summary: &Summary) -> bool {
+        self.is_draft.is_none_or(|is_draft| is_draft == summary.is_draft)
+            && terms.iter().all(|term| summary.words.iter().any(|word| word.starts_with(term)))
+    }
+}
+
 /// Where a page of the catalog ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CatalogPosition {
@@ -48,9 +70,7 @@ pub fn catalog(
     after: Option<&CatalogPosition>,
     limit: usize,
 ) -> Result<CatalogPage, FatalError> {
-    let mut terms = words::split(query.text);
-    terms.truncate(TERMS_MAX);
-    let search = Search { view, query, terms, limit };
+    let search = Search { view, query, terms: query.terms(), limit };
     match after {
         _ if search.terms.is_empty() && !query.text.trim().is_empty() => Ok((Vec::new(), None)),
         Some(CatalogPosition::Product(id)) => search.scan_products(Some(*id)),
@@ -71,8 +91,7 @@ struct Search<'a> {
 
 impl Search<'_> {
     fn matches(&self, summary: &Summary) -> bool {
-        self.query.is_draft.is_none_or(|is_draft| is_draft == summary.is_draft)
-            && self.terms.iter().all(|term| summary.words.iter().any(|word| word.starts_with(term)))
+        self.query.matches_terms(&self.terms, summary)
     }
 
     fn scan_products(&self, before: Option<ProductId>) -> Result<CatalogPage, FatalError> {

@@ -1,10 +1,12 @@
 //! A creator's own drops: by stage, or searched by their products.
 
+use std::cmp::Reverse;
+
 use axum::extract::{OriginalUri, State};
 use http::HeaderMap;
 use livedrop_domain::drops::{self, Drop, Filter, Stage};
-use livedrop_domain::products::{self, CatalogPosition, CatalogQuery};
-use livedrop_domain::{AccountId, DropId, FatalError, View};
+use livedrop_domain::products::{self, CatalogQuery};
+use livedrop_domain::{DropId, FatalError, ProductId, View};
 use livedrop_proto::rest::drops::DropStage;
 use livedrop_proto::rest::studio as api;
 use livedrop_proto::rest::{self, Consistency, models};
@@ -13,7 +15,7 @@ use super::load_details;
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::openapi::Problems;
-use crate::rest::pagination::{Cursor, PageRequest};
+use crate::rest::pagination::PageRequest;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -21,39 +23,18 @@ use crate::rest::visibility::private;
 use crate::rest::{AppState, consistency};
 
 const QUERY_MAX: usize = 200;
-/// How many matching products one page of a search reads, whether or not they have drops.
-const PRODUCTS_PER_PAGE: usize = 200;
+/// How many products and how many drops a search reads in one step.
+const STEP_ROWS: usize = 16;
+/// After this many steps a page ends early.
+const STEPS_MAX: usize = 64;
 
-/// Where a page ended.
-#[derive(Clone, Default)]
-pub struct Position {
-    /// In a search: all products up to here are done.
-    product: Option<CatalogPosition>,
-    /// The last drop of the list, or of the product that comes next.
-    drop: Option<DropId>,
-}
-
-impl Cursor for Position {
-    const KIND: u8 = b'D';
-
-    fn to_bytes(&self) -> Vec<u8> {
-        let product = self.product.as_ref().map(Cursor::to_bytes).unwrap_or_default();
-        [&self.drop.map_or([0; 16], |id| id.bytes())[..], &product].concat()
-    }
-
-    fn from_bytes(bytes: &[u8]) -> Option<Self> {
-        let (drop, product) = bytes.split_first_chunk::<16>()?;
-        let product = if product.is_empty() { None } else { Some(CatalogPosition::from_bytes(product)?) };
-        Some(Position { product, drop: (*drop != [0; 16]).then(|| DropId::from_bytes(*drop)) })
-    }
-}
-
-type DropPage = (Vec<Drop>, Option<Position>);
+/// Drops, newest first, and the drop after which the next page begins.
+type DropPage = (Vec<Drop>, Option<DropId>);
 
 /// List or search the caller's drops, newest first.
 ///
-/// A search finds drops by the name and tags of their product, and groups them by product. It does not cover retired
-/// products, and its pages may have fewer than `limit` entries although there is a next one.
+/// A search finds drops by the name and tags of their product. It does not cover retired products, and its pages may
+/// have fewer than `limit` entries although there is a next one.
 #[utoipa::path(get, path = "/v1/me/drops", operation_id = "list_own_drops", tag = "drops", security(("bearer" = [])), params(api::OwnDrops), responses(
     (status = 200, description = "A page.", body = rest::List<models::Drop>),
     Problems,
@@ -65,7 +46,7 @@ pub async fn list(
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    let request = PageRequest::<Position>::new(query.limit, query.cursor.as_deref())?;
+    let request = PageRequest::<DropId>::new(query.limit, query.cursor.as_deref())?;
     let words = query.q.as_deref().unwrap_or_default().trim();
     let mut validator = Validator::default();
     validator.length(words, 0..=QUERY_MAX, "q");
@@ -75,18 +56,18 @@ pub async fn list(
         DropStage::Live => Stage::Live,
         DropStage::Ended => Stage::Ended,
     });
-    let from = request.after.clone().unwrap_or_default();
     let get = |view: &dyn View| {
         let (found, next) = if let Ok(id) = words.parse::<DropId>() {
             let is_wanted = |drop: &Drop| drop.creator_id == creator && stage.is_none_or(|stage| drop.stage() == stage);
             (drops::get(view, id)?.into_iter().filter(is_wanted).collect(), None)
         } else if words.is_empty() {
-            let mut found = drops::list_of_creator(view, creator, stage, from.drop, request.fetch_limit())?;
-            let has_more = found.drain(found.len().min(request.limit)..).count() > 0;
-            let next = has_more.then(|| Position { product: None, drop: found.last().map(|drop| drop.id) });
-            (found, next)
+            first_page(
+                drops::list_of_creator(view, creator, stage, request.after, request.fetch_limit())?,
+                request.limit,
+            )
         } else {
-            search(view, creator, stage, words, from, request.limit)?
+            let query = CatalogQuery { creator, is_draft: Some(false), text: words };
+            search(view, query, stage, request.after, request.limit)?
         };
         Ok((found.into_iter().map(|drop| load_details(view, drop)).collect::<Result<Vec<_>, _>>()?, next))
     };
@@ -96,33 +77,65 @@ pub async fn list(
     Ok(private(request.respond_until(&uri, items, next)).at(read.index))
 }
 
+/// Reads the matching products and the creator's drops in turns, until either gives the page. A rare word has few
+/// products, and a common word soon fills a page of the newest drops.
 fn search(
     view: &dyn View,
-    creator: AccountId,
+    query: CatalogQuery,
     stage: Option<Stage>,
-    words: &str,
-    mut from: Position,
+    before: Option<DropId>,
     limit: usize,
 ) -> Result<DropPage, FatalError> {
-    let query = CatalogQuery { creator, is_draft: Some(false), text: words };
-    let mut found: Vec<Drop> = Vec::new();
-    for _ in 0..PRODUCTS_PER_PAGE {
-        let (mut matches, next) = products::catalog(view, query, from.product.as_ref(), 1)?;
-        let Some(product) = matches.pop() else {
-            return Ok((found, next.map(|product| Position { product: Some(product), drop: None })));
-        };
-        let filter = Filter { stage, creator: None, product: Some(product.id) };
-        for drop in drops::list(view, filter, from.drop, limit - found.len() + 1)? {
-            if found.len() == limit {
-                return Ok((found, Some(from)));
-            }
-            from.drop = Some(drop.id);
-            found.push(drop);
-        }
+    let (mut product_ids, mut last_product) = (Vec::new(), None);
+    let (mut found, mut last_drop) = (Vec::new(), before);
+    for _ in 0..STEPS_MAX {
+        let (matches, next) = products::catalog(view, query, last_product.as_ref(), STEP_ROWS)?;
+        product_ids.extend(matches.iter().map(|product| product.id));
         if next.is_none() {
-            return Ok((found, None));
+            return Ok(first_page(newest_drops(view, &product_ids, stage, before, limit + 1)?, limit));
         }
-        from = Position { product: next, drop: None };
+        last_product = next;
+
+        let listed = drops::list_of_creator(view, query.creator, stage, last_drop, STEP_ROWS)?;
+        let is_last_step = listed.len() < STEP_ROWS;
+        for drop in listed {
+            last_drop = Some(drop.id);
+            if products::get(view, drop.product_id)?.is_some_and(|product| query.matches(&product)) {
+                found.push(drop);
+            }
+        }
+        if is_last_step || found.len() > limit {
+            return Ok(first_page(found, limit));
+        }
     }
-    Ok((found, Some(from)))
+    Ok((found, last_drop))
+}
+
+/// At most `limit` drops of these products, newest first.
+fn newest_drops(
+    view: &dyn View,
+    product_ids: &[ProductId],
+    stage: Option<Stage>,
+    before: Option<DropId>,
+    limit: usize,
+) -> Result<Vec<Drop>, FatalError> {
+    let newest = |product_ids: &[ProductId], per_product: usize| -> Result<Vec<Drop>, FatalError> {
+        let mut found = Vec::new();
+        for id in product_ids {
+            found.extend(drops::list(view, Filter { stage, creator: None, product: Some(*id) }, before, per_product)?);
+        }
+        found.sort_unstable_by_key(|drop| Reverse(drop.id));
+        found.truncate(limit);
+        Ok(found)
+    };
+    // Only a product whose own newest drop is among the first `limit` can contribute.
+    let candidates: Vec<ProductId> = newest(product_ids, 1)?.iter().map(|drop| drop.product_id).collect();
+    newest(&candidates, limit)
+}
+
+fn first_page(mut drops: Vec<Drop>, limit: usize) -> DropPage {
+    let has_more = drops.len() > limit;
+    drops.truncate(limit);
+    let next = drops.last().filter(|_| has_more).map(|drop| drop.id);
+    (drops, next)
 }

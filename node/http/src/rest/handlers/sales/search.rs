@@ -4,12 +4,15 @@
 //! a node builds an [`Index`] of hashes in memory, from the creator's list of changed orders, and brings it up to date
 //! before each search. It only suggests orders, each of which is then checked against the state. Orders that it does not
 //! have, such as those of a small shop, are checked one by one.
+//!
+//! Building begins when the creator opens the studio. Until it is done, a search checks the newest orders one by one, and
+//! waits for the index only if they do not fill its page.
 
 mod index;
 
 use std::collections::HashMap;
 use std::ops::Range;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Duration;
 
@@ -38,6 +41,10 @@ const TOTAL_ORDERS_MAX: usize = 400_000;
 const INDEXES_MAX: usize = 1_000;
 /// The most orders that are checked for one page.
 const CHECKS_MAX: usize = 2_000;
+/// The most orders that a search checks before it waits for an index that is being built.
+const EARLY_CHECKS_MAX: usize = 1_000;
+/// How long it then waits if it already has results. They are returned with a cursor to the older orders.
+const EARLY_WAIT_MAX: Duration = Duration::from_millis(250);
 /// How often an index is brought up to date without a search, so that the hashes of deleted names go, too.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(30);
 
@@ -49,6 +56,8 @@ struct SharedIndex {
     index: tokio::sync::Mutex<Index>,
     /// Its number of orders, readable while it is locked.
     orders: AtomicUsize,
+    /// Whether it has been up to date once.
+    is_built: AtomicBool,
 }
 
 impl BuyerIndexes {
@@ -58,7 +67,8 @@ impl BuyerIndexes {
         let known = all.get(&creator).map(|(_, shared)| Arc::clone(shared));
         let is_new = known.is_none();
         let shared = known.unwrap_or_else(|| {
-            Arc::new(SharedIndex { index: Index::new(INDEX_ORDERS_MAX).into(), orders: AtomicUsize::new(0) })
+            let index = Index::new(INDEX_ORDERS_MAX).into();
+            Arc::new(SharedIndex { index, orders: AtomicUsize::new(0), is_built: AtomicBool::new(false) })
         });
         all.insert(creator, (Instant::now(), Arc::clone(&shared)));
         (shared, is_new)
@@ -109,6 +119,7 @@ async fn refresh(state: &AppState, shared: &SharedIndex, creator: AccountId) -> 
     let mut index = shared.index.lock().await;
     let after = index.changed_through;
     if read_state(&*state.backend, |view| sales::changes(view, creator, after, 1))?.value.is_empty() {
+        shared.is_built.store(true, Ordering::Relaxed);
         return Ok(());
     }
     let read = state.begin_long_read().await?;
@@ -127,13 +138,14 @@ async fn refresh(state: &AppState, shared: &SharedIndex, creator: AccountId) -> 
         shared.orders.store(index.len(), Ordering::Relaxed);
         state.0.buyer_indexes.trim();
         if is_last {
+            shared.is_built.store(true, Ordering::Relaxed);
             return Ok(());
         }
     }
 }
 
 /// At most `limit` orders within `range` whose buyers have all `terms`, newest first. If too many had to be checked to
-/// find them, also the position of the last one that was.
+/// find them, or the index is still being built, also the position of the last one that was checked.
 pub async fn find(
     state: &AppState,
     selection: &Selection,
@@ -142,16 +154,26 @@ pub async fn find(
     limit: usize,
 ) -> Result<(Vec<Position>, Option<Position>), Problem> {
     let &Selection { reader, scope, filter, .. } = selection;
-    let shared = index_of(state, reader.creator_id)?;
-    if let Some(shared) = &shared {
-        refresh(state, shared, reader.creator_id).await?;
-    }
+    let (mut pending, mut current) = (index_of(state, reader.creator_id)?, None);
     let (mut found, mut checked) = (Vec::new(), 0);
     while found.len() < limit && !range.is_empty() {
         if checked >= CHECKS_MAX {
             return Ok((found, Some(range.end)));
         }
-        let suggested = match &shared {
+        let is_due = checked >= EARLY_CHECKS_MAX;
+        if let Some(shared) = pending.take_if(|shared| is_due || shared.is_built.load(Ordering::Relaxed)) {
+            let refreshed = refresh(state, &shared, reader.creator_id);
+            if found.is_empty() {
+                refreshed.await?;
+            } else {
+                let Ok(result) = tokio::time::timeout(EARLY_WAIT_MAX, refreshed).await else {
+                    return Ok((found, Some(range.end)));
+                };
+                result?;
+            }
+            current = Some(shared);
+        }
+        let suggested = match &current {
             Some(shared) => shared.index.lock().await.suggest(terms, scope, filter, range.clone(), limit - found.len()),
             None => None,
         };
@@ -171,13 +193,30 @@ pub async fn find(
             let own = buyer.terms(state).await?;
             if terms.iter().all(|term| own.contains(term)) {
                 found.push((buyer.sale.paid_at, buyer.order_id));
+                if found.len() == limit {
+                    break;
+                }
             }
         }
         range.end = reached;
         tokio::task::yield_now().await;
     }
-    found.truncate(limit);
     Ok((found, None))
+}
+
+#[cfg(test)]
+impl BuyerIndexes {
+    /// Keeps an index from being built while `work` runs.
+    pub async fn stall<T>(&self, creator: AccountId, work: impl Future<Output = T>) -> T {
+        let (shared, _) = self.get(creator);
+        let _guard = shared.index.lock().await;
+        work.await
+    }
+
+    pub fn is_built(&self, creator: AccountId) -> bool {
+        let all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        all.get(&creator).is_some_and(|(_, shared)| shared.is_built.load(Ordering::Relaxed))
+    }
 }
 
 /// The buyer of one order.

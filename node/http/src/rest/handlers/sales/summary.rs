@@ -11,12 +11,12 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::sales as api;
 
-use super::catch_up;
 use super::selection::{own_scope, parse_days};
 use super::shape::totals_shape;
+use super::{catch_up, search};
 use crate::rest::AppState;
 use crate::rest::body::Params;
-use crate::rest::middleware::identity::Seller;
+use crate::rest::middleware::identity::{Caller, Seller};
 use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -34,12 +34,17 @@ use crate::rest::response::ApiResponse;
 pub async fn read(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
+    caller: Caller,
     Params(query): Params<api::SummaryQuery>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
     let days = parse_days(query.from.as_deref(), query.to.as_deref())?;
     catch_up(&state, &headers, query.consistency, Consistency::Local).await?;
     let scope = own_scope(&state, creator_id, query.drop_id.as_deref()).await?;
+    if caller.0.key.is_none() {
+        // The studio's first page reads this, so the index is usually built before the first search.
+        search::prepare(&state, creator_id)?;
+    }
     let read = |view: &dyn View| Ok((sales::counts(view, scope)?, sales::books(view, scope, days.clone())?));
     let read = read_state(&*state.backend, read)?;
     let (counts, books) = read.value;

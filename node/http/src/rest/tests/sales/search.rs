@@ -1,12 +1,13 @@
 //! Finding orders by their buyers, with and without an index.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use livedrop_domain::{accounts, shipping};
 use livedrop_proto::rest::order_reference::order_reference;
 use serde_json::json;
 
-use super::{Node, Seller, address};
+use super::{Node, Seller, address, items};
 
 #[tokio::test]
 async fn buyers_are_found_until_their_data_ends() {
@@ -52,4 +53,34 @@ async fn buyers_are_found_until_their_data_ends() {
         let sale = seller.get(&format!("/v1/me/sales/{order}")).await;
         assert_eq!(json!([sale["buyer_name"], sale["buyer_email"], sale["address"]]), json!([null, null, null]));
     }
+}
+
+#[tokio::test]
+async fn the_summary_builds_the_index_and_the_newest_orders_are_found_without_it() {
+    let mut seller = Seller::at_version(4).await;
+    let drop = seller.node.drop(&seller.token, json!({"stock": 2_000})).await;
+    let [zoe, kim, bo] =
+        [(7, "Zoe"), (8, "Kim"), (9, "Bo")].map(|(id, name)| seller.buyer(id, name, &format!("{id}@example.com")));
+    let mut orders = Vec::new();
+    for buyer in [zoe, kim].into_iter().chain([bo; 1_000]).chain([kim]) {
+        orders.push(seller.sell(&drop, buyer, 1, None).await);
+    }
+    let creator = seller.get("/v1/me").await["id"].as_str().expect("text").parse().expect("an id");
+
+    let searches = async { (seller.get("/v1/me/sales?q=bo&limit=2").await, seller.get("/v1/me/sales?q=kim").await) };
+    let (full, newest) = seller.node.state.0.buyer_indexes.stall(creator, searches).await;
+    assert_eq!(items(&full, "id"), [&orders[1_001][..], &orders[1_000][..]]);
+    assert_eq!(items(&newest, "id"), [&orders[1_002][..]]);
+    assert_eq!(seller.ids("q=zoe").await, [&orders[0][..]], "a search without a result so far waits for the index");
+    let cursor = newest["next_cursor"].as_str().expect("older orders were not searched");
+    assert_eq!(seller.ids(&format!("q=kim&cursor={cursor}")).await, [&orders[1][..]]);
+
+    let other = Node::with_backend(Arc::clone(&seller.node.backend));
+    other.get("/v1/me/sales/summary").token(&seller.token).send().await.expect(200);
+    let built = async {
+        while !other.state.0.buyer_indexes.is_built(creator) {
+            tokio::time::sleep(Duration::from_millis(10)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(60), built).await.expect("the index is built without a search");
 }
