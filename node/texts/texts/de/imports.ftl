@@ -53,6 +53,7 @@ input-column-missing = sie hat keine Spalte `{ $heading }`
 input-column-field = `{ $field }` ist kein Feld; es gibt { $fields } und ignore
 input-skip-unshipped = Versanddienstleister und Sendungsnummer fehlen
 input-skip-other-row = in einer anderen Zeile hat diese Person E-Mails nicht zugestimmt
+input-skip-left = diese Person ist als abgemeldet oder nicht erreichbar markiert (`{ $text }`)
 input-skip-refused = `{ $text }` gilt nicht als Einwilligung in E-Mails
 input-skip-no-consent = es gibt keine Einwilligung in E-Mails
 input-parcels-unknown = `{ $text }` könnte die Sendungsnummer sein, aber die Spalte ist unbekannt; ordne sie zu oder entferne sie

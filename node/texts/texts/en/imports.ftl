@@ -51,6 +51,7 @@ input-column-missing = it has no column `{ $heading }`
 input-column-field = `{ $field }` is not a field; there are { $fields } and ignore
 input-skip-unshipped = it has neither a carrier nor a tracking number
 input-skip-other-row = this person has not agreed to get email in another row
+input-skip-left = this person is marked as unsubscribed or unreachable (`{ $text }`)
 input-skip-refused = `{ $text }` is not taken as consent to get email
 input-skip-no-consent = there is no consent to get email
 input-parcels-unknown = `{ $text }` may be the tracking number, but its column is not known; assign or ignore that column

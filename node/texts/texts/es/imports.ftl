@@ -51,6 +51,7 @@ input-column-missing = no tiene la columna `{ $heading }`
 input-column-field = `{ $field }` no es un campo; existen { $fields } e ignore
 input-skip-unshipped = no tiene transportista ni número de seguimiento
 input-skip-other-row = en otra fila, esta persona no ha aceptado recibir correos
+input-skip-left = esta persona figura como dada de baja o con una dirección que no recibe correos (`{ $text }`)
 input-skip-refused = `{ $text }` no cuenta como consentimiento para recibir correos
 input-skip-no-consent = no hay consentimiento para recibir correos
 input-parcels-unknown = `{ $text }` puede ser el número de seguimiento, pero su columna es desconocida; asígnala o elimínala

@@ -52,6 +52,7 @@ input-column-missing = elle n’a pas de colonne `{ $heading }`
 input-column-field = `{ $field }` n’est pas un champ ; il y a { $fields } et ignore
 input-skip-unshipped = il n’y a ni transporteur ni numéro de suivi
 input-skip-other-row = sur une autre ligne, cette personne n’a pas accepté les e-mails
+input-skip-left = cette personne est indiquée comme désinscrite ou injoignable (`{ $text }`)
 input-skip-refused = `{ $text }` ne vaut pas consentement aux e-mails
 input-skip-no-consent = il n’y a pas de consentement aux e-mails
 input-parcels-unknown = `{ $text }` est peut-être le numéro de suivi, mais sa colonne est inconnue ; attribuez-la ou supprimez-la

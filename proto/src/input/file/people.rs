@@ -207,14 +207,22 @@ fn is_about_mail(column: &str) -> bool {
 /// Each column counts: a list can have several, and one may say more than the others.
 fn ensure_consent(record: &Record) -> Result<(), InputError> {
     let is_consent = |name: &str| is_known(name, &[CONSENT]) || field_by_part(name) == Some("consent");
-    let refuses = |(name, value): &(&str, &str)| {
+    let has_left = |name: &str, value: &str| {
         is_known(name, &[ENDED])
-            || is_known(name, &[REFUSED]) && !is_no(value)
-            || is_consent(name) && !is_agreement(value)
-            || is_refusal(name, value)
+            || (is_known(name, &[REFUSED]) || field_by_part(name) == Some("unsubscribed")) && !is_no(value)
     };
-    if let Some((_, value)) = record.cells().find(refuses) {
+    let refuses = |(name, value): &(&str, &str)| {
+        has_left(name, value) || is_consent(name) && !is_agreement(value) || is_refusal(name, value)
+    };
+    if let Some((name, value)) = record.cells().find(refuses) {
         let text: String = value.chars().take(60).collect();
+        if has_left(name, value) {
+            return Err(invalid!(
+                "input-skip-left",
+                "this person is marked as unsubscribed or unreachable (`{text}`)",
+                text
+            ));
+        }
         return Err(invalid!("input-skip-refused", "`{text}` is not taken as consent to get email", text));
     }
     let is_asked = record.names.iter().any(|name| is_consent(name));
@@ -254,6 +262,15 @@ mod tests {
     fn read(text: &str) -> Vec<Option<String>> {
         let file = ImportFile::read(text.as_bytes().to_vec(), PEOPLE_COLUMNS).expect("there is something in it");
         file.people().map(|entry| entry.result.unwrap_or_else(|why| panic!("{}: {why}", entry.location))).collect()
+    }
+
+    #[test]
+    fn the_date_of_leaving_is_reported_as_such() {
+        let text = "Email Address,UNSUB_TIME\nben@example.com,2026-02-01\n";
+        let file = ImportFile::read(text.as_bytes().to_vec(), PEOPLE_COLUMNS).expect("there is something in it");
+        let skip = file.subscribers().find_map(|entry| entry.result.err()).expect("the row is skipped");
+        assert!(skip.is_deliberate_skip());
+        assert_eq!(skip.to_string(), "this person is marked as unsubscribed or unreachable (`2026-02-01`)");
     }
 
     #[test]

@@ -32,15 +32,20 @@ impl Table {
             (0, Table { separator: b',', header: Arc::new([]), headings: Vec::new(), data_offset: text_begin });
         for separator in named.map_or(SEPARATORS.to_vec(), |separator| vec![separator]) {
             let mut reader = reader(&text[text_begin..], separator);
-            let mut row = StringRecord::new();
+            let (mut row, mut most_cells) = (StringRecord::new(), 0);
             for _ in 0..HEADER_SEARCH_ROWS {
                 if !matches!(reader.read_record(&mut row), Ok(true)) {
                     break;
                 }
                 let header: Arc<[String]> = row.iter().map(normalize_column).collect();
                 let names = header.iter().filter(|name| is_known(name, known)).count();
-                // Some names are also values, as `subscribed`. Only a row of values has an address.
-                if names > best.0 && !row.iter().any(|cell| normalize_email(cell).is_ok()) {
+                let cells = header.iter().filter(|name| !name.is_empty()).count();
+                // Some names are also values, as `subscribed` and `visible`. Values are recognized by an email address,
+                // or by a number below a row that is as full: that row has headings in a language that is not known.
+                let has_values = row.iter().any(|cell| normalize_email(cell).is_ok())
+                    || cells <= most_cells && header.iter().any(|name| name.parse::<u64>().is_ok());
+                most_cells = most_cells.max(cells);
+                if names > best.0 && !has_values {
                     let begin = text_begin + reader.position().byte() as usize;
                     let headings = row.iter().map(|heading| trim_invisible(heading).to_owned()).collect();
                     best = (names, Table { separator, header, headings, data_offset: begin });
@@ -208,6 +213,12 @@ mod tests {
                 [(lines[0], ada), (lines[1], ben)].map(|(at, (email, name))| (at, email.to_owned(), name.to_owned()));
             assert_eq!(read(text), expected, "{text:?}");
         }
+    }
+
+    #[test]
+    fn a_value_below_unknown_headings_does_not_make_a_header() {
+        assert!(Table::detect("Kimlik,Alan,Fiyat\n7,name,20\n8,Ben,30\n", KNOWN).header.is_empty());
+        assert_eq!(Table::detect("Sales by year\nname,2025,2026\nAda,1,2\n", KNOWN).headings, ["name", "2025", "2026"]);
     }
 
     #[test]

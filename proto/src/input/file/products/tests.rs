@@ -165,6 +165,13 @@ fn woocommerce_is_read_in_four_languages_and_in_any_order() {
 }
 
 #[test]
+fn woocommerce_is_recognized_without_its_headings() {
+    let text = "Kimlik,Tür,Name,Description,Price\n7,\"simple, virtual\",Salt &amp; pepper,By hand.\\nGlazed.,22\n";
+    let [(product, _)] = &catalog(text)[..] else { panic!("there is one product") };
+    assert_eq!((product.name.as_str(), product.description.as_str()), ("Salt & pepper", "By hand.\nGlazed."));
+}
+
+#[test]
 fn what_does_not_fit_is_left_out_with_a_note() {
     let tags: Vec<String> = (0..18).map(|number| format!("t{number}")).collect();
     let table = format!(

@@ -17,9 +17,16 @@ pub(super) fn without_formula_guard(text: &str) -> Result<&str, InputError> {
     whole(text.strip_prefix('\'').filter(|text| text.starts_with(['=', '+', '-', '@'])).unwrap_or(text))
 }
 
+/// In any language, its exports begin with an id and an untranslated type, as in `simple, virtual`.
+fn is_woocommerce(record: &Record) -> bool {
+    let has_id = record.values.get(0).is_some_and(|id| id.parse::<u64>().is_ok());
+    let kind = record.values.get(1).and_then(|types| types.split(',').next());
+    record.has(WOOCOMMERCE) || has_id && matches!(kind, Some("simple" | "variable" | "grouped" | "external"))
+}
+
 /// WooCommerce has entities such as `&amp;` also in names and tags.
 fn line(record: &Record, text: &str) -> String {
-    single_line(&if record.has(WOOCOMMERCE) {
+    single_line(&if is_woocommerce(record) {
         html::to_text(&text.replace('<', "&lt;"), false)
     } else {
         text.to_owned()
@@ -36,7 +43,7 @@ pub(super) fn name(record: &Record) -> Result<String, InputError> {
 
 pub(super) fn description(record: &Record, notes: &mut Vec<InputError>) -> Result<String, InputError> {
     let typed = without_formula_guard(record.get(DESCRIPTION).unwrap_or_default())?;
-    let mut text = if record.has(WOOCOMMERCE) {
+    let mut text = if is_woocommerce(record) {
         // It writes a line break as `\n`, and those two letters as `\\n`.
         let parts: Vec<String> = typed
             .split(r"\\n")
