@@ -1,10 +1,11 @@
 //! A creator invites far more people than the relay's daily quota allows, and the relay refuses the shop's account for
 //! a while. Every sign-in code and receipt still arrives, also after the leader was killed.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::prometheus::Prometheus;
 use livedrop_harness::relay::{Fault, Relay, Step, StoredMessage};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
@@ -17,6 +18,9 @@ const BUYERS: usize = 10;
 const PEOPLE_PER_REQUEST: usize = 1_000;
 /// A refused mail is tried again after a minute.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(300);
+const ALERT: &str = "LivedropMailWaits";
+/// The alert fires after five minutes.
+const ALERT_TIMEOUT: Duration = Duration::from_secs(420);
 /// Mails that are in flight when the limit of invitations is reached, under each of the two leaders.
 const IN_FLIGHT_MAX: usize = 2 * 2;
 
@@ -31,13 +35,15 @@ pub fn options(options: Options, relay: &Relay, invitations: usize) -> Options {
     mail::options(options, relay).set("mail", "per_day", quota(invitations))
 }
 
-/// Needs a cluster with these [`options`] and its own clocks. `mailbox` reads what was delivered.
+/// Needs a cluster with these [`options`] and its own clocks. `mailbox` reads what was delivered. With `prometheus`,
+/// the relay refuses until the alert fires there.
 pub async fn run(
     cluster: &mut Cluster,
     relay: &Relay,
     mailbox: Mailbox<'_>,
     seed: &SeededRng,
     invitations: usize,
+    prometheus: Option<&Prometheus>,
 ) -> Result<Report> {
     let mut report = Report::new(&format!("{invitations} invitations, and a quota of {}", quota(invitations)));
     relay.set_quota(quota(invitations));
@@ -50,6 +56,7 @@ pub async fn run(
     relay.plan(|plan| {
         plan.always(Step::Text, Fault::Reply("554 Message rejected: Sending is paused for this account."))
     });
+    let refused_at = Instant::now();
     invite(&shop, invitations).await?;
     let mut orders = buy(&shop, &drop_id, "refused").await?;
     for buyer in shop.buyers.iter() {
@@ -59,6 +66,10 @@ pub async fn run(
     }
     wait_relay_up(cluster, false).await?;
     report.add_line("while the relay refused the account, the metric of the alert said that it was down");
+    if let Some(prometheus) = prometheus {
+        wait_alert(prometheus, true).await?;
+        report.add_line(format!("{ALERT} fired in Prometheus after {} s of refusal", refused_at.elapsed().as_secs()));
+    }
 
     relay.plan(|plan| plan.clear());
     // The refused mails are due again, and the codes are still valid.
@@ -67,6 +78,10 @@ pub async fn run(
     }
     wait_delivered(mailbox, &orders).await?;
     wait_relay_up(cluster, true).await?;
+    if let Some(prometheus) = prometheus {
+        wait_alert(prometheus, false).await?;
+        report.add_line("it stopped firing once the relay accepted mail again");
+    }
     // Half of what is not reserved.
     let limit = quota(invitations) * 75 / 100 / 2;
     wait::until("the invitations to use their part of the quota", DELIVERY_TIMEOUT, async || {
@@ -118,6 +133,16 @@ async fn wait_relay_up(cluster: &mut Cluster, is_up: bool) -> Result<()> {
     wait::until(&format!("livedrop_mail_relay_up to be {is_up}"), DELIVERY_TIMEOUT, async || {
         let leader = cluster.leader_now().await.context("there is no leader")?;
         ensure!((cluster.metric(leader, "livedrop_mail_relay_up").await? > 0.5) == is_up, "it is not");
+        Ok(())
+    })
+    .await
+}
+
+async fn wait_alert(prometheus: &Prometheus, is_firing: bool) -> Result<()> {
+    let what = format!("{ALERT} to {}", if is_firing { "fire" } else { "stop firing" });
+    wait::until(&what, ALERT_TIMEOUT, async || {
+        let firing = prometheus.firing_alerts().await?;
+        ensure!(firing.iter().any(|name| name == ALERT) == is_firing, "these alerts are firing: {firing:?}");
         Ok(())
     })
     .await
