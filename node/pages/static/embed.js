@@ -119,7 +119,7 @@
     const left = Math.max(0, at - now());
     if (left < 86_400_000) return t("embed-opens-in", new Date(left).toISOString().slice(11, 19).replace(/^00:/, ""));
     const day = /** @type {const} */ ({ weekday: "short", day: "numeric", month: "short" });
-    return t("embed-opens", new Date(at).toLocaleString(language, { ...day, hour: "2-digit", minute: "2-digit" }));
+    return t("embed-opens", new Date(at).toLocaleString(language, { ...day, hour: "numeric", minute: "2-digit" }));
   };
 
   const isOnSale = () => drop?.status === "live" && !["open", "closed"].includes(drop.draw?.status ?? "");

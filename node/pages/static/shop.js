@@ -45,7 +45,7 @@
   };
 
   const showLocalTimes = () => {
-    const clock = /** @type {const} */ ({ hour: "2-digit", minute: "2-digit" });
+    const clock = /** @type {const} */ ({ hour: "numeric", minute: "2-digit" });
     const midnight = (at = 0) => new Date(at).setHours(0, 0, 0, 0);
     for (const moment of all("time[data-local]")) {
       const at = new Date(moment.getAttribute("datetime") ?? "");

@@ -194,7 +194,7 @@ async fn a_receipt_names_seller_tax_and_refund() {
     for text in [
         "Atelier\nHafenstraße 1",
         "paid on 1 January 2027 (Europe/Berlin)",
-        "€98<",
+        "€98.00<",
         "€102.90",
         "−€49",
         "(19%)",

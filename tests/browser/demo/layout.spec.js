@@ -95,3 +95,14 @@ test("nothing is wider than the screen", async ({ newVisitor, nora, ada }) => {
   };
   await Promise.all(Object.entries(pathsByRole).map(visit));
 });
+
+test("the sign-in queue shows its newest update while the page is still loading", async ({ page }) => {
+  await page.goto("/sign-in");
+  await page.evaluate(() => {
+    const styles = [...document.querySelectorAll("style, link[rel=stylesheet]")].map((sheet) => sheet.outerHTML);
+    document.open();
+    document.write(`<!doctype html>${styles.join("")}<div class="turns"><p>First</p><p>Second</p>`);
+  });
+  await expect(page.getByText("Second")).toBeVisible();
+  await expect(page.getByText("First")).toBeHidden();
+});

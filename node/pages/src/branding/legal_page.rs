@@ -41,6 +41,8 @@ impl LegalPage {
         let text = plain_text::from_markdown(&body);
         let mut html = String::new();
         html::push_html(&mut html, body.into_iter());
+        // A wide table scrolls, which must also work with a keyboard.
+        let html = html.replace("<table>", "<table tabindex=\"0\">");
         Ok(LegalPage { name: name.to_owned(), title, html, text })
     }
 

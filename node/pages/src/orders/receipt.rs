@@ -36,7 +36,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     Page::render(&ReceiptPage {
         frame: context.frame(),
         reference: order_reference(&receipt.order_id),
-        units: crate::format::money(&units),
+        units: crate::earnings::exact(&units),
         address: address?.as_ref().map(|it| address::lines(&it.postal())).unwrap_or_default(),
         receipt,
     })
