@@ -43,7 +43,7 @@ pub async fn echo(State(state): State<AppState>, headers: HeaderMap, context: Co
         .cluster_id(config.cluster.id.clone())
         .node_id(state.node_id.to_string())
         .client_ip(context.client.to_string())
-        .forwarding(proxies.forwarding(context.client, &headers))
+        .forwarding(proxies.forwarding(context.client, config.http.listen.ip(), &headers))
         .tls(config.http.tls.is_on());
     Ok(ApiResponse::ok(&echo.build()))
 }

@@ -52,16 +52,18 @@ impl TrustedProxies {
         nearest
     }
 
-    /// What became of the headers of a request whose [`client`](Self::client) is known.
-    pub fn forwarding(&self, client: IpAddr, headers: &HeaderMap) -> Forwarding {
+    /// What became of the headers of a request whose [`client`](Self::client) is known, at a node that listens on
+    /// `listen`.
+    pub fn forwarding(&self, client: IpAddr, listen: IpAddr, headers: &HeaderMap) -> Forwarding {
         let first_hop = |header| {
             let (name, address) = syntax(header);
             address(headers.get(name)?.to_str().ok()?.split(',').next()?)
         };
-        // An untrusted proxy on the client's machine has the address that it names.
-        let loopback = [Ipv4Addr::LOCALHOST.into(), Ipv6Addr::LOCALHOST.into(), client];
+        // An untrusted proxy on the client's machine has the address that it names. A proxy on this machine connects
+        // from one of these.
+        let local = [Ipv4Addr::LOCALHOST.into(), Ipv6Addr::LOCALHOST.into(), client, listen];
         let trusts_none = match client.is_loopback() {
-            true => !loopback.into_iter().any(|address| self.trusts(address)),
+            true => !local.into_iter().any(|address| self.trusts(address)),
             false => self.trusted.is_empty(),
         };
         match first_hop(self.header) {
@@ -152,6 +154,7 @@ mod tests {
         for (trusted, peer, name, value, expected) in [
             ("10.0.0.1", "10.0.0.1", X_FORWARDED_FOR, "192.0.2.1", Forwarding::Accepted),
             ("127.0.0.1", "127.0.0.1", X_FORWARDED_FOR, "::1", Forwarding::Accepted),
+            ("10.0.0.9", "10.0.0.9", X_FORWARDED_FOR, "127.0.0.1", Forwarding::Accepted),
             ("10.0.0.1", "10.0.0.2", X_FORWARDED_FOR, "192.0.2.1", Forwarding::UntrustedProxy),
             ("10.0.0.1", "10.0.0.1", X_FORWARDED_FOR, "192.0.2.1, 198.51.100.9", Forwarding::UntrustedProxy),
             ("10.0.0.1", "127.0.0.1", X_FORWARDED_FOR, "127.0.0.1", Forwarding::UntrustedProxy),
@@ -161,7 +164,8 @@ mod tests {
             let proxies = TrustedProxies::new(vec![trusted.parse().unwrap()], ClientAddress::XForwardedFor);
             let headers = HeaderMap::from_iter([(name, HeaderValue::from_static(value))]);
             let client = proxies.client(peer.parse().unwrap(), &headers);
-            assert_eq!(proxies.forwarding(client, &headers), expected, "{value} from {peer}");
+            let listen = IpAddr::from([10, 0, 0, 9]);
+            assert_eq!(proxies.forwarding(client, listen, &headers), expected, "{value} from {peer}");
         }
     }
 
