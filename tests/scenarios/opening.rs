@@ -10,7 +10,6 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
 use futures_util::future::try_join_all;
-use jiff::Timestamp;
 use livedrop_harness::api::Account;
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::relay::{Relay, Upstream};
