@@ -15,7 +15,11 @@ pub enum Command {
     Rotate,
     /// Revoke a key immediately: all tokens signed with it become invalid, and a new key is created if it was the
     /// current one
-    Revoke { id: String },
+    Revoke {
+        // Ids are base64url, so one in 64 begins with a hyphen.
+        #[arg(allow_hyphen_values = true)]
+        id: String,
+    },
 }
 
 /// The keys that access tokens are signed with. Operators only.
