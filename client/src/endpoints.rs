@@ -12,7 +12,7 @@ pub struct Endpoint(Url);
 
 /// Text that is not the address of a node.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("`{text}` is not the address of a node ({why}); write it like http://127.0.0.1:8081")]
+#[error("`{text}` is not the URL of a node ({why}); write it like http://127.0.0.1:8081")]
 pub struct NotAnEndpoint {
     pub text: String,
     pub why: String,

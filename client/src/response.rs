@@ -30,7 +30,7 @@ impl RawResponse {
         while let Some(chunk) = response.chunk().await.map_err(|error| root_cause(&error))? {
             body.extend_from_slice(&chunk);
             if body.len() > max {
-                return Err(format!("the answer is longer than {max} bytes"));
+                return Err(format!("the response is longer than {max} bytes"));
             }
         }
         let headers = std::mem::take(response.headers_mut());

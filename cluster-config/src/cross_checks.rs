@@ -82,7 +82,7 @@ pub(crate) fn listeners(config: &NodeConfig) -> Vec<Finding> {
                 http.listen
             ),
             "Name a certificate and its key in [http.tls]; or listen on 127.0.0.1; or set \
-             http.insecure_beyond_loopback = true behind a proxy that speaks TLS, in a private network.",
+             http.insecure_beyond_loopback = true behind a proxy that terminates TLS, in a private network.",
             &["http.tls.certificate", "http.insecure_beyond_loopback"],
         ));
     }
@@ -91,7 +91,7 @@ pub(crate) fn listeners(config: &NodeConfig) -> Vec<Finding> {
     if let Some(own) = own.filter(|own| http.tls.is_on() && !own.http.starts_with("https://")) {
         mistakes.push(option_error(
             "cluster.members",
-            format!("the clients' address of node {} is {}, but [http.tls] is on", own.id, own.http),
+            format!("the HTTP URL of node {} is {}, but [http.tls] is on", own.id, own.http),
             "Write https:// in http of each member.",
             &["cluster.join"],
         ));
@@ -195,7 +195,7 @@ fn mail(config: &NodeConfig) -> Vec<Finding> {
         mistakes.push(option_error(
             "mail.from",
             "mail.server is set, but this is not".to_owned(),
-            "Write the sender of the shop's mails, for example \"Live Drops <orders@shop.example>\".",
+            "Write the sender of the shop's emails, for example \"Live Drops <orders@shop.example>\".",
             &[],
         ));
     }
@@ -203,7 +203,7 @@ fn mail(config: &NodeConfig) -> Vec<Finding> {
         mistakes.push(option_error(
             "http.public_url",
             "mail.server is set, but this is not".to_owned(),
-            "Write the address at which people open the shop: the links in mails lead there.",
+            "Write the shop's public URL, which links in emails use.",
             &["http.listen"],
         ));
     }
@@ -213,7 +213,7 @@ fn mail(config: &NodeConfig) -> Vec<Finding> {
         mistakes.push(option_error(
             &format!("mail.{prefix}{lacking}"),
             format!("mail.{prefix}{set} is set, but this is not"),
-            "A relay takes both or none: set this, too, or remove the other one.",
+            "A relay needs both a user and a password: set this too, or remove the other option.",
             &[],
         ));
     }
@@ -223,7 +223,7 @@ fn mail(config: &NodeConfig) -> Vec<Finding> {
 fn pictures(config: &NodeConfig) -> Vec<Finding> {
     let pictures = &config.pictures;
     let needed = [
-        ("s3_url", &pictures.s3_url, "Write the address of the service."),
+        ("s3_url", &pictures.s3_url, "Write the URL of the service."),
         ("s3_bucket", &pictures.s3_bucket, "Write the name of the bucket."),
         (
             "s3_keys_file",
@@ -281,8 +281,8 @@ fn caches(config: &NodeConfig) -> Vec<Finding> {
     if cdn.base_url.split_whitespace().count() != 1 {
         mistakes.push(option_error(
             "cdn.base_url",
-            "cdn.provider is \"cloudflare\" but there is more than one address".to_owned(),
-            "Write one address; several are for \"generic\".",
+            "cdn.provider is \"cloudflare\" but there is more than one URL".to_owned(),
+            "Write one URL; several are for \"generic\".",
             &[],
         ));
     }

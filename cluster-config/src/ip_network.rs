@@ -89,7 +89,7 @@ impl ValueKind for IpNetworks {
     }
 
     fn describe(&self) -> String {
-        "a list of addresses and ranges".to_owned()
+        "a list of IP addresses and CIDR ranges".to_owned()
     }
 }
 

@@ -105,7 +105,7 @@ fn mail(config: &NodeConfig) -> Option<ConfigError> {
     let mail = &config.mail;
     let set = first_set(&[("from", &mail.from), ("news_from", &mail.news_from), ("user", &mail.user)])?;
     mail.server.is_empty().then(|| {
-        let problem = format!("mail.{set} is set, but this is not, so no mail is sent");
+        let problem = format!("mail.{set} is set, but this is not, so no email is sent");
         warning("mail.server", problem, "Write the URL of the SMTP relay.")
     })
 }
@@ -166,21 +166,22 @@ fn limits(config: &NodeConfig) -> Vec<ConfigError> {
                 value: limits.account_per_minute.into(),
                 other: "limits.address_per_minute",
                 limit: limits.address_per_minute.into(),
-                advice: "An account that uses one address never reaches its own limit: raise the address's limit.",
+                advice: "An account that uses one IP address never reaches its own limit: raise the limit per IP address.",
             },
             LimitPair {
                 path: "limits.account_burst",
                 value: limits.account_burst.into(),
                 other: "limits.address_burst",
                 limit: limits.address_burst.into(),
-                advice: "An account that uses one address never reaches its own limit: raise the address's limit.",
+                advice: "An account that uses one IP address never reaches its own limit: raise the limit per IP address.",
             },
             LimitPair {
                 path: "limits.sign_in_failures",
                 value: limits.sign_in_failures.into(),
                 other: "limits.sign_in_failures_address",
                 limit: limits.sign_in_failures_address.into(),
-                advice: "Wrong passwords for one account would block all users at the same address: raise the address's limit.",
+                advice: "Wrong passwords for one account would block all users at the same IP address: raise the \
+                         limit per IP address.",
             },
             LimitPair {
                 path: "events.streams_per_account",
@@ -194,7 +195,7 @@ fn limits(config: &NodeConfig) -> Vec<ConfigError> {
                 value: events.streams_per_address as u64,
                 other: "half of the node's streams",
                 limit: (events.streams as u64).min(streams_max) / 2,
-                advice: "Two addresses could use all streams of the node: lower it.",
+                advice: "Two IP addresses could use all streams of the node: lower it.",
             },
         ]);
     }

@@ -160,10 +160,10 @@ fn listening_beyond_loopback_needs_tls_or_an_explicit_exception_for_each_port() 
         &text,
         &[],
         &expect![[r#"
-        2 errors in the configuration:
-          peer.listen: 10.0.0.1:9090 can be reached from other machines, and [peer.tls] has no certificates. Create certificates with `livedropctl cert` and name them in [peer.tls]; or listen on 127.0.0.1; or set peer.insecure_beyond_loopback = true in a private network.
-          http.listen: 10.0.0.1:8080 can be reached from other machines, and [http.tls] has no certificate: passwords and tokens would be sent unencrypted. Name a certificate and its key in [http.tls]; or listen on 127.0.0.1; or set http.insecure_beyond_loopback = true behind a proxy that speaks TLS, in a private network.
-    "#]],
+            2 errors in the configuration:
+              peer.listen: 10.0.0.1:9090 can be reached from other machines, and [peer.tls] has no certificates. Create certificates with `livedropctl cert` and name them in [peer.tls]; or listen on 127.0.0.1; or set peer.insecure_beyond_loopback = true in a private network.
+              http.listen: 10.0.0.1:8080 can be reached from other machines, and [http.tls] has no certificate: passwords and tokens would be sent unencrypted. Name a certificate and its key in [http.tls]; or listen on 127.0.0.1; or set http.insecure_beyond_loopback = true behind a proxy that terminates TLS, in a private network.
+        "#]],
     );
     let environment =
         [("LIVEDROP_PEER__INSECURE_BEYOND_LOOPBACK", "true"), ("LIVEDROP_HTTP__INSECURE_BEYOND_LOOPBACK", "true")];
@@ -189,13 +189,13 @@ fn incomplete_tls_files_are_an_error() {
         &text,
         &[],
         &expect![[r#"
-        5 errors in the configuration:
-          peer.tls.chain (in shop.toml): there is no such option. Remove it; config.defaults.toml lists every option.
-          peer.tls.authority: peer.tls.key is set, but this is not. Name the file, or remove the whole section.
-          peer.tls.certificate: peer.tls.key is set, but this is not. Name the file, or remove the whole section.
-          http.tls.key: http.tls.certificate is set, but this is not. Name the file, or remove the whole section.
-          cluster.members: the clients' address of node 1 is http://127.0.0.1:8080, but [http.tls] is on. Write https:// in http of each member.
-    "#]],
+            5 errors in the configuration:
+              peer.tls.chain (in shop.toml): there is no such option. Remove it; config.defaults.toml lists every option.
+              peer.tls.authority: peer.tls.key is set, but this is not. Name the file, or remove the whole section.
+              peer.tls.certificate: peer.tls.key is set, but this is not. Name the file, or remove the whole section.
+              http.tls.key: http.tls.certificate is set, but this is not. Name the file, or remove the whole section.
+              cluster.members: the HTTP URL of node 1 is http://127.0.0.1:8080, but [http.tls] is on. Write https:// in http of each member.
+        "#]],
     );
 }
 
@@ -224,11 +224,11 @@ fn a_relay_needs_a_sender_and_a_whole_login() {
         &format!("{ONE_MEMBER}[mail]\nserver = \"smtps://mail.example\"\nuser = \"shop\"\nnews_from = \"news\"\n"),
         &[],
         &expect![[r#"
-        3 errors in the configuration:
-          mail.news_from (in shop.toml): "news" is not a mail address, or a name followed by one in angle brackets, or nothing. Write a mail address, or a name followed by one in angle brackets, or nothing.
-          mail.from: mail.server is set, but this is not. Write the sender of the shop's mails, for example "Live Drops <orders@shop.example>".
-          mail.password_file: mail.user is set, but this is not. A relay takes both or none: set this, too, or remove the other one.
-    "#]],
+            3 errors in the configuration:
+              mail.news_from (in shop.toml): "news" is not an email address, or a name followed by one in angle brackets, or nothing. Write an email address, or a name followed by one in angle brackets, or nothing.
+              mail.from: mail.server is set, but this is not. Write the sender of the shop's emails, for example "Live Drops <orders@shop.example>".
+              mail.password_file: mail.user is set, but this is not. A relay needs both a user and a password: set this too, or remove the other option.
+        "#]],
     );
 }
 
@@ -262,10 +262,10 @@ fn a_bucket_needs_an_address_a_name_and_a_key() {
         &format!("{ONE_MEMBER}[pictures]\nstore = \"s3\"\ns3_bucket = \"pictures\"\n"),
         &[],
         &expect![[r#"
-        2 errors in the configuration:
-          pictures.s3_url: pictures.store is "s3", but this is not set. Write the address of the service.
-          pictures.s3_keys_file: pictures.store is "s3", but this is not set. Write the id and the secret of an access key, a line each, into a file that only this user can read, and name it here.
-    "#]],
+            2 errors in the configuration:
+              pictures.s3_url: pictures.store is "s3", but this is not set. Write the URL of the service.
+              pictures.s3_keys_file: pictures.store is "s3", but this is not set. Write the id and the secret of an access key, a line each, into a file that only this user can read, and name it here.
+        "#]],
     );
     let kept = format!("{ONE_MEMBER}[pictures]\ns3_bucket = \"pictures\"\n");
     load(&kept, &[], Flags::default()).expect("the bucket may still have older pictures");
@@ -378,9 +378,9 @@ fn contradictory_limits_cause_warnings_and_defaults_do_not() {
     expect![[r#"
         events.streams: 20000 is more than four fifths of http.max_connections, 4000. This limit is never reached: raise http.max_connections.
         auth.password_hash_queue: 10000 is more than half of the connections that streams leave, 500. People who wait to sign in could keep buyers from connecting: raise http.max_connections.
-        limits.account_burst: 20000 is more than limits.address_burst, 15000. An account that uses one address never reaches its own limit: raise the address's limit.
-        limits.sign_in_failures: 200 is more than limits.sign_in_failures_address, 100. Wrong passwords for one account would block all users at the same address: raise the address's limit.
-        events.streams_per_address: 3000 is more than half of the node's streams, 2000. Two addresses could use all streams of the node: lower it.
+        limits.account_burst: 20000 is more than limits.address_burst, 15000. An account that uses one IP address never reaches its own limit: raise the limit per IP address.
+        limits.sign_in_failures: 200 is more than limits.sign_in_failures_address, 100. Wrong passwords for one account would block all users at the same IP address: raise the limit per IP address.
+        events.streams_per_address: 3000 is more than half of the node's streams, 2000. Two IP addresses could use all streams of the node: lower it.
     "#]]
     .assert_eq(&(doubts.join("\n") + "\n"));
     let off = load(&text, &[("LIVEDROP_LIMITS__ENABLED", "false")], Flags::default()).expect("it is valid");

@@ -40,7 +40,7 @@ fn page_of_events_is_up_to_date() {
         let Some((module, variant)) = name.split_once("::") else { continue };
         let file = format!("raft-store/domain/src/{module}/messages.rs");
         let audience = match event_schema::audience(event) {
-            _ if kind == "drop.delayed" => "readers of the drop, buyers who wait for a parcel",
+            _ if kind == "drop.delayed" => "readers of the drop, buyers of unshipped orders",
             Some(Audience::Drop { .. }) => "readers of the drop, followers of the creator",
             Some(Audience::Account(_)) => "the buyer",
             None => "",

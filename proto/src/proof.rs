@@ -11,7 +11,7 @@ use crate::rest::draws::{DrawProof, Statement, StatementKind, StockLedger};
 /// Why a file proves nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum ProofError {
-    #[error("the root is not that of this list: it was changed afterwards")]
+    #[error("the root does not match this list: it was changed afterwards")]
     Root,
     #[error("the number is not what the beacon has published for this round")]
     Beacon,

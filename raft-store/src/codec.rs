@@ -46,7 +46,7 @@ pub fn verify_checksum<'a>(bytes: &'a [u8], what: &str) -> Result<&'a [u8], Stor
         return corrupt(format!("it has {} bytes", bytes.len()));
     };
     if header[0] != VERSION {
-        return corrupt(format!("it has version {}, this program reads {VERSION}", header[0]));
+        return corrupt(format!("it has version {}, this binary reads {VERSION}", header[0]));
     }
     let stored = u32::from_be_bytes(header[1..].try_into().expect("four bytes of five"));
     match crc32c::crc32c(rest) {

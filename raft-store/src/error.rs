@@ -95,7 +95,7 @@ pub enum StoreError {
     CannotRecover(String),
 
     /// Written by a newer program, in a format that this one does not know.
-    #[error("{} has format {found}, and this program reads up to {known}: start the newer program again", .path.display())]
+    #[error("{} has format {found}, and this binary reads up to {known}: start the newer binary again", .path.display())]
     UnsupportedFormat { path: PathBuf, found: u64, known: u64 },
 
     /// The cluster has activated a state version that this program does not support.

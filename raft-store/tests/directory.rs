@@ -127,7 +127,7 @@ fn a_malformed_identity_is_rejected() {
         (good.replace("node = 1", "node = one"), "node is not a number"),
         (good.replace("cluster", "clutter"), "no cluster"),
         (good.lines().take(4).collect::<Vec<_>>().join("\n"), "no incarnation"),
-        (good.replace("format = 1", "format = 2"), "start the newer program"),
+        (good.replace("format = 1", "format = 2"), "start the newer binary"),
     ] {
         fs::write(&path, &bad).expect("the test owns it");
         let refused = open_error(&directory);

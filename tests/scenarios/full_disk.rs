@@ -188,7 +188,7 @@ pub async fn run(cluster: &mut Cluster, disks: &TmpfsDisks, seed: &SeededRng) ->
         let ready = selling.shop.api.get(&format!("{url}/readyz"), None).await?;
         let message = ready.body.as_str().unwrap_or_default();
         ensure!(
-            ready.status == 503 && message.contains("the node starts when there are"),
+            ready.status == 503 && message.contains("the node starts once there is enough space"),
             "{} {message}",
             ready.status
         );

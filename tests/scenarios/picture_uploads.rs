@@ -70,7 +70,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
 /// Files with the status and some words of the answer.
 fn samples() -> Vec<(&'static str, Vec<u8>, u16, &'static str)> {
     vec![
-        ("a text", b"This is no picture.".to_vec(), 422, "no picture in the format JPEG, PNG or WebP"),
+        ("a text", b"This is no picture.".to_vec(), 422, "not a JPEG, PNG or WebP picture"),
         ("a HEIC photo", b"\0\0\0\x18ftypheic\0\0\0\0mif1heic".to_vec(), 422, "HEIC"),
         ("a GIF", b"GIF89a\x01\0\x01\0\0\0\0;".to_vec(), 422, "GIF pictures cannot be used"),
         ("half a photo", photos::cut_off(), 422, "The file is incomplete"),

@@ -44,7 +44,7 @@ pub enum Command {
     /// Change the role of an account and end its sessions (operators)
     Role { id: String, role: Role },
     /// Change a password, which is prompted for or read from standard input, and end the account's sessions. Without an
-    /// id: your own password, after the current one; with an id: that of any account (operators)
+    /// id: your own password, after the current one; with an id: any account's password (operators)
     Password { id: Option<String> },
     /// End all sessions of your account, or of any other (operators)
     SignOut { id: Option<String> },
@@ -52,7 +52,7 @@ pub enum Command {
     Import(ImportAccountsArgs),
     /// Change your display name
     Name { name: String },
-    /// Change your e-mail address; a shop that sends mail changes it once you open a link
+    /// Change your email address; if the shop sends email, the change needs the link in a confirmation email
     Email { address: String },
     /// List your open sessions, newest first, or end one
     Sessions {
@@ -67,21 +67,21 @@ pub enum Command {
     },
     /// Close your account, or any other (operators); this cannot be undone
     Close { id: Option<String> },
-    /// Change whether signing in takes more than a password
+    /// Manage two-factor authentication
     #[command(subcommand)]
     SecondFactor(SecondFactor),
 }
 
 #[derive(Debug, Subcommand)]
 pub enum SecondFactor {
-    /// Ask for the password only, for your account or for any other, as when its owner has lost the phone (operators);
-    /// the authenticator app is removed, and passkeys stay
+    /// Turn off two-factor authentication for your account, or for any other, for example after a lost phone
+    /// (operators); the authenticator app is removed, and passkeys stay
     Off { id: Option<String> },
 }
 
 #[derive(Debug, Args)]
 pub struct ImportAccountsArgs {
-    /// CSV or JSON as exported by spreadsheets, shops and mail tools, or one JSON object per line: {"id"?, "email",
+    /// CSV or JSON as exported by spreadsheets, shops and email tools, or one JSON object per line: {"id"?, "email",
     /// "display_name", "role", "password_hash"?}; - is standard input
     file: PathBuf,
     #[command(flatten)]
@@ -89,17 +89,17 @@ pub struct ImportAccountsArgs {
     /// The role of accounts for which the file has none
     #[arg(long, default_value = "buyer")]
     role: Role,
-    /// The addresses are known to be right, so their owners need not confirm them
+    /// Mark the email addresses as confirmed
     #[arg(long)]
     verified: bool,
 }
 
 #[derive(Debug, Args)]
 pub struct CreateAccountArgs {
-    /// The e-mail address
+    /// The email address
     #[arg(long)]
     email: String,
-    /// The name that others see [default: the part of the address before the @]
+    /// The name that others see [default: the part of the email address before the @]
     #[arg(long)]
     display_name: Option<String>,
     /// The role
@@ -170,10 +170,10 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             show(context, &context.signed_in(what, async |client| client.edit_me(&edit).await).await?)?;
         }
         Command::Email { address } => {
-            let what = "your address cannot be changed";
+            let what = "your email address cannot be changed";
             match context.signed_in(what, async |client| client.change_email(&address).await).await? {
                 true => print_note("your address is changed"),
-                false => print_note(&format!("open the link in the mail to {address}; until then nothing changes")),
+                false => print_note(&format!("open the link in the email to {address}; until then nothing changes")),
             }
         }
         Command::Sessions { end: None } => sessions(context).await?,
@@ -191,11 +191,11 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
         Command::Close { id } => close(context, id).await?,
         Command::SecondFactor(SecondFactor::Off { id: None }) => {
-            let what = "your second factor cannot be switched off";
+            let what = "two-factor authentication cannot be turned off";
             context.signed_in(what, async |client| client.require_second_factor(false).await).await?;
         }
         Command::SecondFactor(SecondFactor::Off { id: Some(id) }) => {
-            let what = format!("the second factor of {id} cannot be switched off");
+            let what = format!("two-factor authentication cannot be turned off for {id}");
             context.signed_in(&what, async |client| client.remove_second_factor_of(&id).await).await?;
         }
     }
@@ -215,11 +215,14 @@ async fn sessions(context: &Context) -> Result<(), CommandError> {
 
 async fn close(context: &Context, id: Option<String>) -> Result<(), CommandError> {
     if let Some(id) = id {
-        prompt::confirm(context, &format!("Close the account {id} for good? Its orders stay, without the person."))?;
+        prompt::confirm(
+            context,
+            &format!("Close the account {id} permanently? Its orders are kept, without personal data."),
+        )?;
         let what = format!("the account {id} cannot be closed");
         return context.signed_in(&what, async |client| client.close_any_account(&id).await).await;
     }
-    prompt::confirm(context, "Close your account for good? Your orders stay, without your name.")?;
+    prompt::confirm(context, "Close your account permanently? Your orders are kept, without personal data.")?;
     context.signed_in("your account cannot be closed", async |client| client.close_account().await).await?;
     // Its sessions have ended with it. With a token of the flags, the stored one may be that of another account.
     if context.has_no_token_flag() { context.forget_session() } else { Ok(()) }

@@ -10,7 +10,7 @@ use super::output::print_note;
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Create a key, and print it, once; programs use it as a bearer token
+    /// Create an API key and print it once; clients send it as a bearer token
     Create(CreateApiKeyArgs),
     /// List your keys, oldest first
     List,
@@ -20,16 +20,16 @@ pub enum Command {
 
 #[derive(Debug, Args)]
 pub struct CreateApiKeyArgs {
-    /// What it is for, as you will see it in the list
+    /// A name that identifies the key in the list
     #[arg(long)]
     name: String,
-    /// What programs can do with it: read, buy, sell (products, drops, refunds, webhooks), fulfil (addresses, parcels)
+    /// The key's scopes: read, buy, sell (products, drops, refunds, webhooks), fulfil (shipping addresses, shipments)
     #[arg(long = "right", value_name = "RIGHT,…", value_delimiter = ',', required = true)]
     rights: Vec<Right>,
-    /// The number of days after which it ends [default: no end]
+    /// The number of days until it expires [default: never]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=3_650))]
     days: Option<u32>,
-    /// The most requests per minute [default: those of an account]
+    /// The rate limit in requests per minute [default: an account's rate limit]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..))]
     per_minute: Option<u32>,
 }

@@ -19,10 +19,10 @@ pub struct AuditArgs {
     /// Only actions on the object with this id
     #[arg(long)]
     subject: Option<String>,
-    /// Only records with greater numbers
+    /// Only records after this record number
     #[arg(long)]
     after: Option<u64>,
-    /// The most records to show
+    /// The maximum number of records to show
     #[arg(long, default_value = "20", value_parser = clap::value_parser!(u32).range(1..=100))]
     limit: u32,
     /// The cursor of the next page, as printed with the previous page

@@ -21,16 +21,17 @@ pub enum Command {
 #[derive(Debug, Args)]
 #[command(group = ArgGroup::new("change").required(true).multiple(true))]
 pub struct SetArgs {
-    /// The countries with their shipping rates, as "DE 4.90, EU 14.90, other 24.90"; replaces all, and "" removes them
+    /// The countries with their shipping rates, such as "DE 4.90, EU 14.90, other 24.90"; replaces all, and "" removes
+    /// them
     #[arg(long, value_name = "LIST", group = "change")]
     ships_to: Option<String>,
     /// The ISO 4217 currency of --ships-to [default: the currency of your current rates, or EUR]
     #[arg(long, value_name = "CODE", requires = "ships_to")]
     currency: Option<String>,
-    /// The tax rate of one destination, as CH=0, EU=21 or other=0; can be repeated
+    /// The tax rate of one destination, such as CH=0, EU=21 or other=0; can be repeated
     #[arg(long, value_name = "COUNTRY=PERCENT", group = "change")]
     country_tax: Vec<String>,
-    /// The tax that prices and shipping include in all other countries, as 19; 0 removes it
+    /// The tax that prices and shipping include in all other countries, such as 19; 0 removes it
     #[arg(long, value_name = "PERCENT", group = "change")]
     tax: Option<String>,
     /// A text for receipts, after your seller details; "" removes it

@@ -30,7 +30,7 @@ pub struct AddressArgs {
 /// An address. Its flags are only required if one of them is there.
 #[derive(Debug, Args)]
 pub struct NewAddressArgs {
-    /// Who receives the parcel
+    /// The recipient's name
     #[arg(long, required = false)]
     name: String,
     /// Street and house number
@@ -45,7 +45,7 @@ pub struct NewAddressArgs {
     /// State or province, where addresses have one
     #[arg(long)]
     region: Option<String>,
-    /// The country's two letters, as DE
+    /// The two-letter country code, such as DE
     #[arg(long, required = false, value_name = "CODE")]
     country: String,
     /// The recipient's phone number, for the carrier
@@ -66,13 +66,13 @@ impl NewAddressArgs {
 #[derive(Debug, Args)]
 pub struct ShipArgs {
     id: String,
-    /// Who delivers the parcel, as DHL
+    /// The carrier, such as DHL
     #[arg(long)]
     carrier: Option<String>,
-    /// The carrier's number of the parcel
+    /// The tracking number
     #[arg(long, requires = "carrier")]
     number: Option<String>,
-    /// Where the buyer can follow the parcel
+    /// The tracking URL
     #[arg(long, value_name = "URL", requires = "carrier")]
     link: Option<String>,
 }
@@ -81,12 +81,11 @@ pub struct ShipArgs {
 pub struct ParcelsArgs {
     /// The drop
     id: String,
-    /// Write all orders that are to be sent, with their addresses, to a table for spreadsheets; - writes CSV to standard
-    /// output
+    /// Write all unshipped orders, with their shipping addresses, to a CSV file; - writes to standard output
     #[arg(long, value_name = "FILE", conflicts_with_all = ["import", "limit", "cursor"])]
     csv: Option<PathBuf>,
-    /// Record the parcels in this file as sent: the same table with carrier and tracking number, or JSON; - is standard
-    /// input. Safe to repeat; exit code 1 if one of them is refused
+    /// Record the shipments in this file: the exported CSV with carrier and tracking number, or JSON; - is standard
+    /// input. Safe to repeat; exit code 1 if one of them is rejected
     #[arg(long, value_name = "FILE", conflicts_with_all = ["limit", "cursor"])]
     import: Option<PathBuf>,
     #[command(flatten)]
@@ -105,7 +104,7 @@ pub async fn address(context: &Context, AddressArgs { id, new }: AddressArgs) ->
     }
     let what = format!("the address of {id} cannot be shown");
     let nothing = || {
-        let why = "the buyer has given none, or it was deleted after its time";
+        let why = "the buyer has given none, or its retention period has ended";
         let advice = "check the id; `livedropctl order address --help` shows how to set one";
         CommandError::new(Exit::NotFound, &what, why, advice)
     };
@@ -129,11 +128,11 @@ pub async fn ship(context: &Context, ShipArgs { id, carrier, number, link }: Shi
     let list = match carrier {
         Some(carrier) => {
             let shipment = NewShipment { carrier, number, link };
-            let what = format!("the parcel of {id} cannot be recorded");
+            let what = format!("the shipment of {id} cannot be recorded");
             context.signed_in(&what, async |client| client.ship_order(&id, &shipment).await).await?
         }
         None => {
-            let what = format!("the parcels of {id} cannot be listed");
+            let what = format!("the shipments of {id} cannot be listed");
             context.signed_in(&what, async |client| client.shipments(&id).await).await?
         }
     };
@@ -177,7 +176,7 @@ pub async fn parcels(context: &Context, args: ParcelsArgs) -> Result<Exit, Comma
 
 async fn list(context: &Context, drop: &str, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
-    let what = format!("the parcels of {drop} cannot be listed");
+    let what = format!("the unshipped orders of {drop} cannot be listed");
     let list = context.signed_in(&what, async |client| client.sales().parcels(drop, &page).await).await?;
     let row = |one: &Parcel| {
         let (to, name) = match &one.address {
@@ -202,7 +201,7 @@ async fn list(context: &Context, drop: &str, page: PageFlags) -> Result<Exit, Co
 }
 
 async fn export(context: &Context, drop: &str, file: &Path) -> Result<Exit, CommandError> {
-    let what = format!("the parcels of {drop} cannot be exported");
+    let what = format!("the unshipped orders of {drop} cannot be exported");
     let table = context.signed_in(&what, async |client| client.parcels_csv(drop).await).await?;
     match file.as_os_str() == "-" {
         true => context.output.bytes(&table)?,
@@ -218,7 +217,7 @@ pub async fn import(
     file: &Path,
     reading: &ListArgs,
 ) -> Result<Exit, CommandError> {
-    let what = format!("the parcels of {} cannot be recorded", drop.unwrap_or("your drops"));
+    let what = format!("the shipments of {} cannot be recorded", drop.unwrap_or("your drops"));
     let list = list_file::open(file, reading, ListKind::Shipments)?;
     if reading.dry_run {
         return list_file::dry_run(context, &list, ListKind::Shipments, Defaults::default());

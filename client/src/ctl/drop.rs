@@ -31,24 +31,24 @@ pub enum Command {
     // The aliases in this list are abbreviations that were unique in the release.
     #[command(alias = "l")]
     List(ListDropsArgs),
-    /// Change a drop; while it sells, all but its start (its creator)
+    /// Change a drop; its start time cannot change once it is live (its creator)
     Edit(EditDropArgs),
     /// Add units (its creator)
     Restock(UnitsArgs),
     /// Take available units off sale (its creator)
     Withdraw(UnitsArgs),
-    /// Promise a later day for the parcels, and notify all who wait for one (its creator)
+    /// Postpone the ship-by date, and notify the buyers of unshipped orders (its creator)
     #[command(alias = "d")]
     Delay {
         id: String,
-        /// The new day by which everything is sent
+        /// The new ship-by date
         #[arg(long, value_name = "DATE")]
         ships_by: String,
-        /// Why, for the buyers
+        /// The reason, which buyers see
         #[arg(long, value_name = "TEXT")]
         reason: String,
     },
-    /// List the orders that are to be sent, write them to a table, or record parcels that were sent (its creator)
+    /// List or export unshipped orders, or record shipments (its creator)
     Parcels(delivery::ParcelsArgs),
     /// List paid orders that go to the same address, largest group first (its creator)
     SharedAddresses(shared_addresses::SharedAddressesArgs),
@@ -64,7 +64,7 @@ pub enum Command {
     End { id: String },
     /// Cancel the drop: holds are released and payments refunded; this cannot be undone (its creator)
     Cancel { id: String },
-    /// Show where the units went, after the end
+    /// Show the stock ledger of a drop that has ended
     Ledger {
         id: String,
         /// Also write each change of the stock to this file, for `draw verify`
@@ -92,7 +92,7 @@ pub struct CreateDropArgs {
     /// The end time, in the same format [default: none]
     #[arg(long, value_name = "TIME")]
     ends_at: Option<String>,
-    /// The most units per customer; 0 is no limit
+    /// The maximum number of units per customer; 0 is no limit
     #[arg(long, default_value_t = 0)]
     per_customer_limit: u32,
     /// How long units are held for an unpaid order
@@ -101,26 +101,26 @@ pub struct CreateDropArgs {
     /// Notify followers when only this many units are left; 0 is never
     #[arg(long, default_value_t = 0, value_name = "UNITS")]
     low_stock_threshold: u64,
-    /// The countries that it is sent to, with their postage, as "DE 4.90, EU 14.90, other 24.90" [default: it needs no
-    /// parcel]
+    /// The countries that it ships to, with their shipping rates, such as "DE 4.90, EU 14.90, other 24.90" [default: no
+    /// shipping]
     #[arg(long, value_name = "LIST")]
     ships_to: Option<String>,
-    /// The tax rate of one destination of --ships-to, as CH=0, EU=21 or other=0; can be repeated
+    /// The tax rate of one destination of --ships-to, such as CH=0, EU=21 or other=0; can be repeated
     #[arg(long, value_name = "COUNTRY=PERCENT", requires = "ships_to")]
     country_tax: Vec<String>,
     /// Use your defaults where --ships-to, --tax or --seller is absent; --ships-to "" is for a drop that is not shipped
     #[arg(long)]
     defaults: bool,
-    /// The day by which everything is sent, as 2027-03-14
+    /// The ship-by date, such as 2027-03-14
     #[arg(long, value_name = "DATE")]
     ships_by: Option<String>,
-    /// The tax that price and postage include, as 19
+    /// The tax rate included in price and shipping, in percent, such as 19
     #[arg(long, value_name = "PERCENT")]
     tax: Option<String>,
-    /// Who sells, for receipts: name, address, tax number [default: your display name]
+    /// The seller's name, address and tax number, for receipts [default: your display name]
     #[arg(long, value_name = "TEXT")]
     seller: Option<String>,
-    /// How long an offer of the waiting list lasts, up to a week [default: a day, if the shop sends mail]
+    /// How long a waitlist offer lasts, up to a week [default: a day, if the shop sends email]
     #[arg(long, value_name = "HOURS", value_parser = clap::value_parser!(u32).range(1..=168))]
     offer_hours: Option<u32>,
     /// Sell only to accounts with a confirmed email address; a limit then also applies per mailbox
@@ -129,7 +129,7 @@ pub struct CreateDropArgs {
     /// Require a confirmed email address, and apply the limit per mailbox and per card
     #[arg(long, requires = "per_customer_limit")]
     protected: bool,
-    /// Draw the buyers among all who enter before this time; without it, the first to come buy
+    /// Sell by a draw among all who enter before this time [default: first come, first served]
     #[arg(long, value_name = "TIME")]
     draw_at: Option<String>,
     /// Sell only to those who know this code; with --followers-since, to these followers as well
@@ -153,13 +153,13 @@ pub struct EditDropArgs {
     /// The end time, in the same format
     #[arg(long, value_name = "TIME", group = "change")]
     ends_at: Option<String>,
-    /// The most units per customer; while it sells, the limit can only be raised
+    /// The maximum number of units per customer; it can only be raised while the drop is live
     #[arg(long, value_name = "UNITS", group = "change")]
     per_customer_limit: Option<u32>,
     /// How long units are held for later orders
     #[arg(long, value_name = "SECONDS", group = "change")]
     hold_seconds: Option<u32>,
-    /// How long later offers of the waiting list last, up to a week
+    /// How long future waitlist offers last, up to a week
     #[arg(long, value_name = "HOURS", group = "change", value_parser = clap::value_parser!(u32).range(1..=168))]
     offer_hours: Option<u32>,
     /// Require a confirmed email address, and apply the limit per mailbox and per card; only before the start
@@ -263,7 +263,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
         Command::Delay { id, ships_by, reason } => {
             let delay = DelayDrop { ships_by, reason };
-            let what = format!("the parcels of {id} cannot be delayed");
+            let what = format!("the ship-by date of {id} cannot be postponed");
             context.signed_in(&what, async |client| client.sales().delay_drop(&id, &delay).await).await?
         }
         Command::SharedAddresses(args) => return shared_addresses::list(context, args).await,
@@ -278,7 +278,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             context.signed_in(&what, async |client| client.sales().resume_drop(&id).await).await?
         }
         Command::End { id } => {
-            prompt::confirm(context, &format!("End the drop {id} for good?"))?;
+            prompt::confirm(context, &format!("End the drop {id} permanently?"))?;
             let what = format!("the drop {id} cannot be ended");
             context.signed_in(&what, async |client| client.sales().end_drop(&id).await).await?
         }

@@ -23,7 +23,7 @@ pub struct DuplicateDropArgs {
     /// When entries close; required if the original is a draw
     #[arg(long, value_name = "TIME")]
     draw_at: Option<String>,
-    /// The day by which everything is sent, as 2027-03-14
+    /// The ship-by date, such as 2027-03-14
     #[arg(long, value_name = "DATE")]
     ships_by: Option<String>,
     /// Units of a single variant [default: all units of the original]

@@ -20,7 +20,7 @@ pub struct EventsArgs {
     /// Start after the event with this id [default: new events only]
     #[arg(long, value_name = "ID")]
     after: Option<String>,
-    /// Exit after so many events
+    /// Exit after this many events
     #[arg(long, value_name = "EVENTS")]
     count: Option<u64>,
     /// List all retained events of all accounts, then exit (operators)

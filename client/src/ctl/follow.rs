@@ -38,8 +38,7 @@ pub enum Command {
     // The alias is an abbreviation that was unique in the release.
     #[command(alias = "i")]
     Import(ImportFollowersArgs),
-    /// Ask people by mail whether they want to follow you, each once; without a file, show how many have answered
-    /// (creators)
+    /// Invite people by email to follow you, once each; without a file, show how many have responded (creators)
     Invite(InviteArgs),
     /// List your own followers, newest first (creators)
     Followers(PageFlags),
@@ -65,7 +64,7 @@ pub struct ImportFollowersArgs {
     /// The creator
     #[arg(long, value_name = "ID")]
     creator: String,
-    /// Accounts by id or e-mail address: one per line, or CSV or JSON as exported by mail tools, whose unsubscribed
+    /// Accounts by id or email address: one per line, or CSV or JSON as exported by email tools, whose unsubscribed
     /// people are left out; - is standard input
     file: PathBuf,
     #[command(flatten)]
@@ -74,8 +73,8 @@ pub struct ImportFollowersArgs {
 
 #[derive(Debug, Args)]
 pub struct InviteArgs {
-    /// E-mail addresses: one per line, or CSV or JSON as exported by mail tools and shops, whose unsubscribed people are
-    /// left out; - is standard input
+    /// Email addresses: one per line, or CSV or JSON as exported by email tools and shops, whose unsubscribed people
+    /// are left out; - is standard input
     file: Option<PathBuf>,
     #[command(flatten)]
     reading: ListArgs,
@@ -124,11 +123,11 @@ async fn list(context: &Context, ListFollowsArgs { of, page }: ListFollowsArgs) 
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let (list, header) = match of {
         Some(creator) => {
-            let what = format!("those who follow {creator} cannot be listed");
+            let what = format!("the followers of {creator} cannot be listed");
             (context.public(&what, async |client| client.followers(&creator, &page).await).await?, "FOLLOWER")
         }
         None => {
-            let what = "those whom you follow cannot be listed";
+            let what = "the creators that you follow cannot be listed";
             (context.signed_in(what, async |client| client.following(&page).await).await?, "CREATOR")
         }
     };

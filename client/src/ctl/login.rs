@@ -15,7 +15,7 @@ use crate::{Client, Error};
 pub struct LoginArgs {
     #[command(flatten)]
     who: CredentialArgs,
-    /// Sign in without a password, by a code that is mailed to you
+    /// Sign in without a password, by a code that is emailed to you
     #[arg(long)]
     by_code: bool,
 }
@@ -23,7 +23,7 @@ pub struct LoginArgs {
 /// An account and its password.
 #[derive(Debug, Args)]
 pub struct CredentialArgs {
-    /// The e-mail address of the account
+    /// The email address of the account
     #[arg(long, env = "LIVEDROPCTL_EMAIL")]
     email: String,
     /// The password; prompted for when absent, which keeps it out of the process list
@@ -57,7 +57,7 @@ pub async fn sign_in(context: &Context, args: LoginArgs) -> Result<Exit, Command
     let first = match args.by_code {
         true => {
             context.client.request_sign_in_code(&email).await.context(format!("{email} cannot get a code"))?;
-            print_note("If there is an account, it gets a mail with six digits.");
+            print_note("If there is an account, it gets an email with a six-digit code.");
             context.client.sign_in_by_code(&email, &prompt::code()?).await
         }
         false => context.client.sign_in(&email, &prompt::password(password)?).await,

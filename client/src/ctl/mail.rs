@@ -10,22 +10,22 @@ use super::product::{PageFlags, print_next_cursor};
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// List mails, newest first (operators)
+    /// List emails, newest first (operators)
     List(ListMailArgs),
-    /// Send a mail again: one that failed, or of which the relay did not say what became of it (operators)
+    /// Resend an email that failed or whose outcome is unknown (operators)
     // The aliases are abbreviations that were unique in the release.
     #[command(aliases = ["r", "re", "res"])]
     Resend { id: String },
-    /// Send a test mail and show the relay's answer; exit code 1 if it refused (operators)
+    /// Send a test email and show the relay's response; exit code 1 if it was rejected (operators)
     Test {
         #[arg(value_name = "ADDRESS")]
         to: String,
     },
-    /// Report email addresses that bounced permanently, or whose owners marked a mail as spam (operators)
+    /// Report email addresses that bounced permanently, or whose owners marked an email as spam (operators)
     Bounced {
         #[arg(value_name = "ADDRESS", required = true)]
         addresses: Vec<String>,
-        /// Their owners marked a mail as spam: they still get receipts, but no news
+        /// Report them as spam complaints: they still get receipts, but no announcements
         #[arg(long)]
         complaint: bool,
     },
@@ -38,7 +38,7 @@ pub enum Command {
 
 #[derive(Debug, Args)]
 pub struct ListMailArgs {
-    /// Only mails in this state; `unknown` ones may have arrived
+    /// Only emails in this state; `unknown` ones may have arrived
     #[arg(long)]
     state: Option<State>,
     #[command(flatten)]
@@ -72,12 +72,12 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     match command {
         Command::List(args) => list(context, args).await,
         Command::Resend { id } => {
-            let what = format!("the mail {id} cannot be sent again");
+            let what = format!("the email {id} cannot be resent");
             let mail = context.signed_in(&what, async |client| client.resend_mail(&id).await).await?;
             show(context, &mail)
         }
         Command::Test { to } => {
-            let what = format!("no mail can be sent to {to}");
+            let what = format!("no email can be sent to {to}");
             let tested = context.signed_in(&what, async |client| client.test_mail(&to).await).await?;
             let accepted = if tested.accepted { "yes" } else { "no" };
             let fields = vec![("accepted", accepted.to_owned()), ("answer", tested.answer.clone())];
@@ -115,7 +115,7 @@ async fn report_bounces(context: &Context, addresses: &[String], are_complaints:
 
 /// Reads pages until there are enough mails: with a filter, a page can have few or none.
 async fn list(context: &Context, ListMailArgs { state, page }: ListMailArgs) -> Result<Exit, CommandError> {
-    let what = "the mails cannot be listed";
+    let what = "the emails cannot be listed";
     let mut query = ListMail { state: state.map(Into::into), limit: Some(page.limit), cursor: page.cursor };
     let mut list = context.signed_in(what, async |client| client.mails(&query).await).await?;
     while let Some(cursor) = list.next_cursor.take_if(|_| list.items.len() < page.limit as usize) {

@@ -31,9 +31,9 @@ pub enum Command {
     Cancel { id: String },
     /// Pay for an order, and wait for the result; exit code 5 when it is declined
     Pay(PayOrderArgs),
-    /// Set the address that an order is sent to; without flags, show it
+    /// Set the shipping address of an order; without flags, show it
     Address(delivery::AddressArgs),
-    /// Record a parcel that was sent, and notify the buyer (the drop's creator); without flags, list the parcels
+    /// Record a shipment and notify the buyer (the drop's creator); without flags, list the shipments
     Ship(delivery::ShipArgs),
     /// Show the receipt of a paid order
     Receipt { id: String },
@@ -69,7 +69,7 @@ pub struct PayOrderArgs {
 #[derive(Debug, Args)]
 pub struct RefundOrderArgs {
     id: String,
-    /// Refund so many units; the last of them with the postage
+    /// Refund this many units; the last units include the shipping cost
     #[arg(long, conflicts_with = "amount")]
     units: Option<u32>,
     /// The amount in the currency's minor unit [default: all that is not refunded yet]
@@ -88,7 +88,7 @@ pub struct ListOrdersArgs {
     /// The orders of this account (operators)
     #[arg(long, conflicts_with = "drop")]
     account: Option<String>,
-    /// The orders with this reference, as K7M2-9QXD (operators)
+    /// The orders with this reference, such as K7M2-9QXD (operators)
     #[arg(long, conflicts_with_all = ["drop", "account", "cursor"])]
     reference: Option<String>,
     /// List the orders of this drop (its creator)
@@ -267,7 +267,7 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
     }
     if let Some(shipping) = &order.shipping {
         let country =
-            shipping.country.as_ref().map(|code| format!("{code}, postage {}", money::show(&shipping.postage)));
+            shipping.country.as_ref().map(|code| format!("{code}, shipping {}", money::show(&shipping.postage)));
         fields.push(("ships to", country.unwrap_or_else(|| "no address yet".to_owned())));
         fields.extend(shipping.shipped_at.iter().map(|at| ("sent at", at.clone())));
     }

@@ -144,8 +144,8 @@ pub fn command_error(error: &OperateError, what: &str) -> CommandError {
         Code::NotFound => (Exit::NotFound, "list the members with `livedropctl member list`"),
         Code::FailedPrecondition | Code::Aborted | Code::AlreadyExists | Code::ResourceExhausted => (Exit::Refused, ""),
         Code::Unavailable => {
-            let advice = "look with `livedropctl status`, then repeat it; completed steps are not repeated; nodes with \
-                          certificates want --authority and --certificate";
+            let advice = "check `livedropctl status`, then repeat it; completed steps are not repeated; nodes with \
+                          certificates need --authority and --certificate";
             (Exit::Unreachable, advice)
         }
         Code::Unimplemented => (Exit::Failed, "use a livedropctl of the same version as the nodes"),

@@ -32,7 +32,7 @@ pub enum Command {
     #[command(alias = "p")]
     Pictures {
         id: String,
-        /// JPEG, PNG or WebP files, at most 8; the first one stands for the product
+        /// JPEG, PNG or WebP files, at most 8; the first is the main picture
         #[arg(value_name = "FILE")]
         files: Vec<PathBuf>,
     },
@@ -52,9 +52,9 @@ pub enum Command {
     Mine(OwnProductsArgs),
     /// Import products from a file; safe to repeat (creators)
     Import(catalog::ImportProductsArgs),
-    /// Export your products as a table for spreadsheets, or with -o json for programs (creators)
+    /// Export your products as CSV, or as JSON with -o json (creators)
     Export(catalog::ExportProductsArgs),
-    /// Show the sites of your own on which you sell your drops, or replace them (creators)
+    /// Show or replace the websites that may embed your drops (creators)
     Site {
         /// Such as https://cora.example; "" for none
         #[arg(value_name = "ORIGIN")]
@@ -77,7 +77,7 @@ pub struct CreateProductArgs {
     /// The URL of a picture
     #[arg(long, value_name = "URL")]
     image_url: Option<String>,
-    /// A JPEG, PNG or WebP file to upload; can be repeated, and the first one stands for the product
+    /// A JPEG, PNG or WebP file to upload; can be repeated, and the first is the main picture
     #[arg(long = "picture", value_name = "FILE")]
     pictures: Vec<PathBuf>,
     /// A tag; can be repeated
@@ -99,7 +99,7 @@ enum Status {
 
 #[derive(Debug, Args)]
 pub struct OwnProductsArgs {
-    /// Beginnings of words in the name or the tags
+    /// Word prefixes to find in the name or the tags
     #[arg(value_name = "WORD")]
     words: Vec<String>,
     /// Only drafts, or only published products
@@ -124,7 +124,7 @@ pub struct ListProductsArgs {
 /// The flags of paginated lists.
 #[derive(Debug, Args)]
 pub struct PageFlags {
-    /// The most entries to show
+    /// The maximum number of entries to show
     #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=100))]
     pub limit: u32,
     /// The cursor of the next page, as printed with the previous page

@@ -45,7 +45,7 @@ fn choose_password(
 ) -> Result<String, CommandError> {
     let password = ask("Password: ")?;
     if is_typed && ask("Again: ")? != password {
-        let why = "the two that were typed differ";
+        let why = "the two entries differ";
         return Err(CommandError::new(Exit::Usage, "the password is not set", why, "repeat the command"));
     }
     Ok(password)
@@ -63,7 +63,7 @@ fn ask_password(question: &str) -> Result<String, CommandError> {
     };
     let password = typed.trim_end_matches(['\r', '\n']);
     if password.is_empty() {
-        let advice = "type it, pipe it in, or set LIVEDROPCTL_PASSWORD";
+        let advice = "type it or pipe it in; commands with --password also read LIVEDROPCTL_PASSWORD";
         return Err(CommandError::new(Exit::Usage, "there is no password", "standard input is empty", advice));
     }
     Ok(password.to_owned())

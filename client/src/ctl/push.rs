@@ -9,13 +9,13 @@ use super::output::print_note;
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Send an alert to your own devices; exit code 1 if none got it
+    /// Send a push notification to your own devices; exit code 1 if none received it
     Test,
 }
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     let Command::Test = command;
-    let what = "your devices cannot be alerted";
+    let what = "the push notification cannot be sent";
     let list = context.signed_in(what, async |client| client.test_push().await).await?;
     let row = |device: &PushTest| {
         let delivered = if device.delivered { "yes" } else { "no" };
@@ -23,7 +23,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     };
     context.output.list(&list, &["PUSH SERVICE", "DELIVERED", "DETAIL"], list.items.iter().map(row).collect())?;
     if list.items.is_empty() {
-        print_note("no device gets your alerts yet; switch them on in the shop's settings");
+        print_note("no device gets your push notifications yet; turn them on in the shop's settings");
     }
     Ok(if list.items.iter().any(|device| device.delivered) { Exit::Ok } else { Exit::Failed })
 }

@@ -46,7 +46,7 @@ pub struct DecisionArgs {
     /// The facts and the rule that decide the case; the reporter reads it, and after a takedown the creator does too
     #[arg(long, value_name = "TEXT")]
     reason: String,
-    /// Send no mail to the reporter, as for spam
+    /// Send no email to the reporter, as for spam
     #[arg(long)]
     no_mail: bool,
 }

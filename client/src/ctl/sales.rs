@@ -38,21 +38,21 @@ pub enum Command {
     Changes(PageFlags),
     /// Show the numbers of orders by status, and the revenue of a period
     Summary(PeriodArgs),
-    /// Write orders with their refunds, shipping, tax and fee to a table
+    /// Write orders with their refunds, shipping, tax and fee to a CSV file
     Export {
-        /// A table for spreadsheets; - writes CSV to standard output
+        /// The CSV file; - writes to standard output
         file: PathBuf,
         #[command(flatten)]
         filters: FilterArgs,
     },
-    /// Write the orders that are to be shipped to a table, to be filled in for `sales ship`
+    /// Write unshipped orders to a CSV file, to be filled in for `sales ship`
     ToShip {
-        /// A table for spreadsheets; - writes CSV to standard output
+        /// The CSV file; - writes to standard output
         file: PathBuf,
     },
     /// Record the shipments in a file. Safe to repeat; exit code 1 if one of them is refused
     Ship {
-        /// A table with order_id, carrier and tracking_number, or JSON; - is standard input
+        /// CSV with order_id, carrier and tracking_number, or JSON; - is standard input
         file: PathBuf,
         #[command(flatten)]
         reading: ListArgs,
@@ -84,7 +84,7 @@ pub struct PeriodArgs {
     /// Only this drop, with its early access
     #[arg(long, value_name = "ID")]
     drop: Option<String>,
-    /// The first day, in UTC, as 2026-11-01
+    /// The first day, in UTC, such as 2026-11-01
     #[arg(long, value_name = "DAY")]
     from: Option<String>,
     /// The last day, in UTC
@@ -116,7 +116,7 @@ pub struct ShipmentArgs {
 pub struct CorrectShipmentArgs {
     #[command(flatten)]
     which: ShipmentArgs,
-    /// The carrier, as DHL
+    /// The carrier, such as DHL
     #[arg(long)]
     carrier: String,
     /// The tracking number
@@ -131,13 +131,13 @@ pub struct CorrectShipmentArgs {
 pub struct RefundArgs {
     #[command(flatten)]
     order: OrderArg,
-    /// Refund so many units
+    /// Refund this many units
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..))]
     units: Option<u32>,
     /// Refund the shipping cost
     #[arg(long)]
     shipping: bool,
-    /// Refund this amount, as 12.50
+    /// Refund this amount, such as 12.50
     #[arg(long, conflicts_with_all = ["units", "shipping"])]
     amount: Option<String>,
     /// Put the units back on sale; not once the order is shipped

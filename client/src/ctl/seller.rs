@@ -38,7 +38,7 @@ pub enum Command {
     Decline {
         /// The account
         id: String,
-        /// Why; the applicant reads it
+        /// The reason, which the applicant sees
         #[arg(long)]
         reason: String,
     },

@@ -15,7 +15,7 @@ pub enum Command {
     Create {
         /// The drop, the product or the creator
         id: String,
-        /// The ground
+        /// The grounds for the takedown
         #[arg(long)]
         ground: Ground,
         /// The facts, and the law or the term that they violate; the creator reads it

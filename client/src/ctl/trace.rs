@@ -17,7 +17,7 @@ pub struct TraceArgs {
 /// Exits with 4 when no node has a trace: the request was fast and successful, or is too old.
 pub async fn run(context: &Context, args: TraceArgs) -> Result<Exit, CommandError> {
     let TraceArgs { request_id } = args;
-    let what = format!("the way of {request_id} cannot be shown");
+    let what = format!("the trace of {request_id} cannot be shown");
     let happened = context.signed_in(&what, async |client| client.happened(&request_id).await).await?;
     let rows = happened.moments.iter().map(columns).collect();
     context.output.list(&happened, &["AT", "NODE", "TOOK", "WHAT", "DETAILS"], rows)?;

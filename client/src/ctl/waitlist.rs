@@ -8,9 +8,9 @@ use super::error::{CommandError, Exit};
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Join the waiting list of a sold-out drop; safe to repeat
+    /// Join the waitlist of a sold-out drop; safe to repeat
     Join(JoinWaitlistArgs),
-    /// Leave the waiting list; an offer stays, and can be cancelled like any order
+    /// Leave the waitlist; an offer stays, and can be cancelled like any order
     Leave { drop: String },
     /// Show your position, or the offer you received
     Show { drop: String },
@@ -22,7 +22,7 @@ pub struct JoinWaitlistArgs {
     /// The variant; needed when there are several
     #[arg(long)]
     sku: Option<String>,
-    /// The most units you want
+    /// The maximum number of units that you want
     #[arg(long, default_value_t = 1)]
     quantity: u32,
 }
@@ -31,19 +31,19 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     match command {
         Command::Join(JoinWaitlistArgs { drop, sku, quantity }) => {
             let (what, request) =
-                (format!("you cannot join the waiting list of {drop}"), JoinWaitlist { sku, quantity: Some(quantity) });
+                (format!("you cannot join the waitlist of {drop}"), JoinWaitlist { sku, quantity: Some(quantity) });
             let position = context.signed_in(&what, async |client| client.join_waitlist(&drop, &request).await).await?;
             show(context, &position)?;
         }
         Command::Leave { drop } => {
-            let what = format!("you cannot leave the waiting list of {drop}");
+            let what = format!("you cannot leave the waitlist of {drop}");
             context.signed_in(&what, async |client| client.leave_waitlist(&drop).await).await?;
         }
         Command::Show { drop } => {
-            let what = format!("your position on the waiting list of {drop} cannot be shown");
+            let what = format!("your position on the waitlist of {drop} cannot be shown");
             let position = context.signed_in(&what, async |client| client.waitlist_place(&drop).await).await?;
             let nothing = || {
-                let why = "you are not on the waiting list and have no open offer".to_owned();
+                let why = "you are not on the waitlist and have no open offer".to_owned();
                 CommandError::new(Exit::NotFound, &what, why, "join with `livedropctl waitlist join`")
             };
             show(context, &position.ok_or_else(nothing)?)?;

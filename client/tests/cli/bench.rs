@@ -77,7 +77,7 @@ async fn a_run_that_meets_the_rate_limits_says_so() {
     cluster.inject(Fault::Refuse(429, code::TOO_MANY_REQUESTS).on("POST /v1/orders").times(3));
     let (ended, report) = bench(&cluster.endpoints, "--units 20 -c 2").await;
     assert_eq!((ended.code, &report["refusals"]["429 too_many_requests"]), (0, &3.into()), "{report:#}");
-    assert!(ended.stderr.contains("3 answers were 429"), "{}", ended.stderr);
+    assert!(ended.stderr.contains("3 responses were 429"), "{}", ended.stderr);
 }
 
 #[tokio::test]

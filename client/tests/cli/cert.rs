@@ -69,7 +69,7 @@ async fn files_are_not_overwritten_and_errors_are_explained() {
     assert_eq!(std::fs::read(dir.join("authority.key")).unwrap(), key);
     for (line, words) in [
         ("authority --cluster Shop", "not the name of a cluster"),
-        ("node --id 1 --host a --cluster other", "authority is that of cluster"),
+        ("node --id 1 --host a --cluster other", "CA belongs to cluster"),
         ("node --id 1 --host http://a", "neither a host name"),
         ("client --role viewer --name a/b", "not a name for a person"),
     ] {

@@ -141,7 +141,7 @@ async fn an_unclear_start_time_is_refused_before_a_request_is_sent() {
     let cluster = Cluster::selling(1, 1).await;
     let shell = cluster.shell();
     let line = "drop create --product prd_1 --stock 5 --token ada --starts-at";
-    for (wrong, why) in [("soon", "`soon` is not a day"), ("2027-06-15T18:00", "does not say of which time zone")] {
+    for (wrong, why) in [("soon", "`soon` is not a day"), ("2027-06-15T18:00", "has no time zone")] {
         let ended = shell.run(&format!("{line} {wrong}")).await;
         assert!(ended.code == 2 && ended.stderr.contains(why), "{ended:?}");
     }
@@ -182,6 +182,15 @@ async fn an_unreachable_cluster_exits_with_3() {
 }
 
 #[tokio::test]
+async fn the_id_of_a_signing_key_may_begin_with_a_hyphen() {
+    let cluster = Cluster::selling(1, 1).await;
+    for id in ["-yWdpFGW8kQa", "--WdpFGW8kQa"] {
+        let ended = cluster.shell().run(&format!("key revoke {id} --yes --token operator")).await;
+        assert!(ended.code == 4 && ended.stderr.contains(&format!("the key {id} cannot be revoked")), "{ended:?}");
+    }
+}
+
+#[tokio::test]
 async fn not_found_exits_with_4() {
     let cluster = Cluster::selling(1, 1).await;
     let shell = cluster.shell();
@@ -212,7 +221,7 @@ async fn a_refusal_exits_with_5_and_an_explanation() {
 
     let ended = shell.run("login --email ada@demo.example --password wrong").await;
     assert_eq!(ended.code, 5);
-    assert!(ended.stderr.contains("  do: check the address, and the password or the code\n"), "{}", ended.stderr);
+    assert!(ended.stderr.contains("  do: check the email address, and the password or the code\n"), "{}", ended.stderr);
 
     let ended = shell.run("order list").await;
     assert_eq!(ended.code, 5, "not signed in: {}", ended.stderr);
@@ -302,7 +311,7 @@ async fn status_names_full_disks_and_exits_with_1_when_they_refuse_writes() {
     let shell = cluster.shell();
     for (full, code, summary) in [
         (1, 0, "2 of 3 voters healthy; survives no failure; 1 alarm"),
-        (2, 1, "1 of 3 voters healthy; too many disks are full, purchases fail: make room on 1 of them; 2 alarms"),
+        (2, 1, "1 of 3 voters healthy; too many disks are full, purchases fail: free up space on 1 of them; 2 alarms"),
     ] {
         cluster.members()[full].failing_check = Some(FULL_DISK);
         let ended = shell.run("status").await;
@@ -322,7 +331,7 @@ async fn status_exits_with_1_when_the_nodes_do_not_reach_each_other() {
         member.failing_check = Some(("quorum", "the leader has no quorum or does not respond"));
     }
     let ended = cluster.shell().run("status").await;
-    let summary = "3 of 3 voters healthy; no majority answers the leader, purchases fail: check the network between \
+    let summary = "3 of 3 voters healthy; no majority responds to the leader, purchases fail: check the network between \
                    the peer ports; 3 alarms";
     assert_eq!((ended.code, ended.stdout.lines().next_back()), (1, Some(summary)), "{ended:?}");
 }
@@ -466,7 +475,7 @@ async fn account_imports_read_excel_files_and_report_invalid_lines() {
     for (added, taken) in [(2, 0), (0, 2)] {
         let ended = shell.run(&line).await;
         assert_eq!(ended.code, 2, "some entries are invalid: {}", ended.stderr);
-        for named in ["line 4: display_name must be 1 to", "line 5: `ben` is not an e-mail address", "2 entries were"] {
+        for named in ["line 4: display_name must be 1 to", "line 5: `ben` is not an email address", "2 entries were"] {
             assert!(ended.stderr.contains(named), "{named} in {}", ended.stderr);
         }
         let sum: Value = serde_json::from_str(&ended.stdout).unwrap();

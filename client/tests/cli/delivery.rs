@@ -46,7 +46,7 @@ async fn a_drop_is_planned_with_postage_and_tax() {
     }
 
     let wrong = shell.run_with(line, &["--ships-to", "DE"]).await;
-    assert!(wrong.code == 2 && wrong.stderr.contains("does not say a country and its postage"), "{wrong:?}");
+    assert!(wrong.code == 2 && wrong.stderr.contains("is not a country followed by its shipping rate"), "{wrong:?}");
     let terms =
         ["--ships-to", "DE 4.90, other 24.90", "--ships-by", "2027-03-14", "--tax", "19", "--seller", "Noor A."];
     let planned = shell.run_with(line, &terms).await;
@@ -87,7 +87,7 @@ async fn an_order_gets_an_address_before_it_is_paid() {
     let line = "order address ord_1 --postal-code 01067 --city Dresden --country DE --token ada";
     let set = shell.run_with(line, &["--name", "Ada L.", "--line1", "Hauptstr. 5"]).await;
     assert!(
-        set.code == 0 && set.stdout.contains("54.89 EUR") && set.stdout.contains("DE, postage 4.90 EUR"),
+        set.code == 0 && set.stdout.contains("54.89 EUR") && set.stdout.contains("DE, shipping 4.90 EUR"),
         "{set:?}"
     );
     let shown = shell.run("order address ord_1 --token ada").await;

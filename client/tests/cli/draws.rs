@@ -139,7 +139,7 @@ async fn the_beacon_is_handed_in_or_read_from_its_address() {
     let early = shell.run(&format!("draw beacon drp_1 --from {too_early}")).await;
     assert!(early.code == 1 && early.stderr.contains(&format!("{path}: HTTP status client error (425")), "{early:?}");
     let unknown = shell.run("draw beacon drp_1").await;
-    assert!(unknown.code == 2 && unknown.stderr.contains("those of a demo"), "{unknown:?}");
+    assert!(unknown.code == 2 && unknown.stderr.contains("come from a demo"), "{unknown:?}");
     assert_eq!(cluster.count("POST /v1/drops/drp_1/beacon"), 0);
 
     let beacon = serve(Router::new().route(&path, get(Json(json!({"round": round, "signature": signature}))))).await;
@@ -175,7 +175,7 @@ async fn a_draw_is_repeated_without_a_node() {
     let other_key = Ed25519KeyPair::from_seed_unchecked(&[8; 32]).unwrap();
     let forged = sign(&other_key, StatementKind::Entry, Some("als_04QX7M2K9TRZB3W5N8VCD1FGHJ"), None);
     for (more, words) in [
-        (format!("--root {LEDGER_ROOT}"), "the root is not that of this list"),
+        (format!("--root {LEDGER_ROOT}"), "the root does not match this list"),
         (format!("--statement {left_out}"), "its list does not have it"),
         (format!("--statement {forged}"), "not signed by this shop"),
     ] {
@@ -199,7 +199,7 @@ async fn a_draw_that_proves_nothing_exits_with_1() {
     };
     type Change = fn(&mut DrawProof);
     let changes: [(Change, &str); 5] = [
-        (|draw| draw.entries[0].push_str(" bought"), "the root is not that of this list"),
+        (|draw| draw.entries[0].push_str(" bought"), "the root does not match this list"),
         (|draw| draw.round = 43, "not what the beacon has published"),
         (|draw| draw.statement.insert(0, 'a'), "not signed by this shop"),
         (

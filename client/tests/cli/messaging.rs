@@ -105,7 +105,7 @@ async fn people_are_invited_from_the_list_of_a_mail_tool() {
         let ended = shell.run(&line).await;
         assert_eq!(ended.code, 1, "two people cannot be asked: {ended:?}");
         assert!(
-            ended.stderr.contains("line 4: the e-mail address is too long") && ended.stderr.contains("line 5: "),
+            ended.stderr.contains("line 4: the email address is too long") && ended.stderr.contains("line 5: "),
             "{ended:?}"
         );
         let sum: Value = serde_json::from_str(&ended.stdout).unwrap();

@@ -14,7 +14,7 @@ async fn people_change_their_name_and_address_and_end_sessions() {
     let shell = cluster.shell();
     let named = shell.run_with("account name --token ada", &["Ada Lovelace"]).await;
     assert!(named.code == 0 && named.stdout.contains("Ada Lovelace"), "{named:?}");
-    for (mail, words) in [(false, "is changed"), (true, "in the mail to ada@new.example")] {
+    for (mail, words) in [(false, "is changed"), (true, "in the email to ada@new.example")] {
         let cluster = Cluster::with_options(Options { mail, ..Options::default() }).await;
         let changed = cluster.shell().run("account email ada@new.example --token ada").await;
         assert!(changed.code == 0 && changed.stderr.contains(words), "{changed:?}");

@@ -9,13 +9,13 @@ pub enum Error {
     InvalidKey(String),
     #[error("the key does not belong to the certificate")]
     KeyMismatch,
-    #[error("this is not the certificate of an authority")]
+    #[error("this is not a CA certificate")]
     NotAnAuthority,
-    #[error("the authority's own certificate expired on {0}")]
+    #[error("the CA certificate expired on {0}")]
     AuthorityExpired(String),
-    #[error("the authority is that of cluster {authority:?}, and this is to be for {wanted:?}")]
+    #[error("the CA belongs to cluster {authority:?}, not to {wanted:?}")]
     ClusterMismatch { authority: String, wanted: String },
-    #[error("the authority's certificate names no cluster, so the cluster must be given")]
+    #[error("the CA certificate names no cluster, so the cluster must be given")]
     ClusterRequired,
     #[error("{0:?} is not the name of a cluster: 1 to 64 of a-z, 0-9 and -")]
     InvalidClusterName(String),

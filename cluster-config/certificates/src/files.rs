@@ -81,8 +81,10 @@ pub fn read_private(path: &Path) -> io::Result<String> {
     let forbidden = if about.uid() == 0 { FORBIDDEN_MODE_BITS_ROOT } else { FORBIDDEN_MODE_BITS };
     if about.mode() & forbidden != 0 {
         let mode = about.mode() & 0o777;
-        let message =
-            format!("others may use it (mode {mode:04o}); `chmod 600 {}` and ask who has seen it", path.display());
+        let message = format!(
+            "others may use it (mode {mode:04o}); run `chmod 600 {}`, and replace it if somebody may have read it",
+            path.display()
+        );
         return Err(io::Error::new(io::ErrorKind::PermissionDenied, message));
     }
     let mut text = String::new();

@@ -28,46 +28,46 @@ pub enum ClientAddress {
 section! {
     /// The port for clients: REST, pages, health and metrics.
     Http = "http", own {
-        /// The address to listen on. By default that of this node's entry in cluster.members; all interfaces if that
-        /// entry has a name instead of an IP address.
+        /// The address to listen on. By default the address of this node's entry in cluster.members; all interfaces if
+        /// that entry has a name instead of an IP address.
         listen: SocketAddr = own.http_listen(), SocketAddress;
-        /// Threads that serve clients. 0 is one per CPU, where it stays.
+        /// Threads that serve clients. 0 is one per CPU, pinned to it.
         threads: usize = 0, count("threads", 0..=256);
         /// The time limit for the complete header of a request, and for the first byte on a new connection. Slower
         /// connections are closed.
         header_timeout_ms: u64 = 10_000, milliseconds(100..=120_000);
         /// How long a connection may be idle between two requests.
         idle_timeout_ms: u64 = 75_000, milliseconds(100..=3_600_000);
-        /// The time limit for the body of a request, or for each MiB of a larger one; then it is answered 408 and the
-        /// connection closed.
+        /// The time limit for the body of a request, or for each MiB of a larger one; then the response is 408 and the
+        /// connection is closed.
         body_timeout_ms: u64 = 30_000, milliseconds(100..=600_000);
-        /// The maximum number of open connections: event streams, sign-ins that wait, and requests. Further ones wait
-        /// in the system's queue until one is closed. A node takes fewer where the system allows too few open files.
+        /// The maximum number of open connections: event streams, waiting sign-ins, and requests. Further ones wait in
+        /// the listen backlog. The limit is lower if the system allows too few open files.
         max_connections: usize = 40_000, count("connections", 1..=1_000_000);
-        /// The maximum number of concurrent requests. Further ones are answered 503 with Retry-After at once.
+        /// The maximum number of concurrent requests. Further ones get 503 with Retry-After at once.
         max_in_flight: usize = 8_192, count("requests", 1..=1_000_000);
-        /// How long a node that shuts down reports at /readyz that it is not ready, and still serves requests, before
-        /// it closes its connections: a little more than the load balancer takes to notice.
+        /// How long a stopping node fails /readyz but still serves requests. Set it a little above the time that the
+        /// load balancer takes to notice.
         drain_ms: u64 = 0, milliseconds(0..=600_000);
         /// The size of the cache for public responses (products, creators). The least used ones are evicted.
         cache_bytes: usize = 33_554_432, bytes(65_536..=68_719_476_736);
-        /// The proxies in front of the nodes. Only these may name the client's address in a header; otherwise the
-        /// address of the connection counts. If they are missing here, all their clients share one rate limit.
+        /// The proxies in front of the nodes. Only these may pass the client's IP address in a header; otherwise the
+        /// connection's IP address is used. If they are missing here, all their clients share one rate limit.
         trusted_proxies: Vec<IpNetwork> = Vec::new(), IpNetworks;
         /// The header in which trusted proxies name the client. The other one is ignored, because a proxy may pass it
         /// on unchecked from the client.
         client_address_header: ClientAddress = ClientAddress::XForwardedFor,
             OneOf(&[("x-forwarded-for", ClientAddress::XForwardedFor), ("forwarded", ClientAddress::Forwarded)]);
-        /// Allows to listen beyond loopback without [http.tls], so that passwords and tokens, also of operators, are
-        /// sent unencrypted. Only for a private network behind a proxy that speaks TLS to clients.
+        /// Allows listening beyond loopback without [http.tls], so that passwords and tokens, also of operators, are
+        /// sent unencrypted. Only for a private network behind a proxy that terminates TLS.
         insecure_beyond_loopback: bool = false, Boolean;
         /// Shows buttons for the accounts of `livedropd demo` on the sign-in page, whose passwords are public. Only if
         /// `listen` is a loopback address.
         demo_sign_ins: bool = false, Boolean;
-        /// The address under which people open the shop, for links in mails, calendars and messages. By default that of
-        /// this node. The same on every node.
+        /// The shop's public URL, for links in emails, calendars and messages. By default this node's URL. The same on
+        /// every node.
         public_url: String = String::new(), Text {
-            allowed: "an address that begins with https:// or http://, without a path, or nothing",
+            allowed: "a URL that begins with https:// or http://, without a path, or nothing",
             rule: |text| text.is_empty() || is_origin(text),
         };
         section tls: HttpTls;
@@ -77,10 +77,10 @@ section! {
 section! {
     /// The port for other nodes: consensus, forwarding and administration.
     Peer = "peer", own {
-        /// The address to listen on. By default that of this node's entry in cluster.members; all interfaces if that
-        /// entry has a name instead of an IP address.
+        /// The address to listen on. By default the address of this node's entry in cluster.members; all interfaces if
+        /// that entry has a name instead of an IP address.
         listen: SocketAddr = own.peer_listen(), SocketAddress;
-        /// Allows to listen beyond loopback without [peer.tls], so that this traffic is neither encrypted nor
+        /// Allows listening beyond loopback without [peer.tls], so that this traffic is neither encrypted nor
         /// authenticated: anyone who can connect to the port can change everything. Only for a private network.
         insecure_beyond_loopback: bool = false, Boolean;
         section tls: PeerTls;
@@ -119,23 +119,22 @@ section! {
     /// Memory for the two databases, and disk space. The maximum memory of a node is approximately the sum of
     /// log_cache_bytes, state_cache_bytes, row_cache_bytes, twelve times write_buffer_bytes (eight for the state and
     /// four for the log, while the disk cannot keep up), http.cache_bytes, events.buffer_bytes, search.writer_bytes, 16
-    /// bits for each row of the state and as much again for each idempotency key and each customer of a drop (filters),
-    /// 200 MiB for the program and its threads, and 20 KB for each open connection. For some seconds after the upload
-    /// of a picture, a second process may use up to 1 GiB.
+    /// bits for each row of the state and as much for each idempotency key and each customer of a drop (filters), 200
+    /// MiB for the binary and its threads, and 20 KB for each open connection. For some seconds after the upload of a
+    /// picture, a second process may use up to 1 GiB.
     Storage = "storage", own {
         /// Memory for the newest log entries, from which apply and the other nodes are served without reading the disk.
         log_cache_bytes: usize = 64 * MIB, bytes(MIB..=64 * 1024 * MIB);
-        /// The block cache of the state database. More memory answers more reads without the disk.
+        /// The block cache of the state database. More memory serves more reads without the disk.
         state_cache_bytes: usize = 128 * MIB, bytes(MIB..=1024 * 1024 * MIB);
-        /// The size of the write buffer of each of the two databases, after which it is flushed. That of the state
-        /// grows to four times as much during a sale. While the disk cannot keep up, it takes up to eight times as
-        /// much, and that of the log up to four times.
+        /// The size of the write buffer of each of the two databases, after which it is flushed. The state's buffer
+        /// grows to four times this size during a sale. While the disk cannot keep up, the state's buffers take up to
+        /// eight times this size, and the log's up to four times.
         write_buffer_bytes: usize = 64 * MIB, bytes(MIB..=4 * 1024 * MIB);
         /// Memory for rows that are read often when purchases are applied.
         row_cache_bytes: usize = 32 * MIB, bytes(MIB..=4 * 1024 * MIB);
         /// The minimum free space on the data disk. With less, the node is not ready and transfers leadership; when a
-        /// majority has less, writes are answered 503 disk_full. Normal operation resumes with a quarter more. 0
-        /// disables it.
+        /// majority has less, writes get 503 disk_full. Normal operation resumes with a quarter more. 0 disables it.
         reserve_bytes: usize = 128 * MIB, bytes(0..=1024 * 1024 * MIB);
         /// A leader whose syncs take longer than this on average, five seconds in a row, transfers leadership. 0
         /// disables it.
@@ -154,11 +153,10 @@ section! {
         /// The maximum size of an entry. At least twice limits.body_bytes, so that every command fits.
         // A batch that crosses to the leader may have 8 MiB, and one command may come on top of these.
         max_bytes: usize = 1_048_576, bytes(65_536..=4_194_304);
-        /// The maximum number of commands that wait for a batch. Further ones are answered 503 with Retry-After at
-        /// once.
+        /// The maximum number of commands that wait for a batch. Further ones get 503 with Retry-After at once.
         queue_commands: usize = 16_384, count("commands", 1..=1_000_000);
         /// The maximum estimated time that a command waits for its entry, by the current throughput. Beyond it, new
-        /// requests are answered 503 with Retry-After at once, because a long queue only adds latency.
+        /// requests get 503 with Retry-After at once, because a long queue only adds latency.
         queue_wait_ms: u64 = 500, milliseconds(10..=60_000);
         /// The maximum number of entries in flight. With one, batches are largest and cheapest.
         in_flight: usize = 1, count("entries", 1..=64);
@@ -172,32 +170,32 @@ section! {
         enabled: bool = true, Boolean;
         /// The maximum size of a request's body; a longer one gets 413. Products, tables and pictures may be larger.
         body_bytes: usize = 65_536, bytes(1_024..=1_048_576);
-        /// The maximum size of a request's header, all fields together; a longer one is answered 431.
+        /// The maximum size of a request's header, all fields together; a longer one gets 431.
         header_bytes: usize = 16_384, bytes(8_192..=262_144);
-        /// The maximum length of the path with its query; a longer one is answered 414.
+        /// The maximum length of the path with its query; a longer one gets 414.
         uri_bytes: usize = 8_192, bytes(256..=65_536);
-        /// The maximum time that a request waits for the cluster, before it is answered 503. Responses are promised
-        /// within 2 seconds, so this must be less.
+        /// The maximum time that a request waits for the cluster, before it gets 503. Responses are promised within 2
+        /// seconds, so this must be less.
         request_deadline_ms: u64 = 1_800, milliseconds(100..=1_950);
         /// The rate limit of an account in requests per minute, across all nodes: a token bucket with the size
-        /// account_burst. Beyond it requests are answered 429 with Retry-After. After a pause an account can send
-        /// account_burst and account_per_minute together in the first minute.
+        /// account_burst. Beyond it requests get 429 with Retry-After. After a pause an account can send account_burst
+        /// and account_per_minute together in the first minute.
         account_per_minute: u32 = 600, count("requests", 1..=100_000_000);
         /// The size of an account's token bucket: requests that it can send at once, across all nodes.
         account_burst: u32 = 600, count("requests", 1..=100_000_000);
         /// The rate limit of an IPv4 address or an IPv6 /64 in requests per minute, for all its clients: a token bucket
         /// with the size address_burst.
         address_per_minute: u32 = 30_000, count("requests", 1..=100_000_000);
-        /// The size of an address's token bucket. Many clients may share an address: a school, a train, a provider's
-        /// gateway.
+        /// The size of an IP address's token bucket. Many clients may share an IP address: a school, a train,
+        /// carrier-grade NAT.
         address_burst: u32 = 15_000, count("requests", 1..=100_000_000);
         /// Consecutive wrong passwords for an account, across all nodes, before it is throttled. Then each further one
-        /// doubles the waiting time from four seconds up to a minute, and earlier sign-ins are answered 429.
+        /// doubles the waiting time from four seconds up to a minute, and earlier sign-ins get 429.
         sign_in_failures: u32 = 3, count("attempts", 1..=1_000);
-        /// Wrong passwords from one address, for any accounts, before it is throttled. A tenth of them is restored
+        /// Wrong passwords from one IP address, for any accounts, before it is throttled. A tenth of them is restored
         /// every minute.
         sign_in_failures_address: u32 = 100, count("attempts", 10..=1_000_000);
-        /// Guest accounts that one address can create at once, across all nodes. A tenth of them is restored every
+        /// Guest accounts that one IP address can create at once, across all nodes. A tenth of them is restored every
         /// minute.
         guests_address: u32 = 500, count("accounts", 10..=100_000_000);
     }
@@ -213,10 +211,10 @@ section! {
         /// The age at which a signing key is replaced; tokens that it signed stay valid until they expire. 0 leaves it
         /// to operators.
         rotate_keys_days: u64 = 30, count("days", 0..=3_650);
-        /// Passwords hashed at the same time. Each keeps a CPU busy for some 20 milliseconds.
+        /// Passwords hashed at the same time. Each keeps a CPU busy for about 20 milliseconds.
         password_hash_threads: usize = 2, count("threads", 1..=64);
-        /// Passwords that may wait to be hashed, each on a connection; further sign-ins are answered 503 with
-        /// Retry-After at once.
+        /// Passwords that may wait to be hashed, each on a connection; further sign-ins get 503 with Retry-After at
+        /// once.
         password_hash_queue: usize = 10_000, count("sign-ins", 1..=100_000);
         /// Memory for hashing one password (argon2id). The default is the minimum that OWASP recommends; lower values
         /// are for tests only.
@@ -258,11 +256,10 @@ section! {
         gateway: PaymentGateway = PaymentGateway::Sandbox, OneOf(GATEWAYS);
         /// The URL of Stripe's API.
         stripe_url: String = "https://api.stripe.com".to_owned(), Text {
-            allowed: "an address that begins with https:// or http://, without a path",
+            allowed: "a URL that begins with https:// or http://, without a path",
             rule: |text| is_origin(text),
         };
-        /// The file whose only line is Stripe's secret key. It is a file because this configuration is no place for
-        /// secrets.
+        /// The file whose only line is Stripe's secret key. It is a file to keep secrets out of the configuration.
         stripe_key_file: String = String::new(), FILE;
         /// Stripe's publishable key, for the card field on the shop's pages. Without it they cannot take cards.
         stripe_publishable_key: String = String::new(), Text {
@@ -304,27 +301,26 @@ fn is_origin(text: &str) -> bool {
 }
 
 section! {
-    /// Delivery addresses. The section must be the same on every node.
+    /// Shipping addresses. The section must be the same on every node.
     Delivery = "delivery", own {
-        /// How long an address is kept after its order was sent. Then every node destroys the key that it is encrypted
-        /// with, and no copy can be read any more, not even in backups.
+        /// How long a shipping address is kept after its order was shipped. Then every node destroys the key that it is
+        /// encrypted with, and no copy can be read any more, not even in backups.
         keep_address_days: u32 = 90, count("days", 1..=3_650);
     }
 }
 
 section! {
-    /// Mail by an SMTP relay. The section must be the same on every node.
+    /// Email through an SMTP relay. The section must be the same on every node.
     Mail = "mail", own {
         /// The relay: smtps://host with TLS from the start (port 465), or smtp://host with STARTTLS (port 587). Only a
-        /// relay on this machine, as smtp://127.0.0.1:25, is used without TLS. Without a relay no mail is sent.
+        /// relay on this machine, as smtp://127.0.0.1:25, is used without TLS. Without a relay no email is sent.
         server: String = String::new(), Text {
-            allowed: "smtps://host or smtp://host, with a port if it is another one, or nothing",
+            allowed: "smtps://host or smtp://host, with an optional port, or nothing",
             rule: |text| text.is_empty() || is_relay(text),
         };
-        /// The name to sign in with, if the relay needs one.
+        /// The SMTP user name, if the relay needs one.
         user: String = String::new(), Text { allowed: "a name, or nothing", rule: |_| true };
-        /// The file whose only line is the password for it. It is a file because this configuration is no place for
-        /// secrets.
+        /// The file whose only line is the SMTP password. It is a file to keep secrets out of the configuration.
         password_file: String = String::new(), FILE;
         /// The sender of codes, receipts and offers, as in "Live Drops <orders@shop.example>".
         from: String = String::new(), SENDER;
@@ -334,10 +330,10 @@ section! {
         /// Another relay for openings, reminders and invitations, such as smtp://smtp-broadcasts.postmarkapp.com. It gets
         /// only `news_user`, never `user`. By default the same relay.
         news_server: String = String::new(), Text {
-            allowed: "smtps://host or smtp://host, with a port if it is another one, or nothing",
+            allowed: "smtps://host or smtp://host, with an optional port, or nothing",
             rule: |text| text.is_empty() || is_relay(text),
         };
-        /// Another login for openings, reminders and invitations.
+        /// Another SMTP user name for openings, reminders and invitations.
         news_user: String = String::new(), Text { allowed: "a name, or nothing", rule: |_| true };
         /// The file whose only line is the password of `news_user`.
         news_password_file: String = String::new(), FILE;
@@ -346,9 +342,9 @@ section! {
             allowed: "a header whose name begins with X- on each line, in ASCII, or nothing",
             rule: |text| text.lines().all(is_custom_header),
         };
-        /// How many mails the relay allows per second, for all together.
+        /// How many emails the relay allows per second, for the whole cluster.
         per_second: u32 = 10, count("mails", 1..=10_000);
-        /// How many mails the relay allows in 24 hours, for all together. 0 if it has no such quota.
+        /// How many emails the relay allows in 24 hours, for the whole cluster. 0 if it has no such quota.
         per_day: u32 = 0, count("mails", 0..=1_000_000_000);
         /// The part of `per_day` that is kept for codes, receipts and offers. Openings and reminders wait once the rest
         /// is used, and invitations once half of the rest is.
@@ -357,7 +353,7 @@ section! {
 }
 
 const SENDER: Text = Text {
-    allowed: "a mail address, or a name followed by one in angle brackets, or nothing",
+    allowed: "an email address, or a name followed by one in angle brackets, or nothing",
     rule: |text| text.is_empty() || text.contains('@'),
 };
 
@@ -389,10 +385,10 @@ const QUICKNET_KEY: &str = "83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb900
 section! {
     /// The public randomness that decides draws. The section must be the same on every node.
     Draws = "draws", own {
-        /// Where the leader reads the rounds of the beacon: addresses that are asked in turn. Without one, people hand
-        /// the rounds in.
+        /// The URLs from which the leader fetches the beacon's rounds, tried in turn. Without any, rounds must be
+        /// submitted with `livedropctl draw beacon`.
         beacon_urls: String = QUICKNET_URLS.to_owned(), Text {
-            allowed: "addresses that begin with https:// or http://, with spaces between them, or nothing",
+            allowed: "URLs that begin with https:// or http://, separated by spaces, or nothing",
             rule: |text| text.trim().is_empty() || is_url_list(text),
         };
         /// The beacon's public key. Draws that were announced keep theirs.
@@ -400,7 +396,7 @@ section! {
             allowed: "192 hexadecimal digits",
             rule: |text| text.len() == 192 && text.bytes().all(|byte| byte.is_ascii_hexdigit()),
         };
-        /// When its first round came, counted from 1970.
+        /// The time of its first round, as a Unix timestamp.
         beacon_genesis: u64 = 1_692_803_367, seconds(0..=4_294_967_295);
         /// The time between two rounds.
         beacon_period_seconds: u64 = 3, seconds(1..=3_600);
@@ -408,9 +404,9 @@ section! {
 }
 
 section! {
-    /// How the shop presents itself. The section must be the same on every node.
+    /// The shop's branding and legal pages. The section must be the same on every node.
     Shop = "shop", own {
-        /// The name, on pages, in mails and where links are shared.
+        /// The name, on pages, in emails and where links are shared.
         name: String = "Live Drops".to_owned(), Text {
             allowed: "a name of at most 60 characters",
             rule: |text| !text.trim().is_empty() && text.chars().count() <= 60 && !text.contains(char::is_control),
@@ -423,19 +419,19 @@ section! {
             allowed: "a colour such as #1f6f54, or nothing",
             rule: |text| text.is_empty() || is_colour(text),
         };
-        /// Where people can ask: shown on every page and in mails.
+        /// The support contact, shown on every page and in emails.
         contact: String = String::new(), Text {
-            allowed: "a mail address, or an address that begins with https://, or nothing",
+            allowed: "an email address, or a URL that begins with https://, or nothing",
             rule: |text| {
                 let is_mail = text.contains('@') && !text.contains([':', '/', ' ']);
                 text.is_empty() || is_mail || text.starts_with("https://") && is_address(text)
             },
         };
         /// A folder with Markdown files: terms, legal notice, privacy. Each is a page that every other page and all
-        /// mails link to, in the order of the file names.
+        /// emails link to, in the order of the file names.
         pages: String = String::new(), Text { allowed: "the path of a folder, or nothing", rule: |_| true };
-        /// The time zone of new drops whose times name none. Mails have the times of a drop in its time zone, and
-        /// receipts the day of the purchase.
+        /// The time zone of new drops whose times name none. Emails and receipts show times and dates in the drop's
+        /// time zone.
         time_zone: String = "UTC".to_owned(), Text {
             allowed: "a time zone such as Europe/Berlin",
             rule: |text| {
@@ -477,7 +473,7 @@ section! {
         cache_bytes: usize = 1024 * MIB, bytes(0..=1024 * 1024 * MIB);
         /// The URL of the service, for example https://s3.eu-central-1.amazonaws.com.
         s3_url: String = String::new(), Text {
-            allowed: "an address that begins with https:// or http://, without a path, or nothing",
+            allowed: "a URL that begins with https:// or http://, without a path, or nothing",
             rule: |text| text.is_empty() || is_origin(text),
         };
         /// The name of the bucket.
@@ -485,7 +481,7 @@ section! {
             allowed: "letters, digits, -, _ and ., or nothing",
             rule: |text| text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)),
         };
-        /// The region, as part of each signature. Services without regions mostly take this one.
+        /// The region, as part of each signature. Most services without regions accept the default.
         s3_region: String = "us-east-1".to_owned(), Text {
             allowed: "letters, digits and -",
             rule: |text| {
@@ -493,7 +489,7 @@ section! {
             },
         };
         /// The file with the id of an access key in its first line, and the secret of the key in its second. It is a
-        /// file because this configuration is no place for secrets.
+        /// file to keep secrets out of the configuration.
         s3_keys_file: String = String::new(), FILE;
     }
 }
@@ -524,13 +520,13 @@ section! {
         keep_bytes: usize = 2_147_483_648, bytes(1_048_576..=1_099_511_627_776);
         /// Memory for the newest part of the feed, from which reconnecting streams are served without reading the disk.
         buffer_bytes: usize = 67_108_864, bytes(65_536..=4_294_967_296);
-        /// The maximum number of open streams; further ones are answered 503. Streams use at most four fifths of
+        /// The maximum number of open streams; further ones get 503. Streams use at most four fifths of
         /// http.max_connections.
         streams: usize = 20_000, count("streams", 1..=1_000_000);
-        /// The maximum number of streams per account; further ones are answered 429. Only if limits.enabled.
+        /// The maximum number of streams per account; further ones get 429. Only if limits.enabled.
         streams_per_account: usize = 5, count("streams", 1..=1_000_000);
-        /// The maximum number of streams without sign-in per address (for IPv6 per /64); further ones are answered 429.
-        /// Streams of accounts do not count. Many clients may share an address: a school, a provider's gateway, or
+        /// The maximum number of streams without sign-in per IP address (for IPv6 per /64); further ones get 429.
+        /// Streams of accounts do not count. Many clients may share an IP address: a school, carrier-grade NAT, or
         /// everybody behind a proxy that is missing in http.trusted_proxies. Only if limits.enabled.
         streams_per_address: usize = 1_000, count("streams", 1..=1_000_000);
         /// The interval of heartbeats on idle streams.
@@ -544,7 +540,7 @@ section! {
     /// The search index of the node, in the folder `search` of its data directory. It can be deleted at any time: the
     /// node rebuilds it from the products.
     Search = "search", own {
-        /// Whether this node answers searches and maintains an index.
+        /// Whether this node serves searches and maintains an index.
         enabled: bool = true, Boolean;
         /// Memory for uncommitted changes. More memory rebuilds an index in fewer steps.
         writer_bytes: usize = 24 * MIB, bytes(15 * MIB..=1024 * MIB);
@@ -576,10 +572,10 @@ section! {
         /// "cloudflare" uses Cloudflare's API, "generic" sends PURGE requests with surrogate keys, as supported by
         /// Varnish with xkey.
         provider: CdnProvider = CdnProvider::None, OneOf(PROVIDERS);
-        /// For "cloudflare" the URL of its API, up to the version; for "generic" the address of each cache, separated
-        /// by spaces.
+        /// For "cloudflare" the URL of its API, up to the version; for "generic" the URL of each cache, separated by
+        /// spaces.
         base_url: String = "https://api.cloudflare.com/client/v4".to_owned(), Text {
-            allowed: "addresses that begin with https:// or http://, with spaces between them",
+            allowed: "URLs that begin with https:// or http://, separated by spaces",
             rule: |text| is_url_list(text),
         };
         /// The zone id, for "cloudflare".
@@ -588,7 +584,7 @@ section! {
             rule: |text| text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte)),
         };
         /// The file whose only line is the API token: "cloudflare" needs one that may purge the zone, "generic" sends
-        /// it if there is one. It is a file because this configuration is no place for secrets.
+        /// it if there is one. It is a file to keep secrets out of the configuration.
         token_file: String = String::new(), Text { allowed: "the path of a file, or nothing", rule: |_| true };
         /// The timeout of a request, which is then retried later.
         timeout_ms: u64 = 10_000, milliseconds(100..=60_000);
@@ -636,13 +632,13 @@ section! {
         /// The URL of an OpenTelemetry collector (OTLP over HTTP), without the path /v1/traces, which is added. If it
         /// is empty, OTEL_EXPORTER_OTLP_ENDPOINT is used; without that, there are no traces.
         otlp: String = String::new(), Text {
-            allowed: "an address that begins with http:// or https://, or nothing",
+            allowed: "a URL that begins with http:// or https://, or nothing",
             rule: |text| text.is_empty() || is_address(text),
         };
-        /// One request in so many is traced. 0 traces only those whose clients request it.
+        /// One in this many requests is traced. 0 traces only those whose clients request it.
         trace_one_in: u64 = 100, count("requests", 0..=1_000_000_000);
-        /// Whether a client's `traceparent` decides if its request is traced. If not, strangers cannot cause the cost
-        /// of tracing.
+        /// Whether a client's `traceparent` decides if its request is traced. Turn it off so that clients cannot cause
+        /// tracing costs.
         trace_callers: bool = true, Boolean;
         /// The maximum number of spans that wait for the collector; further ones are dropped and counted.
         trace_queue_spans: usize = 8_192, count("spans", 64..=1_000_000);

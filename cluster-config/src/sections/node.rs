@@ -124,11 +124,19 @@ fn read_addresses(reader: &mut Parser) -> (String, String) {
         rule: |text| text.is_empty() || without_scheme(text).is_some_and(is_host_port),
     };
     let effect = [
-        " The address for other nodes after joining (cluster.join): by default that of the invitation, or the",
+        " The peer address of a node that joins (cluster.join): by default the one in the invitation, or the",
         " listen address. Initial members have it in cluster.members.",
     ];
     let peer = reader.option("peer_address", String::new(), &peer, &effect);
-    (peer, reader.option("http_address", String::new(), &http, &[" The same for clients."]))
+    (
+        peer,
+        reader.option(
+            "http_address",
+            String::new(),
+            &http,
+            &[" The HTTP URL of a node that joins, with the same defaults."],
+        ),
+    )
 }
 
 fn read_data_dir(reader: &mut Parser) -> Option<String> {

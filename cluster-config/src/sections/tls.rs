@@ -13,8 +13,8 @@ section! {
     /// TLS 1.3 between the nodes, with certificates on both sides. All three files or none; changes in them apply to
     /// new connections within seconds. `livedropctl cert` creates them.
     PeerTls = "peer.tls", own {
-        /// The certificate of the cluster's certificate authority, which issues those of all nodes and operators.
-        /// During a rotation: the old and the new one, one after the other.
+        /// The certificate of the cluster's CA, which signs the certificates of all nodes and operators. During a
+        /// rotation: the old and the new one, one after the other.
         authority: String = String::new(), FILE;
         /// This node's certificate, which names its id and its cluster.
         certificate: String = String::new(), FILE;
@@ -25,7 +25,7 @@ section! {
 
 section! {
     /// TLS 1.2 and 1.3 for clients. Both files or none; changes in them apply to new connections within seconds. The
-    /// node's certificate of [peer.tls] can be used if clients trust its authority.
+    /// node's certificate of [peer.tls] can be used if clients trust its CA.
     HttpTls = "http.tls", own {
         /// The certificate for the names that clients use, followed by its intermediate certificates.
         certificate: String = String::new(), FILE;

@@ -48,7 +48,7 @@ pub(crate) fn problems(config: &NodeConfig) -> Problems {
         }
         let kind =
             if error.chain().any(|cause| cause.is::<io::Error>()) { &mut found.unreadable } else { &mut found.wrong };
-        let advice = "Name a file that this user may read, with what the option asks for.".to_owned();
+        let advice = "Name a readable file with the content that the option describes.".to_owned();
         let (path, problem) = (path.to_owned(), format!("{error:#}"));
         kind.push(ConfigError { path, origin: Origin::Unspecified, problem, advice });
     }

@@ -31,10 +31,11 @@ pub async fn wait_for_space(config: &NodeConfig) {
     if has_space(directory, needed) {
         return;
     }
-    let why = format!("fewer than {needed} bytes are free on the data disk; the node starts when there are");
+    let why =
+        format!("fewer than {needed} bytes are free on the data disk; the node starts once there is enough space");
     let waiting = listen(config.http.listen).and_then(|listener| serve(config, listener, why));
     if let Err(error) = &waiting {
-        tracing::error!("clients get no answer while this node waits for space: {error:#}");
+        tracing::error!("clients get no response while this node waits for space: {error:#}");
     }
     let mut last_logged: Option<Instant> = None;
     while !has_space(directory, needed) {
@@ -42,7 +43,7 @@ pub async fn wait_for_space(config: &NodeConfig) {
             let free = space::free_bytes(directory).unwrap_or(0);
             tracing::error!(
                 directory = %directory.display(), free, needed,
-                "disk_full: waiting for free space on the data disk; the node then starts by itself"
+                "disk_full: waiting for free space on the data disk; the node then starts automatically"
             );
             last_logged = Some(Instant::now());
         }

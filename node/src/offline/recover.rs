@@ -26,7 +26,7 @@ pub fn recover(config: &NodeConfig, yes: bool, to: &mut impl Write) -> anyhow::R
     let status = survivor.status().clone();
     print_plan(config, &status, to).context("writing to standard output")?;
     if !yes && !confirm(to)? {
-        writeln!(to, "\nNothing was changed. Add --yes when the other members are gone for good.")?;
+        writeln!(to, "\nNothing was changed. Add --yes when the other members are permanently lost.")?;
         return Ok(false);
     }
     let last = survivor.recover(clock::now())?;

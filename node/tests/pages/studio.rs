@@ -16,7 +16,7 @@ const NEW_PRODUCT: &str = "/studio/products/new";
 const PROFILE: &str = "/studio/profile";
 const SCRIPT: &str = "/studio/pictures";
 const NO_PICTURE: &[u8] = b"A shopping list";
-const NO_PICTURE_DETAIL: &str = "This is no picture in the format JPEG, PNG or WebP.";
+const NO_PICTURE_DETAIL: &str = "This is not a JPEG, PNG or WebP picture.";
 
 /// Sends a form as browsers do when it has a field for files.
 async fn post_parts(browser: &mut Browser, action: &str, fields: &[(&str, &str)], files: &[&[u8]]) -> PageResponse {

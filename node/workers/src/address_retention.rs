@@ -37,10 +37,10 @@ pub async fn run(
     leadership: watch::Receiver<Leadership>,
     stop: CancellationToken,
 ) {
-    metrics::describe_gauge!("livedrop_address_keys", "Keys of delivery addresses that this node has.");
+    metrics::describe_gauge!("livedrop_address_keys", "Encryption keys of shipping addresses on this node.");
     metrics::describe_counter!(
         "livedrop_addresses_deleted_total",
-        "On the leader: delivery addresses deleted after their retention."
+        "On the leader: shipping addresses deleted after their retention period."
     );
     let mut interval = clock::interval(INTERVAL);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {

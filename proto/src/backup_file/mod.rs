@@ -44,7 +44,7 @@ const END: u8 = 3;
 pub enum BackupFileError {
     #[error("this is not a backup file of Live Drops")]
     NotABackup,
-    #[error("the backup has format {found}, and this program reads up to {FORMAT}: use the newer program")]
+    #[error("the backup has format {found}, and this binary reads up to {FORMAT}: use a newer binary")]
     UnsupportedFormat { found: u32 },
     #[error("the backup is damaged: {0}; use another copy of it, or an older backup")]
     Damaged(String),

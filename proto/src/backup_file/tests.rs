@@ -132,7 +132,7 @@ fn unknown_files_and_newer_formats_have_their_own_errors() {
     assert!(error_text(b"").contains("not a backup file"));
     let mut newer = file();
     newer[11] = 9;
-    assert!(error_text(&newer).contains("format 9") && error_text(&newer).contains("use the newer program"));
+    assert!(error_text(&newer).contains("format 9") && error_text(&newer).contains("use a newer binary"));
     assert!(error_text(&file()[..500]).contains("truncated after 500 bytes"));
 }
 

@@ -16,11 +16,11 @@ pub fn normalize_email(text: &str) -> Result<String, InputError> {
         return Err(no_email());
     }
     if text.len() > EMAIL_BYTES_MAX {
-        return Err(invalid!("input-email-long", "it is too long for an e-mail address"));
+        return Err(invalid!("input-email-long", "it is too long for an email address"));
     }
     let (local, domain) = text
         .rsplit_once('@')
-        .ok_or_else(|| invalid!("input-email-at", "`{text}` is not an e-mail address: it has no @", text))?;
+        .ok_or_else(|| invalid!("input-email-at", "`{text}` is not an email address: it has no @", text))?;
     if !is_local_part(local) || text.chars().any(|letter| letter.is_whitespace() || letter.is_control()) {
         return Err(not_an_email(text));
     }
@@ -28,17 +28,17 @@ pub fn normalize_email(text: &str) -> Result<String, InputError> {
     let domain = idna::domain_to_ascii(domain).ok().map(|domain| domain.trim_end_matches('.').to_owned());
     let domain = domain.filter(|domain| domain.split('.').all(is_label));
     let domain = domain.ok_or_else(|| {
-        invalid!("input-email-domain", "`{text}` is not an e-mail address: what stands after the @ is no domain", text)
+        invalid!("input-email-domain", "`{text}` is not an email address: the part after the @ is not a domain", text)
     })?;
     Ok(format!("{}@{domain}", ComposingNormalizerBorrowed::new_nfc().normalize(local)))
 }
 
 pub(super) fn no_email() -> InputError {
-    invalid!("input-no-email", "there is no e-mail address")
+    invalid!("input-no-email", "there is no email address")
 }
 
 pub(super) fn not_an_email(text: &str) -> InputError {
-    invalid!("input-email", "`{text}` is not an e-mail address", text)
+    invalid!("input-email", "`{text}` is not an email address", text)
 }
 
 /// Whether the text may stand before the @ (RFC 5321). Outside of quotes, the excluded characters belong to something

@@ -19,7 +19,7 @@ pub fn parse_link(text: &str) -> Result<String, InputError> {
     };
     // Invisible characters could make an address look like another one.
     if page.chars().any(|letter| letter.is_whitespace() || letter.is_control() || is_invisible(letter)) {
-        return Err(invalid!("input-link-spaces", "must not contain spaces; write a space in an address as %20"));
+        return Err(invalid!("input-link-spaces", "must not contain spaces; write a space in a URL as %20"));
     }
     let address = format!("{SCHEME}{page}");
     match Url::parse(&address) {
@@ -30,7 +30,7 @@ pub fn parse_link(text: &str) -> Result<String, InputError> {
         Ok(url) if !page.starts_with(['/', '\\', '@']) && url.domain().is_some_and(|domain| domain.contains('.')) => {
             Ok(address)
         }
-        _ => Err(invalid!("input-link-url", "must be the complete address of a page, such as https://example.com/ada")),
+        _ => Err(invalid!("input-link-url", "must be the complete URL of a page, such as https://example.com/ada")),
     }
 }
 

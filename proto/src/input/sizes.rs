@@ -30,11 +30,7 @@ fn parse_size(part: &str) -> Result<Size, InputError> {
     let (name, number) = (trim_invisible(name), trim_invisible(number));
     let stock = parse_count(number).ok().filter(|_| !name.is_empty());
     let stock = stock.ok_or_else(|| {
-        invalid!(
-            "input-size",
-            "`{part}` does not say a size and then how many there are of it; write it like M 60",
-            part
-        )
+        invalid!("input-size", "`{part}` is not a size followed by a quantity; write it like M 60", part)
     })?;
     // The space may be between name and number, or a thousands separator.
     let before = name.rsplit_once(char::is_whitespace).map(|(name, last)| (trim_invisible(name), last));

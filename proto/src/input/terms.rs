@@ -19,7 +19,7 @@ pub fn parse_ships_to(text: &str, currency: &str) -> Result<Vec<Destination>, In
         if amount.is_empty() {
             return Err(invalid!(
                 "input-postage",
-                "`{entry}` does not say a country and its postage; write it like DE 4.90",
+                "`{entry}` is not a country followed by its shipping rate; write it like DE 4.90",
                 entry
             ));
         }
@@ -124,8 +124,8 @@ mod tests {
     #[test]
     fn destinations_that_are_not_understood_are_named() {
         for (text, why) in [
-            ("DE", "`DE` does not say a country and its postage"),
-            ("4.90", "does not say"),
+            ("DE", "`DE` is not a country followed by its shipping rate"),
+            ("4.90", "is not a country"),
             ("XX 5", "`XX` is not the code of a country"),
             ("Germany 5", "`Germany` is not the code"),
             ("DE 5, DE 6", "`DE` is there twice"),

@@ -24,7 +24,7 @@ pub fn parse_timestamp(text: &str, zone: Option<&str>) -> Result<Timestamp, Inpu
     let Some(zone) = zone.map(trim_invisible).filter(|zone| !zone.is_empty()) else {
         return Err(invalid!(
             "input-time-zone",
-            "`{text}` does not say of which time zone it is; add Z, an offset as +02:00, or a place as [Europe/Berlin]",
+            "`{text}` has no time zone; add Z, an offset such as +02:00, or a zone such as [Europe/Berlin]",
             text
         ));
     };
@@ -137,7 +137,7 @@ mod tests {
             assert_eq!(at(typed, "Asia/Tokyo"), "2027-06-15T16:00:00Z", "{typed}");
         }
         let without = parse_timestamp("2027-06-15T18:00", None).expect_err("it has no time zone").to_string();
-        assert!(without.contains("does not say of which time zone"), "{without}");
+        assert!(without.contains("has no time zone"), "{without}");
     }
 
     #[test]

@@ -138,7 +138,7 @@ pub struct ReportDetails {
     pub name: Option<String>,
     /// Not verified.
     pub email: Option<String>,
-    /// The language of mails to the reporter.
+    /// The language of emails to the reporter.
     pub language: String,
     /// The drop, product or creator that the URL names, or that was taken down.
     pub subject_id: Option<String>,
@@ -185,7 +185,7 @@ pub struct ReportDecision {
     pub ground: Option<Ground>,
     /// The drop, product or creator to take down. The default is the report's `subject_id`.
     pub subject_id: Option<String>,
-    /// Whether the reporter gets a mail; true by default. Turn it off for spam, whose address may be a stranger's.
+    /// Whether the reporter gets an email; true by default. Turn it off for spam, whose address may be a stranger's.
     pub notify_reporter: Option<bool>,
 }
 

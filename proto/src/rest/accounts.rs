@@ -30,8 +30,8 @@ pub enum PublicRole {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CreateAccount {
-    /// At most 254 bytes. One address has one account: case, blanks around it, composed letters and the `xn--` form of its
-    /// domain make no difference.
+    /// At most 254 bytes. An email address can have only one account; case, surrounding spaces, Unicode composition and
+    /// the `xn--` form of the domain are ignored.
     #[schema(max_length = 254, format = Email, example = "ada@example.com")]
     pub email: String,
     /// 8 to 1,024 characters, and not easy to guess.
@@ -55,10 +55,10 @@ pub struct Account {
     pub role: Role,
     #[schema(format = DateTime)]
     pub created_at: String,
-    /// When its owner first proved to read mail at its address; absent while the current one is not confirmed.
+    /// When the email address was first confirmed; absent while the current one is not confirmed.
     #[schema(format = DateTime)]
     pub email_verified_at: Option<String>,
-    /// What its pages and mails are written in: `en`, `de`, `fr` or `es`. Absent if it is not known.
+    /// The language of pages and emails: `en`, `de`, `fr` or `es`. Absent if it is not known.
     #[schema(example = "de")]
     pub language: Option<String>,
 }
@@ -71,7 +71,7 @@ pub struct EditAccount {
     /// 1 to 200 characters. Others see it.
     #[schema(min_length = 1, max_length = 200, example = "Ada")]
     pub display_name: Option<String>,
-    /// What its pages and mails are written in: `en`, `de`, `fr` or `es`.
+    /// The language of pages and emails: `en`, `de`, `fr` or `es`.
     #[schema(pattern = "^(en|de|fr|es)$", example = "de")]
     pub language: Option<String>,
 }
@@ -99,7 +99,7 @@ pub struct SignIn {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Refresh {
-    /// The newest one of the session. An older one closes the session.
+    /// The session's newest refresh token. Using an older one closes the session.
     #[schema(max_length = 512, format = Password)]
     pub refresh_token: String,
 }
@@ -120,12 +120,12 @@ pub struct ChangePassword {
 pub struct Session {
     /// A JSON Web Token for `Authorization: Bearer …`.
     pub access_token: String,
-    /// Good for one exchange at `POST /v1/sessions/refresh`.
+    /// Valid for one exchange at `POST /v1/sessions/refresh`.
     pub refresh_token: String,
     /// Always `Bearer`.
     #[schema(example = "Bearer")]
     pub token_type: String,
-    /// How long the access token is good, in seconds.
+    /// The lifetime of the access token, in seconds.
     pub expires_in: u64,
     pub account: Account,
 }
@@ -142,7 +142,7 @@ pub struct OpenSession {
     pub opened_at: String,
     #[schema(format = DateTime)]
     pub last_used_at: String,
-    /// Whether it is that of this request.
+    /// Whether this request belongs to the session.
     pub current: bool,
 }
 

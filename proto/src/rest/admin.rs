@@ -13,7 +13,7 @@ use super::cluster::NodeRole;
 /// The most accounts in one request.
 pub const IMPORT_MAX: usize = 200;
 
-/// `GET /v1/admin/status`: the node that answers.
+/// `GET /v1/admin/status`: the responding node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct NodeStatus {
     pub id: String,
@@ -28,51 +28,51 @@ pub struct NodeStatus {
     pub voters: Vec<String>,
     /// The ids of the nodes that only keep a copy.
     pub learners: Vec<String>,
-    /// Where its REST API is.
+    /// The URL of its REST API.
     pub http: String,
-    /// Where its peers reach it, `host:port`.
+    /// Its peer address, `host:port`.
     pub peer: String,
-    /// Known to be on a majority.
+    /// The last log index that is known to be committed.
     #[schema(value_type = String)]
     pub committed_index: Wide,
     #[schema(value_type = String)]
     pub applied_index: Wide,
     #[schema(value_type = String)]
     pub last_log_index: Wide,
-    /// Log entries up to this one are gone, inclusive; null when none are.
+    /// The last log index that was purged; null if none was.
     #[schema(value_type = Option<String>, required)]
     pub purged_index: Option<Wide>,
-    /// What the newest snapshot reflects; null when there is none.
+    /// The log index of the newest snapshot; null when there is none.
     #[schema(value_type = Option<String>, required)]
     pub snapshot_index: Option<Wide>,
-    /// How far each other node is, on the leader; empty elsewhere.
+    /// The replication progress of the other nodes, on the leader; empty elsewhere.
     pub followers: Vec<FollowerLag>,
-    /// The program's version.
+    /// The version of the binary.
     #[schema(example = "0.1.0")]
     pub version: String,
-    /// Since the program started, in seconds.
+    /// The uptime, in seconds.
     pub uptime_seconds: u64,
-    /// The checks of `/readyz` that fail, each as "name: why". Empty when all is well.
+    /// The checks of `/readyz` that fail, each as "name: reason". Empty when all is well.
     #[serde(default)]
     pub alarms: Vec<String>,
-    /// What the disk of its data has room for; null when the system does not say.
+    /// Free space on the data disk; null if it is not known.
     #[serde(default)]
     #[schema(required)]
     pub disk_free_bytes: Option<u64>,
     #[serde(default)]
     #[schema(required)]
     pub disk_bytes: Option<u64>,
-    /// Since the newest snapshot was taken or received; null when there is none.
+    /// The age of the newest snapshot; null when there is none.
     #[serde(default)]
     #[schema(required)]
     pub snapshot_age_seconds: Option<u64>,
-    /// When the certificate of its peer port runs out; null without one.
+    /// When the certificate of its peer port expires; null without one.
     #[serde(default)]
     #[schema(format = DateTime, required)]
     pub certificate_expires_at: Option<String>,
 }
 
-/// `GET /v1/admin/nodes`: all members, as the node that answers heard of them a moment ago.
+/// `GET /v1/admin/nodes`: all members, as of the responding node's last poll.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Nodes {
     /// In the order of their ids.
@@ -85,10 +85,10 @@ pub struct Member {
     #[schema(example = "1")]
     pub id: String,
     pub role: NodeRole,
-    /// Where its REST API is.
+    /// The URL of its REST API.
     #[schema(example = "http://127.0.0.1:8081")]
     pub http: String,
-    /// What it reported within the last seconds; null when it does not answer.
+    /// What it reported within the last seconds; null when it does not respond.
     #[schema(required)]
     pub said: Option<MemberState>,
 }
@@ -98,24 +98,24 @@ pub struct Member {
 pub struct MemberState {
     #[schema(value_type = String)]
     pub term: Wide,
-    /// Known to it to be on a majority.
+    /// The last log index that it knows to be committed.
     #[schema(value_type = String)]
     pub committed_index: Wide,
     #[schema(value_type = String)]
     pub applied_index: Wide,
-    /// Entries that some member knows to be decided and that this one has yet to apply.
+    /// Committed entries that this member has not applied yet.
     #[schema(value_type = String)]
     pub lag: Wide,
-    /// What its newest snapshot reflects; null when there is none.
+    /// The log index of its newest snapshot; null when there is none.
     #[schema(value_type = Option<String>, required)]
     pub snapshot_index: Option<Wide>,
-    /// The program's version.
+    /// The version of the binary.
     #[schema(example = "0.1.0")]
     pub version: String,
-    /// What it may still write; null before it has looked.
+    /// Free space on its data disk; null before the first measurement.
     #[schema(required)]
     pub disk_free_bytes: Option<u64>,
-    /// Its disk has too little room.
+    /// Its disk has too little free space.
     pub disk_full: bool,
     /// Its disk takes too long to sync.
     pub disk_slow: bool,
@@ -124,12 +124,12 @@ pub struct MemberState {
 /// The result of an operator's change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Changed {
-    /// A sentence for people.
+    /// A human-readable description.
     #[schema(example = "node 2 leads")]
     pub said: String,
 }
 
-/// How far the log of one other node is, as the leader knows.
+/// The replication progress of another node, as seen by the leader.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct FollowerLag {
     pub id: String,
@@ -151,7 +151,7 @@ pub struct ReadHash {
     pub index: Option<u64>,
 }
 
-/// A digest of everything that a node has decided up to a log index: the same on every node.
+/// A hash of a node's state at a log index: the same on every node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct StateHash {
     #[schema(value_type = String)]
@@ -165,8 +165,8 @@ pub struct StateHash {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AdminCreateAccount {
-    /// At most 254 bytes. One address has one account: case, blanks around it, composed letters and the `xn--` form of its
-    /// domain make no difference.
+    /// At most 254 bytes. An email address can have only one account; case, surrounding spaces, Unicode composition and
+    /// the `xn--` form of the domain are ignored.
     #[schema(max_length = 254, format = Email)]
     pub email: String,
     /// 8 to 1,024 characters, and not easy to guess.
@@ -189,10 +189,10 @@ pub struct AdminAccount {
     pub role: Role,
     #[schema(format = DateTime)]
     pub created_at: String,
-    /// Since when it may do nothing; null when it is not disabled.
+    /// When it was disabled; null if it is enabled.
     #[schema(format = DateTime, required)]
     pub disabled_at: Option<String>,
-    /// Since when it belongs to no person any more; absent while it does.
+    /// When it was closed; absent if it is open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub closed_at: Option<String>,
@@ -214,22 +214,22 @@ pub struct SetPassword {
     pub password: String,
 }
 
-/// A key that access tokens are signed with, or were.
+/// A current or former signing key for access tokens.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct SigningKey {
     /// The `kid` of the tokens that it signs.
     pub id: String,
     /// Whether it signs; the others only verify what they signed.
     pub signs: bool,
-    /// Null when the cluster did not write it down yet when it took the key.
+    /// Null for a key that was created before creation times were recorded.
     #[schema(format = DateTime, required)]
     pub added_at: Option<String>,
-    /// When the last token that it signed has run out, and it goes; null while it signs.
+    /// When its last token expires and the key is removed; null for the current key.
     #[schema(format = DateTime, required)]
     pub retires_at: Option<String>,
 }
 
-/// The keys that are good.
+/// The valid keys.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct SigningKeys {
     pub keys: Vec<SigningKey>,
@@ -268,8 +268,8 @@ pub struct ImportAccounts {
 pub struct ImportedAccount {
     /// `usr_…`; a new one when absent.
     pub id: Option<String>,
-    /// At most 254 bytes. One address has one account: case, blanks around it, composed letters and the `xn--` form of its
-    /// domain make no difference.
+    /// At most 254 bytes. An email address can have only one account; case, surrounding spaces, Unicode composition and
+    /// the `xn--` form of the domain are ignored.
     #[schema(max_length = 254, format = Email)]
     pub email: String,
     /// 1 to 200 characters.
@@ -295,7 +295,7 @@ impl fmt::Debug for ImportedAccount {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ImportedFrom {
-    /// `true` if the e-mail addresses are known to be those of their owners: they need not be confirmed again.
+    /// `true` marks the email addresses as confirmed.
     pub verified: Option<bool>,
 }
 
@@ -303,16 +303,16 @@ pub struct ImportedFrom {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ImportedAccounts {
     pub added: u32,
-    /// The id or the address was there before.
+    /// Accounts whose id or email address already existed.
     pub taken: u32,
 }
 
-/// `GET /v1/admin/errors/{request_id}`: what the nodes remember of one request.
+/// `GET /v1/admin/errors/{request_id}`: the nodes' records of one request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Happened {
     /// In the order of time, by the clock of each node.
     pub moments: Vec<Moment>,
-    /// Nodes that did not answer: what they remember is missing.
+    /// Nodes that did not respond, whose records are missing.
     pub silent: Vec<String>,
 }
 
@@ -327,11 +327,11 @@ pub struct Moment {
     #[schema(example = "1")]
     pub node: String,
     pub kind: MomentKind,
-    /// The message of a line, or the name of a span.
+    /// The message of a log line, or the name of a span.
     pub name: String,
-    /// Of a line: `ERROR`, `WARN`, `INFO`, `DEBUG` or `TRACE`.
+    /// The level of a log line: `ERROR`, `WARN`, `INFO`, `DEBUG` or `TRACE`.
     pub level: Option<String>,
-    /// How long it took, in microseconds; of a span.
+    /// The duration of a span, in microseconds.
     pub took_micros: Option<u64>,
     /// Whether it failed. A rejection is not a failure.
     pub failed: bool,
@@ -341,11 +341,11 @@ pub struct Moment {
     pub span_id: Option<String>,
     /// 16 hexadecimal digits: the span that this one is a part of.
     pub parent_id: Option<String>,
-    /// What else is known, by name.
+    /// Other fields, by name.
     pub details: std::collections::BTreeMap<String, String>,
 }
 
-/// The kind of a moment.
+/// The kind of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum MomentKind {

@@ -6,17 +6,17 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
-/// What a key may do.
+/// A scope of an API key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Right {
     /// Read what the account may read.
     Read,
-    /// Place, pay and cancel orders; join waiting lists.
+    /// Place, pay and cancel orders; join waitlists.
     Buy,
     /// Products, drops, refunds, webhooks.
     Sell,
-    /// Addresses and parcels.
+    /// Shipping addresses and shipments.
     Fulfil,
 }
 
@@ -31,13 +31,13 @@ pub struct NewApiKey {
     /// At least one.
     #[schema(min_items = 1, max_items = 4)]
     pub rights: Vec<Right>,
-    /// 1 to 3,650; no end if absent.
+    /// 1 to 3,650; it never expires if absent.
     #[schema(minimum = 1, maximum = 3_650)]
     pub expires_in_days: Option<u32>,
-    /// Requests per minute, at most those of an account.
+    /// The rate limit in requests per minute, at most an account's rate limit.
     #[schema(minimum = 1)]
     pub per_minute: Option<u32>,
-    /// For a page of a creator: it only places orders for their drops.
+    /// For a creator's website: the key can only place orders for that creator's drops.
     pub site: Option<KeySite>,
 }
 
@@ -63,7 +63,7 @@ pub struct ApiKey {
     pub per_minute: u32,
     #[schema(format = DateTime)]
     pub created_at: String,
-    /// Absent if it has no end.
+    /// Absent if it never expires.
     #[schema(format = DateTime)]
     pub expires_at: Option<String>,
     /// To the hour; absent before its first use.
@@ -71,7 +71,7 @@ pub struct ApiKey {
     pub last_used_at: Option<String>,
     /// `usr_…`: it only places orders for drops of this creator.
     pub creator_id: Option<String>,
-    /// The key itself, for `Authorization: Bearer …`. Only in the answer that creates it.
+    /// The key itself, for `Authorization: Bearer …`. Only in the response that creates it.
     pub key: Option<String>,
 }
 
@@ -82,7 +82,7 @@ impl fmt::Debug for ApiKey {
     }
 }
 
-/// `GET` and `PUT /v1/me/sites`: origins of a creator's own pages, as `https://cora.example`, at most five.
+/// `GET` and `PUT /v1/me/sites`: origins of a creator's own pages, such as `https://cora.example`, at most five.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Sites {

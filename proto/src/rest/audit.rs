@@ -12,17 +12,17 @@ use super::{Consistency, Wide};
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct ReadAudit {
-    /// The most records of the page, 1 to 100; 20 when absent. A page may have fewer though there are more: so many
-    /// records are looked at for one page, and no more.
+    /// The page size, 1 to 100; 20 when absent. A page may be shorter although more follow, because each request scans
+    /// a limited number of records.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
-    /// The `next_cursor` of the page before; the first page when absent.
+    /// The `next_cursor` of the previous page; the first page when absent.
     pub cursor: Option<String>,
-    /// Records with greater numbers only.
+    /// Only records after this record number.
     pub after: Option<u64>,
-    /// What this account did: `usr_…`, `operator`, `operator/` and a name, or `system`.
+    /// Only actions of this actor: `usr_…`, `operator`, `operator/` and a name, or `system`.
     pub actor: Option<String>,
-    /// What was done to the thing with this id.
+    /// Only actions on the object with this id.
     pub subject: Option<String>,
     /// `linearizable` when absent.
     #[param(inline)]
@@ -45,15 +45,15 @@ pub struct AuditRecord {
     pub log_index: Wide,
     /// Names the request in the logs of the nodes.
     pub request_id: String,
-    /// Who did it: an account's id, `operator` (who showed a node's own token), `operator/` and the name in
-    /// the certificate that was shown, or `system`.
+    /// The actor: an account's id, `operator` (a node's operator token), `operator/` and the name in a client
+    /// certificate, or `system`.
     #[schema(example = "usr_01KAS0FJX0D2W8NMC0D3F5H7KA")]
     pub actor: String,
     #[schema(example = "account.disabled")]
     pub action: String,
-    /// The id of what it was done to.
+    /// The id of the affected object.
     pub subject: String,
-    /// What else there is to say of it; mostly nothing.
+    /// Further details; usually empty.
     pub detail: String,
     /// The hash of the record before; 64 zeros before the first.
     #[schema(pattern = "^[0-9a-f]{64}$")]

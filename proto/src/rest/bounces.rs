@@ -16,7 +16,7 @@ pub struct ReportBounces {
     #[builder(default)]
     #[schema(max_items = 1000)]
     pub bounced: Vec<String>,
-    /// Email addresses whose owners marked a mail as spam.
+    /// Email addresses whose owners marked an email as spam.
     #[serde(default)]
     #[builder(default)]
     #[schema(max_items = 1000)]
@@ -29,18 +29,18 @@ pub struct ReportBounces {
 pub struct BouncesReported {
     /// Email addresses that get no more invitations.
     pub addresses: u64,
-    /// Those among them that belong to an account.
+    /// The addresses among them that belong to an account.
     pub accounts: u64,
 }
 
-/// What became of a creator's invitations since an operator last resumed them.
+/// The delivery results of a creator's invitations since an operator last resumed them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
 #[non_exhaustive]
 pub struct InvitationDelivery {
-    /// Including those that bounced.
+    /// Including bounced invitations.
     pub sent: u64,
     pub bounced: u64,
-    /// Those that were marked as spam.
+    /// Invitations that were marked as spam.
     pub complaints: u64,
     /// Whether there were so many of either that no more are sent until an operator resumes them.
     pub stopped: bool,

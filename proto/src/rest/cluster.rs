@@ -17,7 +17,7 @@ pub enum NodeRole {
     Learner,
 }
 
-/// `GET /v1/cluster`: the cluster as the node that answers sees it.
+/// `GET /v1/cluster`: the cluster as the responding node sees it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Cluster {
     pub cluster_id: String,
@@ -26,7 +26,8 @@ pub struct Cluster {
     /// The id of the leader; null when none is known.
     #[schema(required, example = "1")]
     pub leader: Option<String>,
-    /// The rules that all nodes apply entries by. Newer ones are adopted once every node's program knows them.
+    /// The state version, which all nodes use to apply entries. A newer one is adopted once every node's binary
+    /// supports it.
     #[serde(default)]
     #[schema(example = 2)]
     pub rules: u32,
@@ -40,19 +41,19 @@ pub struct ClusterNode {
     #[schema(example = "1")]
     pub id: String,
     pub role: NodeRole,
-    /// Where its REST API is.
+    /// The URL of its REST API.
     #[schema(example = "http://127.0.0.1:8081")]
     pub http: String,
     /// Where the other nodes and operators reach it, `host:port`.
     #[serde(default)]
     #[schema(example = "127.0.0.1:9091")]
     pub peer: String,
-    /// What it has applied, as last heard; null when it was never heard from.
+    /// Its last reported applied index; null if it has never responded.
     #[schema(value_type = Option<String>, required)]
     pub applied_index: Option<Wide>,
-    /// Whether it has responded recently. The node that answers reaches itself.
+    /// Whether it has responded recently. Always true for the responding node.
     pub reachable: bool,
-    /// Of its program; null when it has not responded recently.
+    /// The version of its binary; null when it has not responded recently.
     #[serde(default)]
     #[schema(required, example = "0.1.0")]
     pub version: Option<String>,

@@ -11,13 +11,13 @@ pub struct Creator {
     /// `usr_…`
     pub id: String,
     pub display_name: String,
-    /// How many accounts follow them.
+    /// The number of followers.
     pub follower_count: u64,
     #[schema(format = DateTime)]
     pub created_at: String,
-    /// What they say about themselves.
+    /// The creator's profile text.
     pub text: Option<String>,
-    /// `https` addresses of other pages of theirs.
+    /// `https` URLs of the creator's other websites.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub links: Vec<String>,
     /// `pic_…`: a portrait.

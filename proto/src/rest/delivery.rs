@@ -21,7 +21,7 @@ pub struct Address {
     pub line1: String,
     #[schema(max_length = 200)]
     pub line2: Option<String>,
-    /// Empty where there are none.
+    /// Empty in countries without postal codes.
     #[serde(default)]
     #[schema(max_length = 20, example = "01067")]
     pub postal_code: String,
@@ -59,10 +59,10 @@ pub struct Destination {
     /// ISO 3166-1, two upper-case letters. `ZZ` stands for every country that is not listed.
     #[schema(pattern = "^[A-Z]{2}$", example = "DE")]
     pub country: String,
-    /// Of an order, however many units it has. In the currency of the product.
+    /// The shipping cost per order, regardless of its units, in the currency of the product.
     pub postage: Money,
-    /// The tax that price and postage include for this country, in percent, as in `19` or `8.875`; that of the drop
-    /// when absent.
+    /// The tax rate included in price and shipping for this country, in percent, such as `19` or `8.875`; the drop's
+    /// rate when absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
@@ -73,13 +73,13 @@ pub struct Destination {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewShipment {
-    /// Who delivers it, 1 to 200 characters.
+    /// The carrier, 1 to 200 characters.
     #[schema(min_length = 1, max_length = 200, example = "DHL")]
     pub carrier: String,
-    /// The carrier's number of the parcel.
+    /// The tracking number.
     #[schema(min_length = 1, max_length = 200)]
     pub number: Option<String>,
-    /// Where the buyer can follow the parcel: a URL with `http` or `https`.
+    /// The tracking URL, with `http` or `https`.
     #[schema(min_length = 1, max_length = 200)]
     pub link: Option<String>,
 }
@@ -89,9 +89,9 @@ pub struct NewShipment {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Shipment {
     pub carrier: String,
-    /// The carrier's number of the parcel.
+    /// The tracking number.
     pub number: Option<String>,
-    /// Where the buyer can follow the parcel.
+    /// The tracking URL.
     pub link: Option<String>,
     #[schema(format = DateTime)]
     pub sent_at: String,
@@ -121,11 +121,11 @@ pub struct NewParcel {
     pub link: Option<String>,
 }
 
-/// What became of a list of parcels. An entry that failed does not affect the others.
+/// The result of recording shipments. An entry that failed does not affect the others.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ParcelsShipped {
     pub shipped: u32,
-    /// Those that were recorded before.
+    /// Shipments that were already recorded.
     pub known: u32,
     /// Rows without a carrier: not sent yet.
     pub skipped: u32,
@@ -137,7 +137,7 @@ pub struct ParcelsShipped {
     pub encoding: Option<String>,
 }
 
-/// A parcel that was not recorded.
+/// A shipment that was not recorded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ParcelError {
     /// As in `line 7` of a table, or `entry 7` of a list.
@@ -162,16 +162,16 @@ pub struct Receipt {
     /// Units that were bought.
     pub quantity: u32,
     pub unit_price: Money,
-    /// Null if it needs no parcel.
+    /// Null if the order needs no shipping.
     #[schema(required)]
     pub postage: Option<Money>,
     /// What was charged.
     pub amount: Money,
-    /// What of it was refunded.
+    /// The refunded part of it.
     pub refunded: Money,
     #[schema(format = DateTime)]
     pub paid_at: String,
-    /// The time zone of the seller, in which `paid_at` has the day of the purchase: that of the drop, or `UTC`.
+    /// The time zone of the seller, in which `paid_at` has the day of the purchase: the drop's time zone, or `UTC`.
     pub time_zone: String,
     /// The rate that the seller has set, as in `19`; null without one.
     #[schema(required)]

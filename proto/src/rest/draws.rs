@@ -10,13 +10,13 @@ use utoipa::{IntoParams, ToSchema};
 use super::Wide;
 use super::drops::Item;
 
-/// Who gets the units of a drop.
+/// How the units of a drop are allocated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum DropMode {
-    /// Those who come first.
+    /// First come, first served.
     FirstCome,
-    /// Those who are drawn among all who enter in time.
+    /// By a draw among all who enter in time.
     Draw,
 }
 
@@ -33,15 +33,15 @@ pub enum DrawStatus {
     Failed,
 }
 
-/// Who makes the random numbers.
+/// The source of randomness.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum BeaconName {
     /// The public network of drand, <https://drand.love>.
     Quicknet,
-    /// That of a demo. Its numbers can be known beforehand.
+    /// A demo's beacon, whose values are predictable.
     Demo,
-    /// Another one that the shop has chosen.
+    /// Another beacon that the shop has configured.
     Other,
 }
 
@@ -55,21 +55,21 @@ pub struct DropDraw {
     pub draw_at: String,
     /// The round of the beacon that decides.
     pub round: u64,
-    /// When its number is published.
+    /// When the round is published.
     #[schema(format = DateTime)]
     pub round_at: String,
     pub beacon: BeaconName,
-    /// Those who take part.
+    /// The number of entrants.
     pub entrants: u64,
-    /// Those who have left, or whose accounts were disabled before the list was fixed.
+    /// Entrants who withdrew, or whose accounts were disabled before the list was fixed.
     pub left_out: u64,
-    /// Entrants with a confirmed e-mail address, counted while the list is fixed.
+    /// Entrants with a confirmed email address, counted while the list is fixed.
     pub verified: u64,
     /// Entrants who had bought something before, counted at the same time.
     pub returning: u64,
-    /// Of the list of entrants, 64 hex digits; absent until it is fixed.
+    /// The root hash of the list of entrants, 64 hex digits; absent until the list is fixed.
     pub root: Option<String>,
-    /// `late`: the list was not fixed in time. `no_beacon`: the number did not come. `ended`: the drop was over before.
+    /// `late`: the list was not fixed in time. `no_beacon`: the round did not arrive. `ended`: the drop ended first.
     #[schema(example = "no_beacon")]
     pub failed_because: Option<String>,
 }
@@ -82,7 +82,7 @@ pub struct EnterDraw {
     /// May be left out when the drop has one variant.
     #[schema(min_length = 1, max_length = 64)]
     pub sku: Option<String>,
-    /// The most units that are wanted, 1 to 10; 1 when absent.
+    /// The maximum number of units wanted, 1 to 10; 1 when absent.
     #[schema(minimum = 1, maximum = 10, default = 1)]
     pub quantity: Option<u32>,
 }
@@ -96,35 +96,35 @@ pub struct DrawEntry {
     /// `als_…`, what the account is called in the public files of this drop.
     pub alias: String,
     pub sku: String,
-    /// The most units that are wanted.
+    /// The maximum number of units wanted.
     pub quantity: u32,
     /// `in`, `left`, or `disabled` if the account was when the list was fixed.
     #[schema(example = "in")]
     pub standing: String,
-    /// Drawn as number …, among those who want the same variant; absent before the draw, and for those who are left out.
+    /// The position drawn among the entrants for the same variant; absent before the draw, and for excluded entrants.
     #[schema(minimum = 1)]
     pub place: Option<u64>,
-    /// A statement that proves the entry; absent for those who do not take part any more.
+    /// A statement that proves the entry; absent if the entry no longer counts.
     pub statement: Option<String>,
 }
 
-/// `GET /v1/drops/{id}/draw`: what anybody needs to repeat a draw.
+/// `GET /v1/drops/{id}/draw`: everything that is needed to verify a draw.
 ///
-/// Who has `in` is sorted by the first 8 bytes of SHA-256(seed, alias), without the last bit, and each variant is given
-/// out in this order. The seed is SHA-256(drop id, root, SHA-256(signature)).
+/// Entries with `in` are sorted by the first 8 bytes of SHA-256(seed, alias), without the last bit, and each variant is
+/// given out in this order. The seed is SHA-256(drop id, root, SHA-256(signature)).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DrawProof {
     /// `drp_…`
     pub drop_id: String,
     #[schema(format = DateTime)]
     pub closed_at: String,
-    /// That of the beacon (BLS12-381, G2, compressed), 192 hex digits.
+    /// The beacon's public key (BLS12-381, G2, compressed), 192 hex digits.
     pub public_key: String,
     /// The round of the beacon that decides.
     pub round: u64,
-    /// The variants. The lines have their places in this list, from 0.
+    /// The variants. Lines refer to them by their index in this list, from 0.
     pub skus: Vec<String>,
-    /// Of `entries`, 64 hex digits.
+    /// The root hash of `entries`, 64 hex digits.
     pub root: String,
     /// The beacon of the round, 96 hex digits; absent until it has come.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -158,7 +158,7 @@ pub struct StockLedger {
     /// The last log index that it covers. A later ledger begins with the same lines.
     #[schema(value_type = String)]
     pub through: Wide,
-    /// The variants. The lines have their places in this list, from 0.
+    /// The variants. Lines refer to them by their index in this list, from 0.
     pub skus: Vec<String>,
     /// The counts of each variant, in units.
     pub items: Vec<Item>,
@@ -168,7 +168,7 @@ pub struct StockLedger {
     /// `restocked`, `given_back`, `held`, `offered` or `set_aside`.
     #[schema(example = json!(["48190 2027-03-05T17:00:00.412Z held 0 1 als_6EME3RMCTB4G26KMASZY20PS1M"]))]
     pub lines: Vec<String>,
-    /// Of `lines`, 64 hex digits.
+    /// The root hash of `lines`, 64 hex digits.
     pub root: String,
     /// A statement with the root.
     pub statement: String,
@@ -180,7 +180,7 @@ pub struct StockLedger {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Unlock {
-    /// As the creator gave it out, in upper or lower case.
+    /// The access code; case is ignored.
     #[schema(max_length = 64)]
     pub code: String,
 }
@@ -203,7 +203,7 @@ pub enum StatementKind {
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Statement {
-    /// The shop's address.
+    /// The shop's URL.
     pub iss: String,
     pub kind: StatementKind,
     /// `drp_…`
@@ -211,7 +211,7 @@ pub struct Statement {
     /// The log entry that it is about.
     #[schema(value_type = String)]
     pub log_index: Wide,
-    /// The time of that entry; absent if the event log has forgotten it.
+    /// The time of that entry; absent if the event log no longer has it.
     #[schema(format = DateTime)]
     pub at: Option<String>,
     pub sku: Option<String>,
@@ -249,7 +249,7 @@ pub struct LatePurchase {
     pub last: Option<Moment>,
     /// Units that came back afterwards.
     pub given_back: u64,
-    /// Units that went to the waiting list afterwards.
+    /// Units that went to the waitlist afterwards.
     pub offered: u64,
     /// Whether there was more than could be counted.
     pub has_more: bool,
@@ -261,7 +261,7 @@ pub struct LatePurchase {
 pub struct Moment {
     #[schema(value_type = String)]
     pub log_index: Wide,
-    /// Absent if the event log has forgotten it.
+    /// Absent if the event log no longer has it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub at: Option<String>,

@@ -11,7 +11,7 @@ use super::{Consistency, Money};
 /// The sku of a drop with a single variant, made with `stock`.
 pub const DEFAULT_SKU: &str = "default";
 
-/// Where a drop stands.
+/// The status of a drop.
 ///
 /// ```text
 /// upcoming ── starts_at ──► live ◄── restock, units given back ──► sold_out
@@ -77,7 +77,7 @@ pub struct Withdraw {
     pub quantity: u64,
 }
 
-/// `POST /v1/drops/{id}/delay`: promises a later day. All who wait for a parcel are notified.
+/// `POST /v1/drops/{id}/delay`: postpones the ship-by date. The buyers of unshipped orders are notified.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DelayDrop {
@@ -89,12 +89,12 @@ pub struct DelayDrop {
     pub reason: String,
 }
 
-/// Who may order of a drop. With a code and a date, one of them is enough.
+/// Who may order from a drop. If it has both a code and a date, either is enough.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DropAccess {
     /// Whether a code opens it: see `PUT /v1/drops/{id}/access`.
     pub code: bool,
-    /// Who has followed the creator since then may order.
+    /// Accounts that have followed the creator since this time may order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub followers_since: Option<String>,
@@ -109,9 +109,9 @@ pub struct DropProduct {
     /// Null without a picture.
     #[schema(required)]
     pub image_url: Option<String>,
-    /// Of one unit, as it was when the drop was scheduled.
+    /// The unit price when the drop was scheduled.
     pub price: Money,
-    /// `pic_…`, the first one stands for it.
+    /// `pic_…`, the first is the main picture.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub pictures: Vec<String>,
 }
@@ -122,7 +122,7 @@ pub struct Item {
     pub sku: String,
     /// All units that were ever for sale: the first stock and every restock.
     pub stock: u64,
-    /// For sale, or about to be offered to the waiting list.
+    /// For sale, or about to be offered to the waitlist.
     pub available: u64,
     /// Held for orders that are not paid.
     pub held: u64,
@@ -136,9 +136,9 @@ pub struct DropStats {
     pub drop_id: String,
     /// The counts of each variant, in units.
     pub items: Vec<Item>,
-    /// How many people are on the waiting lists of all variants.
+    /// How many people are on the waitlists of all variants.
     pub waiting: u64,
-    /// Orders that were paid, whatever became of them later.
+    /// Orders that were paid, including those that were refunded later.
     pub confirmed_orders: u64,
     /// Orders whose payment was declined.
     pub failed_orders: u64,
@@ -157,7 +157,7 @@ pub struct DropStats {
     /// Of the holds that have ended, the share that was paid, 0 to 1; null before the first has ended.
     #[schema(required)]
     pub hold_conversion: Option<f64>,
-    /// Those of the last 120 minutes in which something was paid, oldest first.
+    /// The minutes with sales among the last 120, oldest first.
     pub per_minute: Vec<SalesMinute>,
 }
 
@@ -181,12 +181,12 @@ pub struct ListDrops {
     /// One of the three lists; `live` when neither this nor `creator_id` is given, all of the creator's when only that is.
     #[param(inline)]
     pub status: Option<DropStage>,
-    /// `usr_…`: those of one creator.
+    /// `usr_…`: only drops of this creator.
     pub creator_id: Option<String>,
-    /// The most entries of the page, 1 to 100; 20 when absent.
+    /// The page size, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
-    /// The `next_cursor` of the page before; the first page when absent.
+    /// The `next_cursor` of the previous page; the first page when absent.
     pub cursor: Option<String>,
     /// `local` when absent.
     #[param(inline)]
@@ -200,7 +200,7 @@ pub struct ListDrops {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct OfProduct {
-    /// `prd_…`: those of one product, whatever their status when none is given.
+    /// `prd_…`: only drops of this product, in any status unless one is given.
     pub product_id: Option<String>,
 }
 

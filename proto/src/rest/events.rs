@@ -31,7 +31,7 @@ pub struct FollowEvents {
 pub struct ListEvents {
     /// The id of the event after which the page begins; the oldest event that is kept when absent.
     pub after: Option<String>,
-    /// The most events of the page, 1 to 1,000; 100 when absent.
+    /// The page size, 1 to 1,000; 100 when absent.
     #[param(minimum = 1, maximum = 1_000, default = 100)]
     pub limit: Option<u32>,
 }

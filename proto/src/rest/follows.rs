@@ -37,7 +37,7 @@ pub struct ReadFollowing {
 pub struct ImportFollowers {
     /// `usr_…`
     pub creator_id: String,
-    /// `usr_…` or e-mail addresses, at most 1,000.
+    /// `usr_…` or email addresses, at most 1,000.
     #[schema(max_items = 1_000)]
     pub followers: Vec<String>,
 }
@@ -45,12 +45,12 @@ pub struct ImportFollowers {
 /// The result of an import. The counts add up to the followers of the request.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct ImportedFollowers {
-    /// They follow from now on.
+    /// Accounts that were added as followers.
     pub added: u32,
-    /// They followed before.
+    /// Accounts that already followed.
     pub already: u32,
     /// There is no such account.
     pub unknown: u32,
-    /// They may not follow: the creator, and accounts that follow as many creators as allowed.
+    /// Accounts that cannot follow: the creator, and accounts that follow as many creators as allowed.
     pub refused: u32,
 }

@@ -27,10 +27,10 @@ pub struct List<T> {
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct Page {
-    /// The most entries of the page, 1 to 100; 20 when absent.
+    /// The page size, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
-    /// The `next_cursor` of the page before; the first page when absent.
+    /// The `next_cursor` of the previous page; the first page when absent.
     pub cursor: Option<String>,
     /// `local` when absent.
     #[param(inline)]

@@ -29,20 +29,20 @@ pub struct NewPassword {
 pub struct SignInByCode {
     #[schema(max_length = 254)]
     pub email: String,
-    /// The six digits of the mail. Blanks between them are ignored.
+    /// The six digits from the email. Spaces are ignored.
     #[schema(example = "204 815")]
     pub code: String,
 }
 
-/// `GET` and `PUT /v1/me/channels`: what an account hears of by each channel. What it asks for itself, such as links
-/// and codes, always comes.
+/// `GET` and `PUT /v1/me/channels`: the notifications that an account gets on each channel. Emails that it requests,
+/// such as links and codes, are always sent.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Channels {
-    /// Of `waitlist_offer`, `receipt`, `shipped`, `refunded`, `opening`, `reminder` and `draw`.
+    /// Any of `waitlist_offer`, `receipt`, `shipped`, `refunded`, `opening`, `reminder` and `draw`.
     #[schema(max_items = 7)]
     pub mail: Vec<String>,
-    /// Of `opening`, `reminder` and `sold_out`.
+    /// Any of `opening`, `reminder` and `sold_out`.
     #[schema(max_items = 3)]
     pub push: Vec<String>,
 }
@@ -77,16 +77,16 @@ pub struct PushSubscription {
     pub keys: PushKeys,
 }
 
-/// A browser that gets alerts.
+/// A push subscription of a browser.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PushDevice {
-    /// That of the browser's `PushSubscription`.
+    /// The endpoint of the browser's `PushSubscription`.
     pub endpoint: String,
     #[schema(format = DateTime)]
     pub added_at: String,
 }
 
-/// What content for a browser is encrypted with (RFC 8291), base64url without padding.
+/// The keys that encrypt push messages for a browser (RFC 8291), base64url without padding.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PushKeys {
@@ -105,7 +105,7 @@ pub struct PushKey {
     pub key: String,
 }
 
-/// `POST /v1/me/push_subscriptions/test`: what became of the alert to one device.
+/// `POST /v1/me/push_subscriptions/test`: the result for one device.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PushTest {
     /// The host of the push service.
@@ -118,18 +118,18 @@ pub struct PushTest {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct InvitePeople {
-    /// E-mail addresses, at most 1,000.
+    /// Email addresses, at most 1,000.
     #[schema(max_items = 1_000)]
     pub people: Vec<String>,
 }
 
-/// What became of a list of people. An entry that failed does not affect the others.
+/// The result of inviting a list of people. An entry that failed does not affect the others.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PeopleInvited {
     pub invited: u32,
-    /// Asked before, following already, or not to be asked.
+    /// People who were invited before, already follow, or must not be invited.
     pub known: u32,
-    /// Those whom the list calls unsubscribed.
+    /// People whom the list marks as unsubscribed.
     pub skipped: u32,
     /// At most 1,000, the first ones.
     pub failed: Vec<InvitationError>,
@@ -139,7 +139,7 @@ pub struct PeopleInvited {
     pub encoding: Option<String>,
 }
 
-/// A person who was not asked.
+/// A person who was not invited.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct InvitationError {
     /// As in `line 7` of a table, or `entry 7` of a list.
@@ -148,7 +148,7 @@ pub struct InvitationError {
     pub detail: String,
 }
 
-/// `GET /v1/me/invitations`: how many people a creator has asked, and what they have answered.
+/// `GET /v1/me/invitations`: how many people a creator has invited, and their responses.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct InvitationCounts {
     pub asked: u64,
@@ -156,14 +156,14 @@ pub struct InvitationCounts {
     pub declined: u64,
 }
 
-/// `GET /v1/invitations/{id}`: a creator asks a person to follow.
+/// `GET /v1/invitations/{id}`: an invitation to follow a creator.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Invitation {
     /// `usr_…`
     pub creator_id: String,
     /// The creator's name.
     pub creator: String,
-    /// The address that was written to.
+    /// The recipient's email address.
     pub email: String,
     /// Whether a name is needed to accept: the address has no account yet.
     pub needs_name: bool,
@@ -181,7 +181,7 @@ pub struct AnswerInvitation {
     pub display_name: Option<String>,
 }
 
-/// `GET /v1/drops/{id}/alerts`: how many followers heard of a drop, for each type and channel.
+/// `GET /v1/drops/{id}/alerts`: how many followers were notified of a drop, for each type and channel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AlertCounts {
     /// `reminder`, `opening` or `sold_out`.
@@ -191,9 +191,9 @@ pub struct AlertCounts {
     pub channel: String,
     pub sent: u64,
     pub failed: u64,
-    /// The connection broke before the answer, so it may have arrived.
+    /// The connection broke before the response, so it may have arrived.
     pub unknown: u64,
-    /// Whether all followers had their turn.
+    /// Whether all followers have been processed.
     pub done: bool,
 }
 
@@ -207,7 +207,7 @@ pub struct AdminMail {
     #[serde(rename = "type")]
     pub kind: String,
     pub state: MailState,
-    /// `usr_…`: the recipient; of an invitation the creator who asks.
+    /// `usr_…`: the recipient; for an invitation, the inviting creator.
     pub account_id: String,
     /// `ord_…`, if it is about an order.
     pub order_id: Option<String>,
@@ -218,11 +218,11 @@ pub struct AdminMail {
     /// Absent if it will not be tried again.
     #[schema(format = DateTime)]
     pub next_try_at: Option<String>,
-    /// What the relay said last.
+    /// The relay's last response.
     pub answer: Option<String>,
 }
 
-/// Where a mail stands.
+/// The status of an email.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum MailState {
@@ -230,13 +230,13 @@ pub enum MailState {
     Pending,
     /// It is being handed to the relay.
     Sending,
-    /// The relay took it.
+    /// The relay accepted it.
     Sent,
-    /// It was refused, or tried often enough.
+    /// It was rejected, or all attempts failed.
     Failed,
-    /// The connection broke after the text, so it may have arrived.
+    /// The connection broke after the message was sent, so it may have arrived.
     Unknown,
-    /// There was nothing left to say, as for an offer that was taken.
+    /// It was no longer needed, for example because the offer was accepted.
     Dropped,
 }
 
@@ -249,10 +249,10 @@ pub struct ListMail {
     /// All when absent.
     #[param(inline)]
     pub state: Option<MailState>,
-    /// The most entries of the page, 1 to 100; 20 when absent. A page may have fewer although there is a next one.
+    /// The page size, 1 to 100; 20 when absent. A page may have fewer although there is a next one.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
-    /// The `next_cursor` of the page before; the first page when absent.
+    /// The `next_cursor` of the previous page; the first page when absent.
     pub cursor: Option<String>,
 }
 
@@ -260,20 +260,20 @@ pub struct ListMail {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TestMail {
-    /// Where it is sent.
+    /// The recipient's email address.
     #[schema(max_length = 254, format = Email)]
     pub to: String,
 }
 
-/// What became of a test mail.
+/// The result of a test email.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct MailTested {
     pub accepted: bool,
-    /// The relay's answer, or why there was none.
+    /// The relay's response, or why there was none.
     pub answer: String,
 }
 
-/// `GET /v1/outbox`, in a demo: a mail that was not sent. Also the content of its file.
+/// `GET /v1/outbox`, in a demo: an email that was not sent. Also the content of its file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct OutboxMail {
     pub id: String,

@@ -71,7 +71,7 @@ impl ExpectedAmount {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RefundOrder {
-    /// Of the currency's minor unit; all that was not refunded yet when absent.
+    /// In the currency's minor unit; the remaining amount when absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0)]
     pub amount: Option<u64>,
@@ -85,13 +85,13 @@ pub struct RefundOrder {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RefundRequest {
-    /// Of the currency's minor unit; all that was not refunded yet when absent. Either this or `units`.
+    /// In the currency's minor unit; the remaining amount when absent. Either this or `units`.
     #[schema(minimum = 0)]
     pub amount: Option<u64>,
     /// Whether the units can be bought again; not with a part by `amount`.
     #[serde(default)]
     pub restock: bool,
-    /// How many units go back, 1 to all that were not refunded. The last of them go back with the postage.
+    /// The number of units to refund, at most those not refunded yet. The last units include the shipping cost.
     #[schema(minimum = 1, maximum = 1_000)]
     pub units: Option<u32>,
 }
@@ -102,8 +102,8 @@ impl From<RefundOrder> for RefundRequest {
     }
 }
 
-/// Where an order stands. Units are held from `reserved`, sold at `confirmed`, given back exactly once otherwise. After
-/// a decline an order is `reserved` again if its payment was begun with `hold_on_decline`.
+/// The status of an order. Units are held from `reserved`, sold at `confirmed`, given back exactly once otherwise.
+/// After a decline an order is `reserved` again if its payment was begun with `hold_on_decline`.
 ///
 /// ```text
 /// reserved ── pay ──► paying ── charged ──► confirmed ── refund ──► refunding ──► refunded
@@ -132,11 +132,11 @@ pub enum OrderStatus {
     Refunded,
 }
 
-/// Where a payment stands.
+/// The status of a payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum PaymentStatus {
-    /// The gateway is being asked.
+    /// A request to the gateway is in progress.
     Processing,
     /// The buyer must go to `redirect_url`.
     RequiresAction,
@@ -148,7 +148,7 @@ pub enum PaymentStatus {
     NotCharged,
 }
 
-/// What became of a charge that the buyer disputes at their bank.
+/// The status of a dispute (chargeback).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Dispute {
@@ -165,7 +165,7 @@ pub enum Dispute {
 pub struct Payment {
     pub status: PaymentStatus,
     pub method: String,
-    /// Why the gateway said no, as in `card_declined`; null when it did not.
+    /// The gateway's decline code, such as `card_declined`; null if it did not decline.
     #[schema(required)]
     pub declined: Option<String>,
     /// Where the buyer confirms the payment with their bank; null when no confirmation is needed.
@@ -183,7 +183,7 @@ pub struct Payment {
     pub client_secret: Option<String>,
 }
 
-/// Money that goes back to a buyer.
+/// A refund to a buyer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Refund {
     /// The first of an order is 1.
@@ -191,12 +191,12 @@ pub struct Refund {
     pub amount: Money,
     #[schema(format = DateTime)]
     pub requested_at: String,
-    /// When the gateway had done it; null before.
+    /// When the gateway completed it; null until then.
     #[schema(format = DateTime, required)]
     pub done_at: Option<String>,
 }
 
-/// The parcel of an order.
+/// The shipping details of an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct OrderShipping {
     /// ISO 3166-1; null until the buyer has given an address.
@@ -204,7 +204,7 @@ pub struct OrderShipping {
     pub country: Option<String>,
     /// Part of the order's `amount`.
     pub postage: Money,
-    /// When the first parcel was sent; null before.
+    /// When it was first shipped; null until then.
     #[schema(format = DateTime, required)]
     pub shipped_at: Option<String>,
 }
@@ -229,7 +229,7 @@ pub struct FindOrder {
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct ReadOrder {
-    /// Answers at the next change of the order, or after this time: seconds as in `10s`, at most `30s`.
+    /// Responds at the next change of the order, or after this time: seconds as in `10s`, at most `30s`.
     #[param(pattern = "^[0-9]{1,2}s$", example = "10s")]
     pub wait: Option<String>,
     /// `linearizable` when absent.

@@ -9,25 +9,25 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
-/// `POST /v1/passkey_challenges`: for `navigator.credentials.get`. Good for five minutes.
+/// `POST /v1/passkey_challenges`: for `navigator.credentials.get`. Valid for five minutes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PasskeyChallenge {
     pub challenge: String,
-    /// The name under which browsers keep passkeys for this shop.
+    /// The WebAuthn relying party id of this shop.
     #[schema(example = "shop.example")]
     pub rp_id: String,
 }
 
-/// `POST /v1/me/passkeys/challenge`: for `navigator.credentials.create`. Good for five minutes.
+/// `POST /v1/me/passkeys/challenge`: for `navigator.credentials.create`. Valid for five minutes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct NewPasskeyChallenge {
     pub challenge: String,
-    /// The name under which browsers keep passkeys for this shop.
+    /// The WebAuthn relying party id of this shop.
     #[schema(example = "shop.example")]
     pub rp_id: String,
     /// For `user.id`: 16 bytes.
     pub user_id: String,
-    /// For `user.name`: the e-mail address.
+    /// For `user.name`: the email address.
     pub user_name: String,
     /// For `user.displayName`.
     pub display_name: String,
@@ -35,7 +35,7 @@ pub struct NewPasskeyChallenge {
     pub known: Vec<String>,
 }
 
-/// `POST /v1/sessions/by_passkey`: what `navigator.credentials.get` gives.
+/// `POST /v1/sessions/by_passkey`: the result of `navigator.credentials.get`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PasskeyAnswer {
     #[schema(max_length = 1_364)]
@@ -56,7 +56,7 @@ pub struct Assertion {
     pub user_handle: Option<String>,
 }
 
-/// What `navigator.credentials.create` gives.
+/// The result of `navigator.credentials.create`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct NewPasskeyAnswer {
     #[schema(max_length = 1_364)]
@@ -106,14 +106,14 @@ pub struct SignInMethods {
     pub passkeys: Vec<Passkey>,
     /// Whether there is an authenticator app.
     pub app: bool,
-    /// Whether a password or a mailed code alone is not enough.
+    /// Whether two-factor authentication is on.
     pub second_factor: bool,
 }
 
 /// `POST /v1/me/authenticator_app`: for an app that shows codes (RFC 6238).
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AppSecret {
-    /// base32, to type it.
+    /// In base32, for manual entry.
     pub secret: String,
     /// `otpauth://…`, for a QR code.
     pub uri: String,
@@ -123,10 +123,10 @@ pub struct AppSecret {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ConfirmApp {
-    /// That of `POST /v1/me/authenticator_app`.
+    /// The secret from `POST /v1/me/authenticator_app`.
     #[schema(min_length = 32, max_length = 32, format = Password)]
     pub secret: String,
-    /// The six digits that the app shows now. Blanks between them are ignored.
+    /// The six digits that the app shows now. Spaces are ignored.
     #[schema(example = "204 815")]
     pub code: String,
 }
@@ -136,12 +136,12 @@ pub struct ConfirmApp {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SecondFactor {
-    /// That of the problem `second_factor_required`.
+    /// The `ticket` of the problem `second_factor_required`.
     pub ticket: String,
-    /// The six digits that the app shows now. Blanks between them are ignored.
+    /// The six digits that the app shows now. Spaces are ignored.
     #[schema(example = "204 815")]
     pub code: Option<String>,
-    /// What `navigator.credentials.get` gives for the ticket as its challenge.
+    /// The result of `navigator.credentials.get`, with the ticket as the challenge.
     pub passkey: Option<PasskeyAnswer>,
 }
 
@@ -149,7 +149,7 @@ pub struct SecondFactor {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Ticket {
-    /// That of the problem `second_factor_required`, after the password.
+    /// The `ticket` of the problem `second_factor_required`, after a sign-in with the password.
     pub ticket: String,
 }
 

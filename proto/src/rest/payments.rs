@@ -25,7 +25,7 @@ pub enum PaymentStage {
     Charged,
     /// It took no money and never will.
     Closed,
-    /// The order ended before the gateway answered. The shop still queries it, and refunds a charge.
+    /// The order ended before the gateway responded. The shop still queries it, and refunds a charge.
     Abandoned,
 }
 
@@ -96,10 +96,10 @@ pub struct ListCharges {
     /// Only payments that were created at this time or later; all when absent.
     #[param(format = DateTime)]
     pub since: Option<String>,
-    /// The most entries of the page, 1 to 100; 20 when absent.
+    /// The page size, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
-    /// The `next_cursor` of the page before; the first page when absent.
+    /// The `next_cursor` of the previous page; the first page when absent.
     pub cursor: Option<String>,
     /// A creator's account, `acct_…`; the shop's own when absent. Its charges that name no order are left out.
     pub account: Option<String>,

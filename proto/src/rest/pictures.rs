@@ -13,10 +13,10 @@ pub const UPLOAD_MAX: usize = 15 << 20;
 pub struct Picture {
     /// `pic_…`
     pub id: String,
-    /// Of the original, upright.
+    /// In pixels of the upright original.
     pub width: u32,
     pub height: u32,
-    /// The absolute address of its largest size.
+    /// The absolute URL of its largest size.
     pub url: String,
 }
 
@@ -24,12 +24,12 @@ pub struct Picture {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewPictureUpload {
-    /// Of the file, at most 15,728,640.
+    /// The size of the file, at most 15,728,640.
     #[schema(minimum = 1, maximum = 15_728_640)]
     pub bytes: u64,
 }
 
-/// Where the file goes, by `PUT`, from any program or browser.
+/// The URL to `PUT` the file to, from any client or browser.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PictureUpload {
     /// `pic_…`
@@ -39,7 +39,7 @@ pub struct PictureUpload {
     pub expires_at: String,
 }
 
-/// `GET|PUT /v1/me/profile`: what the page of a creator says.
+/// `GET|PUT /v1/me/profile`: a creator's public profile.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Profile {
@@ -47,7 +47,7 @@ pub struct Profile {
     #[serde(default)]
     #[schema(max_length = 2_000)]
     pub text: String,
-    /// At most 6 `https` addresses.
+    /// At most 6 `https` URLs.
     #[serde(default)]
     #[schema(max_items = 6)]
     pub links: Vec<String>,

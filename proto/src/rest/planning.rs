@@ -32,10 +32,10 @@ pub struct ListOwnProducts {
     /// Only drafts, or only published products.
     #[param(inline)]
     pub status: Option<ProductStatus>,
-    /// The most entries of the page, 1 to 100; 20 when absent.
+    /// The page size, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
-    /// The `next_cursor` of the page before; the first page when absent.
+    /// The `next_cursor` of the previous page; the first page when absent.
     pub cursor: Option<String>,
     /// `local` when absent.
     #[param(inline)]
@@ -93,7 +93,7 @@ pub struct DuplicateDrop {
     /// When entries close. Required exactly if the original is a draw.
     #[schema(format = DateTime)]
     pub draw_at: Option<String>,
-    /// The day by which everything is sent.
+    /// The ship-by date.
     #[schema(format = Date, example = "2027-03-14")]
     pub ships_by: Option<String>,
     /// Other variants or quantities. Absent: all units of the original and of its early access, sold or not.

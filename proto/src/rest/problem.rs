@@ -11,7 +11,7 @@ pub const MEDIA_TYPE: &str = "application/problem+json";
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Problem {
-    /// The address of a page, on the node, that explains the code.
+    /// The URL of a page on the node that explains the code.
     #[serde(rename = "type")]
     #[schema(format = "uri-reference", example = "/problems/sold_out")]
     pub kind: String,
@@ -22,7 +22,7 @@ pub struct Problem {
     pub status: u16,
     /// What is wrong this time and what to do about it.
     pub detail: String,
-    /// What is wrong, for programs: one of the [`code`]s.
+    /// The machine-readable error: one of the [`code`]s.
     #[schema(example = "sold_out")]
     pub code: String,
     /// Names this request in the logs of every node that it touched.
@@ -33,10 +33,10 @@ pub struct Problem {
     /// With `drop_not_open`: when the drop opens.
     #[schema(format = DateTime)]
     pub opens_at: Option<String>,
-    /// With `rate_limited`: which limits were overstepped, as `RateLimit-Policy` names them.
+    /// With `rate_limited`: which limits were exceeded, as `RateLimit-Policy` names them.
     #[serde(default, rename = "violated-policies", skip_serializing_if = "Vec::is_empty")]
     pub violated_policies: Vec<String>,
-    /// With `second_factor_required`: for the next step, good for five minutes.
+    /// With `second_factor_required`: for the next step, valid for five minutes.
     pub ticket: Option<String>,
 }
 

@@ -32,7 +32,7 @@ pub struct BatchItem {
     pub change: Option<ChangeProduct>,
 }
 
-/// What became of a batch.
+/// The result of a batch.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
 #[non_exhaustive]
 pub struct ProductBatchResult {

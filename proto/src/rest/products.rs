@@ -14,14 +14,14 @@ pub use super::deprecated::{ChangeProduct, CreateProduct, EditProduct, NewProduc
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 pub struct ListProducts {
-    /// `usr_…`: those of one creator.
+    /// `usr_…`: only drops of this creator.
     pub creator_id: Option<String>,
-    /// Those with this tag.
+    /// Only products with this tag.
     pub tag: Option<String>,
-    /// The most entries of the page, 1 to 100; 20 when absent.
+    /// The page size, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
-    /// The `next_cursor` of the page before; the first page when absent.
+    /// The `next_cursor` of the previous page; the first page when absent.
     pub cursor: Option<String>,
     /// `local` when absent.
     #[param(inline)]

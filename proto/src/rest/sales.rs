@@ -117,11 +117,11 @@ pub struct SaleEvent {
     #[schema(format = DateTime)]
     pub at: String,
     pub kind: SaleEventKind,
-    /// Of a payment or a refund.
+    /// The amount of a payment or a refund.
     pub amount: Option<Money>,
-    /// Of a refund that was made for units.
+    /// The units of a refund that was made for units.
     pub units: Option<u32>,
-    /// Of a shipment, as it is now or was when it was undone.
+    /// The carrier of a shipment, as it is now or was when it was undone.
     pub carrier: Option<String>,
     /// Its tracking number.
     pub number: Option<String>,

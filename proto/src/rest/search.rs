@@ -7,7 +7,7 @@ use utoipa::{IntoParams, ToSchema};
 use super::drops::Item;
 use super::{Consistency, Money, Wide};
 
-/// Where a product's current or next drop stands.
+/// The status of a product's current or next drop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum FoundStatus {
@@ -20,20 +20,20 @@ pub enum FoundStatus {
     Ended,
 }
 
-/// In which order products are given. Of equal ones the newest is first. What a product costs is the price of its current
-/// or next drop; without one its own.
+/// The sort order. Ties are sorted newest first. The price is taken from the product's current or next drop, or else
+/// from the product.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub enum SearchSort {
-    /// The best answers first; without `q` the newest.
+    /// The best matches first; without `q` the newest.
     #[default]
     #[serde(rename = "relevance")]
     Relevance,
     #[serde(rename = "newest")]
     Newest,
-    /// The cheapest first, by minor units: `currency` keeps to prices that can be compared.
+    /// The cheapest first, by minor units: `currency` restricts the results to comparable prices.
     #[serde(rename = "price")]
     Price,
-    /// The dearest first.
+    /// The most expensive first.
     #[serde(rename = "-price")]
     PriceDescending,
     /// By when the current or next drop starts; products without one last.
@@ -52,26 +52,27 @@ pub struct SearchProducts {
     /// `tag:…` and `creator:…` are understood. When hardly anything is found, words of four letters may have one wrong
     /// letter, and words of eight two. Text after 256 letters or 16 words is ignored.
     pub q: Option<String>,
-    /// Those of one creator.
+    /// Only products of this creator.
     pub creator_id: Option<String>,
-    /// Those with this tag, in upper or lower case.
+    /// Only products with this tag; case is ignored.
     pub tag: Option<String>,
-    /// Those whose current or next drop stands so.
+    /// Only products whose current or next drop has this status.
     #[param(inline)]
     pub status: Option<FoundStatus>,
-    /// Those that cost at least so much, in minor units of `currency`; without one, whatever the currency.
+    /// The minimum price, in minor units of `currency`, or of any currency if that is absent.
     pub price_min: Option<u64>,
-    /// Those that cost at most so much, in the same.
+    /// The maximum price, in the same units.
     pub price_max: Option<u64>,
-    /// Those that can be bought now, or those that cannot. The latter include draws that have not taken place.
+    /// Only products that can be bought now, or only products that cannot. The latter include draws that have not taken
+    /// place.
     pub in_stock: Option<bool>,
     /// `relevance` when absent.
     #[param(inline)]
     pub sort: Option<SearchSort>,
-    /// The most entries of the page, 1 to 100; 20 when absent.
+    /// The page size, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
-    /// The `next_cursor` of the page before, of the same search, from any node; the first page when absent.
+    /// The `next_cursor` of the previous page, of the same search, from any node; the first page when absent.
     pub cursor: Option<String>,
     /// `local` when absent.
     #[param(inline)]
@@ -84,7 +85,7 @@ pub struct SearchProducts {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct SearchAlso {
-    /// Those that are paid in this currency: three upper-case letters.
+    /// Only products priced in this currency: three upper-case letters.
     #[param(example = "EUR")]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
@@ -97,7 +98,7 @@ impl SearchAlso {
     }
 }
 
-/// A page of answers. Products and drops are as they are now; the index only says which ones to look at.
+/// A page of search results. Products and drops are current; the index only selects them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct SearchPage {
     /// At most `limit` entries, and fewer where some have changed since they were indexed.
@@ -111,10 +112,10 @@ pub struct SearchPage {
     pub indexed_index: Wide,
     /// How many products the index has for this search, on all pages.
     pub total: u64,
-    /// Of all that was found, as of the index; on the first page only.
+    /// Facets of all results, as of the index; on the first page only.
     #[schema(required)]
     pub facets: Option<Facets>,
-    /// The node's time when it answered, to count down against.
+    /// The node's time when it responded, to count down against.
     #[schema(format = DateTime)]
     pub server_time: String,
 }
@@ -132,7 +133,7 @@ pub struct FoundProduct {
     /// Null without a picture.
     #[schema(required)]
     pub image_url: Option<String>,
-    /// Of one unit.
+    /// The unit price.
     pub price: Money,
     pub tags: Vec<String>,
     #[schema(format = DateTime)]
@@ -141,7 +142,7 @@ pub struct FoundProduct {
     #[schema(required)]
     pub drop: Option<FoundDrop>,
     pub highlights: Highlights,
-    /// `pic_…`, the first one stands for it.
+    /// `pic_…`, the first is the main picture.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub pictures: Vec<String>,
 }
@@ -154,11 +155,11 @@ pub struct FoundDrop {
     pub status: FoundStatus,
     /// Whether a unit can be bought now.
     pub purchasable: bool,
-    /// Of one unit, as it was when the drop was scheduled.
+    /// The unit price when the drop was scheduled.
     pub price: Money,
     #[schema(format = DateTime)]
     pub starts_at: String,
-    /// Null for a drop without an end.
+    /// Null for a drop without an end time.
     #[schema(format = DateTime, required)]
     pub ends_at: Option<String>,
     /// In the order in which they were given.
@@ -181,12 +182,12 @@ pub struct Highlights {
     pub tags: Vec<String>,
 }
 
-/// How many of all that was found have something in common, the greatest counts first.
+/// Result counts by attribute, largest first.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Facets {
-    /// The 20 with the most.
+    /// The top 20.
     pub creator: Vec<CreatorCount>,
-    /// The 20 with the most.
+    /// The top 20.
     pub tag: Vec<TagCount>,
     pub status: Vec<StatusCount>,
     /// In the order of the prices, in minor units of whatever currency.
@@ -221,7 +222,7 @@ pub struct StatusCount {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PriceCount {
     pub min: u64,
-    /// Null without an end.
+    /// Null if there is no upper bound.
     #[schema(required)]
     pub max: Option<u64>,
     pub count: u64,
@@ -245,7 +246,7 @@ pub struct SuggestNames {
     pub q: String,
 }
 
-/// Names that begin so, the best first, each once.
+/// Names with this prefix, best match first, without duplicates.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Suggestions {
     /// At most 10.

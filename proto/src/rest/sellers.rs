@@ -5,12 +5,12 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-/// Where an account stands in the approval of sellers.
+/// The status of an account's application to sell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum ApplicationStatus {
-    /// The account is no creator.
+    /// The account is not a creator.
     NotApplied,
     Pending,
     /// Also for creators who needed no approval.

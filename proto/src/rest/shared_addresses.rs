@@ -84,6 +84,6 @@ pub struct BulkRefund {
 #[non_exhaustive]
 pub struct SkippedOrder {
     pub order_id: String,
-    /// Why, for people.
+    /// A human-readable reason.
     pub detail: String,
 }

@@ -24,10 +24,10 @@ pub struct OwnDrops {
     #[param(max_length = 200)]
     #[builder(into)]
     pub q: Option<String>,
-    /// The most entries of the page, 1 to 100; 20 when absent.
+    /// The page size, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
-    /// The `next_cursor` of the page before; the first page when absent.
+    /// The `next_cursor` of the previous page; the first page when absent.
     #[builder(into)]
     pub cursor: Option<String>,
     /// `local` when absent.
@@ -74,12 +74,12 @@ pub struct FollowerDay {
     /// At the end of the day.
     pub followers: u64,
     pub gained: u64,
-    /// Those who unfollowed or closed their account.
+    /// Accounts that unfollowed or were closed.
     pub lost: u64,
 }
 
-/// The alerts about their own drops that a creator gets. The inbox has them in any case, unless their type is switched
-/// off in the notification preferences, which also stops emails and push notifications.
+/// The notifications about their own drops that a creator gets. The inbox has them in any case, unless their type is
+/// switched off in the notification preferences, which also stops emails and push notifications.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]

@@ -12,12 +12,12 @@ pub struct JoinWaitlist {
     /// May be left out when the drop has one variant.
     #[schema(min_length = 1, max_length = 64)]
     pub sku: Option<String>,
-    /// The most units that are wanted, 1 to 10; 1 when absent.
+    /// The maximum number of units wanted, 1 to 10; 1 when absent.
     #[schema(minimum = 1, maximum = 10, default = 1)]
     pub quantity: Option<u32>,
 }
 
-/// The state of a place on a waiting list.
+/// The state of a waitlist entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum WaitlistStatus {
@@ -27,13 +27,13 @@ pub enum WaitlistStatus {
     Offered,
 }
 
-/// The caller's place on the waiting list of a drop.
+/// The caller's place on the waitlist of a drop.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct WaitlistPlace {
     /// `drp_…`
     pub drop_id: String,
     pub sku: String,
-    /// The most units that are wanted; of an offer, the units that are held.
+    /// The maximum number of units wanted; for an offer, the units that are held.
     pub quantity: u32,
     pub status: WaitlistStatus,
     /// 1 is next. Null for an offer, and in a long list that others have left, where it is not known exactly.

@@ -61,7 +61,7 @@ pub struct EditWebhookEndpoint {
     pub url: Option<String>,
     #[schema(max_items = 32)]
     pub events: Option<Vec<String>>,
-    /// `true` also takes an endpoint back that was switched off because it failed.
+    /// `true` also re-enables an endpoint that was disabled after failures.
     pub enabled: Option<bool>,
 }
 
@@ -75,7 +75,7 @@ pub struct RotateWebhookSecret {
     pub keep_old_seconds: Option<u64>,
 }
 
-/// A creator's address for webhooks.
+/// A creator's webhook endpoint.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct WebhookEndpoint {
     /// `whk_…`
@@ -85,7 +85,7 @@ pub struct WebhookEndpoint {
     /// All when empty.
     pub events: Vec<String>,
     pub enabled: bool,
-    /// Why it was switched off by itself; null otherwise.
+    /// Why it was disabled automatically; null otherwise.
     #[schema(required)]
     pub disabled_because: Option<String>,
     /// Since when all deliveries have failed; null otherwise.
@@ -115,14 +115,14 @@ pub enum DeliveryState {
     /// It will be tried, or tried again.
     Pending,
     Delivered,
-    /// It was tried often enough.
+    /// All attempts failed.
     Failed,
 }
 
 /// The delivery of one event to one endpoint.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Delivery {
-    /// As in `webhook-id`: the same for every try.
+    /// As in `webhook-id`: the same for every attempt.
     #[schema(example = "evt_1284-0")]
     pub id: String,
     #[serde(rename = "type")]
@@ -137,15 +137,15 @@ pub struct Delivery {
     pub tries: Vec<DeliveryTry>,
 }
 
-/// One try to deliver.
+/// One delivery attempt.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DeliveryTry {
     #[schema(format = DateTime)]
     pub at: String,
-    /// The HTTP status of the answer; null when none came.
+    /// The HTTP status of the response; null if there was none.
     #[schema(required)]
     pub status: Option<u16>,
-    /// Why none came; null when one did.
+    /// Why there was no response; null if there was one.
     #[schema(required)]
     pub error: Option<String>,
     pub duration_ms: u64,

@@ -71,7 +71,7 @@ pub fn decode(payload: &[u8]) -> Result<Batch<'_>, FatalError> {
     let error = |why: &str| FatalError::new("decoding a batch of requests", why);
     let (header, mut rest) = payload.split_at_checked(HEADER_BYTES).ok_or_else(|| error("it is too short"))?;
     if header[0] != VERSION {
-        return Err(error(&format!("it has version {}, this program reads {VERSION}", header[0])));
+        return Err(error(&format!("it has version {}, this binary reads {VERSION}", header[0])));
     }
     let proposed_at = Timestamp(u64::from_be_bytes(header[1..].try_into().expect("eight bytes of nine")));
     let mut requests = Vec::with_capacity(payload.len() / TYPICAL_REQUEST_BYTES);

@@ -35,7 +35,7 @@ pub struct BenchDiskArgs {
     /// The duration in seconds
     #[arg(long, short, value_name = "SECONDS", default_value = "10", value_parser = seconds)]
     duration: Duration,
-    /// Write so many megabytes per second to other files at the same time, as a node does
+    /// Write this many megabytes per second to other files at the same time, as a node does
     #[arg(long, value_name = "MB", default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=10_000))]
     beside: u32,
 }

@@ -41,7 +41,7 @@ pub struct BenchPurchaseArgs {
     /// Pay each order with this method, such as pm_card_ok; the audit expects every payment to succeed
     #[arg(long, value_name = "METHOD")]
     pay: Option<String>,
-    /// The most units per buyer; 0 is no limit
+    /// The maximum number of units per buyer; 0 is no limit
     #[arg(long, default_value_t = 0)]
     per_customer_limit: u32,
     /// Sell from a protected drop, to accounts with confirmed email addresses, which needs an operator's token. Without

@@ -77,8 +77,8 @@ where
     let limited = result.counters.rate_limited();
     if limited > 0 {
         print_note(&format!(
-            "{limited} answers were 429: this measures the rate limits. Switch them off (limits.enabled = false), on a \
-             cluster without customers"
+            "{limited} responses were 429: this measures the rate limits. Switch them off (limits.enabled = false), \
+             on a cluster without customers"
         ));
     }
     Ok(result)

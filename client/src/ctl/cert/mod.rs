@@ -23,8 +23,8 @@ const WARN_DAYS: i64 = 30;
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Create the certificate authority of a cluster; its key signs all other certificates, so keep it away from the
-    /// nodes
+    /// Create the certificate authority (CA) of a cluster; its key signs all other certificates, so keep it away from
+    /// the nodes
     Authority(AuthorityArgs),
     /// Create the certificate of one node
     Node(NodeArgs),
@@ -72,7 +72,7 @@ pub struct ClientArgs {
     /// The name of the person, as shown in the nodes' logs
     #[arg(long, value_name = "NAME")]
     name: String,
-    /// The validity in days; a certificate can only be revoked by replacing the authority
+    /// The validity in days; a certificate can only be revoked by replacing the CA
     #[arg(long, value_name = "DAYS", default_value_t = 90, value_parser = clap::value_parser!(u32).range(1..=36_500))]
     days: u32,
     #[command(flatten)]
@@ -99,10 +99,10 @@ pub struct FolderArgs {
 /// Who signs, and for how long.
 #[derive(Debug, Args)]
 pub struct SignerArgs {
-    /// The folder with authority.pem and authority.key [default: that of --dir]
+    /// The folder with authority.pem and authority.key [default: --dir]
     #[arg(long, value_name = "DIR")]
     authority_dir: Option<PathBuf>,
-    /// The name of the cluster, as in cluster.id [default: the authority's]
+    /// The name of the cluster, as in cluster.id [default: the CA's cluster]
     #[arg(long, value_name = "NAME")]
     cluster: Option<String>,
 }
@@ -119,7 +119,7 @@ pub fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
 /// Creates a certificate authority, unless there already is one.
 fn create_authority(context: &Context, args: AuthorityArgs) -> Result<Exit, CommandError> {
     let created = CertificateAuthority::create(&args.cluster, Validity::from_days(clock::now(), args.days));
-    let (_, pair) = created.map_err(|error| invalid_request("the authority cannot be created", &error))?;
+    let (_, pair) = created.map_err(|error| invalid_request("the CA cannot be created", &error))?;
     write(context, &args.folder, AUTHORITY, &pair)
 }
 
@@ -191,7 +191,7 @@ fn time_left(one: &ShownCertificate) -> String {
 fn open(signer: &SignerArgs, folder: &FolderArgs) -> Result<CertificateAuthority, CommandError> {
     let directory = signer.authority_dir.as_ref().unwrap_or(&folder.dir);
     let location = CertificateFiles::in_directory(directory, AUTHORITY);
-    let what = format!("the authority in {} cannot be used", directory.display());
+    let what = format!("the CA in {} cannot be used", directory.display());
     let advice = "create one with `livedropctl cert authority`, or name its folder with --authority-dir";
     let read = |path: &Path| {
         let text = livedrop_certificates::read_private(path);

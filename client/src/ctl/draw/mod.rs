@@ -20,7 +20,7 @@ use crate::response::root_cause;
 pub enum Command {
     /// Enter a draw, or change your entry; safe to repeat
     Enter(EnterDrawArgs),
-    /// Take your entry back, before entries close
+    /// Withdraw your entry, before entries close
     Leave { drop: String },
     /// Show a draw and your place in it
     Show {
@@ -29,10 +29,9 @@ pub enum Command {
         #[arg(long, value_name = "FILE")]
         file: Option<PathBuf>,
     },
-    /// Repeat a draw from its file, or add up the ledger of a drop, without contacting a node; exit code 1 if something is
-    /// wrong
+    /// Verify a draw or a drop's stock ledger from its file, without contacting a node; exit code 1 if a check fails
     Verify(verify::VerifyArgs),
-    /// Hand in the number that a draw waits for, when the nodes cannot read it; anybody may do that
+    /// Submit the beacon's random value for a draw, if the nodes cannot fetch it; anybody may do this
     Beacon(BeaconArgs),
 }
 
@@ -42,7 +41,7 @@ pub struct EnterDrawArgs {
     /// The variant; needed when there are several
     #[arg(long)]
     sku: Option<String>,
-    /// The most units you want
+    /// The maximum number of units that you want
     #[arg(long, default_value_t = 1)]
     quantity: u32,
 }
@@ -50,9 +49,9 @@ pub struct EnterDrawArgs {
 #[derive(Debug, Args)]
 pub struct BeaconArgs {
     drop: String,
-    /// What the beacon has published for the round of the draw [default: read from quicknet]
+    /// The beacon's signature for the draw's round [default: fetched from quicknet]
     signature: Option<String>,
-    /// Another address of the beacon, which has its rounds at /public/ROUND
+    /// Another URL of the beacon, which serves its rounds at /public/ROUND
     #[arg(long, value_name = "URL", conflicts_with = "signature")]
     from: Option<String>,
 }
@@ -86,7 +85,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Show { drop, file } => show(context, &drop, file.as_deref()).await?,
         Command::Verify(args) => return verify::run(context, &args),
         Command::Beacon(args) => {
-            let what = format!("the beacon cannot be handed in for {}", args.drop);
+            let what = format!("the beacon cannot be submitted for {}", args.drop);
             let signature = match args.signature {
                 Some(signature) => signature,
                 None => read_beacon(context, &args.drop, args.from, &what).await?,
@@ -160,7 +159,7 @@ fn beacon_words(beacon: BeaconName) -> &'static str {
 async fn find(context: &Context, drop: &str, what: &str) -> Result<DropDraw, CommandError> {
     let drop = context.client.sales().drop(drop, None).await.context(what)?.body;
     drop.draw.ok_or_else(|| {
-        let why = "it has no draw: those who come first get the units";
+        let why = "it has no draw: it sells first come, first served";
         CommandError::new(Exit::NotFound, what, why, "buy with `livedropctl buy`")
     })
 }
@@ -172,8 +171,8 @@ async fn read_beacon(context: &Context, drop: &str, from: Option<String>, what: 
         (Some(from), _) => from,
         (None, BeaconName::Quicknet) => QUICKNET_URL.to_owned(),
         (None, other) => {
-            let why = format!("its numbers are those of {}", beacon_words(other));
-            let advice = format!("give the signature of round {}, or the beacon's address with --from", draw.round);
+            let why = format!("its random values come from {}", beacon_words(other));
+            let advice = format!("give the signature of round {}, or the beacon's URL with --from", draw.round);
             return Err(CommandError::new(Exit::Usage, what, why, advice));
         }
     };

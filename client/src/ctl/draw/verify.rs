@@ -23,13 +23,13 @@ pub struct VerifyArgs {
     /// The file of `draw show --file` or `drop ledger --file`, or the same from the shop's pages
     #[arg(value_name = "FILE")]
     file: PathBuf,
-    /// What the shop has signed for you, for example when you entered: the list must have that entry
+    /// A statement that the shop signed for you, for example when you entered; the list must contain that entry
     #[arg(long, value_name = "TOKEN")]
     statement: Option<String>,
-    /// The root that was announced when entries closed, by mail or webhook
+    /// The root that was announced when entries closed, by email or webhook
     #[arg(long, value_name = "HEX", value_parser = parse_hex::<32>)]
     root: Option<[u8; 32]>,
-    /// The public key of the beacon, if the shop has announced another one than quicknet
+    /// The public key of the beacon, if the shop has announced a beacon other than quicknet
     #[arg(long, value_name = "HEX", value_parser = parse_hex::<96>)]
     beacon_key: Option<[u8; 96]>,
 }
@@ -100,7 +100,7 @@ fn check_root(root: &str, kind: StatementKind, claims: &Statement, args: &Verify
     let advice = match args.root {
         Some(announced) if beacon::from_hex::<32>(root) != Some(announced) => return Err(ProofError::Root),
         Some(_) => "as announced",
-        None if kind == StatementKind::Draw => "compare it with the mail of the closing",
+        None if kind == StatementKind::Draw => "compare it with the email that was sent when entries closed",
         None => "signed by the shop",
     };
     print_note(&format!("root: {root}, {advice}"));
@@ -121,7 +121,7 @@ fn check_beacon(draw: &DrawProof, announced: Option<[u8; 96]>) -> Result<(), Str
     } else if key == Some(DEMO_KEY) {
         return Err("it has the beacon of a demo, whose numbers can be known beforehand".to_owned());
     } else {
-        return Err("its beacon is neither quicknet nor that of --beacon-key; ask the shop who runs it".to_owned());
+        return Err("its beacon is neither quicknet nor the one in --beacon-key; ask the shop who runs it".to_owned());
     };
     let state = if draw.signature.is_some() { "genuine" } else { "it has not come yet" };
     print_note(&format!("beacon: round {round} of {name}, {state}"));

@@ -13,9 +13,9 @@ use crate::ctl::prompt;
 
 #[derive(Debug, Args)]
 pub struct AddArgs {
-    /// The address of the new node for other nodes, host:port
+    /// The new node's peer address, host:port
     peer_address: String,
-    /// The address of the new node for clients, http://host:port
+    /// The new node's HTTP URL, http://host:port
     #[arg(long, value_name = "URL")]
     http: String,
     /// Keep the node as a learner: it serves reads but does not vote
@@ -44,9 +44,9 @@ pub struct RemoveArgs {
 pub struct ReplaceArgs {
     /// The lost member
     old: u64,
-    /// The address of the new node for other nodes, host:port
+    /// The new node's peer address, host:port
     peer_address: String,
-    /// The address of the new node for clients, http://host:port
+    /// The new node's HTTP URL, http://host:port
     #[arg(long, value_name = "URL")]
     http: String,
     #[command(flatten)]
@@ -80,7 +80,7 @@ pub async fn remove(
     reach: &PeerArgs,
     RemoveArgs { id, force }: RemoveArgs,
 ) -> Result<Exit, CommandError> {
-    prompt::confirm(context, &format!("Remove node {id} for good? Its id is never used again."))?;
+    prompt::confirm(context, &format!("Remove node {id} permanently? Its id is never used again."))?;
     let what = format!("node {id} cannot be removed");
     let call = async |wire, _| {
         Ok(OperateClient::new(wire).remove(pb::RemoveRequest { node_id: id, force }).await?.into_inner())
@@ -90,7 +90,7 @@ pub async fn remove(
 
 pub async fn replace(context: &Context, reach: &PeerArgs, args: ReplaceArgs) -> Result<Exit, CommandError> {
     let ReplaceArgs { old, peer_address: peer, http, config } = args;
-    prompt::confirm(context, &format!("Replace node {old} for good? Its id is never used again."))?;
+    prompt::confirm(context, &format!("Replace node {old} permanently? Its id is never used again."))?;
     let what = format!("node {old} cannot be replaced");
     let call = async |wire, node_id| {
         let request = pb::ReplaceRequest { old, peer: peer.clone(), http: http.clone(), node_id };

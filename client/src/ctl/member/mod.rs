@@ -162,7 +162,7 @@ fn columns(row: &Row, leader: u64) -> Vec<String> {
 
 #[derive(Debug, Args)]
 pub struct TokenArgs {
-    /// Keep the node as a learner; otherwise it becomes a voter by `member promote`, or by itself with
+    /// Keep the node as a learner; otherwise it becomes a voter by `member promote`, or automatically with
     /// cluster.auto_promote
     #[arg(long)]
     learner: bool,

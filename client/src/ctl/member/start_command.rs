@@ -30,8 +30,9 @@ pub struct StartInstructions {
     pub advice: Option<&'static str>,
 }
 
-const CONFIG_ADVICE: &str = "Add `--config FILE` with the shop's settings to the livedropd command, unless the node gets \
-    them from its environment. Without them it sends no mail, and takes no payments in a shop that uses Stripe.";
+const CONFIG_ADVICE: &str = "Add `--config FILE` with the shop's settings to the livedropd command, unless the node \
+                             gets them from its environment. Without them it sends no email, and takes no payments in \
+                             a shop that uses Stripe.";
 
 impl StartInstructions {
     /// The commands, in the order in which to run them.

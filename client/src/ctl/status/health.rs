@@ -83,12 +83,16 @@ impl ClusterHealth {
         let majority = voters / 2 + 1;
         let means = match self.survives() {
             _ if !self.has_room() => {
-                format!("too many disks are full, purchases fail: make room on {} of them", majority + full - voters)
+                format!(
+                    "too many disks are full, purchases fail: free up space on {} of them",
+                    majority + full - voters
+                )
             }
             _ if up < majority => format!("no majority, purchases fail: {} more must be up", majority - up),
             _ if !has_leader => "no leader yet: an election takes a second or two".to_owned(),
             _ if !has_quorum => {
-                "no majority answers the leader, purchases fail: check the network between the peer ports".to_owned()
+                "no majority responds to the leader, purchases fail: check the network between the peer ports"
+                    .to_owned()
             }
             _ if taking < majority => {
                 format!("no majority takes entries, purchases fail: {} more must take them", majority - taking)
@@ -266,7 +270,7 @@ mod tests {
     fn a_leader_that_no_majority_answers_sells_nothing() {
         let all = &["1", "2", "3"];
         let split = ClusterHealth::of(&view(all, &["1"], all));
-        let expected = "3 of 3 voters healthy; no majority answers the leader, purchases fail: check the network \
+        let expected = "3 of 3 voters healthy; no majority responds to the leader, purchases fail: check the network \
                         between the peer ports; 3 alarms";
         assert_eq!((split.summary().as_str(), split.survives()), (expected, 0));
         for (up, split, decides) in [
@@ -318,7 +322,7 @@ mod tests {
         let with_full = |full: usize| ClusterHealth { full, healthy: 3 - full, ..verdict(3, 3, true) };
         assert_eq!(with_full(1).summary(), "2 of 3 voters healthy; survives no failure");
         assert!(with_full(1).can_decide());
-        let expected = "0 of 3 voters healthy; too many disks are full, purchases fail: make room on 2 of them";
+        let expected = "0 of 3 voters healthy; too many disks are full, purchases fail: free up space on 2 of them";
         assert_eq!(with_full(3).summary(), expected);
         assert!(!with_full(2).can_decide());
     }

@@ -40,7 +40,8 @@ pub async fn remove(
     }
     remove_locked(members, by, node, progress).await?;
     let voters = members.voters();
-    let text = format!("node {node} was removed and stops by itself; its id is never used again. {}", voters.summary());
+    let text =
+        format!("node {node} was removed and stops automatically; its id is never used again. {}", voters.summary());
     progress.done(node, text).await;
     Ok(())
 }

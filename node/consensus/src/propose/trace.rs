@@ -63,7 +63,7 @@ impl BatchTracer {
         );
         metrics::describe_histogram!(
             "livedrop_propose_duration_seconds",
-            "From a batch leaving to its outcomes, by whether it was proposed here or forwarded to the leader."
+            "Time from sending a batch to its results, by whether it was proposed here or forwarded to the leader."
         );
         let took = |road: &'static str| metrics::histogram!("livedrop_propose_duration_seconds", "road" => road);
         BatchTracer {

@@ -78,7 +78,7 @@ pub enum WebAuthnError {
     Malformed,
     #[error("was made for something else")]
     WrongType,
-    #[error("answers another challenge")]
+    #[error("was created for another challenge")]
     WrongChallenge,
     #[error("was made on a page of another site")]
     WrongOrigin,

@@ -42,13 +42,14 @@ pub static UNAUTHENTICATED: ErrorCode = code(
     "The token is missing, expired or revoked. Refresh it or sign in again.",
 );
 pub static BAD_CREDENTIALS: ErrorCode =
-    code(401, named::BAD_CREDENTIALS, "problem-bad_credentials", "The e-mail address or the password is wrong.");
+    code(401, named::BAD_CREDENTIALS, "problem-bad_credentials", "The email address or the password is wrong.");
 pub static SECOND_FACTOR_REQUIRED: ErrorCode = code(
     401,
     named::SECOND_FACTOR_REQUIRED,
     "problem-second_factor_required",
-    "The password or the code is right, and the account asks for more. Send `ticket` within five minutes to \
-     `POST /v1/sessions/by_second_factor`, with a code of the authenticator app or with the answer of a passkey.",
+    "The password or code is correct, and the account uses two-factor authentication. Send `ticket` within five \
+     minutes to `POST /v1/sessions/by_second_factor`, with a code from the authenticator app or with a passkey \
+     assertion.",
 );
 pub static FORBIDDEN: ErrorCode =
     code(403, named::FORBIDDEN, "problem-forbidden", "The role of the account does not allow this.");
@@ -70,14 +71,14 @@ pub static SIGN_IN_AGAIN: ErrorCode = code(
     403,
     named::SIGN_IN_AGAIN,
     "problem-sign_in_again",
-    "Only a session of the last hour can change how the account is entered, read all its data or close it. Refreshing an \
-     older one does not help.",
+    "Changing the sign-in methods, downloading all data and closing the account need a sign-in within the last hour. \
+     Refreshing an older session does not count.",
 );
 pub static MISSING_RIGHT: ErrorCode = code(
     403,
     named::MISSING_RIGHT,
     "problem-missing_right",
-    "`detail` names the right that the key lacks. Create another key that has it. Some routes are closed to all keys.",
+    "`detail` names the scope that the key lacks. Create another key that has it. Some routes are closed to all keys.",
 );
 pub static NOT_FOUND: ErrorCode =
     code(404, named::NOT_FOUND, "problem-not_found", "It does not exist, or it belongs to another account.");
@@ -93,7 +94,7 @@ pub static EMAIL_TAKEN: ErrorCode = code(
     409,
     named::EMAIL_TAKEN,
     "problem-email_taken",
-    "An account with this address exists. Sign in, or use another address.",
+    "An account with this email address exists. Sign in, or use another one.",
 );
 pub static ACCOUNT_CHANGED: ErrorCode = code(
     409,
@@ -132,8 +133,8 @@ pub static TOO_MANY_UNPAID_HOLDS: ErrorCode = code(
     409,
     named::TOO_MANY_UNPAID_HOLDS,
     "problem-too_many_unpaid_holds",
-    "At least two holds of this account ended unpaid while the drop was sold out. `Retry-After` says when it may order \
-     of this drop again, with a new idempotency key.",
+    "At least two holds of this account ended unpaid while the drop was sold out. `Retry-After` says when it may \
+     order from this drop again, with a new idempotency key.",
 );
 pub static TOO_MANY_DECLINES: ErrorCode = code(
     409,
@@ -189,13 +190,13 @@ pub static EMAIL_NOT_VERIFIED: ErrorCode = code(
     409,
     named::EMAIL_NOT_VERIFIED,
     "problem-email_not_verified",
-    "`POST /v1/me/email/verify` sends a mail with a link. Open it, then try again.",
+    "`POST /v1/me/email/verify` sends an email with a link. Open it, then try again.",
 );
 pub static DRAW_ONLY: ErrorCode = code(
     409,
     named::DRAW_ONLY,
     "problem-draw_only",
-    "They are not sold to those who come first. Enter the draw with `PUT /v1/drops/{id}/entry` before it closes.",
+    "The units are allocated by a draw. Enter the draw with `PUT /v1/drops/{id}/entry` before it closes.",
 );
 pub static DRAW_CLOSED: ErrorCode = code(
     409,
@@ -207,7 +208,8 @@ pub static ACCESS_NEEDED: ErrorCode = code(
     409,
     named::ACCESS_NEEDED,
     "problem-access_needed",
-    "It is for those who know its code, which `PUT /v1/drops/{id}/access` takes, or who have followed its creator since a date.",
+    "The drop needs an access code (`PUT /v1/drops/{id}/access`), or is for accounts that have followed its creator \
+     since a given date.",
 );
 pub static HOLD_ENDED: ErrorCode = code(
     409,
@@ -237,7 +239,8 @@ pub static PICTURES_FULL: ErrorCode = code(
     409,
     named::PICTURES_FULL,
     "problem-pictures_full",
-    "The pictures of the creator take as much room as they may. Take some off products; those that nothing shows are removed after a day.",
+    "The creator has reached the storage quota for pictures. Remove some from products; unused pictures are deleted \
+     after a day.",
 );
 pub static TAKEN_DOWN: ErrorCode = code(
     409,
@@ -296,7 +299,7 @@ pub static RATE_LIMITED: ErrorCode = code(
     429,
     named::RATE_LIMITED,
     "problem-rate_limited",
-    "The account or the address has sent too many requests (`quota-exceeded`). `violated-policies` and \
+    "The account or the IP address has sent too many requests (`quota-exceeded`). `violated-policies` and \
      RateLimit-Policy name the limit. Wait for the number of seconds in Retry-After and try again.",
 );
 pub static HEADER_TOO_LARGE: ErrorCode =

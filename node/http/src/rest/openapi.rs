@@ -34,7 +34,11 @@ use livedrop_schema::event_schema;
 #[derive(OpenApi)]
 #[openapi(
     info(title = "Live Drops", version = env!("CARGO_PKG_VERSION"), license(name = "Apache-2.0", identifier = "Apache-2.0"),
-        description = "Limited stock, sold in timed drops. Every node answers every request. An acknowledged purchase is durable on a majority of the nodes; of any other, the same request with the same `Idempotency-Key` tells the outcome.\n\nEvery answer carries `X-Request-Id`, `Livedrop-Index` (the log index that it reflects) and `Livedrop-Node`. Send `Livedrop-Min-Index` to see at least what you have seen before."),
+        description = "Limited stock, sold in timed drops. Every node serves every request. An acknowledged purchase \
+                       is durable on a majority of the nodes. If a purchase was not acknowledged, repeat it with the \
+                       same `Idempotency-Key` to learn its outcome.\n\nEvery response has `X-Request-Id`, \
+                       `Livedrop-Index` (the log index that it reflects) and `Livedrop-Node`. Send \
+                       `Livedrop-Min-Index` to see at least what you have seen before."),
     components(schemas(rest::Problem)),
     modifiers(&BearerScheme),
     tags(
@@ -249,7 +253,7 @@ fn complete_operation(method: &Method, template: &str, operation: &mut Operation
     // An empty list says that no token is needed; without it, that would be undefined.
     if !operation.security.get_or_insert_default().is_empty() {
         let keys = match rights::needed(method, template) {
-            Some(right) => format!("An API key needs the right `{}`.", right.name()),
+            Some(right) => format!("An API key needs the scope `{}`.", right.name()),
             None => "Not with an API key.".to_owned(),
         };
         let about = operation.description.take().unwrap_or_default();

@@ -108,7 +108,7 @@ impl Drawing {
             return Err("The logo is neither an SVG nor a PNG file.".to_owned());
         };
         if svg.contains("<text") || svg.contains("<image") {
-            return Err("The logo has letters or pictures, which mails and icons would lack. Convert letters to \
+            return Err("The logo has letters or pictures, which emails and icons would lack. Convert letters to \
                         outlines, or use a PNG file."
                 .to_owned());
         }

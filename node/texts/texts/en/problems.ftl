@@ -5,7 +5,7 @@ problem-idempotency_key_required = An Idempotency-Key is required
 problem-bad_signature = The signature is invalid
 problem-unauthenticated = Please sign in
 problem-bad_credentials = Wrong e-mail address or password
-problem-second_factor_required = A second step is needed
+problem-second_factor_required = Two-factor authentication is required
 problem-forbidden = Not allowed
 problem-account_disabled = The account is disabled
 problem-sign_in_again = Please sign in again
@@ -13,7 +13,7 @@ problem-missing_right = The API key may not do this
 problem-not_found = Not found
 problem-method_not_allowed = Method not allowed
 problem-request_timeout = The request took too long to arrive
-problem-email_taken = The e-mail address is taken
+problem-email_taken = The email address is taken
 problem-account_changed = The account was changed at the same time
 problem-too_many_keys = Too many keys
 problem-sold_out = Sold out
@@ -25,16 +25,16 @@ problem-drop_paused = The drop is paused
 problem-drop_ended = The drop has ended
 problem-wrong_status = Not possible in this status
 problem-amount_changed = The total has changed
-problem-address_required = An address is needed
-problem-email_not_verified = The e-mail address is not confirmed
-problem-draw_only = The units are drawn
+problem-address_required = A shipping address is needed
+problem-email_not_verified = The email address is not confirmed
+problem-draw_only = The units are allocated by a draw
 problem-draw_closed = Entries have closed
 problem-access_needed = The drop is not open to all
 problem-hold_ended = The hold has ended
 problem-too_many_endpoints = Too many webhook endpoints
 problem-too_many_followed = Following too many creators
 problem-too_many_refunds = Too many refunds
-problem-pictures_full = No room for more pictures
+problem-pictures_full = The picture quota is used up
 problem-product_retired = The product was retired
 problem-changed_since = Changed in the meantime
 problem-body_too_large = The body is too large
@@ -75,33 +75,33 @@ input-amount-whole = `{ $text }` is not an amount: { $currency } has no digits a
 input-amount-digits = `{ $text }` is not an amount: { $currency } has at most { $digits } digits after the point
 input-other-currency = `{ $text }` is not in { $currency }
 input-percent = `{ $text }` is not a percentage from 0 to 100; write it like 19 or 8.875
-input-size = `{ $part }` does not say a size and then how many there are of it; write it like M 60
+input-size = `{ $part }` is not a size followed by a quantity; write it like M 60
 input-size-ambiguous = `{ $part }` may be { $joined } of { $shorter } or { $stock } of { $name }; write { $shorter }={ $joined } or { $name }={ $stock }
 input-size-several = `{ $part }` may be several sizes; put commas between them, or = before the number if it is one
 input-size-empty = there is nothing to sell of `{ $name }`; leave it out, or say how many there are
-input-no-email = there is no e-mail address
-input-email = `{ $text }` is not an e-mail address
-input-email-at = `{ $text }` is not an e-mail address: it has no @
-input-email-domain = `{ $text }` is not an e-mail address: what stands after the @ is no domain
-input-email-long = it is too long for an e-mail address
+input-no-email = there is no email address
+input-email = `{ $text }` is not an email address
+input-email-at = `{ $text }` is not an email address: it has no @
+input-email-domain = `{ $text }` is not an email address: the part after the @ is not a domain
+input-email-long = it is too long for an email address
 input-image-https = must begin with https://, otherwise browsers do not show it
 input-image-spaces = must not contain spaces; write a space in a file name as %20
 input-image-password = must not contain a user name or password, otherwise browsers do not show it
 input-image-url = must be the complete URL of an image, such as https://example.com/lamp.jpg
 input-link-https = must begin with https://
-input-link-spaces = must not contain spaces; write a space in an address as %20
+input-link-spaces = must not contain spaces; write a space in a URL as %20
 input-link-password = must be a page on the web, without a user name or password
-input-link-url = must be the complete address of a page, such as https://example.com/ada
+input-link-url = must be the complete URL of a page, such as https://example.com/ada
 input-no-time = there is no date and time
 input-time = `{ $text }` is not a day and a time; write it like 2027-06-15 18:00
 input-time-day = `{ $text }` is a day without a time; write it like 2027-06-15 18:00
-input-time-zone = `{ $text }` does not say of which time zone it is; add Z, an offset as +02:00, or a place as [Europe/Berlin]
+input-time-zone = `{ $text }` has no time zone; add Z, an offset such as +02:00, or a zone such as [Europe/Berlin]
 input-zone = no time zone is called `{ $zone }`
 input-time-far = `{ $text }` is too far away
 input-time-skipped = there is no { $time } on { $day } in { $zone }: clocks are put forward then
 input-time-twice = { $time } comes twice on { $day } in { $zone }, since clocks are put back then; choose another time
 input-day = `{ $text }` is not a day; write it like 2027-03-14
-input-postage = `{ $entry }` does not say a country and its postage; write it like DE 4.90
+input-postage = `{ $entry }` is not a country followed by its shipping rate; write it like DE 4.90
 input-country = `{ $place }` is not the code of a country; write two letters, as DE, or EU, or other
 
 ## Lists that are uploaded.
@@ -144,47 +144,47 @@ detail-disk-full = The disks of too many nodes are full. This request changed no
 detail-outcome-unknown = The change may have been made. Check before you repeat the request, or repeat it with the same Idempotency-Key if it takes one.
 detail-unfinished = The change was made in whole or in part, but this node could not finish the request. Read the current state before you repeat it.
 detail-overloaded = Too many requests are waiting. This request changed nothing.
-detail-sign-in-line = Many others sign in, too. This request changed nothing.
+detail-sign-in-line = Too many people are signing in. This request changed nothing.
 detail-key-reused = The key was used with another body.
 
 ## Accounts and signing in.
 
-detail-email-taken = Another account has this e-mail address.
+detail-email-taken = Another account has this email address.
 detail-account-gone = The account no longer exists.
 detail-session-ended = The session has ended. Sign in again.
 detail-account-disabled = The account was disabled by an operator.
 detail-account-changed = The account was changed at the same time.
-detail-no-key-or-link = There is no such key, or the link has ended.
-detail-email-changed-recently = The address was changed less than a week ago. It can be changed again from { $day } on.
+detail-no-key-or-link = There is no such key, or the link has expired.
+detail-email-changed-recently = The email address was changed less than a week ago. It can be changed again from { $day } on.
 detail-keys-full = An account has at most { $most } keys. Revoke one.
 detail-passkeys-full = An account has at most { $most } passkeys. Remove one.
-detail-second-factor = The account asks for a code of its authenticator app, or for a passkey.
+detail-second-factor = The account needs a code from its authenticator app, or a passkey.
 detail-proof-used = This was used before. Try again.
-detail-bad-credentials = The e-mail address or the password is wrong.
-detail-bad-mailed-code = The code is wrong or has ended. Ask for a new one.
+detail-bad-credentials = The email address or the password is wrong.
+detail-bad-mailed-code = The code is wrong or has expired. Request a new one.
 detail-bad-second-step = This is wrong, or was used before. An app shows a new code every 30 seconds.
-detail-bad-passkey = This passkey opens no account here, or its answer has ended. Try again.
-detail-step-ended = This step has ended. Begin to sign in again.
-detail-sign-in-again = Sign in again first: this needs a session of the last hour.
+detail-bad-passkey = This passkey does not belong to an account here, or the sign-in has expired. Try again.
+detail-step-ended = This step has expired. Sign in again.
+detail-sign-in-again = Sign in again first: this needs a sign-in within the last hour.
 detail-add-factor-first = Add a passkey or an authenticator app first.
-detail-password-first = Sign in with your password first. Mail alone does not switch the second step off.
-detail-password-mailed = A new password was set by mail on { $set }. This works from { $until } on.
-detail-no-way-in = You could not sign in any more. Add a passkey or confirm your e-mail address first.
+detail-password-first = Sign in with your password first. Email alone cannot turn off two-factor authentication.
+detail-password-mailed = The password was reset by email on { $set }. This works from { $until } on.
+detail-no-way-in = You could not sign in any more. Add a passkey or confirm your email address first.
 detail-too-many-passwords = Too many wrong passwords. Please wait before you try again.
 detail-too-many-codes = Too many wrong codes. Please wait before you try again.
-detail-too-many-mails = Too many mails were asked for. Please wait before you try again.
+detail-too-many-mails = Too many emails were requested. Please wait before you try again.
 detail-rate-limited =
     { $who ->
         [key] This API key has sent too many requests. Please wait before you try again.
-        [address] This address has sent too many requests. Please wait before you try again.
+        [address] This IP address has sent too many requests. Please wait before you try again.
        *[account] This account has sent too many requests. Please wait before you try again.
     }
-detail-link-ended = This link has ended. Ask for a new one.
-detail-invitation-ended = This invitation was answered, or has ended.
+detail-link-ended = This link has expired. Request a new one.
+detail-invitation-ended = This invitation was already accepted or declined, or has expired.
 detail-end-drops-first = End or cancel your drops first.
-detail-send-parcels-first = Send the parcels of { $name } first.
-detail-no-mail = This shop sends no mail. Ask its operators.
-detail-no-passkeys-here = Browsers keep passkeys for names, and this shop is at an IP address.
+detail-send-parcels-first = Ship the orders of { $name } first.
+detail-no-mail = This shop sends no email. Contact its operators.
+detail-no-passkeys-here = Passkeys need a domain name, and this shop is at an IP address.
 detail-upgrade-first = This works once every node of the cluster has been upgraded.
 detail-creators-only = Only creators can do this.
 detail-operators-only = Only operators can do this.
@@ -200,7 +200,7 @@ detail-refresh-token-used = The refresh token was used before, so its session wa
 detail-bad-key = The API key is invalid, was revoked or has expired.
 detail-no-keys-here = No key can do this. Sign in.
 detail-key-of-site = This key only places orders for drops of one creator.
-detail-key-lacks = This key lacks the right `{ $right }`.
+detail-key-lacks = This key lacks the scope `{ $right }`.
 
 ## Products, pictures and drops.
 
@@ -210,23 +210,23 @@ detail-product-etag = Send the ETag of the product in If-Match.
 detail-changed-since = The current ETag is "{ $version }".
 detail-other-etag = If-Match has no ETag of this resource.
 detail-picture-stored = The picture was stored already, or is being removed.
-detail-pictures-full = Your pictures take { $used } of { $quota } MiB. Those that nothing shows are removed after a day.
+detail-pictures-full = Your pictures take { $used } of { $quota } MiB. Unused pictures are removed after a day.
 detail-picture-large = A picture may have at most { $most } MiB.
 detail-nothing-uploaded = Nothing was uploaded there.
 detail-no-bucket = Send the file to `POST /v1/pictures`.
 detail-pictures-busy = Too many pictures are being converted. Try again in a moment.
 detail-drop-status = The drop is { $status }.
-detail-drop-before-start = Its start, variants, postage, tax, seller and who may buy can only change before it starts.
+detail-drop-before-start = Its start, variants, shipping, tax, seller and who may buy can only change before it starts.
 detail-drop-unknown = The drop may have been created. List the drops to find out.
 detail-withdraw-most = At most { NUMBER($available, useGrouping: "false") } can be taken off sale.
-detail-drop-no-parcels = The drop needs no parcels.
+detail-drop-no-parcels = The drop needs no shipping.
 detail-drop-opens = The drop opens at { $at }.
 detail-drop-paused = The drop is paused.
 detail-drop-ended = The drop has ended.
 detail-ledger-later = The ledger is published when the drop is over.
 detail-no-ledger = This drop has no ledger: it was created before the shop kept ledgers.
 
-## Orders, the waiting list and draws.
+## Orders, the waitlist and draws.
 
 detail-limit = The limit is { NUMBER($limit, useGrouping: "false") } per customer.
 detail-sold-out = There are not enough units left.
@@ -243,7 +243,7 @@ detail-draw-open = The list of entrants is not fixed yet.
 detail-no-beacon-needed = No draw waits for the beacon here.
 detail-draw-only = Units are drawn. Enter with `PUT /v1/drops/{"{"}id{"}"}/entry`.
 detail-access-needed = This drop is for people with its code, or who have followed its creator since a date.
-detail-email-not-verified = Confirm your e-mail address first: `POST /v1/me/email/verify` sends a link.
+detail-email-not-verified = Confirm your email address first: `POST /v1/me/email/verify` sends a link.
 
 ## Payments, refunds and parcels.
 
@@ -260,16 +260,16 @@ detail-event-rejected = The event was rejected: { $why }.
 detail-no-stripe-key = This node has no key for Stripe.
 detail-charges-unread = The charges could not be read from Stripe. The node's log has the reason.
 detail-no-stripe = There is no such webhook: Stripe is not the gateway of this shop.
-detail-order-no-parcel = The order needs no parcel.
-detail-order-sent = The order was sent already.
+detail-order-no-parcel = The order needs no shipping.
+detail-order-sent = The order was already shipped.
 detail-address-key = The key that encrypted the address has just expired. Send the address again.
 detail-address-later = The creator can read the address once the order is paid.
 detail-parcel-refused =
     { $why ->
         [order] there is no such order
         [status] the order is not paid, or was refunded
-        [needless] the order needs no parcel
-       *[full] the order has { $most } parcels already
+        [needless] the order needs no shipping
+       *[full] the order has { $most } shipments already
     }
 detail-nothing-recorded = Nothing was recorded: { detail-parcel-refused }.
 
@@ -279,10 +279,10 @@ detail-endpoint-unknown = The endpoint may have been created. List the endpoints
 detail-endpoints-full = A creator has at most { $most } endpoints.
 detail-endpoint-disabled = The endpoint is disabled. Enable it first.
 detail-following-full = An account follows at most { NUMBER($most, useGrouping: "false") } creators.
-detail-mail-state = The mail is being sent already, or the invitation was answered differently.
+detail-mail-state = The email is already being sent, or the invitation already has the opposite response.
 detail-streams-full =
     { $who ->
-        [address] Too many open streams for this address.
+        [address] Too many open streams for this IP address.
        *[account] Too many open streams for this account.
     }
 detail-stream-stopping = Use another node to follow the events.
@@ -343,16 +343,16 @@ field-creator-id = must be `usr_…`
 field-notification-id = must be the id of a notification
 field-picture-id = must be a picture's id
 field-too-long-until-upgraded = is too long until every node of the cluster has been upgraded: older releases count bytes, not characters
-field-email = must be an e-mail address of at most { $most } bytes
-field-email-long = the e-mail address is too long
+field-email = must be an email address of at most { $most } bytes
+field-email-long = the email address is too long
 field-language = must be en, de, fr or es
-field-app-secret = must be that of the app
+field-app-secret = must be the secret of the authenticator app
 field-app-code-now = must be the six digits that the app shows now. If it is, the clock of the device may be wrong.
 field-app-code = must be the six digits that the app shows
-field-mailed-code = must be the six digits of the mail
-field-code-or-passkey = must be there, or `passkey`, and not both
-field-browser-keys = must be those of the browser
-field-origin = must be the beginning of an address, such as https://cora.example, and another one each time
+field-mailed-code = must be the six digits from the email
+field-code-or-passkey = is required unless `passkey` is given, and cannot be given together with it
+field-browser-keys = must be the keys of the browser's push subscription
+field-origin = must be an origin, such as https://cora.example, and must not be repeated
 field-rights-of-site = must be `buy` alone for a site
 field-site = must be a creator and one of their sites
 field-rights = must be at least one
@@ -383,7 +383,7 @@ field-after-draw = must be later than the draw at { $at }
 field-draw-at = must be after the opening, and the draw before the end
 field-main-drop = must be the id of a drop
 field-early-access = cannot be set up this way. A drop of yours can get one early access, before its sale starts. Early access needs a code or a follower date, no draw, and the same product, limit and protection. It starts before the main sale and ends when that starts. Change the limit, protection and opening time on the main drop; the protection cannot change once early access has started
-field-draw-round = must be that of the round that decides
+field-draw-round = must be the signature of the deciding round
 field-round = must be the 96 hex digits of round { $round }
 field-limit-not-now = cannot be introduced while the drop sells
 field-limit-least = must be at least { NUMBER($limit, useGrouping: "false") } while the drop sells
@@ -397,7 +397,7 @@ field-destination = must be a country of ISO 3166-1, as DE, or ZZ for all others
 field-destinations = must be at most { $most } countries
 field-not-served = must be one that the drop ships to
 field-country-stays = must stay { $country } after the payment was started
-field-access-code = is not that of this drop
+field-access-code = is not the code of this drop
 field-statement = must be one about a late purchase of this drop
 field-payment-method = must be 1 to { $most } of A-Z, a-z, 0-9, _ and -
 field-units-or-amount = cannot be given together with amount
@@ -420,7 +420,7 @@ field-url-private = the host is not on the public internet
 
 field-passkey-malformed = is not in the form that browsers send
 field-passkey-type = was made for something else
-field-passkey-challenge = answers another challenge
+field-passkey-challenge = was created for another challenge
 field-passkey-origin = was made on a page of another site
 field-passkey-site = belongs to another site
 field-passkey-touch = was used without a touch
@@ -450,7 +450,7 @@ detail-password-common-names = Common names and surnames are easy to guess.
 
 detail-picture-unreadable = This picture cannot be read.
 detail-picture-cut-off = The file is incomplete. Send it again.
-detail-picture-none = This is no picture in the format JPEG, PNG or WebP.
+detail-picture-none = This is not a JPEG, PNG or WebP picture.
 detail-picture-heic = This is a HEIC photo. Save it as JPEG, or choose “Most Compatible” in the settings of the camera.
 detail-picture-format = { $format } pictures cannot be used. Save it as JPEG, PNG or WebP.
 detail-picture-pixels = The picture has { $width } × { $height } pixels. At most 16,384 on each side and 65 million in all can be used.

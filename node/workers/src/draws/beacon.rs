@@ -130,7 +130,7 @@ impl Beacon {
         let checking = spawn_blocking(move || beacon::verify(&public_key, round, &signature));
         match checking.await {
             Ok(true) => Ok(Some(signature)),
-            _ => Err("the signature is not that of the round and the key".to_owned()),
+            _ => Err("the signature does not match the round and the key".to_owned()),
         }
     }
 }

@@ -94,7 +94,7 @@ async fn submit_beacon(backend: &dyn Backend, beacon: &Beacon, public_key: [u8; 
             Ok(Ok(_)) => tracing::info!(drop = %drop_id, round, "the beacon of a draw has come"),
             Ok(Err(rejection)) => tracing::error!(drop = %drop_id, ?rejection, "the beacon of a draw was refused"),
             // The next poll finds the draw again.
-            Err(unanswered) => tracing::debug!(%unanswered, "the beacon of a draw could not be handed in"),
+            Err(unanswered) => tracing::debug!(%unanswered, "the beacon of a draw could not be submitted"),
         }
     }
 }

@@ -96,7 +96,7 @@ impl Allowance {
             Delivery::Blocked(answer) => {
                 breaker.refusals = breaker.refusals.saturating_add(1);
                 if breaker.refusals == REFUSALS_MAX {
-                    tracing::error!(answer, "the mail relay refuses one mail after the other, so mails wait");
+                    tracing::error!(answer, "the mail relay rejects every email, so emails are queued");
                     breaker.pause();
                 }
             }

@@ -398,7 +398,7 @@ impl NewsSender {
                 // Some relays allow few connections. Then those that are open have to do.
                 Err(error) if self.connections.ready() + self.in_flight() == 0 => {
                     self.worker.set_relay_up(Priority::News, false);
-                    tracing::error!(answer = %error, "the mail relay cannot be used, and news wait");
+                    tracing::error!(answer = %error, "the mail relay cannot be used, so announcements are queued");
                 }
                 Err(_) => {}
             },

@@ -82,10 +82,10 @@ impl MailContent {
     /// For an operator who tries out the relay, in English like all that operators read.
     pub fn test() -> Self {
         MailContent {
-            subject: "The mail of your shop works".to_owned(),
+            subject: "Your shop can send email".to_owned(),
             greeting: "Hello,".to_owned(),
-            paragraphs: vec!["Receipts, codes and offers will arrive like this mail.".to_owned()],
-            reason: "You get this mail because an operator of the shop tried it out.".to_owned(),
+            paragraphs: vec!["Receipts, codes and offers will arrive like this email.".to_owned()],
+            reason: "You are receiving this email because an operator of the shop sent a test.".to_owned(),
             ..MailContent::default()
         }
     }

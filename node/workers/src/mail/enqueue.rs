@@ -82,7 +82,7 @@ impl MailWorker {
                         interval.reset_immediately();
                     }
                 }
-                Err(fault) => tracing::error!(%fault, "events could not be read for mails"),
+                Err(fault) => tracing::error!(%fault, "events could not be read for emails"),
             }
         }
     }

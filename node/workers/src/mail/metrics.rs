@@ -4,22 +4,22 @@ use super::relay::Delivery;
 
 /// Describes every metric of this module, once.
 pub fn describe() {
-    metrics::describe_counter!("livedrop_mail_total", "On the leader: mails, by result.");
+    metrics::describe_counter!("livedrop_mail_total", "On the leader: emails, by result.");
     metrics::describe_counter!(
         "livedrop_mail_missed_entries_total",
-        "On the leader: log entries that were deleted before their mails were created."
+        "On the leader: log entries that were deleted before their emails were created."
     );
     metrics::describe_gauge!(
         "livedrop_mail_relay_up",
-        "On the leader: 1 while the relay accepts mail, 0 while it refuses connections, the sender or every mail."
+        "On the leader: 1 while the relay accepts email, 0 while it rejects connections, the sender or every email."
     );
     metrics::describe_gauge!(
         "livedrop_mail_quota_used_ratio",
-        "On the leader: the mails of the last 24 hours, as a part of `mail.per_day`. 0 without a quota."
+        "On the leader: the emails of the last 24 hours, as a fraction of `mail.per_day`. 0 without a quota."
     );
     metrics::describe_gauge!(
         "livedrop_mail_oldest_due_seconds",
-        "On the leader: age of the oldest mail that is due, without invitations."
+        "On the leader: age of the oldest email that is due, without invitations."
     );
 }
 

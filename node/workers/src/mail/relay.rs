@@ -27,7 +27,7 @@ use super::{Sender, replies};
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 /// The time limit of a try.
 const TRY_TIMEOUT: Duration = Duration::from_secs(90);
-const NO_ANSWER: &str = "the relay did not answer in time";
+const NO_ANSWER: &str = "the relay did not respond in time";
 
 /// The relay and how to talk to it.
 pub struct Relay {
@@ -174,7 +174,7 @@ impl ReadyConnection {
     async fn try_to_send(&mut self, to: &Address, message: &[u8], deadline: Instant) -> Delivery {
         if !to.user().is_ascii() {
             if !self.connection.server_info().supports_feature(Extension::SmtpUtfEight) {
-                let answer = "the relay takes no addresses with such letters (SMTPUTF8)".to_owned();
+                let answer = "the relay does not accept non-ASCII addresses (SMTPUTF8)".to_owned();
                 return Delivery::Refused { answer, address: false };
             }
             let parameters = vec![MailParameter::SmtpUtfEight, MailParameter::Body(MailBodyParameter::EightBitMime)];
@@ -263,11 +263,14 @@ pub fn recipient(email: &str) -> Option<Address> {
 }
 
 fn mailbox(text: &str) -> anyhow::Result<Mailbox> {
-    let mailbox: Mailbox = text.parse().with_context(|| format!("`{text}` is no mail address"))?;
-    let email = recipient(mailbox.email.as_ref()).with_context(|| format!("`{text}` is no mail address"))?;
+    let mailbox: Mailbox = text.parse().with_context(|| format!("`{text}` is not an email address"))?;
+    let email = recipient(mailbox.email.as_ref()).with_context(|| format!("`{text}` is not an email address"))?;
     let mailbox = Mailbox::new(mailbox.name, email);
     // Otherwise no message could be written.
-    mailbox.to_string().parse::<Mailboxes>().with_context(|| format!("`{text}` has a name that mails cannot have"))?;
+    mailbox
+        .to_string()
+        .parse::<Mailboxes>()
+        .with_context(|| format!("`{text}` has a name that is not valid in an email header"))?;
     Ok(mailbox)
 }
 

@@ -121,7 +121,7 @@ impl MailWorker {
         // If this fails, only the mails of the last moment are missing.
         let _ = self.backend.linearizable().await;
         let read = read_state(&*self.backend, messaging::usage).map(|seen| seen.value);
-        read.inspect_err(|fault| tracing::error!(%fault, "recent mails could not be counted")).unwrap_or_default()
+        read.inspect_err(|fault| tracing::error!(%fault, "recent emails could not be counted")).unwrap_or_default()
     }
 
     pub(super) fn allowance(&self) -> MutexGuard<'_, Allowance> {
@@ -149,11 +149,11 @@ impl MailWorker {
         match self.backend.propose_typed("mail", command).await.map(|outcome| outcome.result) {
             Ok(Ok(reply)) => Some(reply),
             Ok(Err(rejection)) => {
-                tracing::debug!(?rejection, "a command about mails was not accepted");
+                tracing::debug!(?rejection, "a command about emails was not accepted");
                 None
             }
             Err(unanswered) => {
-                tracing::debug!(%unanswered, "a command about mails could not be committed");
+                tracing::debug!(%unanswered, "a command about emails could not be committed");
                 None
             }
         }
@@ -285,7 +285,7 @@ impl MailSender {
                 self.record(done);
             }
             if let Err(fault) = self.step().await {
-                tracing::error!(%fault, "due mails could not be read");
+                tracing::error!(%fault, "due emails could not be read");
             }
             if self.ended.is_cancelled() {
                 // No mail is begun here any more, and news that are being sent would wait for it.
@@ -385,7 +385,7 @@ impl MailSender {
                 // Some relays allow few connections. Then those that are open have to do.
                 Err(error) if self.connections.ready() == 0 && self.tasks.is_empty() && !self.ended.is_cancelled() => {
                     self.worker.set_relay_up(self.priority, false);
-                    tracing::error!(answer = %error, "the mail relay cannot be used, and mails wait");
+                    tracing::error!(answer = %error, "the mail relay cannot be used, so emails are queued");
                 }
                 Err(_) => {}
             },
@@ -409,7 +409,7 @@ async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Conn
         }
         Ok(None) => (None, Some(connection)),
         Err(error) => {
-            tracing::warn!(mail = %mail.id, error = format!("{error:#}"), "a mail could not be written");
+            tracing::warn!(mail = %mail.id, error = format!("{error:#}"), "an email could not be composed");
             (Some(Delivery::Later("the shop could not write it".to_owned())), Some(connection))
         }
     };
@@ -429,7 +429,7 @@ async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Conn
         _ => retry_in_ms(mail.tries),
     };
     if let Some(Delivery::Blocked(answer)) = &delivery {
-        tracing::warn!(mail = %mail.id, answer, "the mail relay has refused a mail, which is sent again later");
+        tracing::warn!(mail = %mail.id, answer, "the mail relay rejected an email, which is retried later");
     }
     let is_refused = matches!(delivery, Some(Delivery::Refused { address: true, .. }));
     let (state, answer) = match delivery {

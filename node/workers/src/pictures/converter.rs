@@ -189,7 +189,7 @@ mod tests {
         let mut damaged = png.clone();
         damaged[begin] = 0xff;
         let (no_picture, cut_off) =
-            ("This is no picture in the format JPEG, PNG or WebP.", "The file is incomplete. Send it again.");
+            ("This is not a JPEG, PNG or WebP picture.", "The file is incomplete. Send it again.");
         let wide = self::png(GrayImage::new(50_000, 3).into());
         let heic = "This is a HEIC photo. Save it as JPEG, or choose “Most Compatible” in the settings of the camera.";
         for (name, upload, answer) in [

@@ -8,7 +8,7 @@ use super::converter::ConvertedPicture;
 /// Describes every metric of this module, once.
 pub fn describe() {
     metrics::describe_gauge!("livedrop_pictures", "Pictures on the disk of this node.");
-    metrics::describe_gauge!("livedrop_pictures_bytes", "What the pictures on the disk of this node take.");
+    metrics::describe_gauge!("livedrop_pictures_bytes", "Disk space used by pictures on this node.");
     metrics::describe_gauge!(
         "livedrop_pictures_missing",
         "Pictures that this node should have and that no other node has either."
@@ -16,7 +16,7 @@ pub fn describe() {
     metrics::describe_counter!("livedrop_picture_uploads_total", "Uploaded pictures, by outcome.");
     metrics::describe_counter!(
         "livedrop_pictures_removed_total",
-        "On the leader: pictures that were removed because nothing showed them."
+        "On the leader: pictures that were removed because they were unused."
     );
 }
 

@@ -77,8 +77,7 @@ impl Message {
     /// For the owner of a device who tries it out, by the command line and so in English.
     pub fn test() -> Self {
         let body = "You will hear from the creators you follow.";
-        let content =
-            json!({ "title": "Alerts work here", "body": body, "url": "/settings", "tag": "test", "silent": false });
+        let content = json!({ "title": "Push notifications work on this device", "body": body, "url": "/settings", "tag": "test", "silent": false });
         Message::new(&content, 60, "high")
     }
 

@@ -111,7 +111,7 @@ enum Outcome {
 impl PushSender {
     /// `contact` is an `https:` or `mailto:` URL, for the operators of push services.
     pub fn new(settings: &Settings, contact: String) -> anyhow::Result<Self> {
-        metrics::describe_counter!("livedrop_push_total", "Pushes to browsers, by result.");
+        metrics::describe_counter!("livedrop_push_total", "Push notifications, by result.");
         let inner = Inner {
             connector: Connector::new(settings).context("creating the client for push services")?,
             allow_private: settings.allow_private,
@@ -235,9 +235,9 @@ impl Inner {
         };
         let (delivered, detail) = match answer.map(|answer| (answer.status, answer.reason)) {
             Ok((200..=299, _)) => (true, "the push service has taken it".to_owned()),
-            Ok((404 | 410, _)) => (false, "the browser gets no alerts any more".to_owned()),
-            Ok((status, Some(reason))) => (false, format!("the push service answered {status}: {reason}")),
-            Ok((status, None)) => (false, format!("the push service answered {status}")),
+            Ok((404 | 410, _)) => (false, "the push subscription has expired".to_owned()),
+            Ok((status, Some(reason))) => (false, format!("the push service responded with {status}: {reason}")),
+            Ok((status, None)) => (false, format!("the push service responded with {status}")),
             Err(why) => (false, why),
         };
         PushTest { service: host.unwrap_or_default(), delivered, detail }
@@ -283,7 +283,7 @@ impl Inner {
             return answer;
         }
         let Ok(_slow_place) = self.slow_requests.try_acquire() else {
-            return Err(NoAnswer::lost("too many push services do not answer"));
+            return Err(NoAnswer::lost("too many push services do not respond"));
         };
         drop(place);
         sending.await

@@ -261,8 +261,8 @@ mod tests {
         );
         let why = |at: usize| read[at].1.clone().expect_err("it is not understood");
         assert!(read[0].1.is_ok() && read.len() == 4);
-        assert_eq!((read[1].0.as_str(), why(1).as_str()), ("line 3", "`nobody` is not an e-mail address"));
-        assert_eq!((read[2].0.as_str(), why(2).as_str()), ("line 4", "there is no e-mail address"));
+        assert_eq!((read[1].0.as_str(), why(1).as_str()), ("line 3", "`nobody` is not an email address"));
+        assert_eq!((read[2].0.as_str(), why(2).as_str()), ("line 4", "there is no email address"));
         assert!(why(3).contains("`administrator` is no role here"));
     }
 

@@ -20,8 +20,8 @@ use crate::rest::seller_details::SellerDetails;
 pub struct NewDrop {
     /// `prd_…`, one of the creator's own. A draft is published by the drop.
     pub product_id: String,
-    /// In the past or absent: live at once. A time may name a place instead of an offset, as
-    /// `2027-06-15T18:00[Europe/Berlin]`: it is local time there, and the drop keeps the place as its `time_zone`.
+    /// In the past or absent: live at once. A time may name a time zone instead of an offset, such as
+    /// `2027-06-15T18:00[Europe/Berlin]`, which becomes the drop's `time_zone`.
     #[schema(format = DateTime)]
     pub starts_at: Option<String>,
     /// After `starts_at`; absent: never.
@@ -33,7 +33,7 @@ pub struct NewDrop {
     /// Units of a single variant, whose sku is `default`; 1 to 1,000,000,000. Either this or `items`.
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
-    /// The most units one customer may hold and buy; 0, the default, is no limit.
+    /// The maximum number of units that one customer may hold and buy; 0, the default, is no limit.
     #[serde(default)]
     #[builder(default)]
     #[schema(minimum = 0, maximum = 4_294_967_295_u32, default = 0)]
@@ -46,10 +46,10 @@ pub struct NewDrop {
     #[builder(default)]
     #[schema(minimum = 0, maximum = 1_000_000_000, default = 0)]
     pub low_stock_threshold: u64,
-    /// The countries that it is sent to, each once, at most 60. Absent or empty: the drop needs no parcel.
+    /// The countries that it ships to, each once, at most 60. Absent or empty: no shipping.
     #[schema(max_items = 60)]
     pub ships_to: Option<Vec<Destination>>,
-    /// The day by which everything is sent.
+    /// The ship-by date.
     #[schema(format = Date, example = "2027-03-14")]
     pub ships_by: Option<String>,
     /// The tax that the price includes, in percent, as in `19`.
@@ -59,10 +59,10 @@ pub struct NewDrop {
     #[schema(max_length = 500)]
     pub seller: Option<String>,
     /// How long an offer of the waitlist lasts, in seconds, 600 to 604,800. When absent, a day in a shop that sends
-    /// mail; otherwise `hold_seconds`, at least 600.
+    /// email; otherwise `hold_seconds`, at least 600.
     #[schema(minimum = 600, maximum = 604_800)]
     pub offer_seconds: Option<u32>,
-    /// Whether only accounts with a confirmed e-mail address may order.
+    /// Whether only accounts with a confirmed email address may order.
     pub verified_email: Option<bool>,
     /// `true`: `per_customer_limit`, which must be set, also applies per mailbox and per card. This includes
     /// `verified_email`, which alone makes the limit apply per mailbox.
@@ -72,10 +72,11 @@ pub struct NewDrop {
     /// With `mode` `draw`: when entries close, after `starts_at`. The draw comes ten minutes later, before `ends_at`.
     #[schema(format = DateTime)]
     pub draw_at: Option<String>,
-    /// Only who knows this code may order. Upper and lower case are the same.
+    /// Only buyers with this code may order. Case is ignored.
     #[schema(min_length = 6, max_length = 64)]
     pub access_code: Option<String>,
-    /// Only who has followed the creator since then may order. With a code, too, one of them is enough.
+    /// Only accounts that have followed the creator since this time may order. If there is also a code, either is
+    /// enough.
     #[schema(format = DateTime)]
     pub followers_since: Option<String>,
     /// `drp_…`: makes this drop the early access of that one, whose sale has not started. It needs `access_code` or
@@ -97,7 +98,7 @@ pub struct NewDrop {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ChangeDrop {
-    /// A place that it names instead of an offset becomes the drop's `time_zone`.
+    /// A time zone that it names instead of an offset becomes the drop's `time_zone`.
     #[schema(format = DateTime)]
     pub starts_at: Option<String>,
     #[schema(format = DateTime)]
@@ -110,7 +111,7 @@ pub struct ChangeDrop {
     pub hold_seconds: Option<u32>,
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub low_stock_threshold: Option<u64>,
-    /// The countries that it is sent to. None: the drop needs no parcel.
+    /// The countries that it ships to. Empty: no shipping.
     #[schema(max_items = 60)]
     pub ships_to: Option<Vec<Destination>>,
     /// An empty text removes it.
@@ -150,28 +151,28 @@ pub struct Drop {
     pub status: DropStatus,
     #[schema(format = DateTime)]
     pub starts_at: String,
-    /// Null for a drop without an end.
+    /// Null for a drop without an end time.
     #[schema(format = DateTime, required)]
     #[serialize_always]
     pub ends_at: Option<String>,
     /// In the order in which they were given.
     pub items: Vec<Item>,
-    /// The most units one customer may hold and buy; 0 is no limit.
+    /// The maximum number of units that one customer may hold and buy; 0 is no limit.
     pub per_customer_limit: u32,
     /// How long units are held for an order, in seconds.
     pub hold_seconds: u32,
     /// Followers are notified once when this many units or fewer are left; 0 is never.
     pub low_stock_threshold: u64,
-    /// The time zone in which its times were given, as `Europe/Berlin`; that of the shop when they named none, and
-    /// absent if that is UTC. Receipts are dated in it, so it stays once the drop has opened.
+    /// The time zone in which its times were given, such as `Europe/Berlin`; the shop's time zone when they named none,
+    /// and absent if that is UTC. Receipts are dated in it, so it stays once the drop has opened.
     pub time_zone: Option<String>,
     #[schema(format = DateTime)]
     pub created_at: String,
-    /// The countries that it is sent to; absent if it needs no parcel.
+    /// The countries that it ships to; absent if it needs no shipping.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub ships_to: Vec<Destination>,
-    /// The day by which everything is sent.
+    /// The ship-by date.
     #[schema(format = Date)]
     pub ships_by: Option<String>,
     /// Why `ships_by` was moved last.
@@ -184,13 +185,13 @@ pub struct Drop {
     pub seller_details: Option<SellerDetails>,
     /// How long an offer of the waitlist lasts, in seconds; absent: `hold_seconds`, at least 600.
     pub offer_seconds: Option<u32>,
-    /// `true` if only accounts with a confirmed e-mail address may order; absent otherwise.
+    /// `true` if only accounts with a confirmed email address may order; absent otherwise.
     pub verified_email: Option<bool>,
     /// `true` if the drop is protected; absent otherwise.
     pub protected: Option<bool>,
     /// The checks that run or ran; absent if the limit applies per account only.
     pub checks: Option<DropChecks>,
-    /// Absent if those who come first get the units.
+    /// Absent for first come, first served.
     pub draw: Option<DropDraw>,
     /// Units that the creator took off sale; absent if there are none.
     pub set_aside: Option<u64>,

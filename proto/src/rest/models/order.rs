@@ -25,9 +25,9 @@ pub struct Order {
     pub sku: String,
     /// Units.
     pub quantity: u32,
-    /// Of one unit.
+    /// The unit price.
     pub unit_price: Money,
-    /// Of all units, and the postage.
+    /// The total for all units, including shipping.
     pub amount: Money,
     pub status: OrderStatus,
     #[schema(format = DateTime)]
@@ -38,8 +38,8 @@ pub struct Order {
     /// The log index that placed it. Orders of all nodes are decided in this order.
     #[schema(value_type = String)]
     pub log_index: Wide,
-    /// Absent before a payment began, and in lists. Those of a drop's orders have it where a part was refunded or the
-    /// charge is disputed.
+    /// Absent before a payment began, and in lists. In the list of a drop's orders it is present if a part was refunded
+    /// or the charge is disputed.
     pub payment: Option<Payment>,
     /// `true` if the drop is protected and the gateway has no fingerprint for the card, so that the limit per card was
     /// not checked. Absent otherwise, and wherever `payment` is.
@@ -49,7 +49,7 @@ pub struct Order {
     /// When a withdrawal notice was received. Absent if there is none, or if the buyer revoked it.
     #[schema(format = DateTime)]
     pub withdrawn_at: Option<String>,
-    /// Absent if the order needs no parcel.
+    /// Absent if the order needs no shipping.
     pub shipping: Option<OrderShipping>,
     /// Only when the drop's creator reads a `confirmed` order, and only while the buyer's account is open. An API key
     /// needs the scope `fulfil`.

@@ -21,18 +21,18 @@ pub struct NewProduct {
     #[builder(default)]
     #[schema(max_length = 20_000)]
     pub description: String,
-    /// An `https` address, at most 2,000 characters: pages show no others.
+    /// An `https` URL, at most 2,000 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_length = 2_000, format = "uri")]
     pub image_url: Option<String>,
-    /// Of one unit.
+    /// The unit price.
     pub price: Money,
     /// At most 16, each 1 to 64 characters without control characters.
     #[serde(default)]
     #[builder(default)]
     #[schema(max_items = 16)]
     pub tags: Vec<String>,
-    /// `pic_…`: at most 8, the first one stands for the product.
+    /// `pic_…`: at most 8, the first is the main picture.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     #[schema(max_items = 8)]
@@ -61,15 +61,15 @@ pub struct ChangeProduct {
     /// At most 20,000 characters.
     #[schema(max_length = 20_000)]
     pub description: Option<String>,
-    /// An `https` address, at most 2,000 characters; an empty text takes the picture away.
+    /// An `https` URL, at most 2,000 characters; an empty string removes the picture.
     #[schema(max_length = 2_000)]
     pub image_url: Option<String>,
-    /// Of one unit.
+    /// The unit price.
     pub price: Option<Money>,
     /// At most 16, each 1 to 64 characters without control characters; replaces all tags.
     #[schema(max_items = 16)]
     pub tags: Option<Vec<String>>,
-    /// `pic_…`: at most 8, the first one stands for the product. Replaces all.
+    /// `pic_…`: at most 8, the first is the main picture. Replaces all.
     #[schema(max_items = 8)]
     pub pictures: Option<Vec<String>>,
     /// At most 2,000 characters; an empty text removes it.
@@ -93,14 +93,14 @@ pub struct Product {
     /// Null without a picture.
     #[schema(required)]
     pub image_url: Option<String>,
-    /// Of one unit.
+    /// The unit price.
     pub price: Money,
     pub tags: Vec<String>,
     /// Taken out of the shop: it can be read, not sold.
     pub retired: bool,
     #[schema(format = DateTime)]
     pub created_at: String,
-    /// `pic_…`, the first one stands for it.
+    /// `pic_…`, the first is the main picture.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub pictures: Vec<String>,

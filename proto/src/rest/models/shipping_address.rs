@@ -22,7 +22,7 @@ pub struct ShippingAddress {
     pub line1: String,
     #[schema(max_length = 200)]
     pub line2: Option<String>,
-    /// Empty where there are none.
+    /// Empty in countries without postal codes.
     #[serde(default)]
     #[builder(default)]
     #[schema(max_length = 20, example = "01067")]

@@ -36,7 +36,7 @@ pub const PASSKEYS_MAX: usize = 10;
 pub const CREDENTIAL_ID_MAX: usize = 1_023;
 /// The longest public key of a passkey, in bytes: an RSA key with 8,192 bits fits.
 pub const PUBLIC_KEY_MAX: usize = 1_100;
-/// How long after a password reset by mail two-factor authentication cannot be switched off by mail. Otherwise the
+/// How long after a password reset by email two-factor authentication cannot be turned off by email. Otherwise the
 /// mailbox alone would open the account.
 pub const MAIL_RESET_PAUSE_MS: u64 = 3 * 86_400_000;
 

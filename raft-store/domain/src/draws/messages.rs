@@ -165,7 +165,7 @@ pub enum Event {
         #[n(6)]
         round_at: Timestamp,
     },
-    /// Each entrant has a place.
+    /// The draw has taken place, and each entrant has a position.
     #[n(1)]
     Drawn {
         #[n(0)]

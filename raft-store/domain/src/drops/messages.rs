@@ -411,7 +411,7 @@ pub enum Event {
         #[n(6)]
         items: Option<Vec<Item>>,
     },
-    /// One event for all who wait for a parcel.
+    /// The ship-by date was postponed. One event for all buyers of unshipped orders.
     #[n(9)]
     Delayed {
         #[n(0)]

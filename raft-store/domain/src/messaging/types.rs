@@ -28,7 +28,7 @@ pub const SENDING_MS: u64 = 120_000;
 pub const RANGES_MAX: usize = 64;
 /// The maximum number of people that a creator may invite, ever.
 pub const INVITATIONS_MAX: u64 = 100_000;
-/// The retention of mails.
+/// The retention of emails.
 pub const RETENTION_MS: u64 = 30 * 86_400_000;
 /// A reminder is made on the day before the start. One that is older than this when the drop opens was about another day.
 const REMINDED_MS: u64 = 2 * 86_400_000;

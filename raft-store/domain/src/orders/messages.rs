@@ -144,7 +144,7 @@ pub enum Event {
     /// All of the money was returned, at once or by the last of several refunds.
     #[n(6)]
     Refunded(#[n(0)] OrderSummary),
-    /// A parcel was sent. One event per parcel.
+    /// The order was shipped. One event per shipment.
     #[n(7)]
     Shipped(#[n(0)] OrderSummary),
     /// Some units, or a part of the amount, were refunded, and not everything yet. One event per refund.

@@ -33,7 +33,7 @@ const RETRY_AFTER_S: u64 = 3_600;
 
 /// Report content that is illegal or breaks the shop's terms.
 ///
-/// No account is needed. If the shop sends mail, the reporter gets a confirmation and later the decision, in the
+/// No account is needed. If the shop sends email, the reporter gets a confirmation and later the decision, in the
 /// language of `Accept-Language`. Only operators can read the report. It removes nothing until one of them decides.
 #[utoipa::path(post, path = "/v1/abuse_reports", operation_id = "create_abuse_report", tag = "reports",
     params(OptionalIdempotencyKey), request_body = api::NewAbuseReport, responses(

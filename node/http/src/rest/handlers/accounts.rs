@@ -211,7 +211,8 @@ pub async fn ensure_no_legacy_spelling(state: &AppState, email: &str) -> Result<
 
 /// Change the password.
 ///
-/// Needs the current password. An account without one sends an empty one, within an hour of signing in. All other sessions of the account are closed.
+/// Needs the current password. An account without a password sends an empty string, within an hour of signing in. All
+/// other sessions of the account are closed.
 #[utoipa::path(put, path = "/v1/me/password", operation_id = "change", tag = "accounts", security(("bearer" = [])), request_body = api::ChangePassword, responses(
     (status = 204, description = "The password was changed. This session stays open."),
     (status = 401, description = "`bad_credentials`: the current password is wrong.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
@@ -265,9 +266,9 @@ async fn first_password_owner(state: &AppState, caller: &Caller) -> Result<Accou
 
 /// Remove the password.
 ///
-/// For those who sign in by a passkey or by mailed codes. All other sessions of the account are closed.
+/// For accounts that sign in with a passkey or with emailed codes. All other sessions of the account are closed.
 #[utoipa::path(delete, path = "/v1/me/password", operation_id = "remove_password", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 204, description = "There is none any more. This session stays open."),
+    (status = 204, description = "The password was removed. This session stays open."),
     (status = 403, description = "`sign_in_again`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: there is no other way to sign in.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
     Problems,

@@ -61,8 +61,7 @@ pub async fn hash(
 
 /// Drain this node.
 ///
-/// `/readyz` reports it as not ready, and it hands over leadership. It still answers requests. A restart ends the
-/// drain.
+/// `/readyz` reports it as not ready, and it hands over leadership. It still serves requests. A restart ends the drain.
 #[utoipa::path(put, path = "/v1/admin/drain", operation_id = "begin", tag = "operations", security(("bearer" = [])), responses(
     (status = 204, description = "The node reports that it is not ready."),
     Problems,

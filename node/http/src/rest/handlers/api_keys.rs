@@ -50,8 +50,8 @@ pub async fn list(State(state): State<AppState>, caller: Caller, headers: Header
 
 /// Create an API key.
 ///
-/// A program sends it as `Authorization: Bearer ldk_…`, and may do with it what its rights say. It is shown only once.
-/// Needs a sign-in of the last hour, but for a key with a `site`: that one can only place orders.
+/// Clients send it as `Authorization: Bearer ldk_…`. Its scopes (`rights`) limit what it can do. It is shown only once.
+/// Needs a sign-in within the last hour, except for a key with a `site`, which can only place orders.
 #[utoipa::path(post, path = "/v1/me/api_keys", operation_id = "create_api_key", tag = "accounts", security(("bearer" = [])), request_body = api::NewApiKey, responses(
     (status = 201, description = "The key, with its secret.", body = api::ApiKey),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
@@ -119,7 +119,7 @@ pub async fn sites(
 /// Set the sites on which the caller sells.
 ///
 /// Pages there may show the caller's drops, and place orders with the API key that a visitor has allowed. The list
-/// replaces the one before.
+/// replaces the previous one.
 #[utoipa::path(put, path = "/v1/me/sites", operation_id = "set_sites", tag = "creators", security(("bearer" = [])), request_body = api::Sites, responses(
     (status = 200, description = "The origins, as browsers write them.", body = api::Sites),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),

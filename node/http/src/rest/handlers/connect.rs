@@ -93,7 +93,7 @@ pub async fn onboard(
 
 /// Set the status of the caller's sandbox account.
 ///
-/// It stands for Stripe's review, and exists only with the sandbox gateway.
+/// It simulates Stripe's review, and exists only with the sandbox gateway.
 #[utoipa::path(put, path = "/v1/me/seller/sandbox_account", operation_id = "review_sandbox_account", tag = "creators", security(("bearer" = [])), request_body = api::SandboxReview, responses(
     (status = 200, description = "The fee, and the account with its new status.", body = api::SellerPayments),
     (status = 404, description = "`not_found`: the caller has no sandbox account.", body = rest::Problem, content_type = "application/problem+json"),

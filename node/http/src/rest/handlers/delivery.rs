@@ -28,15 +28,15 @@ use crate::rest::{AppState, error_codes};
 use livedrop_schema::format;
 use livedrop_schema::order_json::{receipt_shape, tracking_link};
 
-/// Record a parcel that was sent.
+/// Record a shipment.
 ///
-/// The same carrier and number are recorded once, so the request can be repeated; a new link replaces the recorded one.
-/// An order can have several parcels.
+/// The same carrier and tracking number are recorded once, so the request can be repeated; a new link replaces the
+/// recorded one. An order can have several shipments.
 #[utoipa::path(post, path = "/v1/orders/{id}/shipments", operation_id = "ship_order", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`")), request_body = api::NewShipment, responses(
-    (status = 200, description = "All parcels of the order.", body = List<api::Shipment>),
+    (status = 200, description = "All shipments of the order.", body = List<api::Shipment>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the order is not paid, was refunded or needs no parcel.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the order is not paid, was refunded or needs no shipping.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -64,7 +64,7 @@ pub async fn ship(
     Ok(shipments_response(sent.value).at(index))
 }
 
-/// List the parcels of an order, in the order in which they were sent.
+/// List the shipments of an order, oldest first.
 ///
 /// Only for the buyer, the creator of the drop and operators.
 #[utoipa::path(get, path = "/v1/orders/{id}/shipments", operation_id = "list_shipments", tag = "orders", security(("bearer" = [])),

@@ -107,7 +107,7 @@ pub async fn read(
 /// Has no effect if the caller has not entered.
 #[utoipa::path(delete, path = "/v1/drops/{id}/entry", operation_id = "leave_draw", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 204, description = "The account takes no part."),
+    (status = 204, description = "The account has no entry."),
     (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`draw_closed`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -126,7 +126,7 @@ pub async fn leave(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Read the list of entrants of a draw, with everything that is needed to repeat it.
+/// Read the list of entrants of a draw, with everything that is needed to verify it.
 ///
 /// The list never changes. `livedropctl draw verify` checks the file, and so does the page of the draw.
 #[utoipa::path(get, path = "/v1/drops/{id}/draw", operation_id = "read_draw", tag = "drops",
@@ -209,16 +209,17 @@ fn read_entries(
     }
 }
 
-/// Hand in the beacon that decides a draw.
+/// Submit the beacon value that decides a draw.
 ///
-/// The nodes fetch it themselves. If they cannot, anybody may bring it: a round has one valid signature, so that who
-/// brings it decides nothing. If it comes while entries are open, the clock of the shop is late, and the draw fails.
+/// The nodes normally fetch it. If they cannot, anybody may submit it: a round has only one valid signature, so the
+/// sender cannot influence the result. If it arrives while entries are open, the shop's clock is behind, and the draw
+/// fails.
 #[utoipa::path(post, path = "/v1/drops/{id}/beacon", operation_id = "hand_in_beacon", tag = "drops",
     params(("id" = String, Path, description = "`drp_…`")), request_body = api::HandIn, responses(
-    (status = 204, description = "The draw takes its course."),
+    (status = 204, description = "The beacon was accepted, and the draw proceeds."),
     (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: no draw waits for it.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`: it is not that of the round that decides.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 422, description = "`invalid_request`: the signature is not for the deciding round.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn hand_in(

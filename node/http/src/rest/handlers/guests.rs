@@ -27,16 +27,16 @@ const SECRET_KEY_MIN: usize = 20;
 
 /// Create an account from an email address alone, and sign it in.
 ///
-/// No mail is sent: the first receipt has the link that confirms the address. Until then the guest cannot enter draws or
-/// order from drops that are free or need a confirmed address, and is closed after a week if it has bought nothing.
+/// No email is sent: the first receipt has the link that confirms the address. Until then the guest cannot enter draws
+/// or order from drops that are free or need a confirmed address, and is closed after a week if it has bought nothing.
 ///
-/// The first sign-in by a mailed code makes it an ordinary account and ends this session, which may be a stranger's. Before
-/// that, API keys, passkeys, two-factor authentication and selling are refused with `sign_in_again`.
+/// The first sign-in by an emailed code makes it an ordinary account and ends this session, which may be a stranger's.
+/// Before that, API keys, passkeys, two-factor authentication and selling are refused with `sign_in_again`.
 #[utoipa::path(post, path = "/v1/guests", operation_id = "create_guest", tag = "accounts",
     params(("Idempotency-Key" = Option<String>, Header, min_length = 20, max_length = 255, description = "Random, and as secret as a password: for up to an hour, the same key and address return the same session.")),
     request_body = NewGuest, responses(
     (status = 201, description = "The session.", body = api::Session),
-    (status = 409, description = "`email_taken`: sign in by a mailed code instead. `wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`email_taken`: sign in with an emailed code instead. `wrong_status`: the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 429, description = "`too_many_requests`: too many guests from this IP address.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -93,9 +93,10 @@ pub fn repeatable_token(state: &AppState, headers: &HeaderMap, subject: &str) ->
 #[utoipa::path(put, path = "/v1/me/unconfirmed_email", operation_id = "correct_email", tag = "accounts", security(("bearer" = [])), request_body = api::NewEmail, responses(
     (status = 200, description = "The account.", body = api::Account),
     (status = 403, description = "`sign_in_again`, except for guests.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`email_taken`: orders cannot be moved to another account. `wrong_status`: the address is confirmed or was corrected too often, or the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`email_taken`: orders cannot be moved to another account. `wrong_status`: the \
+                                  address is confirmed or was corrected too often, or the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many mails were asked for.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 429, description = "`too_many_requests`: too many emails were requested.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn correct_email(

@@ -26,9 +26,9 @@ use livedrop_schema::format;
 
 /// List the caller's notifications, newest first.
 ///
-/// They are about the caller's orders, about drops whose parcels the caller waits for, and about drops of followed
-/// creators since the caller follows them. Types that begin with `seller.` are about the caller's own drops.
-/// A page may have fewer than `limit` entries although there is a next one.
+/// They are about the caller's orders, about drops with the caller's unshipped orders, and about drops of followed
+/// creators since the caller follows them. Types that begin with `seller.` are about the caller's own drops. A page may
+/// have fewer than `limit` entries although there is a next one.
 #[utoipa::path(get, path = "/v1/me/notifications", operation_id = "list_notifications", tag = "notifications", security(("bearer" = [])), params(Page), responses(
     (status = 200, description = "A page.", body = rest::List<api::Notification>),
     Problems,

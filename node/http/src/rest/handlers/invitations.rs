@@ -44,7 +44,7 @@ const KEEP_DAYS: u32 = 14;
 
 /// Count the caller's invitations.
 #[utoipa::path(get, path = "/v1/me/invitations", operation_id = "count_invitations", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "How many people were asked, and what they have answered.", body = api::InvitationCounts),
+    (status = 200, description = "How many people were invited, and their responses.", body = api::InvitationCounts),
     Problems,
 ))]
 pub async fn counts(
@@ -78,12 +78,13 @@ pub async fn delivery(
 
 /// Invite people to follow the caller.
 ///
-/// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`, as mail tools and shops export it. Each
-/// person is asked once by mail, and decides. Those who have unsubscribed there are not asked. The request can be repeated.
+/// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`, as email tools and shops export it.
+/// Each person is asked once by email, and decides. Those who have unsubscribed there are not asked. The request can be
+/// repeated.
 #[utoipa::path(post, path = "/v1/me/invitations", operation_id = "invite_people", tag = "creators", security(("bearer" = [])),
     request_body(content((api::InvitePeople = "application/json"), (String = "text/csv"))), responses(
-    (status = 200, description = "What became of the list.", body = api::PeopleInvited),
-    (status = 409, description = "`email_not_verified`; `wrong_status`: the shop sends no mail, or too many invitations bounced.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 200, description = "The result of the import.", body = api::PeopleInvited),
+    (status = 409, description = "`email_not_verified`; `wrong_status`: the shop sends no email, or too many invitations bounced.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`: the body cannot be read, or has too many people.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -111,11 +112,11 @@ pub async fn invite(
     Ok(ApiResponse::ok(&summary).at(index))
 }
 
-/// Read an invitation, by the link in its mail.
+/// Read an invitation, by the link in its email.
 #[utoipa::path(get, path = "/v1/invitations/{id}", operation_id = "read_invitation", tag = "creators",
     params(("id" = String, Path, description = "`inv_…`")), responses(
     (status = 200, description = "Who asks whom.", body = api::Invitation),
-    (status = 404, description = "`not_found`: it was answered, or has ended.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 404, description = "`not_found`: it was already accepted or declined, or has expired.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn read(State(state): State<AppState>, Path(id): Path<String>) -> Result<ApiResponse, Problem> {
@@ -134,16 +135,17 @@ pub async fn read(State(state): State<AppState>, Path(id): Path<String>) -> Resu
     Ok(ApiResponse::ok(&response).at(read.index))
 }
 
-/// Answer an invitation, by the link in its mail.
+/// Accept or decline an invitation, with the link in its email.
 ///
-/// Who accepts follows the creator, with a new account if the address has none. It has no password: its owner signs in
-/// by a code, or sets one by `POST /v1/password_resets`. An account whose address is not confirmed gets a mail for that.
-/// Who declines is not invited by any creator again. The same answer can be repeated.
+/// Accepting follows the creator, and creates an account if the email address has none. That account has no password:
+/// its owner signs in with a code, or sets one with `POST /v1/password_resets`. An account with an unconfirmed email
+/// address gets a confirmation email. After declining, the recipient is not invited by any creator again. The request
+/// can be repeated.
 #[utoipa::path(put, path = "/v1/invitations/{id}", operation_id = "answer_invitation", tag = "creators",
     params(("id" = String, Path, description = "`inv_…`")), request_body = api::AnswerInvitation, responses(
-    (status = 204, description = "The answer counts."),
+    (status = 204, description = "The response was recorded."),
     (status = 404, description = "`not_found`: it has ended.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: it was answered differently; `too_many_followed`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: it already has the opposite response; `too_many_followed`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]

@@ -44,10 +44,10 @@ use livedrop_workers::mail::links::{self, Purpose};
 use livedrop_workers::push;
 use livedrop_workers::webhooks::address::Address;
 
-/// Ask for a mail that confirms the caller's address.
+/// Request a confirmation email for the caller's email address.
 #[utoipa::path(post, path = "/v1/me/email/verify", operation_id = "request_email_verification", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 202, description = "A mail is sent, unless the address is confirmed already or one was sent a moment ago."),
-    (status = 409, description = "`wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 202, description = "An email is sent, unless the address is confirmed already or one was sent a moment ago."),
+    (status = 409, description = "`wrong_status`: the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn request_verification(
@@ -60,13 +60,13 @@ pub async fn request_verification(
     propose_mail(&state, &context, caller.account_id(), Kind::VerifyEmail, None).await
 }
 
-/// Read which account the link in a mail confirms.
+/// Read which account a confirmation link belongs to.
 ///
-/// A stranger may have opened it with this address.
+/// Somebody else may have created the account with this email address.
 #[utoipa::path(get, path = "/v1/email_verifications/{token}", operation_id = "read_email_verification", tag = "accounts",
     params(("token" = String, Path, description = "The last part of the link.")), responses(
     (status = 200, description = "The account.", body = rest::accounts::Account),
-    (status = 404, description = "`not_found`: the link has ended.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn read_verification(
@@ -77,15 +77,15 @@ pub async fn read_verification(
     Ok(ApiResponse::ok(&account_shape(&account)))
 }
 
-/// Say that a stranger has opened the account, by the link in a mail.
+/// Report that somebody else created the account, with the link in an email.
 ///
-/// For those whose address was used. All sessions and API keys of the account end, and so do its password, its passkeys
-/// and its second step. It can only be entered by mail from then on. A guest account loses the address instead, and keeps
-/// its session and orders: its buyer may only have mistyped.
+/// For the owner of the email address. All sessions, API keys and passkeys of the account are revoked, and its password
+/// and two-factor authentication are removed. After that, signing in is only possible by email. A guest account loses
+/// the email address instead, and keeps its session and orders, because its buyer may just have mistyped.
 #[utoipa::path(delete, path = "/v1/email_verifications/{token}", operation_id = "disown_account", tag = "accounts",
     params(("token" = String, Path, description = "The last part of the link.")), responses(
-    (status = 204, description = "The stranger is out. The address is not confirmed."),
-    (status = 404, description = "`not_found`: the link has ended, or the address was confirmed.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 204, description = "The other person has lost access. The email address is not confirmed."),
+    (status = 404, description = "`not_found`: the link has expired, or the address was confirmed.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn disown(
@@ -116,11 +116,11 @@ pub async fn disown(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Confirm an e-mail address by the link in a mail.
+/// Confirm an email address with the link in an email.
 #[utoipa::path(put, path = "/v1/email_verifications/{token}", operation_id = "verify_email", tag = "accounts",
     params(("token" = String, Path, description = "The last part of the link.")), responses(
     (status = 204, description = "The address is confirmed."),
-    (status = 404, description = "`not_found`: the link has ended.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn verify_email(
@@ -133,13 +133,13 @@ pub async fn verify_email(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Ask for a mail with a link to set a new password.
+/// Request a password reset email.
 ///
-/// The answer is the same whether or not the address has an account.
+/// The response is the same whether or not the email address has an account.
 #[utoipa::path(post, path = "/v1/password_resets", operation_id = "request_password_reset", tag = "accounts", request_body = api::MailRequest, responses(
-    (status = 202, description = "If there is an account, it gets a mail."),
-    (status = 409, description = "`wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many mails were asked for.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 202, description = "If there is an account, it gets an email."),
+    (status = 409, description = "`wrong_status`: the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 429, description = "`too_many_requests`: too many emails were requested.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn request_password_reset(
@@ -150,14 +150,14 @@ pub async fn request_password_reset(
     request_mail(&state, &context, &body.email, Kind::ResetPassword).await
 }
 
-/// Set a new password by the link in a mail.
+/// Set a new password with the link in an email.
 ///
-/// Closes all sessions of the account, and ends the link. Passkeys and API keys from before the address was first
-/// confirmed end, too, because a stranger may have opened the account with it.
+/// Closes all sessions of the account, and invalidates the link. Passkeys and API keys from before the email address
+/// was first confirmed are revoked too, because somebody else may have created the account.
 #[utoipa::path(put, path = "/v1/password_resets/{token}", operation_id = "reset_password", tag = "accounts",
     params(("token" = String, Path, description = "The last part of the link.")), request_body = api::NewPassword, responses(
     (status = 204, description = "The password was changed. Sign in with it."),
-    (status = 404, description = "`not_found`: the link has ended.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`, `weak_password`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -191,13 +191,13 @@ pub async fn reset_password(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Ask for a mail with a code to sign in.
+/// Request a sign-in code by email.
 ///
-/// The answer is the same whether or not the address has an account.
+/// The response is the same whether or not the email address has an account.
 #[utoipa::path(post, path = "/v1/sign_in_codes", operation_id = "request_sign_in_code", tag = "sessions", request_body = api::MailRequest, responses(
-    (status = 202, description = "If there is an account, it gets a mail."),
-    (status = 409, description = "`wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many mails were asked for.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 202, description = "If there is an account, it gets an email."),
+    (status = 409, description = "`wrong_status`: the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 429, description = "`too_many_requests`: too many emails were requested.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn request_sign_in_code(
@@ -208,19 +208,19 @@ pub async fn request_sign_in_code(
     request_mail(&state, &context, &body.email, Kind::SignInCode).await
 }
 
-/// Sign in by the code in a mail.
+/// Sign in with an emailed code.
 ///
-/// A code is good for ten minutes and once. After some wrong ones it ends. If the account asks for a second step, the
-/// problem `second_factor_required` has a `ticket` for it.
+/// A code is valid once, for ten minutes, and is invalidated after several wrong attempts. With two-factor
+/// authentication, the problem `second_factor_required` has a `ticket` for the next request.
 ///
-/// If it is the first proof of the address, all that has opened the account before ends, since it may be a stranger's:
-/// password, other sessions, API keys, passkeys and second step. `POST /v1/password_resets` helps to a new password.
-/// Nothing ends if the request has the access token of a session of that account.
+/// If this is the first confirmation of the email address, all earlier credentials are revoked, because they may belong
+/// to somebody else: password, other sessions, API keys, passkeys and two-factor authentication. `POST
+/// /v1/password_resets` sets a new password. Nothing is revoked if the request has an access token of that account.
 #[utoipa::path(post, path = "/v1/sessions/by_code", operation_id = "sign_in_by_code", tag = "sessions",
     params(("Idempotency-Key" = Option<String>, Header, min_length = 1, max_length = 255, description = "With a random key of at least 20 characters, the request can be repeated and returns the same session.")),
     request_body = api::SignInByCode, responses(
     (status = 201, description = "The session.", body = Session),
-    (status = 401, description = "`bad_credentials`: the code is wrong or has ended. `second_factor_required`", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 401, description = "`bad_credentials`: the code is wrong or has expired. `second_factor_required`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 403, description = "`account_disabled`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 429, description = "`too_many_requests`: too many wrong codes or passwords.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -251,7 +251,7 @@ pub async fn sign_in_by_code(
     }
 }
 
-/// Read by which channels the caller hears of what.
+/// Read which notifications the caller gets on each channel.
 #[utoipa::path(get, path = "/v1/me/channels", operation_id = "read_channels", tag = "notifications", security(("bearer" = [])), responses(
     (status = 200, description = "What is sent.", body = api::Channels),
     Problems,
@@ -267,9 +267,9 @@ pub async fn channels(
     Ok(ApiResponse::ok(&channels_shape(&read.value)).at(read.index))
 }
 
-/// Set by which channels the caller hears of what.
+/// Set which notifications the caller gets on each channel.
 ///
-/// What is left out is not sent any more.
+/// Types that are not listed are no longer sent.
 #[utoipa::path(put, path = "/v1/me/channels", operation_id = "set_channels", tag = "notifications", security(("bearer" = [])), request_body = api::Channels, responses(
     (status = 200, description = "What is sent from now on.", body = api::Channels),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
@@ -291,12 +291,12 @@ pub async fn set_channels(
     Ok(ApiResponse::ok(&channels_shape(&channels)).at(index))
 }
 
-/// Stop mails about openings and draws, by the link in one.
+/// Unsubscribe from emails about openings and draws, with the link in one of them.
 ///
-/// The body is ignored: mail programs send a form of their own (RFC 8058).
+/// The body is ignored: email clients send their own form (RFC 8058).
 #[utoipa::path(post, path = "/v1/unsubscribe/{token}", operation_id = "unsubscribe", tag = "notifications",
     params(("token" = String, Path, description = "The last part of the link.")), responses(
-    (status = 204, description = "The account gets no more mails about openings, reminders and draws."),
+    (status = 204, description = "The account gets no more emails about openings, reminders and draws."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -313,7 +313,7 @@ pub async fn unsubscribe(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Read the key with which browsers subscribe to alerts.
+/// Read the public key for push subscriptions.
 ///
 /// It never changes.
 #[utoipa::path(get, path = "/v1/push_key", operation_id = "read_push_key", tag = "notifications", responses(
@@ -327,11 +327,11 @@ pub async fn push_key(State(state): State<AppState>) -> Result<ApiResponse, Prob
     Ok(ApiResponse::ok(&api::PushKey { key }).at(keys.index))
 }
 
-/// Send alerts to a browser of the caller.
+/// Subscribe a browser of the caller to push notifications.
 ///
 /// The same browser is added once. An account has at most ten; another one replaces the oldest.
 #[utoipa::path(put, path = "/v1/me/push_subscriptions", operation_id = "add_push_subscription", tag = "notifications", security(("bearer" = [])), request_body = api::PushSubscription, responses(
-    (status = 204, description = "The browser gets alerts."),
+    (status = 204, description = "The browser is subscribed."),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -360,9 +360,9 @@ pub async fn add_device(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// List the browsers of the caller that get alerts.
+/// List the caller's push subscriptions.
 ///
-/// Another browser may have ended them for all.
+/// Another browser may have deleted all of them.
 #[utoipa::path(get, path = "/v1/me/push_subscriptions", operation_id = "list_push_subscriptions", tag = "notifications", security(("bearer" = [])), responses(
     (status = 200, description = "The browsers, oldest first.", body = List<api::PushDevice>),
     Problems,
@@ -382,9 +382,9 @@ pub async fn devices(
     Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }).at(read.index))
 }
 
-/// Send no more alerts to any browser of the caller.
+/// Delete all push subscriptions of the caller.
 #[utoipa::path(delete, path = "/v1/me/push_subscriptions", operation_id = "remove_push_subscriptions", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 204, description = "No browser gets alerts."),
+    (status = 204, description = "No browser is subscribed."),
     Problems,
 ))]
 pub async fn remove_devices(
@@ -398,9 +398,9 @@ pub async fn remove_devices(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Send an alert to all browsers of the caller, to try them.
+/// Send a test push notification to all browsers of the caller.
 #[utoipa::path(post, path = "/v1/me/push_subscriptions/test", operation_id = "test_push_subscriptions", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "What became of it, for each browser.", body = List<api::PushTest>),
+    (status = 200, description = "The result for each browser.", body = List<api::PushTest>),
     Problems,
 ))]
 pub async fn test_devices(
@@ -418,12 +418,12 @@ pub async fn test_devices(
     Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }).at(read.index))
 }
 
-/// Count the alerts about a drop.
+/// Count the notifications sent about a drop.
 ///
 /// The drop must be the caller's own.
 #[utoipa::path(get, path = "/v1/drops/{id}/alerts", operation_id = "read_drop_alerts", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "How many followers heard of it, for each type and channel.", body = List<api::AlertCounts>),
+    (status = 200, description = "How many followers were notified, for each type and channel.", body = List<api::AlertCounts>),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -460,12 +460,12 @@ pub async fn alerts(
     Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }).at(read.index))
 }
 
-/// List the mails of a demo, newest first.
+/// List the emails of a demo, newest first.
 ///
-/// A demo sends none: everybody can read them here.
+/// A demo sends no email; anybody can read its emails here.
 #[utoipa::path(get, path = "/v1/outbox", operation_id = "read_outbox", tag = "operations", responses(
     (status = 200, description = "At most the newest hundred.", body = List<api::OutboxMail>),
-    (status = 404, description = "`not_found`: this is no demo.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 404, description = "`not_found`: this is not a demo.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn outbox(State(state): State<AppState>) -> Result<ApiResponse, Problem> {

@@ -73,17 +73,17 @@ pub async fn edit(
     Ok(ApiResponse::ok(&account_shape(&account)).at(index))
 }
 
-/// Change the caller's e-mail address.
+/// Change the caller's email address.
 ///
-/// The new address gets a link, and counts once that is opened. The answer does not tell whether another account has it.
-/// A shop without mail changes it at once. The former address works for another week.
+/// The new address gets a confirmation link, and takes effect when that is opened. The response does not reveal whether
+/// another account has it. A shop without email changes it at once. The former address works for another week.
 #[utoipa::path(put, path = "/v1/me/email", operation_id = "change_email", tag = "accounts", security(("bearer" = [])), request_body = api::NewEmail, responses(
-    (status = 202, description = "The new address gets a mail with a link, unless one was sent a moment ago."),
-    (status = 204, description = "The address was changed, in a shop without mail."),
+    (status = 202, description = "The new address gets an email with a link, unless one was sent a moment ago."),
+    (status = 204, description = "The address was changed, in a shop without email."),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`email_taken`, in a shop without mail. `wrong_status`: it was changed less than a week ago.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`email_taken`, in a shop without email. `wrong_status`: it was changed less than a week ago.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many mails were asked for.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 429, description = "`too_many_requests`: too many emails were requested.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn change_email(
@@ -109,11 +109,11 @@ pub async fn change_email(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Use a new e-mail address, by the link in the mail to it.
+/// Confirm a new email address with the link that was sent to it.
 #[utoipa::path(put, path = "/v1/email_changes/{token}", operation_id = "confirm_email_change", tag = "accounts",
     params(("token" = String, Path, description = "The last part of the link.")), responses(
     (status = 204, description = "It is the address of the account now."),
-    (status = 404, description = "`not_found`: the link has ended.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`email_taken`. `wrong_status`: the address was changed less than a week ago.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -136,14 +136,14 @@ pub async fn confirm_email(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Bring the former e-mail address back, by the link in the mail to it.
+/// Restore the former email address with the link that was sent to it.
 ///
-/// For those who did not change it themselves. All sessions and API keys end, and so does the password: a new one is set
-/// by mail.
+/// For owners who did not make the change. All sessions and API keys are revoked, and the password is removed: a new
+/// one is set by email.
 #[utoipa::path(delete, path = "/v1/email_changes/{token}", operation_id = "undo_email_change", tag = "accounts",
     params(("token" = String, Path, description = "The last part of the link.")), responses(
     (status = 204, description = "The account has its former address, and is signed in nowhere."),
-    (status = 404, description = "`not_found`: the link has ended.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn undo_email(
@@ -214,11 +214,11 @@ pub async fn end_session(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Close the caller's account, for good.
+/// Close the caller's account permanently.
 ///
-/// All its sessions and API keys end, and its address is free. What it follows and hears of is deleted within minutes,
-/// and so are its followers and webhook endpoints. Orders and receipts stay for the books, without the person. Parcels
-/// still arrive.
+/// All its sessions and API keys are revoked, and its email address can be used again. Its follows, notifications,
+/// followers and webhook endpoints are deleted within minutes. Orders and receipts are kept for accounting, without
+/// personal data. Paid orders are still shipped.
 #[utoipa::path(delete, path = "/v1/me", operation_id = "close_account", tag = "accounts", security(("bearer" = [])), responses(
     (status = 204, description = "The account is closed."),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),

@@ -81,11 +81,10 @@ const PARTS_OF_ALL: usize = 10;
 /// Download the caller's data.
 ///
 /// One object: `account`, `sessions`, `api_keys`, `sign_in_methods`, `channels`, `push_subscriptions`,
-/// `notification_preferences`, `following`, `notifications` and `orders`, each with its address and its parcels; for
+/// `notification_preferences`, `following`, `notifications` and `orders`, each with its address and its shipments; for
 /// creators also `sites`, `profile`, `seller_details`, `drop_defaults`, `payments`, `products`, `drops`, `payouts`,
-/// `seller_application`, `takedowns` and `webhook_endpoints`.
-/// All have the fields that they have elsewhere in this API. Places in waiting lists and draws are not in it: `GET /v1/drops/{id}/waitlist` and
-/// `GET /v1/drops/{id}/entry` have them.
+/// `seller_application`, `takedowns` and `webhook_endpoints`. All have the fields that they have elsewhere in this API.
+/// Waitlist and draw entries are not included: `GET /v1/drops/{id}/waitlist` and `GET /v1/drops/{id}/entry` have them.
 #[utoipa::path(get, path = "/v1/me/data", operation_id = "read_own_data", tag = "accounts", security(("bearer" = [])), responses(
     (status = 200, description = "The data, as an attachment `livedrop-data.json`.", content_type = "application/json"),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),

@@ -35,12 +35,12 @@ use crate::rest::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 
-/// Begin to sign in by a passkey.
+/// Start a passkey sign-in.
 ///
 /// The browser signs the challenge: `navigator.credentials.get`.
 #[utoipa::path(post, path = "/v1/passkey_challenges", operation_id = "create_passkey_challenge", tag = "sessions", responses(
     (status = 200, description = "The challenge.", body = api::PasskeyChallenge),
-    (status = 409, description = "`wrong_status`: the address of the shop can have no passkeys.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the shop's URL does not support passkeys.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn challenge(State(state): State<AppState>, context: Context) -> Result<ApiResponse, Problem> {
@@ -50,14 +50,14 @@ pub async fn challenge(State(state): State<AppState>, context: Context) -> Resul
     Ok(ApiResponse::ok(&api::PasskeyChallenge { challenge, rp_id }))
 }
 
-/// Sign in by a passkey.
+/// Sign in with a passkey.
 ///
-/// The device must have checked its owner, so there is no second step. An answer is good once.
+/// The device must have verified its user, so no second factor is needed. An assertion is valid once.
 #[utoipa::path(post, path = "/v1/sessions/by_passkey", operation_id = "sign_in_by_passkey", tag = "sessions", request_body = api::PasskeyAnswer, responses(
     (status = 201, description = "The session.", body = Session),
     (status = 401, description = "`bad_credentials`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 403, description = "`account_disabled`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the address of the shop can have no passkeys.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the shop's URL does not support passkeys.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn sign_in(
@@ -120,13 +120,13 @@ pub async fn open_by_proof(
     }
 }
 
-/// Begin to add a passkey.
+/// Start registering a passkey.
 ///
-/// The browser makes a key for the challenge: `navigator.credentials.create`.
+/// The browser creates a key for the challenge: `navigator.credentials.create`.
 #[utoipa::path(post, path = "/v1/me/passkeys/challenge", operation_id = "create_new_passkey_challenge", tag = "accounts", security(("bearer" = [])), responses(
     (status = 200, description = "The challenge.", body = api::NewPasskeyChallenge),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`too_many_keys`. `wrong_status`: the address of the shop can have no passkeys.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`too_many_keys`. `wrong_status`: the shop's URL does not support passkeys.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn begin(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
@@ -150,11 +150,11 @@ pub async fn begin(State(state): State<AppState>, caller: Caller, context: Conte
 
 /// Add a passkey.
 ///
-/// Its owner hears of it by mail.
+/// The owner is notified by email.
 #[utoipa::path(post, path = "/v1/me/passkeys", operation_id = "add_passkey", tag = "accounts", security(("bearer" = [])), request_body = api::NewPasskey, responses(
     (status = 201, description = "The passkey. It signs in from now on.", body = api::Passkey),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`too_many_keys`. `wrong_status`: the address of the shop can have no passkeys.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`too_many_keys`. `wrong_status`: the shop's URL does not support passkeys.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -215,9 +215,9 @@ async fn register(
 
 /// Remove a passkey.
 ///
-/// Its owner hears of it by mail. Without passkeys and an authenticator app there is no second step any more.
+/// The owner is notified by email. If no passkey or authenticator app is left, two-factor authentication is turned off.
 #[utoipa::path(delete, path = "/v1/me/passkeys/{id}", operation_id = "remove_passkey", tag = "accounts", security(("bearer" = [])),
-    params(("id" = String, Path, description = "That of the passkey, base64url.")), responses(
+    params(("id" = String, Path, description = "The id of the passkey, base64url.")), responses(
     (status = 204, description = "It does not sign in any more."),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
@@ -325,7 +325,7 @@ impl Answer {
         match webauthn::verify(party, &self.challenge, &passkey.public_key, &assertion, verified) {
             Ok(sign_count) => Some(Proof::Passkey { id: self.id.clone(), challenged_at: at, sign_count }),
             Err(why) => {
-                tracing::debug!(%why, "the answer of a passkey was refused");
+                tracing::debug!(%why, "a passkey assertion was rejected");
                 None
             }
         }

@@ -41,8 +41,8 @@ const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 
 /// Upload a picture.
 ///
-/// JPEG, PNG or WebP, whatever the media type says. It is re-encoded: upright, and without metadata of
-/// the camera, such as the place. A picture that nothing shows is removed after a day.
+/// JPEG, PNG or WebP, whatever the media type says. It is re-encoded: upright, and without camera metadata such as the
+/// location. An unused picture is removed after a day.
 #[utoipa::path(post, path = "/v1/pictures", operation_id = "upload_picture", tag = "pictures", security(("bearer" = [])),
     request_body(content = String, content_type = "application/octet-stream", description = "The file, at most 15 MiB."), responses(
     (status = 201, description = "The picture.", body = api::Picture),
@@ -69,8 +69,8 @@ pub async fn upload(
 
 /// Begin an upload into the bucket of the shop.
 ///
-/// The file goes to `url` by `PUT`, with exactly the announced number of bytes. Afterwards, report it by
-/// `PUT /v1/picture_uploads/{id}`. Shops without a bucket answer `wrong_status`.
+/// The file goes to `url` by `PUT`, with exactly the announced number of bytes. Afterwards, report it by `PUT
+/// /v1/picture_uploads/{id}`. Shops without a bucket return `wrong_status`.
 #[utoipa::path(post, path = "/v1/picture_uploads", operation_id = "begin_picture_upload", tag = "pictures", security(("bearer" = [])), request_body = api::NewPictureUpload, responses(
     (status = 201, description = "Where the file goes, within 15 minutes.", body = api::PictureUpload),
     (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
@@ -97,9 +97,9 @@ pub async fn begin_upload(
     Ok(ApiResponse::json(StatusCode::CREATED, &upload).at(index))
 }
 
-/// Report that a file is in the bucket.
+/// Complete an upload into the bucket.
 ///
-/// The answer has the picture, as that of `POST /v1/pictures`. May be repeated.
+/// Returns the picture, like `POST /v1/pictures`. The request can be repeated.
 #[utoipa::path(put, path = "/v1/picture_uploads/{id}", operation_id = "complete_picture_upload", tag = "pictures", security(("bearer" = [])),
     params(("id" = String, Path, description = "`pic_…`")), responses(
     (status = 200, description = "The picture.", body = api::Picture),

@@ -27,7 +27,7 @@ const CONCURRENCY: usize = 50;
 /// The body has at most 500 items and 1 MiB. Each item is carried out or refused on its own. After an error of the whole
 /// request, some may have been carried out: repeat it with the same `Idempotency-Key`.
 #[utoipa::path(post, path = "/v1/me/product_batches", operation_id = "apply_product_batch", tag = "products", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = ProductBatch, responses(
-    (status = 200, description = "What became of the items.", body = ProductBatchResult),
+    (status = 200, description = "The result of the batch.", body = ProductBatchResult),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]

@@ -34,7 +34,7 @@ use livedrop_schema::format;
 
 /// Create a product.
 #[utoipa::path(post, path = "/v1/products", operation_id = "create_product", tag = "products", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = models::NewProduct, responses(
-    (status = 201, description = "The product. `Location` has its address.", body = models::Product),
+    (status = 201, description = "The product. `Location` has its URL.", body = models::Product),
     Problems,
 ))]
 pub async fn create(

@@ -17,7 +17,7 @@ use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency};
 
-/// Read what the page of the caller says.
+/// Read the caller's public profile.
 #[utoipa::path(get, path = "/v1/me/profile", operation_id = "read_profile", tag = "creators", security(("bearer" = [])), responses(
     (status = 200, description = "The profile; empty before it is set.", body = api::Profile),
     Problems,
@@ -32,9 +32,9 @@ pub async fn read(
     Ok(ApiResponse::ok(&profile_shape(read.value)).at(read.index))
 }
 
-/// Set what the page of the caller says.
+/// Replace the caller's public profile.
 ///
-/// What is left out is removed.
+/// Omitted fields are cleared.
 #[utoipa::path(put, path = "/v1/me/profile", operation_id = "set_profile", tag = "creators", security(("bearer" = [])), request_body = api::Profile, responses(
     (status = 200, description = "The new profile.", body = api::Profile),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),

@@ -34,7 +34,7 @@ use livedrop_workers::mail::links;
 
 /// Read how the caller can sign in.
 #[utoipa::path(get, path = "/v1/me/sign_in_methods", operation_id = "read_sign_in_methods", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "Passkeys, and whether there is a password, an authenticator app and a second step.", body = api::SignInMethods),
+    (status = 200, description = "Passkeys, and whether there is a password, an authenticator app and two-factor authentication.", body = api::SignInMethods),
     Problems,
 ))]
 pub async fn methods(
@@ -53,9 +53,9 @@ pub async fn methods(
     }))
 }
 
-/// Begin to use an authenticator app.
+/// Start setting up an authenticator app.
 ///
-/// Nothing is stored before `PUT` brings the secret back, with the code that the app shows for it.
+/// Nothing is stored until `PUT` sends the secret back with the app's current code.
 #[utoipa::path(post, path = "/v1/me/authenticator_app", operation_id = "create_app_secret", tag = "accounts", security(("bearer" = [])), responses(
     (status = 200, description = "A secret for the app.", body = api::AppSecret),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
@@ -70,11 +70,11 @@ pub async fn new_app(State(state): State<AppState>, caller: Caller) -> Result<Ap
     Ok(ApiResponse::ok(&api::AppSecret { secret: BASE32_NOPAD.encode(&secret), uri }))
 }
 
-/// Use an authenticator app.
+/// Finish setting up an authenticator app.
 ///
-/// It replaces the one before. From now on a password or a mailed code alone does not sign in.
+/// It replaces the previous one. From now on, a password or an emailed code alone is not enough to sign in.
 #[utoipa::path(put, path = "/v1/me/authenticator_app", operation_id = "confirm_app", tag = "accounts", security(("bearer" = [])), request_body = api::ConfirmApp, responses(
-    (status = 204, description = "Signing in takes a second step."),
+    (status = 204, description = "Two-factor authentication is on."),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -95,11 +95,11 @@ pub async fn confirm_app(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Ask for a second step.
+/// Turn on two-factor authentication.
 ///
-/// From now on a password or a mailed code alone does not sign in. Passkeys and an authenticator app do the rest.
+/// From now on, signing in with a password or an emailed code also needs a passkey or an authenticator app.
 #[utoipa::path(put, path = "/v1/me/second_factor", operation_id = "require_second_factor", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 204, description = "Signing in takes a second step."),
+    (status = 204, description = "Two-factor authentication is on."),
     (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: there is neither a passkey nor an app.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -114,7 +114,7 @@ pub async fn require(State(state): State<AppState>, caller: Caller, context: Con
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Ask for no second step.
+/// Turn off two-factor authentication.
 ///
 /// The authenticator app is removed. Passkeys stay.
 #[utoipa::path(delete, path = "/v1/me/second_factor", operation_id = "remove_second_factor", tag = "accounts", security(("bearer" = [])), responses(
@@ -129,13 +129,12 @@ pub async fn remove(State(state): State<AppState>, caller: Caller, context: Cont
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Sign in by the second step.
+/// Complete a sign-in with the second factor.
 ///
-/// The first one was answered with `second_factor_required` and a ticket. Each code and each answer of a passkey is
-/// good once.
+/// Needs the ticket from the problem `second_factor_required`. Each code and each passkey assertion is valid once.
 #[utoipa::path(post, path = "/v1/sessions/by_second_factor", operation_id = "sign_in_by_second_factor", tag = "sessions", request_body = api::SecondFactor, responses(
     (status = 201, description = "The session.", body = Session),
-    (status = 401, description = "`bad_credentials`: try again. `unauthenticated`: the ticket has ended, so begin again.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 401, description = "`bad_credentials`: try again. `unauthenticated`: the ticket has expired, so sign in again.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 403, description = "`account_disabled`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 429, description = "`too_many_requests`: too many wrong codes.", body = rest::Problem, content_type = "application/problem+json"),
@@ -222,15 +221,15 @@ async fn create_session_by_passkey(
     }
 }
 
-/// Ask for a mail that switches the second step off.
+/// Request an email that turns off two-factor authentication.
 ///
-/// For those who have lost it: they need the password and the mailbox. A password that was itself set by mail does not
-/// count for three days.
+/// For owners who have lost their second factor: they need the password and the mailbox. A password that was reset by
+/// email is not accepted for three days.
 #[utoipa::path(post, path = "/v1/second_factor_resets", operation_id = "request_second_factor_reset", tag = "accounts", request_body = api::Ticket, responses(
-    (status = 202, description = "The account gets a mail with a link, unless one was sent a moment ago."),
-    (status = 401, description = "`unauthenticated`: the ticket has ended.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the shop sends no mail, or the password was not given or was just set by mail.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many mails were asked for.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 202, description = "The account gets an email with a link, unless one was sent a moment ago."),
+    (status = 401, description = "`unauthenticated`: the ticket has expired.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the shop sends no email, or the password was not given or was just reset by email.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 429, description = "`too_many_requests`: too many emails were requested.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn request_reset(
@@ -254,13 +253,13 @@ pub async fn request_reset(
     propose_mail(&state, &context, account.id, Kind::LostFactor, None).await
 }
 
-/// Switch the second step off, by the link in a mail.
+/// Turn off two-factor authentication with the link in an email.
 ///
 /// The authenticator app is removed. Passkeys stay.
 #[utoipa::path(delete, path = "/v1/second_factor_resets/{token}", operation_id = "reset_second_factor", tag = "accounts",
     params(("token" = String, Path, description = "The last part of the link.")), responses(
     (status = 204, description = "A password signs in."),
-    (status = 404, description = "`not_found`: the link has ended.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn reset(

@@ -17,9 +17,9 @@ use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency};
 
-/// Read which alerts about their own drops the caller gets.
+/// Read which notifications about their own drops the caller gets.
 #[utoipa::path(get, path = "/v1/me/seller/alerts", operation_id = "read_seller_alerts", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "The alerts that are switched on; at first, all.", body = SellerAlerts),
+    (status = 200, description = "The enabled notifications; by default, all.", body = SellerAlerts),
     Problems,
 ))]
 pub async fn read(
@@ -32,11 +32,11 @@ pub async fn read(
     Ok(ApiResponse::ok(&shape(&read.value)).at(read.index))
 }
 
-/// Choose which alerts about their own drops the caller gets.
+/// Choose which notifications about their own drops the caller gets.
 ///
 /// What is not listed is switched off. `PUT /v1/me/channels` does not change these.
 #[utoipa::path(put, path = "/v1/me/seller/alerts", operation_id = "set_seller_alerts", tag = "notifications", security(("bearer" = [])), request_body = SellerAlerts, responses(
-    (status = 200, description = "The alerts that are switched on.", body = SellerAlerts),
+    (status = 200, description = "The enabled notifications.", body = SellerAlerts),
     (status = 409, description = "`wrong_status`: the cluster is not at state version 4 yet.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,

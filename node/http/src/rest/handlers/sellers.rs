@@ -131,7 +131,7 @@ pub async fn read(
 
 /// Approve or decline an application.
 ///
-/// The applicant is told by mail and in the studio. A declined application can still be approved. To stop an approved
+/// The applicant is told by email and in the studio. A declined application can still be approved. To stop an approved
 /// creator, take it down.
 #[utoipa::path(put, path = "/v1/admin/seller_applications/{id}/decision", operation_id = "decide_application", tag = "operations", security(("bearer" = [])),
     params(("id" = String, Path, description = "`usr_…`")), request_body = api::ApplicationDecision, responses(

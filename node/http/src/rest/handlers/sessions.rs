@@ -29,7 +29,7 @@ use livedrop_consensus::backend::read_state;
 
 /// Sign in.
 ///
-/// If the account asks for a second step, the problem `second_factor_required` has a `ticket` for it.
+/// With two-factor authentication, the problem `second_factor_required` has a `ticket` for the next request.
 #[utoipa::path(post, path = "/v1/sessions", tag = "sessions", params(WaitLimit), request_body = api::SignIn, responses(
     (status = 201, description = "The session.", body = api::Session),
     (status = 401, description = "`bad_credentials`, `second_factor_required`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),

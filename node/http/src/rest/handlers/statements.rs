@@ -131,7 +131,7 @@ impl AppState {
 ///
 /// Send the purchase again, with the same body and the same `Idempotency-Key`, within a day. Nothing is bought.
 #[utoipa::path(post, path = "/v1/statements", operation_id = "sign_sold_out", tag = "orders", security(("bearer" = [])),
-    params(("Idempotency-Key" = String, Header, min_length = 1, max_length = 255, description = "That of the purchase.")),
+    params(("Idempotency-Key" = String, Header, min_length = 1, max_length = 255, description = "The key of the purchase.")),
     request_body = PlaceOrder, responses(
     (status = 200, description = "The statement.", body = Signed),
     (status = 404, description = "`not_found`: no such purchase was refused as `sold_out`.", body = rest::Problem, content_type = "application/problem+json"),

@@ -22,9 +22,9 @@ use livedrop_schema::format;
 
 /// Take down a drop, a product or a creator.
 ///
-/// From the response's log index on, none of its drops sells, makes offers or starts a payment, and only the creator and
-/// operators can read them. Payments in progress are cancelled. Paid orders stay: cancel a drop to refund them. The creator
-/// is told the ground and the reason, by mail and in the studio.
+/// From the response's log index on, none of its drops sells, makes offers or starts a payment, and only the creator
+/// and operators can read them. Payments in progress are cancelled. Paid orders stay: cancel a drop to refund them. The
+/// creator is told the ground and the reason, by email and in the studio.
 ///
 /// Sending it again replaces ground and reason.
 #[utoipa::path(put, path = "/v1/admin/takedowns/{id}", operation_id = "take_down", tag = "operations", security(("bearer" = [])),

@@ -29,7 +29,7 @@ use crate::rest::{AppState, error_codes};
 /// Withdraw from the contract of an order.
 ///
 /// No account is needed, and the response is the same whether or not the order exists. If it was bought, it gets a
-/// `withdrawn_at`, the buyer's account gets an acknowledgement by mail, and the creator is notified and refunds. No
+/// `withdrawn_at`, the buyer's account gets an acknowledgement by email, and the creator is notified and refunds. No
 /// notice is refused as late. While an order has a notice, further ones change nothing.
 #[utoipa::path(post, path = "/v1/withdrawal_notices", operation_id = "create_withdrawal_notice", tag = "orders",
     request_body = api::NewWithdrawalNotice, responses(

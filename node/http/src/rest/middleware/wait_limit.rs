@@ -49,8 +49,9 @@ fn preferred_wait(headers: &HeaderMap) -> Option<u64> {
 
 impl IntoParams for WaitLimit {
     fn into_params(_: impl Fn() -> Option<ParameterIn>) -> Vec<Parameter> {
-        let about = "`wait=60` waits up to a minute while many others sign in, instead of some seconds. Beyond that, \
-                     or if too many wait, the answer is 503 `overloaded`, and `Retry-After` says how long the line is.";
+        let about = "`wait=60` waits up to a minute while many others sign in, instead of a few seconds. Beyond that, \
+                     or if too many are waiting, the response is 503 `overloaded`, and `Retry-After` estimates the \
+                     wait.";
         let schema = ObjectBuilder::new().schema_type(Type::String);
         let prefer = ParameterBuilder::new().name("Prefer").parameter_in(ParameterIn::Header);
         vec![prefer.required(Required::False).description(Some(about)).schema(Some(schema)).build()]

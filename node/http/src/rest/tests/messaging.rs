@@ -92,7 +92,7 @@ async fn an_address_is_confirmed_by_the_link_in_a_mail() {
     assert_eq!(newest_mails(&node)[0].kind, Kind::VerifyEmail);
     let of_another_mail = format!("/v1/email_verifications/{}", node.link(Purpose::Unsubscribe, "ada"));
     let refused = node.call("PUT", &of_another_mail).send().await.expect_problem(404, "not_found");
-    assert_eq!(refused["detail"], json!("This link has ended. Ask for a new one."));
+    assert_eq!(refused["detail"], json!("This link has expired. Request a new one."));
     node.verify_email("ada").await;
     assert!(account().await["email_verified_at"].is_string());
 }
@@ -259,7 +259,7 @@ async fn without_mail_nothing_is_promised() {
     assert!(refused["detail"].as_str().is_some_and(|detail| detail.contains("every node")), "{refused}");
     node.backend.activate_version(3);
     let refused = node.ask("/v1/password_resets", "ada").await.expect_problem(409, "wrong_status");
-    assert!(refused["detail"].as_str().is_some_and(|detail| detail.contains("no mail")), "{refused}");
+    assert!(refused["detail"].as_str().is_some_and(|detail| detail.contains("no email")), "{refused}");
     node.call("POST", "/v1/me/email/verify").token(&ada).send().await.expect_problem(409, "wrong_status");
     node.get("/v1/outbox").send().await.expect_problem(404, "not_found");
     node.get("/v1/push_key").send().await.expect_problem(404, "not_found");

@@ -101,7 +101,7 @@ async fn a_new_address_counts_once_its_link_is_opened() {
     node.change_email(&ada, "countess@example.com").await.expect(202);
     node.call("PUT", &link).send().await.expect_problem(404, "not_found");
     let second = node.call("PUT", &node.email_link(Purpose::NewEmail, "ada")).send().await;
-    let detail = "The address was changed less than a week ago. It can be changed again from 25 November on.";
+    let detail = "The email address was changed less than a week ago. It can be changed again from 25 November on.";
     assert_eq!(second.expect_problem(409, "wrong_status")["detail"], json!(detail));
     assert_eq!(account().await, changed);
 }
@@ -218,9 +218,9 @@ async fn a_creator_leaves_once_all_buyers_have_their_parcels() {
     let refused = async || close().await.expect_problem(409, "wrong_status")["detail"].clone();
     assert_eq!(refused().await, json!("End or cancel your drops first."));
     node.call("POST", &format!("/v1/drops/{}/end", shop.drop)).token(creator).send().await.expect(200);
-    assert_eq!(refused().await, json!("Send the parcels of Poster first."));
+    assert_eq!(refused().await, json!("Ship the orders of Poster first."));
     shop.ship(&order, json!({"carrier": "DHL"})).await.expect(200);
-    assert_eq!(refused().await, json!("Send the parcels of Poster first."), "a buyer may still pay");
+    assert_eq!(refused().await, json!("Ship the orders of Poster first."), "a buyer may still pay");
     node.call("POST", &format!("/v1/orders/{held}/cancel")).token(buyer).send().await.expect(200);
     close().await.expect(204);
 

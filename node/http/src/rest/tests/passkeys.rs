@@ -139,7 +139,10 @@ async fn only_an_answer_to_its_own_challenge_adds_a_passkey() {
     add("", device.register(&challenge(&ada).await)).await.expect_invalid_fields(&["/name"]);
     for foreign in [challenge(&eve).await, node.passkey_challenge().await] {
         let refused = add("Laptop", device.register(&foreign)).await.expect_problem(422, "invalid_request");
-        assert_eq!(refused["errors"], json!([{"pointer": "/credential", "detail": "answers another challenge"}]));
+        assert_eq!(
+            refused["errors"],
+            json!([{"pointer": "/credential", "detail": "was created for another challenge"}])
+        );
     }
     for _ in 1..PASSKEYS_MAX {
         node.add_passkey(&ada).await;
@@ -161,7 +164,7 @@ async fn who_has_a_passkey_needs_no_password_and_one_way_in_stays() {
     let eve = node.account("eve", "buyer").await;
     let remove = |path: &str, token: &str| node.call("DELETE", path).token(token).send();
     let refused = remove("/v1/me/password", &eve).await.expect_problem(409, "wrong_status");
-    let detail = "You could not sign in any more. Add a passkey or confirm your e-mail address first.";
+    let detail = "You could not sign in any more. Add a passkey or confirm your email address first.";
     assert_eq!(refused["detail"], json!(detail));
     remove("/v1/me/password", &ada).await.expect(204);
     let sign_in = json!({"email": "ada@example.com", "password": PASSWORD});

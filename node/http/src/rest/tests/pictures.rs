@@ -115,7 +115,7 @@ async fn unusable_files_are_refused_with_a_reason() {
     let node = upgraded();
     let creator = node.account("ada", "creator").await;
     let refused = node.upload(&creator, "no picture").await.expect_problem(422, "invalid_request");
-    assert_eq!(refused["detail"], json!("This is no picture in the format JPEG, PNG or WebP."));
+    assert_eq!(refused["detail"], json!("This is not a JPEG, PNG or WebP picture."));
     // Beyond the limit of a picture, and beyond that of the body.
     for bytes in [UPLOAD_MAX + 1, UPLOAD_MAX + (1 << 20)] {
         let refused = node.upload(&creator, vec![0_u8; bytes]).await.expect_problem(413, "body_too_large");

@@ -31,8 +31,8 @@ fn operations(document: &Value) -> impl Iterator<Item = (String, &Value)> {
 
 #[tokio::test]
 async fn page_of_the_api_is_up_to_date() {
-    let introduction = "Every route of every node. `GET /openapi.json` serves the OpenAPI document, with all parameters, \
-                        fields and answers; `/docs` shows it in a browser.";
+    let introduction = "Every route of every node. `GET /openapi.json` serves the OpenAPI document, with all \
+                        parameters, fields and responses; `/docs` shows it in a browser.";
     let mut page = Page::new("api.md", "API", introduction);
     let document = document().await;
     for tag in document["tags"].as_array().expect("there are tags") {

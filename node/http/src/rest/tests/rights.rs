@@ -144,7 +144,7 @@ async fn each_right_opens_its_routes_and_no_other_is_open() {
             let expected = match needed(route) {
                 None => Some("No key can do this. Sign in.".to_owned()),
                 Some(right) if right.name() == held => None,
-                Some(right) => Some(format!("This key lacks the right `{}`.", right.name())),
+                Some(right) => Some(format!("This key lacks the scope `{}`.", right.name())),
             };
             assert_eq!(refusal(&node, &key, route).await, expected, "{route} with `{held}`");
         }

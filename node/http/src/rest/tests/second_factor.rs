@@ -200,14 +200,14 @@ async fn the_mailbox_alone_opens_no_account_with_a_second_step() {
     let code = node.code("ada");
     let by_mail = ticket(node.sign_in_by_code("ada", &code).await);
     let refused = node.lose(&by_mail).await.expect_problem(409, "wrong_status");
-    let detail = "Sign in with your password first. Mail alone does not switch the second step off.";
+    let detail = "Sign in with your password first. Email alone cannot turn off two-factor authentication.";
     assert_eq!(refused["detail"], json!(detail));
 
     ask("/v1/password_resets").await.expect(202);
     let reset = format!("/v1/password_resets/{}", node.link(Purpose::ResetPassword, "ada"));
     node.call("PUT", &reset).json(json!({"new_password": NEW_PASSWORD})).send().await.expect(204);
     let refused = node.lose(&node.ticket("ada", NEW_PASSWORD).await).await.expect_problem(409, "wrong_status");
-    let detail = "A new password was set by mail on 18 November. This works from 21 November on.";
+    let detail = "The password was reset by email on 18 November. This works from 21 November on.";
     assert_eq!(refused["detail"], json!(detail));
     node.backend.advance(3 * DAY_MS);
     node.lose(&node.ticket("ada", NEW_PASSWORD).await).await.expect(202);

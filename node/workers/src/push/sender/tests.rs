@@ -44,8 +44,8 @@ async fn a_test_says_what_became_of_each_device() {
     let results: Vec<_> = tests.iter().map(|test| (test.delivered, test.detail.as_str())).collect();
     let expected = [
         (true, "the push service has taken it"),
-        (false, "the browser gets no alerts any more"),
-        (false, "the push service answered 500"),
+        (false, "the push subscription has expired"),
+        (false, "the push service responded with 500"),
     ];
     assert_eq!(results, expected);
     assert!(tests.iter().all(|test| test.service == "127.0.0.1"));

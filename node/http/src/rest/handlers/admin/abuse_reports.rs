@@ -71,7 +71,7 @@ pub async fn read(
 /// Decide an abuse report.
 ///
 /// `take_down` takes a drop, product or creator down in the same step; one that is down already keeps its reason. The
-/// reporter gets the decision, its reason and the ways of redress by mail. Repeating an action changes nothing. A
+/// reporter gets the decision, its reason and the means of redress by email. Repeating an action changes nothing. A
 /// dismissed report can still lead to a takedown.
 #[utoipa::path(put, path = "/v1/admin/abuse_reports/{id}/decision", operation_id = "decide_abuse_report", tag = "reports", security(("bearer" = [])),
     params(("id" = String, Path, description = "`rpt_…`")), request_body = api::ReportDecision, responses(

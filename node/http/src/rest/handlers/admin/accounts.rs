@@ -148,9 +148,10 @@ pub async fn set_password(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// Switch the second step of an account off.
+/// Turn off two-factor authentication for an account.
 ///
-/// For owners who have lost it. The authenticator app is removed, and passkeys stay. The owner hears of it by mail.
+/// For owners who have lost their second factor. The authenticator app is removed, and passkeys stay. The owner is
+/// notified by email.
 #[utoipa::path(delete, path = "/v1/admin/accounts/{id}/second_factor", operation_id = "remove_any_second_factor", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
     (status = 204, description = "A password signs in."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
@@ -222,13 +223,13 @@ pub async fn enable(
     change_response(&state, &context, &operator, Enable { account_id }).await
 }
 
-/// Close an account, as its owner can.
+/// Close an account on its owner's behalf.
 ///
-/// For owners who ask for it. The account stays in the list, without the person, because of its orders.
+/// The account stays in the list, without personal data, because orders refer to it.
 #[utoipa::path(delete, path = "/v1/admin/accounts/{id}", operation_id = "close_any_account", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
     (status = 204, description = "The account is closed."),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: it has drops that have not ended, or parcels to send.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: it has drops that have not ended, or orders to ship.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
 pub async fn close(

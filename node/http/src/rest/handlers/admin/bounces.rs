@@ -20,9 +20,9 @@ use crate::rest::response::ApiResponse;
 
 /// Report bounces and spam complaints.
 ///
-/// Hosted relays report these after they have accepted a mail. Nobody is invited at these email addresses again. After a
-/// bounce an account gets only the mails that it asks for, and after a complaint no openings and reminders. Too many stop
-/// the invitations of the creator who caused them. The request can be repeated.
+/// Hosted relays report these after they have accepted an email. Nobody is invited at these email addresses again.
+/// After a bounce an account gets only the emails that it asks for, and after a complaint no openings and reminders.
+/// Too many stop the invitations of the creator who caused them. The request can be repeated.
 #[utoipa::path(post, path = "/v1/admin/mail/bounces", operation_id = "report_bounces", tag = "operations", security(("bearer" = [])), request_body = api::ReportBounces, responses(
     (status = 200, description = "What the report has changed.", body = api::BouncesReported),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),

@@ -25,7 +25,7 @@ use livedrop_consensus::backend::read_state;
 
 /// Import accounts.
 ///
-/// Accounts whose id or e-mail address exists are skipped, so an import can be repeated.
+/// Accounts whose id or email address exists are skipped, so an import can be repeated.
 #[utoipa::path(post, path = "/v1/admin/accounts/import", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey, api::ImportedFrom), request_body = api::ImportAccounts, responses(
     (status = 200, description = "The number of imported and skipped entries.", body = api::ImportedAccounts),
     (status = 422, description = "`invalid_request`: nothing was imported.", body = rest::Problem, content_type = "application/problem+json"),
@@ -86,7 +86,7 @@ pub async fn followers(
         match input::normalize_email(named) {
             Ok(address) => addresses.push(address),
             Err(_) => {
-                let detail = "must be `usr_…` or an e-mail address";
+                let detail = "must be `usr_…` or an email address";
                 followers.extend(validator.require(
                     named.parse::<AccountId>().ok(),
                     &format!("/followers/{at}"),

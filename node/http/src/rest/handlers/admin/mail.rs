@@ -23,9 +23,9 @@ use livedrop_schema::format;
 /// Mails that are looked at for a page of one state.
 const SCAN_MAX: usize = 1_000;
 
-/// List the mails to single people, newest first.
+/// List emails to individual recipients, newest first.
 ///
-/// They are kept for thirty days, without their texts. Mails to all followers of a creator are only counted.
+/// They are kept for thirty days, without their content. Emails to all followers of a creator are only counted.
 #[utoipa::path(get, path = "/v1/admin/mail", operation_id = "list_mail", tag = "operations", security(("bearer" = [])), params(api::ListMail), responses(
     (status = 200, description = "A page.", body = rest::List<api::AdminMail>),
     Problems,
@@ -46,12 +46,12 @@ pub async fn list(
     Ok(page_request.respond_until(&uri, items, next).at(read.index))
 }
 
-/// Send a mail again.
+/// Resend an email.
 ///
-/// It keeps its id, so that a mail program can recognize a second copy.
+/// It keeps its id, so that an email client can recognize a duplicate.
 #[utoipa::path(post, path = "/v1/admin/mail/{id}/resend", operation_id = "resend_mail", tag = "operations", security(("bearer" = [])),
     params(("id" = String, Path, description = "`msg_…`")), responses(
-    (status = 202, description = "The mail, which will be sent in a moment.", body = api::AdminMail),
+    (status = 202, description = "The email, which will be sent in a moment.", body = api::AdminMail),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: it is being sent already.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
@@ -68,12 +68,12 @@ pub async fn resend(
     Ok(ApiResponse::json(StatusCode::ACCEPTED, &mail_shape(&mail)).at(index))
 }
 
-/// Send a test mail.
+/// Send a test email.
 ///
-/// Answers when the relay has answered. The mail is not listed.
+/// Waits for the relay's response. The email is not listed.
 #[utoipa::path(post, path = "/v1/admin/mail/test", operation_id = "test_mail", tag = "operations", security(("bearer" = [])), request_body = api::TestMail, responses(
-    (status = 200, description = "What the relay has answered.", body = api::MailTested),
-    (status = 409, description = "`wrong_status`: the shop sends no mail.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 200, description = "The relay's response.", body = api::MailTested),
+    (status = 409, description = "`wrong_status`: the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]

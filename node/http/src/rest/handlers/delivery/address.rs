@@ -28,16 +28,16 @@ use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency, error_codes, into_reply};
 
-/// Set the address of an order.
+/// Set the shipping address of an order.
 ///
-/// It is needed before an order that needs a parcel can be paid, and decides the postage. It can be replaced until the
-/// first parcel is sent, after the payment was started only within the country. Only the buyer, operators and, once the
-/// order is paid, the creator of the drop can read it. It is deleted some time after the parcel was sent.
+/// An order that ships needs it before payment, and it determines the shipping cost. It can be replaced until the first
+/// shipment; once the payment has started, only within the same country. Only the buyer, operators and, once the order
+/// is paid, the creator of the drop can read it. It is deleted when the shop's retention period after shipping ends.
 #[utoipa::path(put, path = "/v1/orders/{id}/address", operation_id = "set_order_address", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`")), request_body = ShippingAddress, responses(
     (status = 200, description = "The changed order.", body = rest::models::Order),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the order is over, was sent or needs no parcel.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the order has ended, was shipped or needs no shipping.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -60,7 +60,7 @@ pub async fn set_address(
     Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
 }
 
-/// Read the address of an order.
+/// Read the shipping address of an order.
 ///
 /// Only for the buyer, operators and, once the order is paid, the creator of the drop.
 #[utoipa::path(get, path = "/v1/orders/{id}/address", operation_id = "read_order_address", tag = "orders", security(("bearer" = [])),
@@ -88,7 +88,7 @@ pub async fn address(
     Ok(address_response(address, &query).at(index))
 }
 
-/// Read the address that the caller has given last, for the next order.
+/// Read the caller's most recent shipping address, to prefill the next order.
 #[utoipa::path(get, path = "/v1/me/address", operation_id = "read_latest_address", tag = "orders", security(("bearer" = [])),
     params(api::ReadAddress), responses(
     (status = 200, description = "The address.", body = ShippingAddress),

@@ -28,7 +28,7 @@ use crate::rest::{AppState, consistency, error_codes};
 /// access is not copied either: its units go into the new drop, to which `main_drop_id` can link a new one.
 #[utoipa::path(post, path = "/v1/drops/{id}/duplicate", operation_id = "duplicate_drop", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`, in any status."), OptionalIdempotencyKey), request_body = DuplicateDrop, responses(
-    (status = 201, description = "The new drop. `Location` has its address.", body = models::Drop),
+    (status = 201, description = "The new drop. `Location` has its URL.", body = models::Drop),
     (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 409, description = "`wrong_status`: it is the early access of another drop, or the product has another currency now. `product_retired`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),

@@ -33,7 +33,7 @@ const ROWS_PER_READ: usize = 8;
 /// Between the two parts of the file. Quotes within texts are escaped, so it is there once.
 const LINES: &str = "\"lines\":[";
 
-/// Read where each unit of a drop went.
+/// Read the stock ledger of a drop.
 ///
 /// Every change of the stock has a line, with the time and an alias for the account. The units that the creator took off
 /// sale are there, too. Units that move from early access are `set_aside` there and `restocked` in the main drop.

@@ -36,11 +36,11 @@ const LIST_MAX: usize = 1_000;
 /// The most text of a command, in bytes.
 const COMMAND_BYTES: usize = 32 << 10;
 
-/// List the parcels of a drop that are to be sent, newest order first.
+/// List the unshipped orders of a drop, newest first.
 ///
-/// These are the orders that are paid and neither sent nor refunded. The drop must be the caller's own. A page may have
-/// fewer than `limit` entries although there is a next one. Unlike other lists it is linearizable, unless `consistency`
-/// is `local`. With `Accept: text/csv`, the response is that of `GET /v1/drops/{id}/shipments.csv`.
+/// These are paid, and neither shipped nor refunded. The drop must be the caller's own. A page may have fewer than
+/// `limit` entries although there is a next one. Unlike other lists it is linearizable, unless `consistency` is
+/// `local`. With `Accept: text/csv`, the response is the same as for `GET /v1/drops/{id}/shipments.csv`.
 #[utoipa::path(get, path = "/v1/drops/{id}/shipments", operation_id = "list_parcels", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), Page), responses(
     (status = 200, description = "A page.", body = rest::List<models::Parcel>),
@@ -74,12 +74,12 @@ pub async fn list(
     Ok(paged.respond_until(parcel_shapes(&state, found).await?, next).at(read.index))
 }
 
-/// Download all parcels of a drop that are to be sent as CSV.
+/// Download the unshipped orders of a drop as CSV.
 ///
 /// The drop must be the caller's own. With carriers filled in, the table is the body for `POST /v1/drops/{id}/shipments`.
 #[utoipa::path(get, path = "/v1/drops/{id}/shipments.csv", operation_id = "export_parcels", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "A header row, and a row for each parcel.", body = String, content_type = "text/csv"),
+    (status = 200, description = "A header row, and a row for each unshipped order.", body = String, content_type = "text/csv"),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -196,17 +196,17 @@ fn csv(state: &AppState, drop: DropId) -> ApiResponse {
     })
 }
 
-/// Record parcels that were sent.
+/// Record shipments.
 ///
-/// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`: that of the parcels to be sent, with
-/// carriers filled in. Columns may be in any order; `order_id` and `carrier` are needed, `tracking_number` and `tracking_link`
-/// are optional. The same parcel is recorded once, so the request can be repeated; a new link replaces the recorded
-/// one. The orders must be of drops of the caller. If a table is not in Unicode, the media type should name its
-/// encoding (`charset`).
+/// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`: the export of unshipped orders, with
+/// carriers filled in. Columns may be in any order; `order_id` and `carrier` are needed, `tracking_number` and
+/// `tracking_link` are optional. The same shipment is recorded once, so the request can be repeated; a new link
+/// replaces the recorded one. The orders must be of drops of the caller. If a table is not in Unicode, the media type
+/// should name its encoding (`charset`).
 #[utoipa::path(post, path = "/v1/drops/{id}/shipments", operation_id = "ship_parcels", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`")),
     request_body(content((api::ShipParcels = "application/json"), (String = "text/csv"))), responses(
-    (status = 200, description = "What became of the parcels.", body = api::ParcelsShipped),
+    (status = 200, description = "The result of the import.", body = api::ParcelsShipped),
     (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`: the body cannot be read. Nothing was recorded.", body = rest::Problem, content_type = "application/problem+json"),
     Problems,

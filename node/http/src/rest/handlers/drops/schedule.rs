@@ -40,10 +40,11 @@ const OFFER_MS: u64 = 86_400_000;
 
 /// Schedule a drop of one of the caller's products.
 ///
-/// It is live at once unless it has a later start, and it publishes a product that is a draft. With `mode` `draw`, people enter until `draw_at`, and a public number
-/// that comes ten minutes later decides in which order they may buy.
+/// It is live at once unless it has a later start, and it publishes a product that is a draft. With `mode` `draw`,
+/// people enter until `draw_at`, and a public random value, published ten minutes later, decides in which order they
+/// may buy.
 #[utoipa::path(post, path = "/v1/drops", operation_id = "create_drop", tag = "drops", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = models::NewDrop, responses(
-    (status = 201, description = "The drop. `Location` has its address.", body = models::Drop),
+    (status = 201, description = "The drop. `Location` has its URL.", body = models::Drop),
     (status = 404, description = "`not_found`: no such product.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,

@@ -68,13 +68,13 @@ pub async fn withdraw(
     drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
 }
 
-/// Promise a later day by which everything is sent.
+/// Postpone the ship-by date.
 ///
-/// All buyers who wait for a parcel are notified, with the reason.
+/// The buyers of all unshipped orders are notified, with the reason.
 #[utoipa::path(post, path = "/v1/drops/{id}/delay", operation_id = "delay_drop", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::DelayDrop, responses(
     (status = 200, description = "The changed drop.", body = models::Drop),
-    (status = 409, description = "`wrong_status`: the drop was cancelled, or needs no parcels.", body = rest::Problem, content_type = "application/problem+json"),
+    (status = 409, description = "`wrong_status`: the drop was cancelled, or needs no shipping.", body = rest::Problem, content_type = "application/problem+json"),
     (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
     Problems,
 ))]
@@ -145,7 +145,7 @@ pub async fn resume(
     change_status(state, manager, id, (idempotency, context), drops::Resume).await
 }
 
-/// End sales for good.
+/// End sales permanently.
 #[utoipa::path(post, path = "/v1/drops/{id}/end", operation_id = "end_drop", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
     (status = 200, description = "The changed drop.", body = models::Drop),

@@ -158,9 +158,10 @@ fn code_digest(text: &str) -> [u8; 16] {
     digest(input::trim_invisible(text).to_uppercase().as_bytes())
 }
 
-/// Open a drop for the caller by its code.
+/// Unlock a drop for the caller with its access code.
 ///
-/// It stays open for the account. Repeating the request has no effect. Guesses are limited as those of passwords.
+/// It stays unlocked for the account. Repeating the request has no effect. Wrong codes are throttled like wrong
+/// passwords.
 #[utoipa::path(put, path = "/v1/drops/{id}/access", operation_id = "unlock_drop", tag = "drops", security(("bearer" = [])),
     params(("id" = String, Path, description = "`drp_…`")), request_body = draws::Unlock, responses(
     (status = 204, description = "The account may order."),

@@ -188,8 +188,8 @@ async fn is_managed_order(state: &AppState, caller: &Caller, id: OrderId) -> Res
 
 /// Refund a confirmed order, in full or in part.
 ///
-/// Only for the creator of the drop and for operators. Units go back at the price of a unit; the last of them go back
-/// with everything that is left, postage included.
+/// Only for the creator of the drop and for operators. Units are refunded at the unit price; the last units refund
+/// everything that is left, including shipping.
 #[utoipa::path(post, path = "/v1/orders/{id}/refund", tag = "orders", security(("bearer" = [])),
     params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255)),
     request_body = api::RefundRequest, responses(
