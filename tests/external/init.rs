@@ -335,13 +335,16 @@ async fn grows_while_it_sells() {
     let (orders, mut nodes) = tokio::join!(buying, growing);
 
     drop(nodes.remove(0));
-    wait::until("the other two nodes to sell", STATE_TIMEOUT, async || {
-        let outcome = api.buy(&url(2), &buyer, "last", &drop_id, 1).await;
-        ensure!(matches!(outcome, Outcome::Ok { .. }), "{outcome:?}");
-        Ok(())
+    let index = wait::until("the other two nodes to sell", STATE_TIMEOUT, async || {
+        match api.buy(&url(2), &buyer, "last", &drop_id, 1).await {
+            Outcome::Ok { index, .. } => Ok(index),
+            other => anyhow::bail!("{other:?}"),
+        }
     })
     .await
     .unwrap();
+    // Lists are local reads, and a follower may acknowledge a purchase before it has applied it.
+    api.get_since(&format!("{}/v1/drops/{drop_id}", url(2)), index).await.unwrap();
     let listed = api.list(&format!("{}/v1/me/orders", url(2)), Some(&buyer)).await.unwrap();
     assert_eq!(listed.len(), orders + 1, "each acknowledged order exists once");
 }
