@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use livedrop_domain::keys::SCAN_PREFIX_BYTES;
 use livedrop_domain::view::{Row, ScanOrder};
 use livedrop_domain::{Event, FatalError, Timestamp, View, event_log};
 use tokio::sync::broadcast;
@@ -155,5 +156,9 @@ impl View for ReadView<'_> {
 
     fn scan(&self, from: &[u8], to: &[u8], order: ScanOrder, limit: usize) -> Result<Vec<Row>, FatalError> {
         self.rows.scan(from, to, order, limit)
+    }
+
+    fn recent(&self, group: &[u8; SCAN_PREFIX_BYTES], limit: usize) -> Result<Vec<Row>, FatalError> {
+        self.rows.recent(group, limit)
     }
 }

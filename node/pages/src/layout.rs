@@ -14,6 +14,9 @@ use crate::error_page::PageError;
 use crate::request_context::{RequestContext, random_token};
 use crate::text;
 
+/// Most pages fit, so their buffer need not grow.
+const TYPICAL_BYTES: usize = 14 << 10;
+
 /// The request context, as templates use it.
 pub struct Frame {
     context: RequestContext,
@@ -109,7 +112,8 @@ impl Page {
     }
 
     pub fn render_with_status(status: StatusCode, template: &impl Template) -> Result<Self, PageError> {
-        let html = template.render().map_err(|error| PageError::Internal(error.to_string()))?;
+        let mut html = String::with_capacity(TYPICAL_BYTES);
+        template.render_into(&mut html).map_err(|error| PageError::Internal(error.to_string()))?;
         let mut response = (status, html).into_response();
         response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static("text/html; charset=utf-8"));
         Ok(Page(response))

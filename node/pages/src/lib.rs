@@ -20,6 +20,7 @@ mod card_payments;
 mod checks;
 mod components;
 mod cookies;
+mod dispatch;
 mod draw_result;
 mod drop_page;
 mod drop_view;
@@ -71,6 +72,7 @@ pub use api::{ApiClient, ForwardedExtensions};
 pub use assets::accepts_gzip;
 pub use branding::{Branding, BrandingSources};
 pub use card_payments::CardPayments;
+pub use dispatch::Shortcut;
 pub use form::UnreadForm;
 pub use livedrop_texts::{t, text};
 pub use page_cache::{CacheStats, PageCache};
@@ -141,7 +143,7 @@ impl Pages {
 
     /// The router of all pages.
     pub fn router(&self) -> Router {
-        let visited = routes().layer(from_fn_with_state(self.clone(), public_page::serve));
+        let visited = routes().layer(from_fn_with_state(self.clone(), dispatch::serve_route));
         // The node has checked the length.
         visited.merge(static_routes()).layer(DefaultBodyLimit::disable()).with_state(self.clone())
     }

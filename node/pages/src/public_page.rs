@@ -5,8 +5,7 @@
 use std::sync::Arc;
 
 use axum::body::{Body, to_bytes};
-use axum::extract::{Request, State};
-use axum::middleware::Next;
+use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use flate2::Compression;
@@ -15,6 +14,7 @@ use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Method, StatusCode, Uri};
 
 use crate::cookies::{CookieJar, SESSION_COOKIE};
+use crate::dispatch::Handler;
 use crate::page_cache::{Cacheable, Key, Lookup, Subject};
 use crate::request_context::{has_cached_assets, provide_context, requested_language};
 use crate::shop::feedback::Choice;
@@ -56,23 +56,23 @@ impl Pages {
         let subject = Subject::Page { url: without_tracking(uri), links_styles, gzip };
         (!lookup.is_ahead()).then(|| ((requested_language(jar, headers), subject), lookup))
     }
-}
 
-/// The middleware of all pages: it serves from the cache what can be shared, and renders the rest.
-pub async fn serve(State(pages): State<Pages>, request: Request, next: Next) -> Response {
-    let (mut head, body) = request.into_parts();
-    let Some((key, lookup)) = pages.key_of(&head) else {
-        return provide_context(&pages, Request::from_parts(head, body), next).await;
-    };
-    let gzip = assets::accepts_gzip(&head.headers);
-    if head.uri.query().is_some() {
-        head.uri = without_tracking(&head.uri).parse().expect("the path was valid, and the query is encoded");
+    /// Serves from the cache what can be shared, and renders the rest.
+    pub(crate) async fn serve(&self, request: Request, handler: Handler) -> Response {
+        let (mut head, body) = request.into_parts();
+        let Some((key, lookup)) = self.key_of(&head) else {
+            return provide_context(self, Request::from_parts(head, body), handler).await;
+        };
+        let gzip = assets::accepts_gzip(&head.headers);
+        if head.uri.query().is_some() {
+            head.uri = without_tracking(&head.uri).parse().expect("the path was valid, and the query is encoded");
+        }
+        let render = async {
+            let response = provide_context(self, Request::from_parts(head, body), handler).await;
+            PublicPage::from_response(response, gzip).await
+        };
+        self.0.cache.get_or_render(key, lookup, Box::pin(render)).await.map_or_else(|own| own, PublicPage::respond)
     }
-    let render = async {
-        let response = provide_context(&pages, Request::from_parts(head, body), next).await;
-        PublicPage::from_response(response, gzip).await
-    };
-    pages.0.cache.get_or_render(key, lookup, Box::pin(render)).await.map_or_else(|own| own, PublicPage::respond)
 }
 
 /// The pages that a crowd opens.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::FatalError;
+use crate::keys::{self, SCAN_PREFIX_BYTES};
 use crate::write_buffer::WriteBuffer;
 
 /// A row key and its value.
@@ -29,6 +30,12 @@ pub trait View {
 
     /// At most `limit` rows with `from <= key < to`, in ascending or descending order of keys.
     fn scan(&self, from: &[u8], to: &[u8], order: ScanOrder, limit: usize) -> Result<Vec<Row>, FatalError>;
+
+    /// At most `limit` rows of one group of [`keys::PREFIX_SCAN`]: those with the highest keys, or those that were written
+    /// last if the store finds them faster. Nodes may differ in that, so applying must not call it.
+    fn recent(&self, group: &[u8; SCAN_PREFIX_BYTES], limit: usize) -> Result<Vec<Row>, FatalError> {
+        self.scan(group, &keys::prefix_end(group), ScanOrder::Backward, limit)
+    }
 }
 
 impl<V: View + ?Sized> View for &V {
@@ -42,6 +49,10 @@ impl<V: View + ?Sized> View for &V {
 
     fn scan(&self, from: &[u8], to: &[u8], order: ScanOrder, limit: usize) -> Result<Vec<Row>, FatalError> {
         (**self).scan(from, to, order, limit)
+    }
+
+    fn recent(&self, group: &[u8; SCAN_PREFIX_BYTES], limit: usize) -> Result<Vec<Row>, FatalError> {
+        (**self).recent(group, limit)
     }
 }
 

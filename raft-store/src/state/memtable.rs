@@ -132,6 +132,11 @@ impl MemTable {
         directed(sorted(rows), order)
     }
 
+    /// The changes of a group, the last one first. Unlike [`range`](MemTable::range), it reads only those that are taken.
+    pub(super) fn newest_of<'a>(&'a self, group: &'a [u8]) -> impl Iterator<Item = RowChange<'a>> {
+        self.candidates(group).map(|row| self.row(row)).filter(move |(key, _)| key.starts_with(group))
+    }
+
     /// All rows, in order.
     pub(super) fn sorted(&self) -> impl Iterator<Item = RowChange<'_>> {
         let mut lists = BTreeMap::<u8, Vec<SortKey>>::new();

@@ -4,6 +4,7 @@ use std::cmp::Ordering;
 use std::iter::Peekable;
 use std::sync::{Arc, RwLockReadGuard};
 
+use livedrop_domain::keys::{self, SCAN_PREFIX_BYTES};
 use livedrop_domain::view::{Row, ScanOrder};
 use livedrop_domain::{FatalError, View};
 use rocksdb::{DB, Direction, ErrorKind, IteratorMode};
@@ -31,6 +32,14 @@ pub(super) struct MemTables {
 impl MemTables {
     fn newest_first(&self) -> impl Iterator<Item = &MemTable> {
         std::iter::once(&self.active).chain(self.sealed.as_deref())
+    }
+
+    /// The last `limit` changes of a group, if there are as many and none is a deletion.
+    fn written_last(&self, group: &[u8], limit: usize) -> Option<Vec<Row>> {
+        let changes = self.newest_first().flat_map(|table| table.newest_of(group)).take(limit);
+        let rows: Vec<Row> =
+            changes.map(|(key, value)| Some((key.to_vec(), value?.to_vec()))).collect::<Option<_>>()?;
+        (rows.len() == limit).then_some(rows)
     }
 
     /// Whether the database certainly has no such row. Only for keys that are in neither table.
@@ -72,6 +81,14 @@ impl View for MergedView<'_> {
         }
         let changes = self.memtables.newest_first().map(|table| table.range(from, to, order));
         merge(changes.collect(), self.database.range(from, to, order), order, limit)
+    }
+
+    /// A scan sorts all of the group's rows in the memtables, and one buyer can have thousands there.
+    fn recent(&self, group: &[u8; SCAN_PREFIX_BYTES], limit: usize) -> Result<Vec<Row>, FatalError> {
+        match self.memtables.written_last(group, limit) {
+            Some(rows) => Ok(rows),
+            None => self.scan(group, &keys::prefix_end(group), ScanOrder::Backward, limit),
+        }
     }
 }
 
@@ -175,7 +192,6 @@ fn comes_before(one: &[u8], other: &[u8], order: ScanOrder) -> bool {
 mod tests {
     use std::collections::BTreeMap;
 
-    use livedrop_domain::keys;
     use proptest::prelude::*;
 
     use super::*;
@@ -235,5 +251,23 @@ mod tests {
             expected.truncate(limit);
             prop_assert_eq!(found, expected);
         }
+    }
+
+    #[test]
+    fn the_rows_written_last_are_found_unless_they_are_too_few_or_deleted() {
+        let group = |buyer: u8| keys::of_id(keys::ORDER_BY_BUYER, [buyer; 16]);
+        let row = |buyer: u8, order: u8| [&group(buyer)[..], &[order]].concat();
+        let (mut sealed, mut tables) = (MemTable::default(), MemTables::default());
+        [1, 5].into_iter().for_each(|order| sealed.insert(&row(7, order), Some(b"")));
+        tables.sealed = Some(Arc::new(sealed));
+        [(7, 9), (8, 4), (7, 3)]
+            .into_iter()
+            .for_each(|(buyer, order)| tables.active.insert(&row(buyer, order), Some(b"")));
+        let found = |tables: &MemTables, limit| -> Option<Vec<u8>> {
+            Some(tables.written_last(&group(7), limit)?.iter().map(|(key, _)| key[SCAN_PREFIX_BYTES]).collect())
+        };
+        assert_eq!((found(&tables, 3), found(&tables, 5)), (Some(vec![3, 9, 5]), None));
+        tables.active.insert(&row(7, 9), None);
+        assert_eq!(found(&tables, 3), None);
     }
 }

@@ -86,6 +86,8 @@ struct Inner {
     free_drops: orders::FreeDrops,
     /// Whether [`AppState::is_upgraded`] was true once.
     is_upgraded: AtomicBool,
+    /// Whether a page has found state version 4 active.
+    has_version_4: AtomicBool,
     /// Requests in flight.
     in_flight: AtomicUsize,
     /// Sign-ins by pages. Their visitors may wait in line when the page has begun, and no request is in flight.
@@ -174,6 +176,7 @@ impl AppState {
             drop_cache: drops::DropCache::default(),
             free_drops: orders::FreeDrops::default(),
             is_upgraded: AtomicBool::new(false),
+            has_version_4: AtomicBool::new(false),
             in_flight: AtomicUsize::new(0),
             page_sign_ins: AtomicUsize::new(0),
             statement_key: OnceLock::new(),

@@ -164,8 +164,7 @@ fn newest_unpaid(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Opt
         _ if drops::units_of(view, drop.limit_drop_id(), account)? == 0 => return Ok(None),
         _ => ORDERS_SEARCHED,
     };
-    let newest = orders::of_buyer(view, account, None, searched)?;
-    Ok(newest.into_iter().find(|order| order.drop_id == drop.id && is_unpaid(order)))
+    orders::find_recent(view, account, searched, |order| order.drop_id == drop.id && is_unpaid(order))
 }
 
 fn is_unpaid(order: &orders::Order) -> bool {

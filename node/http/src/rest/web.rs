@@ -9,12 +9,12 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::Ordering;
 
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};
-use axum::middleware::{Next, from_fn_with_state, map_request_with_state};
+use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, Method, header};
 use http_body_util::BodyExt;
@@ -59,8 +59,7 @@ pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> (Router,
         draw_delay_s: state.beacon.gap_ms() / 1_000,
     };
     let pages = Pages::new(api_service, Arc::new(PageEngine::new(state.clone())), state.page_cache.clone(), settings);
-    let router = pages.router().layer(map_request_with_state((state.clone(), Arc::default()), offer_guests));
-    (api.merge(router.layer(from_fn_with_state(state.clone(), serve_page))), pages)
+    (api.merge(pages.router().layer(from_fn_with_state(state.clone(), serve_page))), pages)
 }
 
 /// Adds the metrics of the page cache.
@@ -72,8 +71,12 @@ pub fn collect_cache(cache: &PageCache, to: &mut Exposition) {
     to.counter("livedrop_page_cache_misses_total", "Pages and public parts that had to be rendered.", renders as f64);
 }
 
-/// Tells the pages whether they can create guests and store phone numbers. That never ends, so the state is only read until it begins.
-async fn offer_guests(State((state, is_known)): State<(AppState, Arc<AtomicBool>)>, mut request: Request) -> Request {
+/// Passes the request's id and body to a page, and tells it what the cluster supports.
+pub(super) fn prepare_request(state: &AppState, context: &Context, request: &mut Request) {
+    request.headers_mut().insert(REQUEST_ID, context.request_id.header());
+    *request.body_mut() = Body::from(context.body.clone());
+    // A version is never deactivated, so the state is only read until it is active.
+    let is_known = &state.0.has_version_4;
     if !is_known.load(Ordering::Relaxed) && state.require_version(4).is_ok() {
         is_known.store(true, Ordering::Relaxed);
     }
@@ -84,9 +87,8 @@ async fn offer_guests(State((state, is_known)): State<(AppState, Arc<AtomicBool>
         }
     }
     if !state.demo_sign_ins.is_empty() && request.uri().path().starts_with("/sign-in") {
-        request.extensions_mut().insert(existing_demo_accounts(&state));
+        request.extensions_mut().insert(existing_demo_accounts(state));
     }
-    request
 }
 
 fn existing_demo_accounts(state: &AppState) -> ExistingDemoAccounts {
@@ -101,11 +103,10 @@ fn now() -> jiff::Timestamp {
     jiff::Timestamp::from_millisecond(clock::now().0 as i64).unwrap_or_default()
 }
 
-/// Passes the request's id and body to the page, and counts live pages as event streams.
+/// Runs a page, and counts live pages as event streams.
 pub(super) async fn serve_page(State(state): State<AppState>, mut request: Request, next: Next) -> Response {
     let context = request.extensions().get::<Context>().cloned().expect("HttpService adds the context");
-    request.headers_mut().insert(REQUEST_ID, context.request_id.header());
-    *request.body_mut() = Body::from(context.body);
+    prepare_request(&state, &context, &mut request);
     let response = next.run(request).await;
     if response.headers().get(header::CONTENT_TYPE).is_none_or(|media_type| media_type != MEDIA_TYPE) {
         return response;

@@ -5,7 +5,6 @@ use std::sync::{Arc, OnceLock};
 
 use axum::body::{Body, HttpBody};
 use axum::extract::Request;
-use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, StreamExt};
 use http::header::{
@@ -20,6 +19,7 @@ use livedrop_texts::Language;
 use super::{Inner, OffersGuests, RequestContext, StoresPhoneNumbers};
 use crate::api::ApiClient;
 use crate::cookies::{CSRF_COOKIE, CookieJar, LANGUAGE_COOKIE, MIN_INDEX_COOKIE, MIN_INDEX_TTL_S, SESSION_COOKIE};
+use crate::dispatch::Handler;
 use crate::engine::SignedIn;
 use crate::error_page::{PageError, not_found};
 use crate::form::UnreadForm;
@@ -35,7 +35,7 @@ const SPECULATION_RULES: HeaderName = HeaderName::from_static("speculation-rules
 
 /// Runs a page: authenticates the visitor, decides on the language, renders errors, and sets cookies and cache
 /// headers.
-pub async fn provide_context(pages: &Pages, mut request: Request, next: Next) -> Response {
+pub async fn provide_context(pages: &Pages, mut request: Request, handler: Handler) -> Response {
     let unread_form = request.extensions_mut().remove::<UnreadForm>();
     let stores_phone_numbers = request.extensions().get::<StoresPhoneNumbers>().is_some();
     let offers_guests = request.extensions().get::<OffersGuests>().is_some();
@@ -90,13 +90,12 @@ pub async fn provide_context(pages: &Pages, mut request: Request, next: Next) ->
     let (context, cookie, mut response) = match authenticated {
         Ok(Authenticated { api, account, has_unread, cookie }) => {
             let context = new_context(api, account, has_unread);
-            request.extensions_mut().insert(context.clone());
             let response = match unread_form {
                 Some(form) => PageError::UnreadForm(form).into_response(),
                 None if has_escaped_delimiter(context.address()) => {
                     not_found(request.uri().clone(), request.headers().clone()).await
                 }
-                None => language.scope(next.run(request)).await,
+                None => language.scope(handler.run(context.clone(), request)).await,
             };
             (context, cookie, response)
         }
@@ -115,6 +114,8 @@ pub async fn provide_context(pages: &Pages, mut request: Request, next: Next) ->
     // Some caches ignore `Vary` and would serve a fragment as the page.
     let personal = context.account().is_some() || context.0.has_form.load(Ordering::Relaxed) || wants_fragment;
     let headers = response.headers_mut();
+    // For those below, and those that the node adds.
+    headers.reserve(16);
     let cookie = context.0.new_session.get().cloned().or(cookie);
     // A page that signs in or out sets the session cookie itself.
     let is_session = |cookie: &HeaderValue| cookie.to_str().is_ok_and(|cookie| cookie.contains(SESSION_COOKIE));

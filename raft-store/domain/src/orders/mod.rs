@@ -37,7 +37,7 @@ pub(crate) use limits::{claim_card, forget_claims};
 pub use messages::{Command, Event, OrderSummary, PlaceOrder, Rejection, Reply, Unlock};
 pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movements};
 pub use stats::{DropStats, MinuteBucket, minute_buckets, stats};
-pub use table::{Position, get, of_buyer, of_drop};
+pub use table::{Position, find_recent, get, of_buyer, of_drop};
 pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule_hold_check};
 pub(crate) use transitions::{
     UnitsAfterRefund, WaitlistOffer, begin_payment, begin_refund, complete_refund, confirm, mark_shipped,

@@ -73,6 +73,23 @@ pub fn of_buyer(
         .collect()
 }
 
+/// The first of a buyer's `limit` most recent orders that is `wanted`. Only for reads: see [`View::recent`].
+pub fn find_recent(
+    view: &dyn View,
+    buyer: AccountId,
+    limit: usize,
+    wanted: impl Fn(&Order) -> bool,
+) -> Result<Option<Order>, FatalError> {
+    let group = keys::of_id(keys::ORDER_BY_BUYER, buyer.bytes());
+    for (row, _) in view.recent(&group, limit)? {
+        let order = get_indexed(view, keys::id_at(&row, group.len()))?;
+        if wanted(&order) {
+            return Ok(Some(order));
+        }
+    }
+    Ok(None)
+}
+
 /// The position of an order within its drop: the log index of its entry, and its ordinal in that entry.
 pub type Position = (u64, u32);
 

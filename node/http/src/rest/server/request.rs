@@ -17,7 +17,7 @@ use http::{HeaderMap, Method, Request, StatusCode, Uri};
 use http_body_util::BodyExt;
 use livedrop_consensus::clock;
 use livedrop_consensus::telemetry::{InlineRequestId, Kind, Span};
-use livedrop_pages::{Pages, UnreadForm};
+use livedrop_pages::{Pages, Shortcut, UnreadForm};
 use livedrop_texts::{Language, text};
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tower::Service;
@@ -36,7 +36,7 @@ use crate::rest::middleware::{compression, cors};
 use crate::rest::problem::{Problem, at_most_bytes, language_of};
 use crate::rest::response::{INDEX, LEADER, NODE, REQUEST_ID};
 use crate::rest::routes::{BodyLimit, Policy, Route, RouteTable, Wait};
-use crate::rest::{AppState, error_codes};
+use crate::rest::{AppState, error_codes, web};
 
 /// Limits of a single request, and of concurrent requests.
 #[derive(Debug, Clone)]
@@ -223,11 +223,17 @@ impl HttpService {
         response
     }
 
-    /// Passes a request to the router.
+    /// Passes a request to the router, or to a page that needs none.
     async fn route(&self, mut parts: Parts, context: Context, timer: &Arc<ConnectionTimer>) -> Response {
+        parts.extensions.insert(Connection(timer.clone()));
+        if let Some(shortcut) = Shortcut::of(&parts) {
+            let mut request = Request::from_parts(parts, Body::empty());
+            web::prepare_request(&self.state, &context, &mut request);
+            request.extensions_mut().insert(context);
+            return Box::pin(self.pages.serve_shortcut(shortcut, request)).await;
+        }
         let unpacks = livedrop_pages::accepts_gzip(&parts.headers);
         parts.extensions.insert(context);
-        parts.extensions.insert(Connection(timer.clone()));
         let Ok(mut response) = self.router.clone().call(Request::from_parts(parts, Body::empty())).await;
         match compression::should_compress(&mut response) && unpacks {
             true => Box::pin(compression::compress(response)).await,

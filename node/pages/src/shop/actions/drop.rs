@@ -7,7 +7,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::waitlist::JoinWaitlist;
 use serde::{Deserialize, Serialize};
 
-use super::identify::{Identity, identify, request_confirmation};
+use super::identify::{Credentials, Identity, identify, request_confirmation};
 use super::intent::Intent;
 use super::public_form::{PublicForm, browser_key};
 use super::refusal::{render_prompt, render_refusal};
@@ -37,13 +37,6 @@ impl Press {
     pub fn page_url(&self) -> String {
         self.choice.url(&self.drop_id)
     }
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Fields {
-    key: String,
-    code: String,
 }
 
 /// Whether a stranger has to enter a mailed code before they can order.
@@ -80,7 +73,12 @@ async fn submit(
     action: Action,
     form: PublicForm,
 ) -> Result<Page, PageError> {
-    let (Fields { key, code }, choice): (Fields, Choice) = (form.fields.parse()?, form.fields.parse()?);
+    let field = |name| form.fields.field(name).map(str::to_owned);
+    let (key, code) = (field("key").unwrap_or_default(), field("code").unwrap_or_default());
+    let quantity = form.fields.field("quantity").map(str::parse::<u32>).transpose();
+    let quantity = quantity.map_err(|error| PageError::InvalidForm(error.to_string()))?;
+    let choice = Choice { sku: field("sku"), quantity };
+    let credentials = Credentials { email: field("email"), email_code: field("email_code"), resend: field("resend") };
     let key = match form.is_personal && !key.is_empty() {
         true => key,
         // A shared page has no key without JavaScript, and an embed's key is known to its site.
@@ -93,9 +91,14 @@ async fn submit(
         _ if action == Action::Unlock || context.account().is_some() => false,
         _ => needs_confirmed_email(&SharedDrop::get(context, &press.drop_id).await?.listing.drop),
     };
-    match identify(context, form.fields.parse()?, needs_proof, &Intent::Drop(press.clone())).await? {
+    // The rare paths are boxed, so that the future of a press stays small.
+    let identity = match context.account().is_some() && !credentials.wants_code(needs_proof) {
+        true => Identity::Known(context.clone()),
+        false => Box::pin(identify(context, credentials, needs_proof, &Intent::Drop(press.clone()))).await?,
+    };
+    match identity {
         Identity::Known(context) => carry_out(&context, &press).await,
-        Identity::Incomplete(prompt) => render_prompt(context, &press, prompt).await,
+        Identity::Incomplete(prompt) => Box::pin(render_prompt(context, &press, prompt)).await,
         Identity::Elsewhere(url) => Ok(Page::redirect(&url)),
     }
 }
@@ -104,7 +107,7 @@ async fn submit(
 pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
     match next_url(context, press).await {
         Ok(url) => Ok(Page::redirect(&url)),
-        Err(error) => render_refusal(context, press, error).await,
+        Err(error) => Box::pin(render_refusal(context, press, error)).await,
     }
 }
 

@@ -20,9 +20,15 @@ use crate::t;
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct Credentials {
-    email: Option<String>,
-    email_code: Option<String>,
-    resend: Option<String>,
+    pub email: Option<String>,
+    pub email_code: Option<String>,
+    pub resend: Option<String>,
+}
+
+impl Credentials {
+    pub fn wants_code(&self, needs_proof: bool) -> bool {
+        needs_proof || self.email_code.is_some() || self.resend.is_some()
+    }
 }
 
 pub enum Identity {
@@ -66,8 +72,8 @@ pub async fn identify(
     intent: &Intent,
 ) -> Result<Identity, PageError> {
     context.ensure_known()?;
+    let wants_code = credentials.wants_code(needs_proof);
     let Credentials { email, email_code, resend } = credentials;
-    let wants_code = needs_proof || email_code.is_some() || resend.is_some();
     let email = match (context.account(), &email) {
         (Some(account), _) if account.email_verified_at.is_none() && wants_code && context.offers_guests() => {
             account.email.as_str()

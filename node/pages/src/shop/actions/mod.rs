@@ -18,3 +18,4 @@ mod reserve;
 pub use drop::{buy, enter, leave, needs_confirmed_email, quit, unlock, verify, wait};
 pub use identify::{send_code, sign_in_by_code};
 pub use intent::resume;
+pub use public_form::PublicForm;

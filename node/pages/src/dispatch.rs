@@ -1,0 +1,62 @@
+//! Finds the handler of a page. A drop's page and its button need no router, whose layers cost as much as a purchase.
+
+use axum::extract::{FromRequest, Path, Request, State};
+use axum::middleware::Next;
+use axum::response::{IntoResponse, Response};
+use http::Method;
+use http::request::Parts;
+
+use crate::Pages;
+use crate::request_context::RequestContext;
+use crate::shop::actions::{PublicForm, buy};
+use crate::shop::drop::show;
+
+/// A page that is served without the router, with the id of its drop.
+pub enum Shortcut {
+    View(String),
+    Buy(String),
+}
+
+pub enum Handler {
+    Router(Next),
+    Shortcut(Shortcut),
+}
+
+impl Shortcut {
+    pub fn of(request: &Parts) -> Option<Self> {
+        let rest = request.uri.path().strip_prefix("/drops/")?;
+        let (id, shortcut): (_, fn(String) -> Self) = match request.method {
+            Method::GET => (rest, Shortcut::View),
+            Method::POST => (rest.strip_suffix("/buy")?, Shortcut::Buy),
+            _ => return None,
+        };
+        let is_id = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
+        is_id.then(|| shortcut(id.to_owned()))
+    }
+}
+
+impl Pages {
+    /// Responds as the router would.
+    pub async fn serve_shortcut(&self, shortcut: Shortcut, request: Request) -> Response {
+        self.serve(request, Handler::Shortcut(shortcut)).await
+    }
+}
+
+/// The middleware of all routes that depend on the visitor.
+pub async fn serve_route(State(pages): State<Pages>, request: Request, next: Next) -> Response {
+    pages.serve(request, Handler::Router(next)).await
+}
+
+impl Handler {
+    pub async fn run(self, context: RequestContext, mut request: Request) -> Response {
+        request.extensions_mut().insert(context.clone());
+        match self {
+            Handler::Router(next) => next.run(request).await,
+            Handler::Shortcut(Shortcut::View(id)) => Box::pin(show(context, Path(id))).await.into_response(),
+            Handler::Shortcut(Shortcut::Buy(id)) => match PublicForm::from_request(request, &()).await {
+                Ok(form) => Box::pin(buy(context, Path(id), form)).await.into_response(),
+                Err(response) => response,
+            },
+        }
+    }
+}
