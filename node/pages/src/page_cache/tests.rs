@@ -17,12 +17,12 @@ impl Cacheable for Rendered {
 const HOME: Key = (Language::English, Subject::Home);
 
 fn at(ms: i64, applied: u64) -> Lookup {
-    Lookup { now: Timestamp::from_millisecond(ms).unwrap(), applied, min_index: None }
+    Lookup { now: Timestamp::from_millisecond(ms).expect("a time"), applied, min_index: None }
 }
 
 fn view(cache: &PageCache, key: Key, lookup: Lookup) -> u64 {
     let render = ready(Ok::<_, ()>(Rendered(lookup.applied)));
-    cache.get_or_render(key, lookup, render).now_or_never().unwrap().unwrap().0
+    cache.get_or_render(key, lookup, render).now_or_never().expect("it waits for nothing").expect("it is rendered").0
 }
 
 #[test]
@@ -62,7 +62,7 @@ async fn one_task_renders_while_the_others_wait() {
     let first = cache.get_or_render(HOME, at(0, 1), finished);
     let second = cache.get_or_render(HOME, at(0, 1), ready(Ok::<_, ()>(Rendered(2))));
     let (first, second, _) = tokio::join!(biased; first, second, async { finish.send(Rendered(1)) });
-    assert_eq!((first.unwrap().0, second.unwrap().0, cache.stats().renders), (1, 1, 1));
+    assert_eq!((first.ok().map(|it| it.0), second.ok().map(|it| it.0), cache.stats().renders), (Some(1), Some(1), 1));
 }
 
 #[tokio::test]
@@ -72,7 +72,7 @@ async fn those_who_wait_for_a_cancelled_render_render_for_themselves() {
     let mut second = Box::pin(cache.get_or_render(HOME, at(0, 1), ready(Ok::<_, ()>(Rendered(2)))));
     assert!((&mut first).now_or_never().is_none() && (&mut second).now_or_never().is_none());
     drop(first);
-    assert_eq!(second.await.unwrap().0, 2);
+    assert_eq!(second.await.map(|it| it.0), Ok(2));
     assert!(cache.rendering().is_empty());
 }
 
