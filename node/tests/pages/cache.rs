@@ -171,9 +171,8 @@ async fn a_key_has_one_outcome_on_the_page_and_in_the_api() {
 #[tokio::test]
 async fn an_api_key_is_no_session() {
     let shop = sample_shop().await;
-    let session = shop.sign_in("ada").await;
-    let token = session["access_token"].as_str().unwrap();
-    let key = shop.call(token, "POST /v1/me/api_keys", json!({"name": "reader", "rights": ["read"]})).await;
+    shop.sign_in("ada").await;
+    let key = shop.call("ada", "POST /v1/me/api_keys", json!({"name": "reader", "rights": ["read"]})).await;
     let mut browser = Browser::new(&shop);
     browser.cookies.insert("livedrop_session".into(), format!("9999999999~{}~rt", key["key"].as_str().unwrap()));
     assert_eq!(browser.get("/orders").await.location(), "/sign-in?next=%2Forders");
