@@ -351,7 +351,7 @@ sign-in-too-often = Zu viele Versuche. Warte eine Minute und versuch es dann noc
 sign-in-disabled = Dieses Konto ist gesperrt. Bitte melde dich bei uns.
 sign-in-demo = Das ist eine Demo
 sign-in-demo-account = Melde dich mit einem Demo-Konto an. Es wird kein echtes Geld abgebucht.
-sign-in-demo-empty = Diese Demo hat keine Beispielkonten. <a href="/sign-up">Registriere dich</a>, um zu kaufen oder zu verkaufen. Wie du ein Betreiberkonto anlegst, steht im Terminal der Demo.
+sign-in-demo-empty = Diese Demo hat keine Beispielkonten. Registriere dich, um zu kaufen oder zu verkaufen. Wie du ein Betreiberkonto anlegst, steht im Terminal der Demo.
 sign-in-demo-mails = E-Mails der Demo ansehen
 
 ## Registrieren

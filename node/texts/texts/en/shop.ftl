@@ -354,7 +354,7 @@ sign-in-too-often = Too many attempts. Wait a minute, then try again.
 sign-in-disabled = This account is disabled. Please contact us.
 sign-in-demo = This is a demo
 sign-in-demo-account = Sign in with a demo account. No real money is charged.
-sign-in-demo-empty = This demo has no sample accounts. <a href="/sign-up">Create an account</a> to buy or sell. The terminal that runs the demo shows how to create an operator.
+sign-in-demo-empty = This demo has no sample accounts. Create an account to buy or sell. The terminal that runs the demo shows how to create an operator.
 sign-in-demo-mails = View demo emails
 
 ## Signing up

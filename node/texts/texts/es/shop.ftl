@@ -399,7 +399,7 @@ sign-in-too-often = Demasiados intentos. Espera un minuto y vuelve a intentarlo.
 sign-in-disabled = Esta cuenta está desactivada. Ponte en contacto con nosotros.
 sign-in-demo = Esto es una demo
 sign-in-demo-account = Inicia sesión con una cuenta de demo. No se cobra dinero real.
-sign-in-demo-empty = Esta demo no tiene cuentas de ejemplo. <a href="/sign-up">Crea una cuenta</a> para comprar o vender. El terminal de la demo indica cómo crear una cuenta de operador.
+sign-in-demo-empty = Esta demo no tiene cuentas de ejemplo. Crea una cuenta para comprar o vender. El terminal de la demo indica cómo crear una cuenta de operador.
 sign-in-demo-mails = Ver sus correos
 
 ## Crear una cuenta

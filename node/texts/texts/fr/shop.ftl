@@ -382,7 +382,7 @@ sign-in-too-often = Trop de tentatives. Attendez une minute, puis réessayez.
 sign-in-disabled = Ce compte est désactivé. Contactez-nous.
 sign-in-demo = Ceci est une démo
 sign-in-demo-account = Connectez-vous avec un compte de démo. Aucun paiement n'est réel.
-sign-in-demo-empty = Cette démo ne contient aucun compte d'exemple. <a href="/sign-up">Créez un compte</a> pour acheter ou vendre. Le terminal de la démo indique comment créer un compte d'opérateur.
+sign-in-demo-empty = Cette démo ne contient aucun compte d'exemple. Créez un compte pour acheter ou vendre. Le terminal de la démo indique comment créer un compte d'opérateur.
 sign-in-demo-mails = Voir ses e-mails
 
 ## Créer un compte
