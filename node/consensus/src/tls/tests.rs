@@ -125,7 +125,7 @@ fn invalid_files_are_reported_with_their_option() {
     let two = folder.put("node-2", &folder.pair(2));
     assert_error(
         two.clone(),
-        &["peer.tls.certificate: ", "is that of livedrop://shop/node/2", "livedrop://shop/node/1"],
+        &["peer.tls.certificate: ", "belongs to livedrop://shop/node/2", "livedrop://shop/node/1"],
     );
     assert_error(Files { key: two.key, ..good() }, &["peer.tls.key: ", "does not match the certificate"]);
     assert_error(folder.put("node-1", &other.pair(1)), &["peer.tls.certificate: ", "not signed by this cluster's CA"]);
@@ -136,7 +136,7 @@ fn invalid_files_are_reported_with_their_option() {
         folder.authority.issue_client(None, Role::Operator, "anna", valid_today()).expect("the certificate is issued");
     assert_error(
         folder.put("node-1", &person),
-        &["peer.tls.certificate: ", "is that of livedrop://shop/client/operator/anna"],
+        &["peer.tls.certificate: ", "belongs to livedrop://shop/client/operator/anna"],
     );
     PeerTls::open(good(), "shop", 1).map(drop).expect("the files are valid");
 }
