@@ -123,11 +123,11 @@ async fn the_countdown_offers_to_confirm_the_email_address_where_that_is_needed(
 #[tokio::test]
 async fn a_view_makes_no_search_and_asks_no_leader() {
     let shop = sample_shop().await;
-    for (mut browser, personal) in [(stranger(&shop), 0), (Browser::signed_in(&shop, "ada").await, 5)] {
+    for (mut browser, personal) in [(stranger(&shop), 0), (Browser::signed_in(&shop, "ada").await, 2)] {
         let before = shop.requests().len();
         browser.get("/drops/drp_gone").await;
         let requests = shop.requests().split_off(before);
-        // The drop, its product, its creator and their links; account, inbox, orders, waitlist and entry.
+        // The drop, its product, its creator and their links; the account, and its part in the drop.
         assert_eq!(requests.len(), 4 + personal, "{requests:?}");
         for request in requests {
             assert!(!request.contains("/v1/drops/") || request.contains("consistency=local"), "{request}");

@@ -1,6 +1,7 @@
 //! Live updates of drops: this node follows each drop once, however many pages show it.
 
 use std::collections::HashMap;
+use std::pin::pin;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
@@ -14,7 +15,7 @@ use livedrop_proto::rest::drops::{DropStatus, ReadDrop};
 use livedrop_proto::rest::operations as op;
 use livedrop_texts::Language;
 use tokio::sync::watch;
-use tokio::time::{Instant, sleep_until};
+use tokio::time::{Instant, timeout_at};
 
 use crate::api::{ApiClient, ApiHandle};
 use crate::drop_view::DropView;
@@ -122,21 +123,26 @@ impl DropFeeds {
                 Err(PageError::Refused(problem)) if problem.status == 404 => return FeedEnd::Missing,
                 Err(_) => return FeedEnd::Retry,
             };
-            let is_held_back =
-                Instant::now() < quiet_until && before.as_ref().is_some_and(|before| differs_in_numbers(before, &drop));
-            if !is_held_back {
-                let update = DropUpdate { drop };
-                sender.send_replace(sse_message(&update));
-                *before = Some(update.drop);
-                quiet_until = Instant::now() + pause(sender.receiver_count());
-            }
-            tokio::select! {
-                event = next_event(&mut events) => match event {
-                    Some(FeedEvent::Changed) => {}
-                    Some(FeedEvent::Closing) => return FeedEnd::Closed,
-                    None => return FeedEnd::Retry,
-                },
-                () = sleep_until(quiet_until), if is_held_back => {}
+            let is_urgent = before.as_ref().is_none_or(|before| !differs_in_numbers(before, &drop));
+            let mut next = pin!(next_event(&mut events));
+            let overtaken_by = match is_urgent || Instant::now() >= quiet_until {
+                true => None,
+                false => timeout_at(quiet_until, &mut next).await.ok(),
+            };
+            let event = match overtaken_by {
+                Some(event) => event,
+                None => {
+                    let update = DropUpdate { drop };
+                    sender.send_replace(sse_message(&update));
+                    *before = Some(update.drop);
+                    quiet_until = Instant::now() + pause(sender.receiver_count());
+                    next.await
+                }
+            };
+            match event {
+                Some(FeedEvent::Changed) => {}
+                Some(FeedEvent::Closing) => return FeedEnd::Closed,
+                None => return FeedEnd::Retry,
             }
         }
     }
