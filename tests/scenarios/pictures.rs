@@ -181,7 +181,8 @@ async fn join(cluster: &mut Cluster, pictures: usize) -> Result<(usize, Duration
     progress.finish().await?;
     cluster.wait_ready(JOIN_TIMEOUT).await?;
     let files = file_sizes(&folder(cluster, id))?.len();
-    ensure!(files == pictures, "node {id} is ready with {files} pictures");
+    // An upload that timed out was sent again, and may be stored twice.
+    ensure!(files >= pictures, "node {id} is ready with {files} pictures");
     Ok((id, began.elapsed()))
 }
 

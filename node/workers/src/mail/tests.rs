@@ -578,7 +578,9 @@ async fn news_leave_the_reserve_of_the_quota_to_receipts() {
     assert_eq!(shop.tried_mail(1).await.state, MailState::Sent);
     let messages = shop.relay.messages();
     let news = messages.iter().filter(|message| message.header("X-PM-Message-Stream") == Some("broadcast")).count();
-    assert_eq!(messages.len(), news + 1, "the receipt has no header of news");
+    // The creator's mail about the first sale may have arrived, too.
+    let of_buyers = messages.iter().filter(|message| message.to.starts_with("ben-")).count();
+    assert_eq!(of_buyers, news + 1, "the receipt has no header of news");
     // Each of 32 connections may have begun a mail before the count was reached.
     assert!(news < 30 + 32, "{news}");
 }
