@@ -85,7 +85,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> R
     shop.sign_in_again().await?;
     let mut joining = Vec::new();
     let (new, joined_in) = tokio::select! {
-        joined = join(cluster, pictures) => joined?,
+        joined = join(cluster, &ids) => joined?,
         never = keep_buying(&shop, &drop_id, "joining", &mut joining) => match never? {},
     };
     let (alone, beside, times) = pairs.medians();
@@ -169,7 +169,7 @@ async fn read(
 }
 
 /// Adds a node. Returns its number, and how long it took until it was ready, with all pictures.
-async fn join(cluster: &mut Cluster, pictures: usize) -> Result<(usize, Duration)> {
+async fn join(cluster: &mut Cluster, pictures: &[String]) -> Result<(usize, Duration)> {
     let (began, (id, peer, http)) = (Instant::now(), cluster.next_node());
     let mut progress = cluster.start_livedropctl(&["member", "add", &peer, "--http", &http, "--learner"])?;
     while let Some(step) = progress.next_step().await? {
@@ -180,9 +180,9 @@ async fn join(cluster: &mut Cluster, pictures: usize) -> Result<(usize, Duration
     }
     progress.finish().await?;
     cluster.wait_ready(JOIN_TIMEOUT).await?;
-    let files = file_sizes(&folder(cluster, id))?.len();
-    // An upload that timed out was sent again, and may be stored twice.
-    ensure!(files >= pictures, "node {id} is ready with {files} pictures");
+    // Not by their number: an upload that timed out was sent again, and may be stored twice.
+    let missing = pictures.iter().filter(|picture| !folder(cluster, id).join(picture).exists()).count();
+    ensure!(missing == 0, "node {id} is ready without {missing} pictures");
     Ok((id, began.elapsed()))
 }
 
