@@ -1,4 +1,4 @@
-//! Finds the handler of a page. A drop's page and its button need no router, whose layers cost as much as a purchase.
+//! Finds the handler of a page. A drop's page and its button skip the router, since a crowd requests little else.
 
 use axum::extract::{FromRequest, Path, Request, State};
 use axum::middleware::Next;

@@ -4,7 +4,8 @@
 //! path are in the handler's `#[utoipa::path]`.
 //!
 //! [`HttpService`](super::HttpService) dispatches the two most frequent requests, `POST /v1/orders` and
-//! `GET /v1/drops/{id}`, without the router. Their policies apply all the same.
+//! `GET /v1/drops/{id}`, without the router, as it does cached pages and a drop's page and button. Their policies apply
+//! all the same.
 
 mod policy;
 mod registry;

@@ -26,8 +26,8 @@ const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// How often a drop that cannot be read is looked for again.
 const MISSING_DELAY: Duration = Duration::from_secs(10);
 
-/// How long mere changes of numbers are held back for each page that follows a drop. Writing to a page takes about a tenth
-/// of that, and purchases need the CPU more. A new status is sent at once.
+/// How long mere changes of numbers are held back for each page that follows a drop. Each update is one write per page,
+/// and purchases need the CPU more. A new status is sent at once.
 const PAUSE_PER_PAGE: Duration = Duration::from_micros(250);
 const PAUSE_MAX: Duration = Duration::from_secs(5);
 
@@ -123,7 +123,7 @@ impl DropFeeds {
                 Err(PageError::Refused(problem)) if problem.status == 404 => return FeedEnd::Missing,
                 Err(_) => return FeedEnd::Retry,
             };
-            let is_urgent = before.as_ref().is_none_or(|before| !differs_in_numbers(before, &drop));
+            let is_urgent = before.as_ref().is_none_or(|before| !has_same_terms(before, &drop));
             let mut next = pin!(next_event(&mut events));
             let overtaken_by = match is_urgent || Instant::now() >= quiet_until {
                 true => None,
@@ -154,7 +154,7 @@ fn pause(pages: usize) -> Duration {
 }
 
 /// Whether visitors can do the same as before, at the same times.
-fn differs_in_numbers(before: &DropView, now: &DropView) -> bool {
+fn has_same_terms(before: &DropView, now: &DropView) -> bool {
     let terms = |drop: &DropView| {
         let sizes_on_sale: Vec<bool> = drop.items.iter().map(|item| item.available > 0).collect();
         let draw = drop.draw.as_ref().map(|draw| (draw.status, draw.closes_at.clone()));
