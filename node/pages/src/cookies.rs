@@ -40,10 +40,11 @@ impl CookieJar {
     }
 
     pub fn read<'a>(self, headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
-        let lines = headers.get_all(COOKIE).iter().filter_map(|line| line.to_str().ok());
+        // Other software on the same domain may set cookies that are not ASCII.
+        let lines = headers.get_all(COOKIE).iter().filter_map(|line| std::str::from_utf8(line.as_bytes()).ok());
         let mut pairs = lines.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
         let found = pairs.find(|(key, _)| key.strip_prefix(self.prefix()) == Some(name));
-        found.map(|(_, value)| value).filter(|value| !value.is_empty())
+        found.map(|(_, value)| value).filter(|value| !value.is_empty() && value.is_ascii())
     }
 
     /// The log index of the browser's last write.
@@ -102,5 +103,13 @@ mod tests {
         let near = headers("localhost", cookies);
         assert_eq!(CookieJar::for_request(&near).read(&near, SESSION_COOKIE), Some("planted"));
         assert_eq!(CookieJar::for_request(&near).read(&near, CSRF_COOKIE), None);
+    }
+
+    #[test]
+    fn a_cookie_that_is_not_ascii_does_not_hide_the_others() {
+        let mut sent = headers("localhost", "");
+        sent.insert(COOKIE, HeaderValue::try_from("city=Köln; livedrop_session=ours; livedrop_form=é").unwrap());
+        assert_eq!(CookieJar::for_request(&sent).read(&sent, SESSION_COOKIE), Some("ours"));
+        assert_eq!(CookieJar::for_request(&sent).read(&sent, CSRF_COOKIE), None);
     }
 }
