@@ -76,6 +76,7 @@ struct Embedded;
 struct Asset {
     /// The hash in the URL.
     hash: String,
+    url: String,
     sha256: [u8; 32],
     media_type: &'static str,
     bytes: Bytes,
@@ -133,7 +134,9 @@ fn prepare(name: &str, bytes: Cow<'static, [u8]>) -> Option<Asset> {
     };
     let sha256 = <[u8; 32]>::try_from(digest(&SHA256, &bytes).as_ref()).ok()?;
     let packed = gzip(&bytes, Compression::best()).ok()?;
-    Some(Asset { hash: short_hash(&sha256), sha256, media_type, bytes, gzipped: packed })
+    let hash = short_hash(&sha256);
+    let released = RELEASED_NAMES.iter().find(|(file, _)| *file == name).map_or(name, |(_, released)| released);
+    Some(Asset { url: format!("/static/{hash}/{released}"), hash, sha256, media_type, bytes, gzipped: packed })
 }
 
 /// Gives a script what it says, in all languages: `TEXTS(language)` becomes a function of the ids that stand in the
@@ -198,10 +201,8 @@ const RELEASED_NAMES: [(&str, &str); 3] =
     [("drop.css", "stand.css"), ("studio.css", "desk.css"), ("ops.css", "room.css")];
 
 /// The URL of a static file.
-pub fn url(name: &str) -> String {
-    let hash = ASSETS.get(name).map(|file| file.hash.as_str()).unwrap_or_default();
-    let released = RELEASED_NAMES.iter().find(|(file, _)| *file == name).map_or(name, |(_, released)| released);
-    format!("/static/{hash}/{released}")
+pub fn url(name: &str) -> &'static str {
+    ASSETS.get(name).map_or("/static/unknown/file", |file| &file.url)
 }
 
 /// The file with this name in its URL.
@@ -211,10 +212,10 @@ fn find(name: &str) -> Option<&'static Asset> {
 
 /// The tag for a stylesheet: inlined, or linked when the browser has it cached. Both variants may be cached by proxies.
 pub fn stylesheet_tag(name: &str, inline: bool) -> String {
-    let (address, file) = (url(name), ASSETS.get(name).filter(|_| inline));
+    let (address, file) = (url(name), inline.then(|| ASSETS.get(name)).flatten());
     match file.and_then(|file| std::str::from_utf8(&file.bytes).ok()) {
         Some(css) => format!("<style data-file=\"{address}\">{css}</style>"),
-        None => format!("<link rel=\"stylesheet\" href=\"{address}\">"),
+        None => ["<link rel=\"stylesheet\" href=\"", address, "\">"].concat(),
     }
 }
 

@@ -1,7 +1,7 @@
 //! What chats and search engines show of a page: Open Graph tags, and schema.org as JSON.
 
-use std::sync::OnceLock;
-
+use askama::Template;
+use askama::filters::Safe;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use livedrop_proto::input::find_time_zone;
@@ -11,14 +11,17 @@ use livedrop_proto::rest::models::{Drop, Product};
 use serde_json::{Value, json};
 
 use crate::branding::Branding;
-use crate::drop_view::DropView;
+use crate::drop_view::{DropView, render};
 use crate::product_image::ProductImage;
 use crate::{format, links, t, text};
 
 /// Descriptions are cut off after so many characters.
 const DESCRIPTION_MAX: usize = 200;
 
+#[derive(Template)]
+#[template(path = "fragments/preview.html")]
 pub struct LinkPreview {
+    site_name: String,
     pub title: String,
     pub description: String,
     /// The shop's public URL.
@@ -32,14 +35,13 @@ pub struct LinkPreview {
     pub kind: &'static str,
     /// For search engines, without the page's URL.
     data: Option<Value>,
-    /// The same as it stands in the page, which a cached preview is asked for again and again.
-    json_ld: OnceLock<Option<String>>,
 }
 
 impl LinkPreview {
     fn new(branding: &Branding, path: &str, kind: &'static str, title: String, description: String) -> Self {
         let (origin, path) = (branding.public_url().to_owned(), links::encode(path));
         LinkPreview {
+            site_name: branding.name().to_owned(),
             alt: title.clone(),
             title,
             description,
@@ -48,7 +50,6 @@ impl LinkPreview {
             image: None,
             kind,
             data: None,
-            json_ld: OnceLock::new(),
         }
     }
 
@@ -66,27 +67,22 @@ impl LinkPreview {
     }
 
     /// The canonical URL.
-    pub fn url(&self) -> String {
+    fn url(&self) -> String {
         format!("{}{}", self.origin, self.path)
     }
 
     /// Whether the image is one of ours, which all have the same size.
-    pub fn has_our_size(&self) -> bool {
+    fn has_our_size(&self) -> bool {
         self.image.as_ref().is_some_and(|image| image.starts_with(&format!("{}/", self.origin)))
     }
 
+    /// The tags for the head of a page.
+    pub fn html(&self) -> Safe<String> {
+        Safe(render(self))
+    }
+
     /// The data for search engines; insert it unescaped.
-    pub fn json_ld(&self) -> Option<&str> {
-        self.json_ld.get_or_init(|| self.write_json_ld()).as_deref()
-    }
-
-    /// An estimate of the memory that it holds. JSON values take several times the room of their text.
-    pub fn bytes(&self) -> usize {
-        let texts = [&self.title, &self.description, &self.origin, &self.path, &self.alt];
-        texts.iter().map(|text| text.len()).sum::<usize>() + 8 * self.json_ld().map_or(0, str::len)
-    }
-
-    fn write_json_ld(&self) -> Option<String> {
+    fn json_ld(&self) -> Option<String> {
         let mut data = self.data.clone()?;
         data["@context"] = json!("https://schema.org");
         data["url"] = json!(self.url());

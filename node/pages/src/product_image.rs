@@ -61,7 +61,7 @@ impl<'a> ProductImage<'a> {
         match (self.pictures.first(), self.elsewhere()) {
             (Some(own), _) => format!("/pictures/{own}/{width}"),
             (None, Some(url)) => url.to_owned(),
-            (None, None) => self.drawing().unwrap_or_else(|| assets::url("no-photo.svg")),
+            (None, None) => self.drawing().unwrap_or_else(|| assets::url("no-photo.svg").to_owned()),
         }
     }
 

@@ -283,11 +283,9 @@ impl<S: Sync> FromRequestParts<S> for RequestContext {
     }
 }
 
-/// 128 random bits, as hex.
+/// 128 bits of a cryptographically secure generator, as hex.
 pub fn random_token() -> String {
-    let mut random = [0; 16];
-    getrandom::fill(&mut random).expect("the operating system provides random bytes");
-    format!("{:032x}", u128::from_be_bytes(random))
+    format!("{:032x}", rand::random::<u128>())
 }
 
 /// `next` if it is a path on this site, else `/`.

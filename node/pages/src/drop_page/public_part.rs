@@ -25,8 +25,8 @@ const RELOAD_MAX_S: i64 = 600;
 ///
 /// The time only gives countdowns their first value, which `shop.js` corrects, and decides whether dates have a year.
 pub struct PublicPart {
-    pub title: HtmlText,
-    pub preview: LinkPreview,
+    pub title: Safe<String>,
+    pub preview: Safe<String>,
     pub gallery: Safe<String>,
     /// Status, name, price and stock, above the purchase form.
     pub summary: Safe<String>,
@@ -103,9 +103,10 @@ impl PublicPart {
             ships_by: drop.ships_by.as_ref().map(|day| format::day(now, day)),
             checks: checks::describe(drop),
         };
+        let title = t("product-title").with("name", &drop.product.name).with("creator", listing.creator_name());
         PublicPart {
-            title: t("product-title").with("name", &drop.product.name).with("creator", listing.creator_name()),
-            preview: LinkPreview::for_drop(branding, drop, product, creator.as_ref(), now).at(&listing.path),
+            title: Safe(title.to_string()),
+            preview: LinkPreview::for_drop(branding, drop, product, creator.as_ref(), now).at(&listing.path).html(),
             gallery: Safe(Gallery::new(ProductImage::of(product)).to_string()),
             summary: Safe(render(&summary)),
             conditions: Safe(render(&conditions)),
@@ -117,8 +118,8 @@ impl PublicPart {
 
     /// The memory that it holds.
     pub fn bytes(&self) -> usize {
-        let parts = [&self.gallery, &self.summary, &self.conditions, &self.details];
-        self.preview.bytes() + parts.iter().map(|html| html.0.capacity()).sum::<usize>()
+        let parts = [&self.title, &self.preview, &self.gallery, &self.summary, &self.conditions, &self.details];
+        parts.iter().map(|html| html.0.capacity()).sum()
     }
 }
 

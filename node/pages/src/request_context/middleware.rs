@@ -212,9 +212,11 @@ async fn authenticate(
     };
     let signed_in = api.clone().with_token(&tokens.access);
     match signed_in.read_account(checks_inbox).await {
-        Ok(SignedIn { account, has_unread }) => {
+        Ok(SignedIn { mut account, has_unread }) => {
             // The API stores internationalised domains in ASCII form.
-            let account = Account { email: display_email(&account.email), ..account };
+            if account.email.contains("xn--") {
+                account.email = display_email(&account.email);
+            }
             Ok(Authenticated { api: signed_in, account: Some(account), has_unread, cookie })
         }
         Err(PageError::Refused(problem)) if problem.status == 401 => anonymous(forget()),

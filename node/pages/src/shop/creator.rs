@@ -1,6 +1,7 @@
 //! A creator's page.
 
 use askama::Template;
+use askama::filters::Safe;
 use axum::extract::Path;
 use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::operations as op;
@@ -30,7 +31,7 @@ struct CreatorPage<'a> {
 
 /// The part of the page that is the same for everybody who may see it.
 struct CreatorShop {
-    preview: LinkPreview,
+    preview: Safe<String>,
     creator: Creator,
     /// With its `@`.
     handle: Option<String>,
@@ -42,7 +43,7 @@ struct CreatorShop {
 
 impl Cacheable for CreatorShop {
     fn bytes(&self) -> usize {
-        self.preview.bytes() + estimate_bytes(&self.creator) + card::memory(&self.cards)
+        self.preview.0.capacity() + estimate_bytes(&self.creator) + card::memory(&self.cards)
     }
 }
 
@@ -72,7 +73,7 @@ impl CreatorShop {
         let cards = card::fit(cards, CARDS_MAX, &mut CARDS_BYTES.saturating_sub(profile_bytes).max(CARDS_BYTES_MIN));
         let images = products.iter().map(ProductImage::found);
         Ok(CreatorShop {
-            preview: LinkPreview::for_creator(context.branding(), &creator, &path, images),
+            preview: LinkPreview::for_creator(context.branding(), &creator, &path, images).html(),
             handle: path.starts_with("/@").then(|| path[1..].to_owned()),
             more: (total > cards.len() as u64).then(|| format!("/search?creator_id={}&sort=newest", creator.id)),
             live: card::stream_url(&cards),

@@ -1,6 +1,7 @@
 //! The home page: what is on sale, then what opens next, each with followed creators first.
 
 use askama::Template;
+use askama::filters::Safe;
 use livedrop_proto::rest::drops::{DropStage, DropStatus, ListDrops};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::search::{FoundStatus, SearchProducts, SearchSort};
@@ -21,7 +22,7 @@ const UPCOMING_MIN: usize = 4;
 #[template(path = "shop/home.html")]
 struct HomePage<'a> {
     frame: Frame,
-    preview: &'a LinkPreview,
+    preview: &'a Safe<String>,
     on_sale: Vec<ProductCard>,
     upcoming: Vec<ProductCard>,
     live: Option<String>,
@@ -29,13 +30,13 @@ struct HomePage<'a> {
 
 /// The part of the page that is the same for everybody.
 struct Storefront {
-    preview: LinkPreview,
+    preview: Safe<String>,
     cards: Vec<ProductCard>,
 }
 
 impl Cacheable for Storefront {
     fn bytes(&self) -> usize {
-        self.preview.bytes() + card::memory(&self.cards)
+        self.preview.0.capacity() + card::memory(&self.cards)
     }
 }
 
@@ -57,7 +58,7 @@ impl Storefront {
         let mut cards = ProductCard::load_all(context, &products).await;
         cards.retain(|card| !card.is_restricted);
         let shown = products.iter().filter(|product| cards.iter().any(|card| card.product_id == product.id));
-        let preview = LinkPreview::for_home(context.branding(), shown.map(ProductImage::found));
+        let preview = LinkPreview::for_home(context.branding(), shown.map(ProductImage::found)).html();
         Ok(Storefront { preview, cards })
     }
 
@@ -71,7 +72,7 @@ impl Storefront {
         upcoming.items.sort_by(|one, other| one.starts_at.cmp(&other.starts_at));
         let drops = on_sale.items.iter().chain(&upcoming.items).filter(|drop| drop.access.is_none());
         let cards = drops.map(|drop| ProductCard::of_drop(drop, context.now())).collect();
-        Ok(Storefront { preview: LinkPreview::for_home(context.branding(), []), cards })
+        Ok(Storefront { preview: LinkPreview::for_home(context.branding(), []).html(), cards })
     }
 }
 
