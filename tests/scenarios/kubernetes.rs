@@ -1,5 +1,5 @@
 //! The Kubernetes files against a real control plane, with the commands that the operators' guide has: a cluster is
-//! installed, its first voter is replaced, and a learner and a voter are rebooted.
+//! installed, its first voter is replaced, a learner and a voter are rebooted, and the backup job runs.
 //! [`livedrop_harness::kubernetes`] says which parts are real.
 
 use std::collections::BTreeMap;
@@ -41,37 +41,57 @@ pub async fn run(repository: &Path) -> Result<Report> {
     )?;
     folder.disable_cleanup(true);
     let kept = format!("logs and volumes are kept in {}", folder.path().display());
-    operate(&guide, folder.path(), &sandbox, &mut report).await.context(kept)?;
+    operate(&guide, folder.path(), repository, &sandbox, &mut report).await.context(kept)?;
     folder.disable_cleanup(false);
     Ok(report)
 }
 
-/// The commands in the guide's section on Kubernetes.
+/// The commands in the guides' sections on Kubernetes.
 struct Guide {
     install: String,
     replace_voter_1: String,
+    back_up: String,
 }
 
 impl Guide {
     fn read(repository: &Path) -> Result<Self> {
-        let file = repository.join("docs/operators/configure.md");
-        let text = std::fs::read_to_string(&file).with_context(|| format!("reading {}", file.display()))?;
-        let (_, section) = text.split_once("\n## Kubernetes\n").context("the guide has no section on Kubernetes")?;
-        let block = section.split_once("```sh\n").and_then(|(_, rest)| rest.split_once("```"));
-        let lines = block.context("the guide has no commands that install a cluster")?.0.lines();
+        let section = kubernetes_section(&repository.join("docs/operators/configure.md"))?;
+        let lines = first_commands(&section)?.lines();
         // `kubectl exec` needs a real kubelet.
         let install: Vec<&str> = lines.filter(|line| !line.starts_with("kubectl exec")).collect();
         let row = section.lines().find(|line| line.starts_with("| replace a voter"));
         let replace = row.and_then(|row| row.split('`').nth(1)).context("the guide does not replace a voter")?;
-        Ok(Self { install: install.join("\n"), replace_voter_1: replace.replace("livedrop-2", "livedrop-1") })
+        Ok(Self {
+            install: install.join("\n"),
+            replace_voter_1: replace.replace("livedrop-2", "livedrop-1"),
+            back_up: first_commands(&kubernetes_section(&repository.join("docs/operators/backups.md"))?)?.to_owned(),
+        })
     }
 }
 
+/// A page from its heading "Kubernetes" on.
+fn kubernetes_section(page: &Path) -> Result<String> {
+    let text = std::fs::read_to_string(page).with_context(|| format!("reading {}", page.display()))?;
+    let found = text.split_once("# Kubernetes\n");
+    Ok(found.with_context(|| format!("{} has no section on Kubernetes", page.display()))?.1.to_owned())
+}
+
+fn first_commands(section: &str) -> Result<&str> {
+    let block = section.split_once("```sh\n").and_then(|(_, rest)| rest.split_once("```"));
+    Ok(block.context("the section on Kubernetes has no commands")?.0)
+}
+
 /// Runs the steps while the kubelet works.
-async fn operate(guide: &Guide, folder: &Path, sandbox: &Sandbox, report: &mut Report) -> Result<()> {
+async fn operate(
+    guide: &Guide,
+    folder: &Path,
+    repository: &Path,
+    sandbox: &Sandbox,
+    report: &mut Report,
+) -> Result<()> {
     let plane = ControlPlane::start(&folder.join("control-plane")).await?;
     report.add_line(format!("Kubernetes {}", plane.get("/version").await?["gitVersion"].as_str().unwrap_or_default()));
-    let kubelet = Mutex::new(Kubelet::register(&plane, &folder.join("machines"), sandbox).await?);
+    let kubelet = Mutex::new(Kubelet::register(&plane, &folder.join("machines"), repository, sandbox).await?);
     let syncing = async {
         loop {
             kubelet.lock().await.sync().await?;
@@ -126,6 +146,19 @@ async fn steps(
     ensure!(last == rebooted, "a reboot of a voter changed the members: {last:?}");
     report.add_line("after a reboot a voter is the same node");
     report.faults = 3;
+
+    // A repository in the job's own volume is enough here; the scenario `backups` uses S3.
+    std::fs::write(folder.join("backup.env"), "BACKUP_REPOSITORY=/work/repository\nRESTIC_PASSWORD=secret\n")?;
+    plane.shell(&guide.back_up, folder, TIMEOUT).await?;
+    plane.shell("kubectl wait --for=condition=complete --timeout=2m job/first-backup", folder, TIMEOUT).await?;
+    let url = format!("{}/metrics", pods["livedrop-1"]);
+    wait::until_every(SYNC_INTERVAL, "the record of the backup", TIMEOUT, async || {
+        let metrics = api.get(&url, None).await?.body;
+        ensure!(metrics.as_str().is_some_and(|text| text.contains("\nlivedrop_backup_missing 0")), "there is none");
+        Ok(())
+    })
+    .await?;
+    report.add_line("the job of the CronJob has taken, verified, stored and recorded a backup");
     Ok(())
 }
 
@@ -158,5 +191,6 @@ mod tests {
         let guide = Guide::read(Path::new("..")).unwrap();
         assert!(guide.install.contains("kubectl apply --kustomize cluster-config/kubernetes"), "{}", guide.install);
         assert!(guide.replace_voter_1.contains("pvc/data-livedrop-1"), "{}", guide.replace_voter_1);
+        assert!(guide.back_up.contains("cronjob/livedrop-backup first-backup"), "{}", guide.back_up);
     }
 }

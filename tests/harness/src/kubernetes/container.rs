@@ -27,6 +27,8 @@ pub struct PodSetting<'a> {
     pub ip: &'a str,
     pub folder: &'a Path,
     pub hosts: &'a Path,
+    /// The image has it beside the binaries.
+    pub backup_script: &'a Path,
     /// By their names.
     pub volumes: BTreeMap<&'a str, PathBuf>,
     /// `USER:GROUP`, or empty for the user of this process.
@@ -37,8 +39,9 @@ pub struct PodSetting<'a> {
 pub struct Container(Child);
 
 impl Container {
-    /// Starts an element of `containers` or `initContainers`. Its output is appended to the file `log` of the pod.
-    pub fn start(spec: &Value, pod: &PodSetting<'_>) -> Result<Self> {
+    /// Starts an element of `containers` or `initContainers`, with the variables of its `envFrom` in `secrets`. Its
+    /// output is appended to the file `log` of the pod.
+    pub fn start(spec: &Value, secrets: Vec<(String, String)>, pod: &PodSetting<'_>) -> Result<Self> {
         let root = pod.folder.join("root");
         std::fs::create_dir_all(&root)?;
         let mut command = Command::new("unshare");
@@ -47,6 +50,7 @@ impl Container {
         for name in ["livedropd", "livedropctl"] {
             command.arg(binary::find(name)?).args([&format!("/image/{name}"), "ro"]);
         }
+        command.arg(pod.backup_script).args(["/image/livedrop-backup", "ro"]);
         for mount in list(&spec["volumeMounts"]) {
             command.arg(pod.volumes.get(text(&mount["name"])).context("a mount names no volume")?);
             command.args([text(&mount["mountPath"]), if mount["readOnly"] == true { "ro" } else { "rw" }]);
@@ -54,7 +58,7 @@ impl Container {
         let variables = variables(spec, pod)?;
         let words = list(&spec["command"]).iter().chain(list(&spec["args"]));
         command.arg("--").args(words.map(|word| expand(text(word), &variables)));
-        command.env_clear().envs(IMAGE_ENVIRONMENT).envs(variables);
+        command.env_clear().envs(IMAGE_ENVIRONMENT).envs(secrets).envs(variables);
         // Pods share one network here, so each listens on its own address instead of all.
         command.env("LIVEDROP_HTTP__LISTEN", format!("{}:8080", pod.ip));
         command.env("LIVEDROP_PEER__LISTEN", format!("{}:9090", pod.ip));

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
+use base64::prelude::{BASE64_STANDARD, Engine};
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -22,6 +23,7 @@ const RESTART_DELAY: Duration = Duration::from_secs(2);
 pub struct Kubelet<'a> {
     plane: &'a ControlPlane,
     folder: PathBuf,
+    backup_script: PathBuf,
     /// Whether containers can run as the users of their manifests.
     has_users: bool,
     api: Api,
@@ -33,7 +35,7 @@ pub struct Kubelet<'a> {
 
 struct Pod {
     name: String,
-    /// Its name in DNS, if it has one.
+    /// Its name in DNS and that of its service, separated by a space, if it has them.
     host: Option<String>,
     ip: String,
     folder: PathBuf,
@@ -48,8 +50,13 @@ struct Pod {
 }
 
 impl<'a> Kubelet<'a> {
-    /// Registers the machines. Volumes and logs are kept in `folder`.
-    pub async fn register(plane: &'a ControlPlane, folder: &Path, sandbox: &Sandbox) -> Result<Self> {
+    /// Registers the machines. Volumes and logs are kept in `folder`. The image has the scripts of `repository`.
+    pub async fn register(
+        plane: &'a ControlPlane,
+        folder: &Path,
+        repository: &Path,
+        sandbox: &Sandbox,
+    ) -> Result<Self> {
         std::fs::create_dir_all(folder)?;
         for number in 1..=MACHINES {
             let name = format!("machine-{number}");
@@ -62,7 +69,16 @@ impl<'a> Kubelet<'a> {
         }
         std::fs::write(folder.join("hosts"), "")?;
         let (api, has_users) = (Api::with_timeout(Duration::from_secs(5))?, *sandbox == Sandbox::Root);
-        Ok(Self { plane, folder: folder.to_owned(), has_users, api, pods: BTreeMap::new(), addresses: 0 })
+        let backup_script = repository.join("cluster-config/backup/livedrop-backup").canonicalize()?;
+        Ok(Self {
+            plane,
+            folder: folder.to_owned(),
+            backup_script,
+            has_users,
+            api,
+            pods: BTreeMap::new(),
+            addresses: 0,
+        })
     }
 
     /// Takes each volume and each pod one step towards what the control plane wants.
@@ -119,7 +135,7 @@ impl<'a> Kubelet<'a> {
         ensure!(list(&spec["containers"]).len() == 1, "{name}: only pods with one container are supported");
         Ok(Pod {
             name: name.to_owned(),
-            host: spec["subdomain"].as_str().map(|domain| format!("{}.{domain}", text(&spec["hostname"]))),
+            host: spec["subdomain"].as_str().map(|domain| format!("{}.{domain} {domain}", text(&spec["hostname"]))),
             ip: self.next_address()?,
             folder: self.folder.join(format!("{name}-{}", text(&manifest["metadata"]["uid"]))),
             initialized: 0,
@@ -203,8 +219,29 @@ impl<'a> Kubelet<'a> {
         }
         let user = id("runAsUser").zip(id("runAsGroup")).map(|(user, group)| format!("{user}:{group}"));
         let (hosts, user) = (self.folder.join("hosts"), user.unwrap_or_default());
-        let setting = PodSetting { name: &pod.name, ip: &pod.ip, folder: &pod.folder, hosts: &hosts, volumes, user };
-        Container::start(container, &setting)
+        let setting = PodSetting {
+            name: &pod.name,
+            ip: &pod.ip,
+            folder: &pod.folder,
+            hosts: &hosts,
+            backup_script: &self.backup_script,
+            volumes,
+            user,
+        };
+        Container::start(container, self.secrets_of(container).await?, &setting)
+    }
+
+    /// The variables that a container takes from whole secrets.
+    async fn secrets_of(&self, container: &Value) -> Result<Vec<(String, String)>> {
+        let mut variables = Vec::new();
+        for source in list(&container["envFrom"]) {
+            let name = source["secretRef"]["name"].as_str().context("`envFrom` supports only secrets")?;
+            let secret = self.plane.get(&format!("{NAMESPACE}/secrets/{name}")).await?;
+            for (name, value) in secret["data"].as_object().into_iter().flatten() {
+                variables.push((name.clone(), String::from_utf8(BASE64_STANDARD.decode(text(value))?)?));
+            }
+        }
+        Ok(variables)
     }
 
     async fn passes_probe(&self, pod: &Pod, container: &Value) -> bool {
