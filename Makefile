@@ -143,8 +143,9 @@ bench: build ## benchmarks every workload in three rounds and writes a table, JS
 	@scripts/set-up bench || true
 	@$(call measure,workloads,release) $(BENCH)
 
-# What is missing is found before minutes of compiling.
+# What is missing is found before minutes of compiling. PROFILE=release saves the build with link-time optimisation.
+PROFILE = dist
 bench-peers: ## compares purchases with the same shop on Postgres, Redis and etcd: rate, CPU time, latency; PEERS="--help" lists the options
 	@scripts/set-up peers
-	@$(MAKE) --no-print-directory dist
-	@$(call measure,peers,dist) $(PEERS)
+	@$(MAKE) --no-print-directory $(PROFILE:release=build)
+	@$(call measure,peers,$(PROFILE)) $(PEERS)
