@@ -108,7 +108,8 @@ mod tests {
     #[test]
     fn a_cookie_that_is_not_ascii_does_not_hide_the_others() {
         let mut sent = headers("localhost", "");
-        sent.insert(COOKIE, HeaderValue::try_from("city=Köln; livedrop_session=ours; livedrop_form=é").unwrap());
+        let cookies = "city=Köln; livedrop_session=ours; livedrop_form=é";
+        sent.insert(COOKIE, HeaderValue::try_from(cookies).expect("headers may have UTF-8"));
         assert_eq!(CookieJar::for_request(&sent).read(&sent, SESSION_COOKIE), Some("ours"));
         assert_eq!(CookieJar::for_request(&sent).read(&sent, CSRF_COOKIE), None);
     }
