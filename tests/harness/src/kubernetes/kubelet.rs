@@ -60,7 +60,7 @@ impl<'a> Kubelet<'a> {
         std::fs::create_dir_all(folder)?;
         for number in 1..=MACHINES {
             let name = format!("machine-{number}");
-            let room = json!({ "cpu": "8", "memory": "32Gi", "pods": "110" });
+            let room = json!({ "cpu": "8", "memory": "32Gi", "ephemeral-storage": "100Gi", "pods": "110" });
             let machine = json!({
                 "metadata": { "name": name, "labels": { "kubernetes.io/hostname": name } },
                 "status": { "capacity": room, "allocatable": room, "conditions": [{ "type": "Ready", "status": "True" }] },
