@@ -39,7 +39,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, how: FailureMode, time
         let at_ns = shop.recorder.fault(&format!("{how:?}"), leader);
         match how {
             FailureMode::Kill => cluster.kill(leader)?,
-            FailureMode::Pause => cluster.pause(leader)?,
+            FailureMode::Pause => cluster.pause(leader).await?,
             FailureMode::Stop => cluster.stop(leader).await?,
         }
         faults.push(Fault { what: format!("{how:?}"), node: leader, at_ns });

@@ -55,7 +55,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, by: Balancer, times: u
         cluster.wait_ready(STATE_TIMEOUT).await?;
     }
     let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
-    cluster.pause(leader)?;
+    cluster.pause(leader).await?;
     readers.wait_reads(READS_BETWEEN_FAULTS).await?;
     cluster.resume(leader)?;
     let (reads, failures, slowest) = readers.finish().await?;

@@ -112,7 +112,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, case: Case, writes_alo
 async fn take_down(cluster: &mut Cluster, shop: &Shop, id: usize, paused: bool) -> Result<()> {
     if paused {
         shop.recorder.fault("pause", id);
-        return cluster.pause(id);
+        return cluster.pause(id).await;
     }
     shop.recorder.fault("stop", id);
     cluster.stop(id).await

@@ -45,7 +45,7 @@ pub async fn run(cluster: &mut Cluster, collector: &TraceCollector, seed: &Seede
 
     // The leader is paused with the command in progress, so the outcome is unknown.
     let keyless = format!("{node}/v1/products");
-    cluster.pause(leader)?;
+    cluster.pause(leader).await?;
     let body = json!({ "name": "x", "description": "", "image_url": "https://example.com/x.jpg",
         "price": { "amount": 1, "currency": "EUR" }, "tags": [] });
     let lost = post(&keyless, &shop.creator, None, body, "watched-lost-0001", None).await;

@@ -35,7 +35,9 @@ pub async fn pause(field: &mut FaultContext<'_>, target: Target) -> Result<Injec
     if victims.is_empty() {
         return Ok(Injection::Skipped("no such node runs".to_owned()));
     }
-    victims.iter().try_for_each(|id| field.cluster.pause(*id))?;
+    for id in &victims {
+        field.cluster.pause(*id).await?;
+    }
     Ok(Injection::Done(InjectedFault {
         what: "paused".to_owned(),
         nodes: victims.clone(),

@@ -247,9 +247,9 @@ impl Cluster {
         Ok(())
     }
 
-    /// SIGSTOP.
-    pub fn pause(&mut self, id: usize) -> Result<()> {
-        self.process(id)?.pause()
+    /// SIGSTOP. Returns when all threads of the node have stopped.
+    pub async fn pause(&mut self, id: usize) -> Result<()> {
+        self.process(id)?.pause(STATE_TIMEOUT).await
     }
 
     /// SIGCONT.

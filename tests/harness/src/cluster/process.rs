@@ -6,7 +6,7 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use rustix::process::{Pid, Signal, kill_process};
+use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process, waitid};
 
 use crate::wait;
 
@@ -58,10 +58,19 @@ impl Process {
         self.wait_exit(deadline).await
     }
 
-    /// SIGSTOP: it keeps its connections and answers nothing.
-    pub fn pause(&mut self) -> Result<()> {
+    /// Sends SIGSTOP and waits until the process has stopped or exited. It keeps its connections and answers nothing.
+    ///
+    /// The signal goes to one thread, and all others keep running until that one gets a CPU.
+    pub async fn pause(&mut self, deadline: Duration) -> Result<()> {
         self.paused = true;
-        self.signal(Signal::STOP)
+        self.signal(Signal::STOP)?;
+        let pid = self.pid()?;
+        // NOWAIT leaves the exit status to `Child`.
+        let options = WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOHANG | WaitIdOptions::NOWAIT;
+        wait::until(&format!("process {} to stop", self.id()), deadline, async || {
+            waitid(WaitId::Pid(pid), options)?.map(drop).context("it still runs")
+        })
+        .await
     }
 
     pub fn resume(&mut self) -> Result<()> {
@@ -94,7 +103,32 @@ impl Process {
     }
 
     fn signal(&self, signal: Signal) -> Result<()> {
-        let pid = i32::try_from(self.child.0.id()).ok().and_then(Pid::from_raw).context("a child has a process id")?;
+        let pid = self.pid()?;
         kill_process(pid, signal).with_context(|| format!("signalling process {pid:?}"))
+    }
+
+    fn pid(&self) -> Result<Pid> {
+        i32::try_from(self.id()).ok().and_then(Pid::from_raw).context("a child has a process id")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::STATE_TIMEOUT;
+
+    #[tokio::test]
+    async fn a_process_has_stopped_when_its_pause_returns() {
+        let folder = tempfile::tempdir().unwrap();
+        // It waits for its input, so each signal has to wake it up first.
+        let mut command = Command::new("sh");
+        command.args(["-c", "read -r line", "sh"]);
+        let mut process = Process::start(command, folder.path(), &[], &folder.path().join("log")).unwrap();
+        for _ in 0..50 {
+            process.pause(STATE_TIMEOUT).await.unwrap();
+            let status = std::fs::read_to_string(format!("/proc/{}/status", process.id())).unwrap();
+            assert!(status.contains("State:\tT"), "{status}");
+            process.resume().unwrap();
+        }
     }
 }
