@@ -3,10 +3,12 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use livedrop_domain::Timestamp;
 use livedrop_store::types::{Entry, EntryPayload, Member, Membership};
-use livedrop_store::{StoreError, SurvivingNode};
+use livedrop_store::{Hooks, Options, StoreError, SurvivingNode};
 use openraft::storage::{RaftLogReader, RaftLogStorage};
 use tempfile::TempDir;
 
@@ -60,9 +62,21 @@ fn damage(file: &Path, how: Damage) {
     fs::write(file, bytes).expect("the test owns it");
 }
 
-/// Opens the store and reads its whole log, as a start does that has to apply it.
+/// Starts as under a supervisor. A background thread may find a damaged table before the start does, and end the
+/// process; then the next start decides.
 async fn start(path: &Path) -> Result<usize, StoreError> {
-    let mut store = livedrop_store::open(path, &identity(), options())?;
+    let has_stopped = Arc::new(AtomicBool::new(false));
+    let flag = has_stopped.clone();
+    let first = read_log(path, Hooks::default().with_stop(move |_| flag.store(true, Ordering::Release))).await;
+    if !has_stopped.load(Ordering::Acquire) {
+        return first;
+    }
+    Err(read_log(path, Hooks::default()).await.expect_err("a stop for corrupted data marks the directory"))
+}
+
+/// Opens the store and reads its whole log, as a start does that has to apply it.
+async fn read_log(path: &Path, hooks: Hooks) -> Result<usize, StoreError> {
+    let mut store = livedrop_store::open(path, &identity(), Options { hooks, ..options() })?;
     match store.log.try_get_log_entries(0..ENTRIES).await {
         Ok(read) => Ok(read.len()),
         Err(_) => Err(livedrop_store::check_log_damage(path).expect_err("a failed read marks the directory")),
