@@ -4,11 +4,13 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context, Result, ensure};
+use livedrop_harness::api::Api;
 use livedrop_harness::bucket::{self, Bucket};
-use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::cluster::{CONVERSION_TIMEOUT, Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::external::{Trial, external_test};
 use livedrop_harness::photos::{self, Photo};
 use livedrop_harness::rng::SeededRng;
+use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
 use livedrop_scenarios::sale;
 use serde_json::json;
@@ -65,7 +67,9 @@ async fn upload_in_two_steps(shop: &Shop) -> Result<String> {
     let begun = begun.expect_status(201, "beginning an upload")?.body;
     let text = |field: &str| begun[field].as_str().with_context(|| format!("{field} is missing: {begun}"));
     let (id, target) = (text("id")?, text("url")?);
-    let report = async || shop.api.put(&format!("{url}/{id}"), &shop.creator, json!({})).await;
+    // The node converts the photo before it responds.
+    let api = Api::with_timeout(wait::stretched(CONVERSION_TIMEOUT))?;
+    let report = async || api.put(&format!("{url}/{id}"), &shop.creator, json!({})).await;
     report().await?.expect_status(404, "reporting an upload before it was made")?;
     reqwest::Client::builder().no_proxy().build()?.put(target).body(photo).send().await?.error_for_status()?;
     let first = report().await?.expect_status(200, "reporting an upload")?.body;
@@ -78,8 +82,8 @@ async fn upload_in_two_steps(shop: &Shop) -> Result<String> {
 /// asked for it. Returns the pictures.
 async fn sell_photos(cluster: &mut Cluster, shop: &Shop, bucket: Option<&str>) -> Result<Vec<String>> {
     let file = cluster.folder().join("photo.jpg");
-    // A node converts at a low priority and gives up after 30 seconds, so on a busy machine the photo must have few
-    // pixels. It is still tall enough for the page to shrink it, and padded to the file size of a phone's photo.
+    // A node converts at a low priority, so on a busy machine the photo must have few pixels.
+    // It is still tall enough for the page to shrink it, and padded to the file size of a phone's photo.
     let mut photo = Photo::new(2, 400, 2_500).turned(6).with_place().jpeg();
     photo.resize(PHOTO_BYTES, 0);
     std::fs::write(&file, photo)?;

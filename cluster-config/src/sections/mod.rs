@@ -473,6 +473,8 @@ section! {
         quota_bytes: usize = 1024 * MIB, bytes(MIB..=1024 * 1024 * MIB);
         /// Disk space of a node for copies of pictures that are in a bucket. The oldest copies are deleted.
         cache_bytes: usize = 1024 * MIB, bytes(0..=1024 * 1024 * MIB);
+        /// The time limit for converting an upload. Conversions run at low priority, so a busy node may need more.
+        conversion_timeout_ms: u64 = 30_000, milliseconds(1_000..=3_600_000);
         /// The URL of the service, for example https://s3.eu-central-1.amazonaws.com.
         s3_url: String = String::new(), Text {
             allowed: "a URL that begins with https:// or http://, without a path, or nothing",

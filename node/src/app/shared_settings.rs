@@ -26,7 +26,7 @@ const SHARED: [&str; 12] = [
     "webhooks.allow_private",
 ];
 /// Options of those sections that depend on the machine.
-const PER_NODE: [&str; 1] = ["pictures.cache_bytes"];
+const PER_NODE: [&str; 2] = ["pictures.cache_bytes", "pictures.conversion_timeout_ms"];
 
 /// The meaning of each shared option, by its path.
 pub(super) fn meanings(config: &NodeConfig) -> BTreeMap<String, Vec<u8>> {
@@ -126,6 +126,7 @@ mod tests {
         let first = node(SHOP, &files("sk_live_1\n", "hunter2"));
         let options = SHOP.replace("token-1", "token-2").replace("from =", r#"news_from = "a@shop.example", from ="#);
         let options = format!("{options}\npictures.cache_bytes = 2000000000\nhttp.threads = 7");
+        let options = format!("{options}\npictures.conversion_timeout_ms = 50000");
         assert_eq!(differing(&first, &node(&options, &files("\u{feff}sk_live_1\r\n", "other"))), [""; 0]);
         let all = String::from_utf8(first.into_values().flatten().collect()).unwrap();
         assert!(!all.contains("hunter2") && !all.contains("token-1"), "{all}");

@@ -9,6 +9,7 @@ use axum::body::Bytes;
 use reqwest::{Certificate, Client, ClientBuilder, Method, RequestBuilder};
 use serde_json::{Value, json};
 
+use crate::cluster::CONVERSION_TIMEOUT;
 use crate::outcome::Outcome;
 use crate::wait;
 
@@ -239,7 +240,8 @@ impl Api {
 
     /// Sends a picture.
     pub async fn upload(&self, node: &str, creator: &Account, file: Bytes) -> Result<ApiResponse> {
-        Ok(send(self.request(Method::POST, &format!("{node}/v1/pictures"), Some(creator)).body(file)).await?)
+        let request = self.request(Method::POST, &format!("{node}/v1/pictures"), Some(creator));
+        Ok(send(request.timeout(wait::stretched(CONVERSION_TIMEOUT) + REQUEST_TIMEOUT).body(file)).await?)
     }
 
     /// Reads what is not JSON. Fails unless the status is 200.

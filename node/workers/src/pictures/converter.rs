@@ -27,7 +27,7 @@ const EXIT_REFUSED: u8 = 3;
 const MEMORY_MAX: u64 = 1 << 30;
 /// Processor time, in seconds.
 const PROCESSOR_MAX: u64 = 20;
-/// By the clock, on a busy node.
+/// The default of `pictures.conversion_timeout_ms`.
 const TIMEOUT: Duration = Duration::from_secs(30);
 /// Lets everything else go first.
 const NICENESS: i32 = 15;
@@ -50,9 +50,19 @@ pub struct ConvertedPicture {
 }
 
 impl Converter {
+    /// Converts with the default time limit.
     pub async fn convert(&self, upload: Bytes) -> Result<ConvertedPicture, PictureError> {
+        self.convert_within(TIMEOUT, upload).await
+    }
+
+    /// A process is killed after `limit` by the clock, however little CPU time it has had.
+    pub(super) async fn convert_within(
+        &self,
+        limit: Duration,
+        upload: Bytes,
+    ) -> Result<ConvertedPicture, PictureError> {
         match self {
-            Converter::Process(program) => run_process(program, &upload).await,
+            Converter::Process(program) => run_process(program, limit, &upload).await,
             Converter::Here => {
                 let converted = tokio::task::spawn_blocking(move || convert(&upload)).await;
                 let (width, height, content) = converted.unwrap_or(Err(Unusable::Unreadable))?;
@@ -62,9 +72,9 @@ impl Converter {
     }
 }
 
-async fn run_process(program: &Path, upload: &[u8]) -> Result<ConvertedPicture, PictureError> {
+async fn run_process(program: &Path, limit: Duration, upload: &[u8]) -> Result<ConvertedPicture, PictureError> {
     let later = || PictureError::Unavailable(text("detail-picture-later"));
-    let converted = timeout(TIMEOUT, exchange(program, upload)).await.map_err(|_| {
+    let converted = timeout(limit, exchange(program, upload)).await.map_err(|_| {
         // Dropping the process has killed it. It was the node that had no time: a process may compute for less than that.
         tracing::warn!(bytes = upload.len(), "a picture took too long to convert");
         later()

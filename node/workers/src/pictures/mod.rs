@@ -17,6 +17,7 @@ mod worker;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::FutureExt;
@@ -45,6 +46,7 @@ pub struct Pictures(Arc<Inner>);
 struct Inner {
     files: PictureFiles,
     converter: Converter,
+    conversion_timeout: Duration,
     bucket: Option<Bucket>,
     /// Where new pictures are stored.
     store: PictureStore,
@@ -120,6 +122,7 @@ impl Pictures {
         Ok(Pictures(Arc::new(Inner {
             files,
             converter,
+            conversion_timeout: Duration::from_millis(config.conversion_timeout_ms),
             bucket: Bucket::open(config)?,
             store: config.store,
             quota_bytes: config.quota_bytes as u64,
@@ -149,7 +152,7 @@ impl Pictures {
     pub async fn convert(&self, upload: Bytes) -> Result<Converted, PictureError> {
         let _place = self.0.waiting.try_acquire().map_err(|_| PictureError::Busy)?;
         let _turn = self.0.converting.lock().await;
-        let converted = self.0.converter.convert(upload).await;
+        let converted = self.0.converter.convert_within(self.0.conversion_timeout, upload).await;
         metrics::count_upload(&converted);
         let converter::ConvertedPicture { width, height, content } = converted?;
         let (hash, bytes) = (blake3::hash(&content).into(), content.len() as u64);

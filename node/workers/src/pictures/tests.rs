@@ -1,5 +1,6 @@
 //! Pictures of an in-memory backend, with files of two nodes.
 
+use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::sync::atomic::AtomicUsize;
 
@@ -26,6 +27,7 @@ fn on_nodes() -> livedrop_config::Pictures {
         store: PictureStore::Nodes,
         quota_bytes: 1 << 30,
         cache_bytes: 0,
+        conversion_timeout_ms: 30_000,
         s3_url: String::new(),
         s3_bucket: String::new(),
         s3_region: "us-east-1".to_owned(),
@@ -219,4 +221,17 @@ async fn few_uploads_wait_for_their_turn() {
     for converted in waiting {
         assert_eq!(converted.await.unwrap().unwrap(), 40);
     }
+}
+
+#[tokio::test]
+async fn a_conversion_is_given_up_after_the_configured_time() {
+    let dir = tempfile::tempdir().unwrap();
+    // Within the default limit it would end without output, which means a file that cannot be read.
+    let program = dir.path().join("slow");
+    std::fs::write(&program, "#!/bin/sh\nexec /bin/sleep 20\n").unwrap();
+    std::fs::set_permissions(&program, PermissionsExt::from_mode(0o755)).unwrap();
+    let config = livedrop_config::Pictures { conversion_timeout_ms: 50, ..on_nodes() };
+    let files = PictureFiles::open(dir.path()).unwrap();
+    let pictures = Pictures::open(&config, files, Converter::Process(program)).unwrap();
+    assert!(matches!(pictures.convert(Bytes::new()).await, Err(PictureError::Unavailable(_))));
 }

@@ -30,7 +30,7 @@ use process::Process;
 use slow_sync::SlowSync;
 
 pub use demo::Demo;
-pub use options::Options;
+pub use options::{CONVERSION_TIMEOUT, Options};
 pub use ports::Ports;
 pub use process::KilledOnDrop;
 pub use topology::{Machines, Proxies, Topology};

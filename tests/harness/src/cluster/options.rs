@@ -3,14 +3,19 @@
 use std::collections::BTreeMap;
 use std::fmt::{Display, Write};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use crate::cluster::certificates::Certificates;
 use crate::cluster::placement::Placement;
 use crate::cluster::topology::Topology;
+use crate::wait;
 
 /// The name of test clusters.
 pub(crate) const CLUSTER: &str = "test";
 const CLUSTER_SECTION: &str = "cluster";
+/// The default of `pictures.conversion_timeout_ms`.
+pub const CONVERSION_TIMEOUT: Duration = Duration::from_secs(30);
+const CONVERSION_TIMEOUT_KEY: &str = "conversion_timeout_ms";
 
 /// The number of nodes, and settings that differ from the defaults.
 #[derive(Debug, Clone)]
@@ -61,6 +66,16 @@ impl Options {
         .set("limits", "enabled", false)
         .set("storage", "ballast_bytes", 0)
         .set_text("draws", "beacon_urls", "")
+        .with_stretched_conversions()
+    }
+
+    /// Nodes convert pictures at low priority, so other tests can leave them less than a percent of a CPU. The default
+    /// is not written, because older releases reject the option.
+    fn with_stretched_conversions(self) -> Self {
+        match wait::stretched(CONVERSION_TIMEOUT) {
+            CONVERSION_TIMEOUT => self,
+            longer => self.set("pictures", CONVERSION_TIMEOUT_KEY, longer.as_millis()),
+        }
     }
 
     /// Sets an option of livedropd to a number or a boolean.
@@ -123,7 +138,7 @@ impl Options {
 
     /// Starts the cluster with another program, such as an older release, which knows no draws.
     pub fn started_with(mut self, program: &Path) -> Self {
-        self.settings.retain(|(section, _), _| section != "draws");
+        self.settings.retain(|(section, key), _| section != "draws" && key != CONVERSION_TIMEOUT_KEY);
         Self { program: Some(program.to_owned()), ..self }
     }
 
