@@ -12,6 +12,8 @@ use livedrop_harness::external::{Trial, external_test, is_installed, tools};
 
 const SPECS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/browser");
 const PLAYWRIGHT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../scripts/playwright");
+/// In Playwright's report if the browser ended before the test could use it.
+const LAUNCH_FAILED: &str = "Error: browserType.launch: Target page, context or browser has been closed";
 
 /// A page of the operator's, which every other page links to.
 const TERMS: &str = "# Terms\n\nA sale is **final** once it is paid.\n\n- Parcels leave within a week.\n- Questions are \
@@ -97,7 +99,13 @@ async fn run_spec(folder: &str, title: &str, urls: &[String], set_variables: imp
     command.arg(format!("browser/{folder}/")).arg("--grep").arg(title_pattern(title));
     command.arg("--output").arg(artifacts.path());
     set_variables(command.env("NODES", urls.join(" ")));
-    let output = tokio::process::Command::from(command).kill_on_drop(true).output().await?;
+    let mut command = tokio::process::Command::from(command);
+    let mut output = command.kill_on_drop(true).output().await?;
+    // Chromium now and then crashes while it starts. The test has then not sent anything to the nodes.
+    if !output.status.success() && String::from_utf8_lossy(&output.stdout).contains(LAUNCH_FAILED) {
+        eprintln!("the browser did not start, and is started once more");
+        output = command.output().await?;
+    }
     // The report of a failure names screenshots in this folder.
     artifacts.disable_cleanup(!output.status.success());
     ensure!(
