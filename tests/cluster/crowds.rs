@@ -15,7 +15,8 @@ use crate::seed;
 async fn run_opening(test: &str, kill_leader: bool) {
     let (mut seed, program) = (seed(test), env!("CARGO_BIN_EXE_scenarios").into());
     let size = opening::Parameters { visitors: 200, units: 20, within: Duration::from_secs(3), kill_leader, program };
-    opening::run(Options::three(), &mut seed, size).await.unwrap();
+    let options = if kill_leader { Options::three() } else { Options::three().with_slow_elections() };
+    opening::run(options, &mut seed, size).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -33,7 +34,7 @@ async fn pages_of_many_drops_are_shown_in_the_right_language() {
     let mut seed = seed("pages_of_many_drops_are_shown_in_the_right_language");
     let size = many_pages::Parameters { drops: 100, rounds: 1, round: Duration::from_secs(2) };
     let run = async |cluster: &mut Cluster| many_pages::run(cluster, &mut seed, size).await;
-    Cluster::with(many_pages::options(Options::three()), run).await.unwrap();
+    Cluster::with(many_pages::options(Options::three().with_slow_elections()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -41,7 +42,7 @@ async fn all_followers_are_notified_of_a_live_drop_with_few_log_entries() {
     let mut seed = seed("all_followers_are_notified_of_a_live_drop_with_few_log_entries");
     let size = many_followers::Parameters { followers: 5_000, streams: 300, times: 2, within: Duration::from_secs(2) };
     let run = async |cluster: &mut Cluster| many_followers::run(cluster, &mut seed, size).await;
-    Cluster::with(Options::three(), run).await.unwrap();
+    Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -50,7 +51,7 @@ async fn none_of_many_who_sign_in_at_once_is_refused() {
     let (within, p99_max) = (Duration::from_secs(2), Duration::from_millis(250));
     let size = sign_in_rush::Parameters { people: 400, passwords: 100, within, rate: 50, p99_max };
     let run = async |cluster: &mut Cluster| sign_in_rush::run(cluster, &mut seed, size).await;
-    Cluster::with(sign_in_rush::options(Options::three()), run).await.unwrap();
+    Cluster::with(sign_in_rush::options(Options::three().with_slow_elections()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -58,7 +59,7 @@ async fn everybody_signs_in_by_passkey_or_session_after_an_opening() {
     let mut seed = seed("everybody_signs_in_by_passkey_or_session_after_an_opening");
     let size = come_back::Parameters { people: 200, rounds: 1, within: Duration::from_secs(2) };
     let run = async |cluster: &mut Cluster| come_back::run(cluster, &mut seed, size).await;
-    Cluster::with(come_back::options(Options::three().with_own_clocks()), run).await.unwrap();
+    Cluster::with(come_back::options(Options::three().with_slow_elections().with_own_clocks()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -68,7 +69,7 @@ async fn all_nodes_give_the_same_search_results_even_after_an_index_rebuild() {
     let load = search_load::Parameters { rate: 50, rounds: 1, round, refused_max: 1.0 };
     let size = search::Parameters { products: 2_000, rate: 50, seconds: 5, load };
     let run = async |cluster: &mut Cluster| search::run(cluster, &mut seed, size).await;
-    Cluster::with(Options::three(), run).await.unwrap();
+    Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -87,7 +88,7 @@ async fn the_log_does_not_grow_with_each_follower_who_hears() {
     let (relay, service) = (Relay::start(Upstream::Store).unwrap(), PushService::start().unwrap());
     let lead = Duration::from_secs(5);
     let run = async |cluster: &mut Cluster| reach::run(cluster, &relay, &service, &mut seed, 5_000, lead).await;
-    Cluster::with(reach::options(Options::three(), &relay), run).await.unwrap();
+    Cluster::with(reach::options(Options::three().with_slow_elections(), &relay), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

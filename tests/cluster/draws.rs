@@ -20,5 +20,5 @@ async fn purchases_go_on_while_thousands_are_drawn() {
     let beacon = Beacon::start().await.unwrap();
     let size = draw_load::Parameters { entrants: 5_000, rounds: 1 };
     let run = async |cluster: &mut Cluster| draw_load::run(cluster, &beacon, &mut seed, size).await;
-    Cluster::with(draw_load::options(Options::three(), &beacon), run).await.unwrap();
+    Cluster::with(draw_load::options(Options::three().with_slow_elections(), &beacon), run).await.unwrap();
 }

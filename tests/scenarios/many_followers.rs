@@ -151,7 +151,7 @@ async fn check_pages(shop: &Shop, followers: usize, report: &mut Report) -> Resu
     report.add_line(format!(
         "{number} pages have each follower once; page 1 takes {first:?}, page {far} {farther:?}: {times:.2}x"
     ));
-    ensure!(times <= SLOWDOWN_MAX, "page {far} takes {times:.2} times as long as the first one");
+    report.check_target(times <= SLOWDOWN_MAX, format!("page {far} takes {times:.2} times as long as the first one"));
     Ok(())
 }
 

@@ -120,7 +120,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> R
     Ok(report)
 }
 
-/// Takes a hundred samples.
+/// Takes a hundred samples. A busy machine sends fewer events, so it goes on until they have filled a reader's buffers.
 async fn collect_samples(
     cluster: &Cluster,
     slow_readers: &SlowReaders,
@@ -128,7 +128,7 @@ async fn collect_samples(
     lasts: Duration,
 ) -> Result<Vec<Sample>> {
     let (began, mut samples) = (Instant::now(), Vec::new());
-    while began.elapsed() < lasts {
+    while began.elapsed() < lasts || (began.elapsed() < wait::stretched(lasts) && slow_streams(cluster).await? == 0.0) {
         let resident = cluster.ids().into_iter().map(|id| cluster.resident_bytes(id)).collect::<Result<_>>()?;
         let (open, cut, browsed) =
             (slow_readers.open(), slow_readers.disconnected(), browse.read.load(Ordering::Relaxed));
@@ -136,6 +136,15 @@ async fn collect_samples(
         wait::delay(lasts / 100).await;
     }
     Ok(samples)
+}
+
+/// How many streams all nodes have disconnected.
+async fn slow_streams(cluster: &Cluster) -> Result<f64> {
+    let mut total = 0.0;
+    for id in cluster.ids() {
+        total += cluster.metric(id, "livedrop_event_cuts_total").await?;
+    }
+    Ok(total)
 }
 
 async fn check(
@@ -154,9 +163,8 @@ async fn check(
     let growth: Vec<i64> = curves.iter().map(|curve| (curve.growth() / f64::from(1 << 20)) as i64).collect();
     let verdict = memory_plateau::check(&curves);
     report.add_line(format!("growth over the last third: {growth:?} MiB; plateau: {verdict}"));
-    let (mut slow, mut evicted) = (0.0, f64::MAX);
+    let (slow, mut evicted) = (slow_streams(cluster).await?, f64::MAX);
     for id in cluster.ids() {
-        slow += cluster.metric(id, "livedrop_event_cuts_total").await?;
         evicted = evicted.min(cluster.metric(id, "livedrop_cache_evictions_total").await?);
         let kept = cluster.metric(id, "livedrop_cache_bytes").await?;
         ensure!(kept <= CACHE_BYTES as f64, "node {id} keeps {kept} bytes of bodies");

@@ -52,6 +52,11 @@ pub async fn delay(gap: Duration) {
     tokio::time::sleep(gap).await;
 }
 
+/// Whether timeouts are [`stretched`], because other tests share the machine.
+pub fn is_machine_shared() -> bool {
+    stretched(POLL_INTERVAL) > POLL_INTERVAL
+}
+
 /// A timeout multiplied by `LIVEDROP_TIME_FACTOR`, which `.cargo/config.toml` sets for tests, since they share a machine.
 pub fn stretched(limit: Duration) -> Duration {
     let factor = std::env::var("LIVEDROP_TIME_FACTOR").ok().and_then(|factor| factor.parse().ok());

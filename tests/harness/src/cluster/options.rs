@@ -72,10 +72,20 @@ impl Options {
     /// Nodes convert pictures at low priority, so other tests can leave them less than a percent of a CPU. The default
     /// is not written, because older releases reject the option.
     fn with_stretched_conversions(self) -> Self {
-        match wait::stretched(CONVERSION_TIMEOUT) {
-            CONVERSION_TIMEOUT => self,
-            longer => self.set("pictures", CONVERSION_TIMEOUT_KEY, longer.as_millis()),
+        if !wait::is_machine_shared() {
+            return self;
         }
+        self.set("pictures", CONVERSION_TIMEOUT_KEY, wait::stretched(CONVERSION_TIMEOUT).as_millis())
+    }
+
+    /// For a test that loads the nodes and expects the leader to stay. Beside other tests a node can stall for longer than
+    /// the default election timeout, and requests then fail with `no_quorum`.
+    pub fn with_slow_elections(self) -> Self {
+        self.set("raft", "heartbeat_ms", 500).set("raft", "election_timeout_min_ms", 600).set(
+            "raft",
+            "election_timeout_max_ms",
+            2_000,
+        )
     }
 
     /// Sets an option of livedropd to a number or a boolean.

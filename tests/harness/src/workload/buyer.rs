@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use crate::api::Account;
 use crate::history::Attempt;
 use crate::outcome::Outcome;
 use crate::wait;
@@ -9,6 +10,8 @@ use crate::workload::shop::Shop;
 
 /// The delay before a retry. Shorter than the server's `Retry-After`, to measure the end of an outage precisely.
 const RETRY_DELAY: Duration = Duration::from_millis(25);
+/// How long [`Shop::buy_beside_load`] repeats a purchase on a shared machine.
+const STALL_MAX: Duration = Duration::from_secs(60);
 
 /// A purchase with its idempotency key.
 #[derive(Debug, Clone)]
@@ -38,6 +41,19 @@ impl Shop {
             outcome: outcome.clone(),
         });
         outcome
+    }
+
+    /// Buys one unit from the node at `url`, without recording it. A measurement gets one attempt. On a shared machine an
+    /// undecided purchase is repeated, because other tests can delay it beyond the node's deadline.
+    pub(super) async fn buy_beside_load(&self, url: &str, buyer: &Account, key: &str, drop_id: &str) -> Outcome {
+        let began = Instant::now();
+        loop {
+            let outcome = self.api.buy(url, buyer, key, drop_id, 1).await;
+            if outcome.is_decided() || !wait::is_machine_shared() || began.elapsed() >= STALL_MAX {
+                return outcome;
+            }
+            wait::delay(RETRY_DELAY).await;
+        }
     }
 
     /// Sends the request to one node after another, starting with `first`, until it is decided or the timeout is over.

@@ -35,7 +35,7 @@ pub async fn buy_during<T>(
                     // A purchase that begins late because of the one before has waited too.
                     let due = turns.tick().await;
                     let key = format!("{mark}-{buyer}-{}", times.len());
-                    let outcome = shop.api.buy(node, account, &key, &drop_id, 1).await;
+                    let outcome = shop.buy_beside_load(node, account, &key, &drop_id).await;
                     ensure!(outcome.is_ok(), "a purchase {mark}: {outcome:?}");
                     times.push(due.elapsed());
                 }

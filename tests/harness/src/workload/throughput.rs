@@ -48,7 +48,7 @@ async fn buy_until(shop: &Shop, drop_id: &str, mark: &str, duration: Duration, c
         let (mut bought, node) = (0_u64, &shop.urls[buyer % shop.urls.len()]);
         while began.elapsed() < duration && caller.strong_count() > 0 {
             let key = format!("{mark}-{buyer}-{bought}");
-            let outcome = shop.api.buy(node, &shop.buyers[buyer % shop.buyers.len()], &key, drop_id, 1).await;
+            let outcome = shop.buy_beside_load(node, &shop.buyers[buyer % shop.buyers.len()], &key, drop_id).await;
             ensure!(outcome.is_ok(), "a purchase beside others: {outcome:?}");
             bought += 1;
         }
