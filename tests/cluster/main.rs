@@ -18,6 +18,7 @@ mod pictures;
 mod purchases;
 mod recovery;
 mod reseller;
+mod stall;
 mod stripe;
 mod studio;
 mod takedown;

@@ -523,10 +523,18 @@ impl Submitter {
     async fn submit(&self, mut items: Vec<Item>) {
         let mut leadership = self.consensus.leadership();
         let mut trace = self.tracer.start(&items);
+        // An attempt ends at the earliest deadline of its items. After a stall their deadlines are milliseconds apart, so
+        // every attempt would time out, and the next batch would wait as long and fail the same way. So after a timeout
+        // the next attempt gets twice the time, by giving up the items that do not have it.
+        let mut time_needed = Duration::ZERO;
         while !items.is_empty() {
-            let deadline = items.iter().map(|item| item.deadline).min().expect("a batch is never empty");
-            if deadline <= Instant::now() {
-                let (late, in_time) = items.into_iter().partition(|item| item.deadline <= Instant::now());
+            let deadlines = || items.iter().map(|item| item.deadline);
+            let (deadline, latest) = deadlines().min().zip(deadlines().max()).expect("a batch is never empty");
+            let began = Instant::now();
+            // The newest items are always tried until their deadline.
+            let cutoff = began + time_needed.min(latest.saturating_duration_since(began) / 2);
+            if deadline <= cutoff {
+                let (late, in_time) = items.into_iter().partition(|item| item.deadline <= cutoff);
                 self.reject(late, Refusal::NoQuorum, &mut trace);
                 items = in_time;
                 continue;
@@ -553,7 +561,12 @@ impl Submitter {
                 Attempt::Answered(outcomes) => return self.respond(items, outcomes, &mut trace),
                 Attempt::NotProposed => {}
                 Attempt::Overloaded => return self.reject(items, Refusal::Overloaded, &mut trace),
-                Attempt::Unknown => items = self.keep_idempotent(items, &mut trace),
+                Attempt::Unknown => {
+                    if deadline <= Instant::now() {
+                        time_needed = 2 * began.elapsed();
+                    }
+                    items = self.keep_idempotent(items, &mut trace);
+                }
             }
             if items.is_empty() {
                 return;

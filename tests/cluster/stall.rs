@@ -1,0 +1,49 @@
+//! Recovery from a stall that outlasts the deadline of requests, while purchases keep arriving.
+
+use std::time::Duration;
+
+use anyhow::ensure;
+use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::wait;
+use livedrop_harness::workload::shop::Shop;
+use livedrop_harness::workload::steady_load::SteadyLoad;
+
+use crate::seed;
+
+const STALLED_SYNC: Duration = Duration::from_secs(3);
+/// Longer than the time between two bursts of the load, and far below the deadline.
+const SLOW_SYNC: Duration = Duration::from_millis(150);
+const PURCHASES_PER_SECOND: usize = 60;
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_node_sells_again_after_a_stall_under_steady_load() {
+    let seed = seed("every_node_sells_again_after_a_stall_under_steady_load");
+    let run = async |cluster: &mut Cluster| {
+        let shop = Shop::open(cluster, seed.seed(), 10).await?;
+        let drop_id = shop.open_drop(1_000_000, 0).await?;
+        let load = SteadyLoad::start(&shop, &drop_id, "load", 1, PURCHASES_PER_SECOND);
+        let mut number = 0;
+        let mut buy = async |url: &str| {
+            number += 1;
+            shop.api.buy(url, &shop.buyers[0], &format!("probe-{number}"), &drop_id, 1).await
+        };
+
+        cluster.ids().into_iter().try_for_each(|id| cluster.set_sync_delay(id, STALLED_SYNC))?;
+        wait::until("a purchase to time out", STATE_TIMEOUT, async || {
+            ensure!(!buy(&shop.urls[0]).await.is_decided(), "it was decided");
+            Ok(())
+        })
+        .await?;
+        cluster.ids().into_iter().try_for_each(|id| cluster.set_sync_delay(id, SLOW_SYNC))?;
+        wait::until("all nodes to sell", STATE_TIMEOUT, async || {
+            for url in shop.urls.iter() {
+                let outcome = buy(url).await;
+                ensure!(outcome.is_ok(), "{url} responds {outcome:?}");
+            }
+            Ok(())
+        })
+        .await?;
+        load.finish(0).await
+    };
+    Cluster::with(Options::three().with_slow_disks().with_slow_elections(), run).await.unwrap();
+}
