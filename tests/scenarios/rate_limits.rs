@@ -27,6 +27,9 @@ const ADDRESS_LIMIT: Limit = Limit { burst: 2_000, per_minute: 12_000 };
 const SETTLING_TIME: Duration = Duration::from_secs(12);
 /// The same before wrong passwords, for which the nodes only have to know each other.
 const MEETING_TIME: Duration = Duration::from_secs(6);
+/// An owner that was slow to count a wrong password is not asked for a second, which no metric shows. Meanwhile the other
+/// nodes grant their own shares.
+const RECOVERY_TIME: Duration = Duration::from_secs(2);
 /// The load relative to the limit, and the number of concurrent clients.
 const OVERLOAD_FACTOR: u64 = 10;
 const CONCURRENCY: usize = 30;
@@ -64,6 +67,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
     let began = Instant::now();
     wait_connected(began, MEETING_TIME).await?;
     check_login_throttle(&shop, &mut report).await?;
+    wait_connected(Instant::now(), RECOVERY_TIME).await?;
     wait_connected(began, SETTLING_TIME).await?;
     count_admitted(cluster, &shop, "an account", ACCOUNT_LIMIT, Some(&shop.buyers[1]), &mut report).await?;
     count_admitted(cluster, &shop, "an address", ADDRESS_LIMIT, None, &mut report).await?;
