@@ -533,13 +533,14 @@ impl Submitter {
             let began = Instant::now();
             // The newest items are always tried until their deadline.
             let cutoff = began + time_needed.min(latest.saturating_duration_since(began) / 2);
+            let known = leadership.borrow_and_update().clone();
             if deadline <= cutoff {
                 let (late, in_time) = items.into_iter().partition(|item| item.deadline <= cutoff);
-                self.reject(late, Refusal::NoQuorum, &mut trace);
+                let refusal = if known.is_leader && !known.has_quorum { Refusal::NoQuorum } else { Refusal::Expired };
+                self.reject(late, refusal, &mut trace);
                 items = in_time;
                 continue;
             }
-            let known = leadership.borrow_and_update().clone();
             let attempt = match known.leader {
                 Some(_) if known.is_leader && known.has_quorum => {
                     self.propose_locally(&items, deadline, &mut trace).await

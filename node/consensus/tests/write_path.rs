@@ -1,11 +1,12 @@
 use std::time::Duration;
 
 use crate::propose::{Proposer, WritePathLimits};
+use crate::raft::{ForwardOutcome, ForwardedBatch, ProposeForwarded, Refusal};
 use crate::telemetry::Telemetry;
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_domain::{AccountId, Idempotency, Request, codec};
 use tokio::runtime::Handle;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
 use super::cluster::{Cluster, TIMEOUT, request};
 use super::proxy::LinkState;
@@ -23,13 +24,8 @@ fn telemetry() -> Telemetry {
     Telemetry::new(&config.unwrap().telemetry)
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_proposal_to_a_frozen_leader_is_answered_by_the_next_one() {
-    let cluster = Cluster::of(3).await;
-    let frozen = cluster.leader().await;
-    let [follower, next] = cluster.followers_of(frozen)[..] else { panic!("there are two followers") };
-    let consensus = cluster.nodes[&follower].consensus.clone();
-    let bounds = WritePathLimits {
+fn start_proposer(cluster: &Cluster, node: u64) -> Proposer {
+    let limits = WritePathLimits {
         batch_commands: 10,
         batch_bytes: 1 << 20,
         queue_commands: 10,
@@ -37,7 +33,27 @@ async fn a_proposal_to_a_frozen_leader_is_answered_by_the_next_one() {
         in_flight: 1,
         deadline: 100 * TIMEOUT,
     };
-    let proposer = Proposer::start(consensus.clone(), bounds, Handle::current(), telemetry());
+    Proposer::start(cluster.nodes[&node].consensus.clone(), limits, Handle::current(), telemetry())
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_with_a_quorum_refuses_a_late_batch_as_expired() {
+    let cluster = Cluster::of(1).await;
+    let leader = cluster.leader().await;
+    let proposer = start_proposer(&cluster, leader);
+    proposer.propose(idempotent_request(1)).await.expect("the leader applies the command");
+
+    let batch = ForwardedBatch { from: 2, requests: vec![request()], traced: Vec::new(), deadline: Instant::now() };
+    assert_eq!(proposer.propose_forwarded(batch).await, ForwardOutcome::Refused(Refusal::Expired));
+    cluster.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_proposal_to_a_frozen_leader_is_answered_by_the_next_one() {
+    let cluster = Cluster::of(3).await;
+    let frozen = cluster.leader().await;
+    let [follower, next] = cluster.followers_of(frozen)[..] else { panic!("there are two followers") };
+    let proposer = start_proposer(&cluster, follower);
     proposer.propose(idempotent_request(1)).await.expect("the leader applies the command");
 
     // From now on no messages pass in either direction, though the connections stay open.
