@@ -68,7 +68,6 @@ impl ClusterLimiter {
             }
             None => {
                 self.owners.mark_unresponsive(owner, now);
-                metrics::counter!("livedrop_limits_unanswered_total").increment(1);
                 for part in &parts {
                     part.caller.lease().request_failed(&part.want);
                 }

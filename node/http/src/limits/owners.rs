@@ -70,8 +70,9 @@ impl Owners {
         }
     }
 
-    /// Marks a node that did not respond.
+    /// Marks a node that did not respond, and counts the request.
     pub fn mark_unresponsive(&self, id: u64, now: u64) {
+        metrics::counter!("livedrop_limits_unanswered_total").increment(1);
         if let Some(peer) = self.peers.load().responsive.iter().find(|peer| peer.id == id) {
             peer.unresponsive_until.store(now + UNRESPONSIVE_NS, Ordering::Relaxed);
         }

@@ -157,6 +157,20 @@ async fn wrong_passwords_are_counted_once_for_all_nodes() {
     assert_eq!(allowed, 9, "three per node");
 }
 
+#[tokio::test]
+async fn a_sign_in_without_a_response_from_its_owner_is_counted() {
+    let recorder = metrics_exporter_prometheus::PrometheusBuilder::new().build_recorder();
+    let _metrics = metrics::set_default_local_recorder(&recorder);
+    let (peers, nodes) = three_nodes(RATE);
+    peers.disconnected.store(true, Ordering::Relaxed);
+    for node in &nodes {
+        node.record_login(Step::Begin, account(7)).await;
+    }
+    // One of the nodes owns the account, and asks no other.
+    let rendered = recorder.handle().render();
+    assert!(rendered.lines().any(|line| line == "livedrop_limits_unanswered_total 2"), "{rendered}");
+}
+
 /// `cargo nextest run --no-capture check_duration` prints the duration.
 #[tokio::test]
 async fn check_duration() {
