@@ -6,11 +6,10 @@ use std::collections::BTreeSet;
 use anyhow::{Context, Result, ensure};
 use livedrop_harness::api::Api;
 use livedrop_harness::bucket::{self, Bucket};
-use livedrop_harness::cluster::{CONVERSION_TIMEOUT, Cluster, Options, STATE_TIMEOUT};
+use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT, conversion_timeout};
 use livedrop_harness::external::{Trial, external_test};
 use livedrop_harness::photos::{self, Photo};
 use livedrop_harness::rng::SeededRng;
-use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
 use livedrop_scenarios::sale;
 use serde_json::json;
@@ -68,7 +67,7 @@ async fn upload_in_two_steps(shop: &Shop) -> Result<String> {
     let text = |field: &str| begun[field].as_str().with_context(|| format!("{field} is missing: {begun}"));
     let (id, target) = (text("id")?, text("url")?);
     // The node converts the photo before it responds.
-    let api = Api::with_timeout(wait::stretched(CONVERSION_TIMEOUT))?;
+    let api = Api::with_timeout(conversion_timeout())?;
     let report = async || api.put(&format!("{url}/{id}"), &shop.creator, json!({})).await;
     report().await?.expect_status(404, "reporting an upload before it was made")?;
     reqwest::Client::builder().no_proxy().build()?.put(target).body(photo).send().await?.error_for_status()?;

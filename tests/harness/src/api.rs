@@ -9,7 +9,7 @@ use axum::body::Bytes;
 use reqwest::{Certificate, Client, ClientBuilder, Method, RequestBuilder};
 use serde_json::{Value, json};
 
-use crate::cluster::CONVERSION_TIMEOUT;
+use crate::cluster::conversion_timeout;
 use crate::outcome::Outcome;
 use crate::wait;
 
@@ -241,7 +241,7 @@ impl Api {
     /// Sends a picture.
     pub async fn upload(&self, node: &str, creator: &Account, file: Bytes) -> Result<ApiResponse> {
         let request = self.request(Method::POST, &format!("{node}/v1/pictures"), Some(creator));
-        Ok(send(request.timeout(wait::stretched(CONVERSION_TIMEOUT) + REQUEST_TIMEOUT).body(file)).await?)
+        Ok(send(request.timeout(conversion_timeout() + REQUEST_TIMEOUT).body(file)).await?)
     }
 
     /// Reads what is not JSON. Fails unless the status is 200.

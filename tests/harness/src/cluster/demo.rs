@@ -10,7 +10,7 @@ use std::time::Instant;
 use anyhow::{Result, bail};
 use rustix::process::{Pid, Signal, kill_process};
 
-use super::{CONVERSION_TIMEOUT, Ports, STATE_TIMEOUT, binary};
+use super::{Ports, STATE_TIMEOUT, binary, conversion_timeout};
 use crate::wait;
 
 /// A demo of three nodes. It is stopped when this is dropped, and its nodes with it.
@@ -30,8 +30,7 @@ impl Demo {
         command.args(["demo", "--dir"]).arg(directory);
         // For its nodes. To hash passwords at the usual cost would keep the processors busy.
         command.env("LIVEDROP_AUTH__PASSWORD_MEMORY_KIB", "64").env("LIVEDROP_AUTH__PASSWORD_PASSES", "1");
-        let conversion_timeout = wait::stretched(CONVERSION_TIMEOUT);
-        command.env("LIVEDROP_PICTURES__CONVERSION_TIMEOUT_MS", conversion_timeout.as_millis().to_string());
+        command.env("LIVEDROP_PICTURES__CONVERSION_TIMEOUT_MS", conversion_timeout().as_millis().to_string());
         if let Some(ports) = ports {
             command.args(["--http-base", &ports.port(0).to_string(), "--peer-base", &ports.port(3).to_string()]);
         }

@@ -30,7 +30,7 @@ use process::Process;
 use slow_sync::SlowSync;
 
 pub use demo::Demo;
-pub use options::{CONVERSION_TIMEOUT, Options};
+pub use options::{Options, conversion_timeout};
 pub use ports::Ports;
 pub use process::KilledOnDrop;
 pub use topology::{Machines, Proxies, Topology};

@@ -13,9 +13,15 @@ use crate::wait;
 /// The name of test clusters.
 pub(crate) const CLUSTER: &str = "test";
 const CLUSTER_SECTION: &str = "cluster";
-/// The default of `pictures.conversion_timeout_ms`.
-pub const CONVERSION_TIMEOUT: Duration = Duration::from_secs(30);
 const CONVERSION_TIMEOUT_KEY: &str = "conversion_timeout_ms";
+
+/// The `pictures.conversion_timeout_ms` of test nodes: the default, unless they share the machine.
+///
+/// Conversions run at low priority and get less than a percent of a busy CPU, so they slow down far more than the factor
+/// of [`wait::stretched`].
+pub fn conversion_timeout() -> Duration {
+    Duration::from_secs(if wait::is_machine_shared() { 600 } else { 30 })
+}
 
 /// The number of nodes, and settings that differ from the defaults.
 #[derive(Debug, Clone)]
@@ -69,13 +75,12 @@ impl Options {
         .with_stretched_conversions()
     }
 
-    /// Nodes convert pictures at low priority, so other tests can leave them less than a percent of a CPU. The default
-    /// is not written, because older releases reject the option.
+    /// The default is not written, because older releases reject the option.
     fn with_stretched_conversions(self) -> Self {
         if !wait::is_machine_shared() {
             return self;
         }
-        self.set("pictures", CONVERSION_TIMEOUT_KEY, wait::stretched(CONVERSION_TIMEOUT).as_millis())
+        self.set("pictures", CONVERSION_TIMEOUT_KEY, conversion_timeout().as_millis())
     }
 
     /// For a test that loads the nodes and expects the leader to stay. Beside other tests a node can stall for longer than
