@@ -17,7 +17,7 @@ const CONVERSION_TIMEOUT_KEY: &str = "conversion_timeout_ms";
 
 /// The `pictures.conversion_timeout_ms` of test nodes: the default, unless they share the machine.
 ///
-/// Conversions run at low priority and get less than a percent of a busy CPU, so they slow down far more than the factor
+/// Conversions run at low priority and get only a small share of a busy CPU, so they slow down far more than the factor
 /// of [`wait::stretched`].
 pub fn conversion_timeout() -> Duration {
     Duration::from_secs(if wait::is_machine_shared() { 600 } else { 30 })
