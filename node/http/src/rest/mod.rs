@@ -35,10 +35,12 @@ mod visibility;
 mod web;
 
 use std::ops::Deref;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU32, AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
 
-use livedrop_domain::{MailId, OperatorIdentity, Outcome, Request, Timestamp, TypedCommand, reports};
+use livedrop_domain::{
+    Feature, MailId, OperatorIdentity, Outcome, Request, Timestamp, TypedCommand, reports, state_version,
+};
 use livedrop_pages::{Branding, CardPayments, DemoAccount, PageCache};
 use livedrop_texts::text;
 use metrics_exporter_prometheus::PrometheusHandle;
@@ -58,7 +60,7 @@ use crate::event_streams::Hub;
 use crate::limits::ClusterLimiter;
 use handlers::statements::StatementKey;
 use handlers::{draws, drops, orders};
-use livedrop_consensus::backend::Backend;
+use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::exposition::Exposition;
 use livedrop_consensus::propose::ProposeError;
 use livedrop_consensus::telemetry::Telemetry;
@@ -66,9 +68,9 @@ use livedrop_files::address_keys::AddressKeys;
 use livedrop_workers::doctor::Doctor;
 use livedrop_workers::draws::Beacon;
 use livedrop_workers::mail::Mailer;
+use livedrop_workers::payments::StripeWebhooks;
 use livedrop_workers::payments::connect::Connect;
 use livedrop_workers::payments::gateway::Gateway;
-use livedrop_workers::payments::{StripeWebhooks, is_version_active};
 use livedrop_workers::pictures::Pictures;
 use livedrop_workers::push::PushSender;
 use livedrop_workers::search::Search;
@@ -84,10 +86,8 @@ struct Inner {
     parts: Parts,
     drop_cache: drops::DropCache,
     free_drops: orders::FreeDrops,
-    /// Whether [`AppState::is_upgraded`] was true once.
-    is_upgraded: AtomicBool,
-    /// Whether a page has found state version 4 active.
-    has_version_4: AtomicBool,
+    /// The newest state version that [`AppState::is_active`] has read.
+    known_version: AtomicU32,
     /// Requests in flight.
     in_flight: AtomicUsize,
     /// Sign-ins by pages. Their visitors may wait in line when the page has begun, and no request is in flight.
@@ -175,8 +175,7 @@ impl AppState {
             parts,
             drop_cache: drops::DropCache::default(),
             free_drops: orders::FreeDrops::default(),
-            is_upgraded: AtomicBool::new(false),
-            has_version_4: AtomicBool::new(false),
+            known_version: AtomicU32::new(0),
             in_flight: AtomicUsize::new(0),
             page_sign_ins: AtomicUsize::new(0),
             statement_key: OnceLock::new(),
@@ -235,19 +234,24 @@ impl AppState {
         self.backend.now()
     }
 
-    /// Whether all nodes support what came with state version 3. That stays so, and purchases do not read it again.
-    fn is_upgraded(&self) -> bool {
-        let known = &self.0.is_upgraded;
-        if !known.load(Ordering::Relaxed) && is_version_active(&*self.backend, 3) {
-            known.store(true, Ordering::Relaxed);
+    /// Whether the cluster has activated `feature`. That stays so, and purchases and pages do not read it again.
+    fn is_active(&self, feature: Feature) -> bool {
+        let known = &self.0.known_version;
+        if !feature.is_in(known.load(Ordering::Relaxed))
+            && let Ok(current) = read_state(&*self.backend, state_version::current)
+        {
+            known.fetch_max(current.value, Ordering::Relaxed);
         }
-        known.load(Ordering::Relaxed)
+        feature.is_in(known.load(Ordering::Relaxed))
     }
 
-    /// Rejects a request that needs state version `version`, until the cluster has activated it.
-    fn require_version(&self, version: u32) -> Result<(), Problem> {
-        let is_active = if version <= 3 { self.is_upgraded() } else { is_version_active(&*self.backend, version) };
-        if is_active { Ok(()) } else { Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-upgrade-first"))) }
+    /// Rejects a request that needs `feature`, until the cluster has activated it.
+    fn require(&self, feature: Feature) -> Result<(), Problem> {
+        if self.is_active(feature) {
+            Ok(())
+        } else {
+            Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-upgrade-first")))
+        }
     }
 
     /// Rejects what needs a mail in a shop that sends none.
@@ -291,7 +295,7 @@ impl AppState {
 
     /// Adds to a rejection what depends on the state version.
     fn explain(&self, problem: Problem) -> Problem {
-        if self.is_upgraded() { problem } else { problem.before_upgrade() }
+        if self.is_active(Feature::CharacterLimits) { problem } else { problem.before_upgrade() }
     }
 }
 

@@ -9,7 +9,6 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 
 use axum::Router;
 use axum::body::{Body, to_bytes};
@@ -18,8 +17,8 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, Method, header};
 use http_body_util::BodyExt;
-use livedrop_domain::accounts;
 use livedrop_domain::payments::Gateway;
+use livedrop_domain::{Feature, accounts};
 use livedrop_pages::{CacheStats, DemoAccount, ExistingDemoAccounts, ForwardedExtensions, PageCache, Pages, Settings};
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
@@ -75,14 +74,9 @@ pub fn collect_cache(cache: &PageCache, to: &mut Exposition) {
 pub(super) fn prepare_request(state: &AppState, context: &Context, request: &mut Request) {
     request.headers_mut().insert(REQUEST_ID, context.request_id.header());
     *request.body_mut() = Body::from(context.body.clone());
-    // A version is never deactivated, so the state is only read until it is active.
-    let is_known = &state.0.has_version_4;
-    if !is_known.load(Ordering::Relaxed) && state.require_version(4).is_ok() {
-        is_known.store(true, Ordering::Relaxed);
-    }
-    if is_known.load(Ordering::Relaxed) {
+    if state.is_active(Feature::PhoneNumbers) {
         request.extensions_mut().insert(livedrop_pages::StoresPhoneNumbers);
-        if state.mailer.is_some() {
+        if state.mailer.is_some() && state.is_active(Feature::Guests) {
             request.extensions_mut().insert(livedrop_pages::OffersGuests);
         }
     }

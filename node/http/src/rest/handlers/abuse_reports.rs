@@ -11,7 +11,7 @@ use livedrop_domain::claims::canonical_mailbox;
 use livedrop_domain::reports::{self, RETENTION_DAYS, Submit};
 use livedrop_domain::sellers::Subject;
 use livedrop_domain::shipping::SealedAddress;
-use livedrop_domain::{AccountId, ReportId};
+use livedrop_domain::{AccountId, Feature, ReportId};
 use livedrop_proto::input::{self, trim_invisible};
 use livedrop_proto::rest;
 use livedrop_proto::rest::abuse_reports::{self as api, EXPLANATION_MAX, NAME_MAX, URL_MAX};
@@ -49,7 +49,7 @@ pub async fn create(
     headers: HeaderMap,
     Json(body): Json<api::NewAbuseReport>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::AbuseReports)?;
     let mut details = checked(body, requested_language(&headers))?;
     if details.subject_id.is_none() {
         details.subject_id = read_state(&*state.backend, |view| super::links::subject_at(view, &details.url))?.value;

@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_domain::accounts::{
     self, AddApiKey, ApiKey, KEY_NAME_MAX, ORIGIN_MAX, RevokeApiKey, Right, SITES_MAX, SetSites,
 };
-use livedrop_domain::{AccountId, ApiKeyId, Timestamp, View};
+use livedrop_domain::{AccountId, ApiKeyId, DAY_MS, Feature, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::api_keys as api;
@@ -26,7 +26,6 @@ use livedrop_schema::format;
 
 /// The longest life of a key with an end, in days.
 const DAYS_MAX: u32 = 3_650;
-const DAY_MS: u64 = 86_400_000;
 /// The most requests per minute of a key in a shop without rate limits, as of any account in the configuration.
 const PER_MINUTE_MAX: u32 = 100_000_000;
 const RIGHTS: [(Right, api::Right); 4] = [
@@ -65,7 +64,7 @@ pub async fn create(
     context: Context,
     Json(body): Json<api::NewApiKey>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::ApiKeys)?;
     if body.site.is_none() {
         caller.ensure_recent(&state).await?;
     }
@@ -92,7 +91,7 @@ pub async fn revoke(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::ApiKeys)?;
     let key_id: ApiKeyId = id.parse().map_err(|_| Problem::not_found("key"))?;
     let command = RevokeApiKey { account_id: caller.account_id(), key_id };
     let (_, index) = state.propose(&context.request_id, command).await?;
@@ -131,7 +130,7 @@ pub async fn set_sites(
     context: Context,
     Json(body): Json<api::Sites>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::ApiKeys)?;
     let (mut validator, mut origins) = (Validator::default(), Vec::<String>::new());
     validator.ensure(body.origins.len() <= SITES_MAX, "/origins", list_of(SITES_MAX));
     for (place, typed) in body.origins.iter().enumerate().take(SITES_MAX) {

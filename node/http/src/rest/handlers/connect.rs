@@ -4,7 +4,7 @@ use axum::extract::{Path, State};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::connect::{self, Account, FEE_BASIS_POINTS_MAX, Mode, Rejection, SellerTerms, SetFee, Status};
-use livedrop_domain::{AccountId, Country, FatalError, Money, View, payments, sandbox};
+use livedrop_domain::{AccountId, Country, FatalError, Feature, Money, View, payments, sandbox};
 use livedrop_proto::rest;
 use livedrop_proto::rest::connect as api;
 use livedrop_proto::rest::list::Page;
@@ -74,7 +74,7 @@ pub async fn onboard(
 ) -> Result<ApiResponse, Problem> {
     let not_used = || Problem::new(&error_codes::WRONG_STATUS, text("connect-detail-not-used"));
     let mode = state.connect.terms.direct.ok_or_else(not_used)?;
-    state.require_version(4)?;
+    state.require(Feature::Connect)?;
     caller.ensure_recent(&state).await?;
     // A country that was removed from the list still has its accounts.
     let own = current_account(&state, creator_id).await?.filter(|it| it.status != Status::Disconnected);
@@ -156,7 +156,7 @@ pub async fn set_fee(
     context: Context,
     Json(body): Json<api::CreatorFee>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::Connect)?;
     let creator_id = id.parse().map_err(|_| Problem::not_found("creator"))?;
     if body.fee_basis_points.is_some_and(|rate| rate > FEE_BASIS_POINTS_MAX) {
         return Err(Problem::field("/fee_basis_points", from_to(0, u64::from(FEE_BASIS_POINTS_MAX))));
@@ -207,7 +207,7 @@ pub async fn list_accounts(
 /// wrong account.
 pub async fn seller_terms(state: &AppState, creator_id: AccountId) -> Result<Option<Box<SellerTerms>>, Problem> {
     let Some(terms) = state.connect.seller_terms() else { return Ok(None) };
-    state.require_version(4)?;
+    state.require(Feature::Connect)?;
     if terms.direct.is_some() {
         refresh_before_opening(state, current_account(state, creator_id).await?).await;
     }

@@ -7,7 +7,7 @@ use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::shipping::{self, NewParcel, Ship, ShipResult, TRACKING_MAX};
-use livedrop_domain::{AccountId, FatalError, OrderId, View, drops, payments};
+use livedrop_domain::{AccountId, FatalError, Feature, OrderId, View, drops, payments};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest;
 use livedrop_proto::rest::delivery as api;
@@ -47,7 +47,7 @@ pub async fn ship(
     context: Context,
     Json(body): Json<api::NewShipment>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Shipping)?;
     let order_id = parse_id(&id)?;
     let api::NewShipment { carrier, number, link } = body;
     let parcel = checked_parcel(api::NewParcel { order_id: id, carrier, number, link })?;
@@ -130,7 +130,7 @@ pub async fn read_order<T>(
     headers: &HeaderMap,
     get: impl FnOnce(&dyn View, &Order) -> Result<T, FatalError>,
 ) -> Result<(Order, T, u64), Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Shipping)?;
     let id = parse_id(id)?;
     let get = |view: &dyn View| {
         let Some(order) = orders::get(view, id)? else { return Ok(None) };

@@ -11,7 +11,7 @@ use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, Stage};
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::orders::{self, Status};
 use livedrop_domain::waitlist::QUANTITY_MAX;
-use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View, accounts};
+use livedrop_domain::{AccountId, AliasId, DropId, FatalError, Feature, View, accounts};
 use livedrop_pages::engine::Entry;
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::rest;
@@ -62,7 +62,7 @@ pub async fn enter(
     context: Context,
     Json(body): Json<api::EnterDraw>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Draws)?;
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let quantity = body.quantity.unwrap_or(1);
     if !(1..=QUANTITY_MAX).contains(&quantity) {
@@ -119,7 +119,7 @@ pub async fn leave(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Draws)?;
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let alias = state.statement_key()?.alias(drop_id, account_id);
     let command = draws::Leave { drop_id, alias, account_id };
@@ -230,7 +230,7 @@ pub async fn hand_in(
     context: Context,
     Json(body): Json<api::HandIn>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Draws)?;
     let drop_id = parse_id(&id)?;
     let get = |view: &dyn View| Ok((drops::get(view, drop_id)?, draws::get(view, drop_id)?));
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;

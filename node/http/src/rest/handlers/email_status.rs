@@ -3,7 +3,7 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::messaging::{self, Channel, Kind};
-use livedrop_domain::{View, accounts};
+use livedrop_domain::{Feature, View, accounts};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::messaging::EmailStatus;
 
@@ -19,7 +19,7 @@ use crate::rest::{AppState, consistency};
     Problems,
 ))]
 pub async fn read(State(state): State<AppState>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Mail)?;
     let id = caller.account_id();
     let get = |view: &dyn View| {
         let is_undeliverable = accounts::get(view, id)?.is_some_and(|account| account.email_refused_at.is_some());

@@ -2,6 +2,7 @@
 
 use axum::extract::State;
 use http::{HeaderMap, StatusCode, header};
+use livedrop_domain::Feature;
 use livedrop_domain::accounts::{self, CorrectEmail, RegisterGuest, SignIn};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts as api;
@@ -47,7 +48,7 @@ pub async fn create(
     headers: HeaderMap,
     Json(body): Json<NewGuest>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::Guests)?;
     // Without mail, a guest could never sign in again, and the owner of the address could never take it back.
     state.ensure_mail()?;
     let email = checked_email(&body.email)?;
@@ -105,7 +106,7 @@ pub async fn correct_email(
     context: Context,
     Json(body): Json<api::NewEmail>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::Guests)?;
     state.ensure_mail()?;
     let (account_id, email) = (caller.account_id(), checked_email(&body.email)?);
     // A guest with a mistyped address has no way to sign in again.

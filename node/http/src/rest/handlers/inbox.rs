@@ -134,11 +134,8 @@ pub async fn set_preferences(
     // Older nodes know neither the later kinds nor lists that are longer than theirs.
     disabled_kinds.sort();
     disabled_kinds.dedup();
-    if disabled_kinds.iter().any(|kind| *kind >= Kind::DropDelayed) {
-        state.require_version(3)?;
-    }
-    if disabled_kinds.iter().any(|kind| *kind > Kind::OrderPartiallyRefunded) {
-        state.require_version(4)?;
+    for feature in disabled_kinds.iter().filter_map(|kind| kind.feature()) {
+        state.require(feature)?;
     }
     let command = notifications::SetPreferences { account_id: caller.account_id(), muted, disabled_kinds };
     let (inbox, index) = state.propose(&context.request_id, command).await?;

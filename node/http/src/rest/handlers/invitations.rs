@@ -12,7 +12,7 @@ use livedrop_domain::accounts::{self, Account, EMAIL_MAX};
 use livedrop_domain::messaging::{
     self, AnswerInvitation, INVITATIONS_MAX, Invitation, InvitationStatus, Invite, Kind, NewFollower, NewInvitation,
 };
-use livedrop_domain::{AccountId, FatalError, InvitationId, Rejection, View, follows};
+use livedrop_domain::{AccountId, FatalError, Feature, InvitationId, Rejection, View, follows};
 use livedrop_proto::input::file::{EntryLocation, PEOPLE_COLUMNS};
 use livedrop_proto::input::{self, InputError};
 use livedrop_proto::rest;
@@ -52,7 +52,7 @@ pub async fn counts(
     Seller(creator_id): Seller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Invitations)?;
     let get = |view: &dyn View| messaging::invitation_counts(view, creator_id);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let messaging::InvitationCounts { asked, accepted, declined } = read.value;
@@ -94,7 +94,7 @@ pub async fn invite(
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Invitations)?;
     state.ensure_mail()?;
     let (mut summary, addresses) = requested_language(&headers).within(|| read_people(&headers, &context))?;
     let strangers = find_strangers(&state, creator_id, &addresses).await?;
@@ -283,7 +283,7 @@ async fn new_invitations(state: &AppState, strangers: &[Stranger<'_>]) -> Result
 }
 
 async fn load(state: &AppState, id: &str) -> Result<(InvitationId, Invitation), Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Invitations)?;
     let id: InvitationId = id.parse().map_err(|_| ended())?;
     state.backend.linearizable().await?;
     let invitation = read_state(&*state.backend, |view| messaging::invitation(view, id))?.value;

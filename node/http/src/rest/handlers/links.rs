@@ -7,7 +7,7 @@ use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::drops::{self, Phase};
 use livedrop_domain::handles::{self, HANDLE_MAX, HANDLE_MIN, HANDLES_MAX, Handles, Rejection, Set};
 use livedrop_domain::sellers::{self, Subject};
-use livedrop_domain::{AccountId, DropId, FatalError, ProductId, View, products};
+use livedrop_domain::{AccountId, DropId, FatalError, Feature, ProductId, View, products};
 use livedrop_proto::input;
 use livedrop_proto::rest::links::{self as api, IDS_MAX, Link};
 use livedrop_proto::rest::{self, Consistency};
@@ -202,7 +202,7 @@ pub async fn set_handle(
     context: Context,
     Json(body): Json<api::NewHandle>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::Handles)?;
     let handle = input::trim_invisible(&body.handle).trim_start_matches('@').to_ascii_lowercase();
     if !handles::is_handle(&handle) {
         // Changes are few, so none is spent on a spelling that the creator has not seen.

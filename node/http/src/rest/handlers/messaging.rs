@@ -13,7 +13,7 @@ use livedrop_domain::accounts::{
 use livedrop_domain::messaging::{
     self, AddDevice, Channel, Channels, ENDPOINT_MAX, Kind, RemoveDevices, RequestMail, SetChannels,
 };
-use livedrop_domain::{AccountId, FatalError, View, drops};
+use livedrop_domain::{AccountId, FatalError, Feature, View, drops};
 use livedrop_proto::input::{normalize_char, trim_invisible};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::Session;
@@ -55,7 +55,7 @@ pub async fn request_verification(
     caller: Caller,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Mail)?;
     state.ensure_mail()?;
     propose_mail(&state, &context, caller.account_id(), Kind::VerifyEmail, None).await
 }
@@ -231,7 +231,7 @@ pub async fn sign_in_by_code(
     headers: HeaderMap,
     Json(body): Json<api::SignInByCode>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Mail)?;
     let code = parse_code(&body.code).ok_or_else(|| Problem::field("/code", text("field-mailed-code")))?;
     let mut attempt = state.begin_login_attempt(&body.email, context.client).await?;
     attempt.check_begins();
@@ -261,7 +261,7 @@ pub async fn channels(
     caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Mail)?;
     let get = |view: &dyn View| messaging::channels(view, caller.account_id());
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&channels_shape(&read.value)).at(read.index))
@@ -281,7 +281,7 @@ pub async fn set_channels(
     context: Context,
     Json(body): Json<api::Channels>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Mail)?;
     let mut validator = Validator::default();
     let mail_off = switched_off(&mut validator, Channel::Mail, &body.mail, "/mail");
     let push_off = switched_off(&mut validator, Channel::Push, &body.push, "/push");
@@ -341,7 +341,7 @@ pub async fn add_device(
     context: Context,
     Json(body): Json<api::PushSubscription>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Push)?;
     let api::PushSubscription { endpoint, keys, .. } = body;
     let mut validator = Validator::default();
     let is_short = endpoint.len() <= ENDPOINT_MAX;
@@ -392,7 +392,7 @@ pub async fn remove_devices(
     caller: Caller,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Push)?;
     let command = RemoveDevices { account_id: caller.account_id() };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
@@ -408,7 +408,7 @@ pub async fn test_devices(
     caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Push)?;
     let get = |view: &dyn View| Ok((messaging::keys(view)?, messaging::channels(view, caller.account_id())?.devices));
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let items = match (&state.push, read.value) {
@@ -477,7 +477,7 @@ pub async fn outbox(State(state): State<AppState>) -> Result<ApiResponse, Proble
 
 /// Sends a mail to the account with this address, if there is one.
 async fn request_mail(state: &AppState, context: &Context, email: &str, kind: Kind) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Mail)?;
     state.ensure_mail()?;
     state.count_mail_request(context.client).await?;
     state.backend.linearizable().await?;
@@ -502,7 +502,7 @@ pub async fn propose_mail(
 
 /// The account that the link in a mail belongs to.
 pub async fn open_link(state: &AppState, purpose: Purpose, token: &str) -> Result<Account, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Mail)?;
     state.backend.linearizable().await?;
     let now = state.now();
     let account = read_state(&*state.backend, |view| links::open(view, purpose, token, now))?.value;
@@ -516,10 +516,10 @@ pub fn link_ended() -> Problem {
 /// Marks the address of an account as confirmed, and returns the log index.
 async fn confirm_email(state: &AppState, context: &Context, account: Account) -> Result<u64, Problem> {
     let Account { id: account_id, email, .. } = account;
-    let (_, index) = match state.require_version(4) {
+    let (_, index) = match state.is_active(Feature::Guests) {
         // The address may be corrected between the check of the link and this command.
-        Ok(()) => state.propose(&context.request_id, ConfirmEmail { account_id, email }).await?,
-        Err(_) => state.propose(&context.request_id, VerifyEmail { account_id }).await?,
+        true => state.propose(&context.request_id, ConfirmEmail { account_id, email }).await?,
+        false => state.propose(&context.request_id, VerifyEmail { account_id }).await?,
     };
     Ok(index)
 }
@@ -542,12 +542,12 @@ async fn create_session(
 ) -> Result<Option<ApiResponse>, Problem> {
     state.backend.linearizable().await?;
     let account = read_state(&*state.backend, |view| find_account(view, email))?.value;
-    let is_version_4 = state.require_version(4).is_ok();
-    let repeatable = repeatable_token(state, headers, &format!("{code} {email}")).filter(|_| is_version_4);
+    let has_guests = state.is_active(Feature::Guests);
+    let repeatable = repeatable_token(state, headers, &format!("{code} {email}")).filter(|_| has_guests);
     let is_repeatable = repeatable.is_some().then_some(true);
     let mut token = repeatable.unwrap_or_else(|| RefreshToken::generate(ids::session(state.now())));
     let caller = match bearer(headers) {
-        Ok(token) if is_version_4 => identify(state, token).await.ok().filter(|caller| caller.key.is_none()),
+        Ok(token) if has_guests => identify(state, token).await.ok().filter(|caller| caller.key.is_none()),
         _ => None,
     };
     let sign_in = SignIn {

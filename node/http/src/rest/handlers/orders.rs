@@ -17,7 +17,7 @@ use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::drops::{self, Phase};
 use livedrop_domain::orders::{Order, PlaceOrder, QUANTITY_MAX};
 use livedrop_domain::payments::{self, Payment};
-use livedrop_domain::{AccountId, DropId, FatalError, OrderId};
+use livedrop_domain::{AccountId, DropId, FatalError, Feature, OrderId};
 use livedrop_proto::rest;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
@@ -123,7 +123,7 @@ async fn propose_purchase(
     let place = PlaceOrder { order_id, buyer_id, drop_id, sku: body.sku, quantity: body.quantity };
     // Before state version 3, clients that pay a free order afterwards would be rejected.
     let is_free = body.payment_method.is_none() && state.free_drops().contains(&*state.backend, place.drop_id)?;
-    let method = match is_free && state.is_upgraded() {
+    let method = match is_free && state.is_active(Feature::FreeOrders) {
         true => Some(payments::FREE_METHOD.to_owned()),
         false => body.payment_method,
     };

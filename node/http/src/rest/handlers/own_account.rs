@@ -8,7 +8,7 @@ use http::HeaderMap;
 use livedrop_domain::accounts::{self, ChangeEmail, Close, Edit, RestoreEmail, Session, SignOut};
 use livedrop_domain::drops::{self, Filter, Stage};
 use livedrop_domain::messaging::{self, Kind};
-use livedrop_domain::{AccountId, OperatorIdentity, Rejection, SessionId, Timestamp, View, products};
+use livedrop_domain::{AccountId, Feature, OperatorIdentity, Rejection, SessionId, Timestamp, View, products};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts as api;
 use livedrop_proto::rest::{Consistency, List};
@@ -46,7 +46,7 @@ pub async fn edit(
     context: Context,
     Json(body): Json<api::EditAccount>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::AccountManagement)?;
     let api::EditAccount { display_name, language } = body;
     let mut validator = Validator::default();
     if let Some(name) = &display_name {
@@ -92,7 +92,7 @@ pub async fn change_email(
     context: Context,
     Json(body): Json<api::NewEmail>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::AccountManagement)?;
     caller.ensure_recent(&state).await?;
     let mut validator = Validator::default();
     let email = validate_email(&mut validator, &body.email, "/email");
@@ -122,7 +122,7 @@ pub async fn confirm_email(
     Path(token): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::AccountManagement)?;
     state.backend.linearizable().await?;
     let now = state.now();
     // Both are of one state: the link proves only the address that it was sent to, and the next request names another.
@@ -173,7 +173,7 @@ pub async fn sessions(
     caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::SessionList)?;
     let get = |view: &dyn View| accounts::sessions_of(view, caller.account_id(), SESSIONS_MAX);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let open = |session: Session| api::OpenSession {
@@ -202,7 +202,7 @@ pub async fn end_session(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::SessionList)?;
     let missing = || Problem::not_found("session");
     let session_id: SessionId = id.parse().map_err(|_| missing())?;
     let found = consistency::read_existing(&state, |view| accounts::active_session(view, session_id)).await?;
@@ -226,7 +226,7 @@ pub async fn end_session(
     Problems,
 ))]
 pub async fn close(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::AccountManagement)?;
     caller.ensure_recent(&state).await?;
     close_account(&state, &context, None, caller.account_id()).await
 }

@@ -11,7 +11,7 @@ use futures_util::future::BoxFuture;
 use http::{HeaderMap, Request, Uri};
 use livedrop_domain::accounts::Role;
 use livedrop_domain::orders::{self, Order};
-use livedrop_domain::{FatalError, OrderId, View, payments, shipping, withdrawals};
+use livedrop_domain::{FatalError, Feature, OrderId, View, payments, shipping, withdrawals};
 use livedrop_proto::rest;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::delivery as api;
@@ -91,7 +91,7 @@ const PARTS_OF_ALL: usize = 10;
     Problems,
 ))]
 pub async fn read(State(state): State<AppState>, caller: Caller) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::AccountManagement)?;
     caller.ensure_recent(&state).await?;
     // All parts are read from the state of this node.
     let index = state.backend.linearizable().await?;

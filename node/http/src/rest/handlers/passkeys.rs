@@ -15,7 +15,7 @@ use livedrop_domain::accounts::{
     self, Account, AddPasskey, CREDENTIAL_ID_MAX, KEY_NAME_MAX, PASSKEYS_MAX, PUBLIC_KEY_MAX, Passkey, Proof,
     RemovePasskey, SignInByProof, SignInMethods,
 };
-use livedrop_domain::{AccountId, FatalError, Timestamp, View};
+use livedrop_domain::{AccountId, FatalError, Feature, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::Session;
 use livedrop_proto::rest::passkeys as api;
@@ -44,7 +44,7 @@ use livedrop_schema::format;
     Problems,
 ))]
 pub async fn challenge(State(state): State<AppState>, context: Context) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Passkeys)?;
     let rp_id = state.ensure_relying_party()?.id.clone();
     let challenge = new_challenge(&state, &context, Purpose::SignIn, None).await?;
     Ok(ApiResponse::ok(&api::PasskeyChallenge { challenge, rp_id }))
@@ -66,7 +66,7 @@ pub async fn sign_in(
     headers: HeaderMap,
     Json(body): Json<api::PasskeyAnswer>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Passkeys)?;
     let opened = match create_session(&state, &context, &headers, &body).await {
         // All its sessions were closed, and this node did not know it yet.
         Err(problem) if *problem.code() == error_codes::ACCOUNT_CHANGED => {
@@ -130,7 +130,7 @@ pub async fn open_by_proof(
     Problems,
 ))]
 pub async fn begin(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Passkeys)?;
     caller.ensure_recent(&state).await?;
     let rp_id = state.ensure_relying_party()?.id.clone();
     let (account, methods) = load_methods(&state, caller.account_id()).await?;
@@ -164,7 +164,7 @@ pub async fn add(
     context: Context,
     Json(body): Json<api::NewPasskey>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Passkeys)?;
     caller.ensure_recent(&state).await?;
     let api::NewPasskey { name, credential } = body;
     let mut validator = Validator::default();
@@ -230,7 +230,7 @@ pub async fn remove(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Passkeys)?;
     caller.ensure_recent(&state).await?;
     let id = decode(&id).ok_or_else(missing)?;
     state.backend.linearizable().await?;

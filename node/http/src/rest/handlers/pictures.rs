@@ -12,7 +12,7 @@ use axum::extract::{Path, State};
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use livedrop_domain::pictures::{self, Add, Confirm, Picture, PictureFile, PictureState};
-use livedrop_domain::{AccountId, FatalError, PictureId, View};
+use livedrop_domain::{AccountId, FatalError, Feature, PictureId, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::pictures as api;
@@ -56,7 +56,7 @@ pub async fn upload(
     Seller(creator_id): Seller,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Pictures)?;
     let Context { request_id, body, .. } = context;
     if body.len() > UPLOAD_MAX {
         return Err(too_large());
@@ -83,7 +83,7 @@ pub async fn begin_upload(
     context: Context,
     Json(body): Json<api::NewPictureUpload>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Pictures)?;
     let mut validator = Validator::default();
     let fits = (1..=UPLOAD_MAX as u64).contains(&body.bytes);
     validator.ensure(fits, "/bytes", from_to(1, UPLOAD_MAX));

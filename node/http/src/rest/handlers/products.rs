@@ -7,7 +7,7 @@ use livedrop_domain::products::{
     SAFETY_INFORMATION_MAX, TAGS_MAX, is_tag,
 };
 use livedrop_domain::sellers::is_product_hidden;
-use livedrop_domain::{AccountId, PictureId, ProductId, View};
+use livedrop_domain::{AccountId, Feature, PictureId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::products as api;
@@ -215,7 +215,7 @@ pub(super) fn checked_create(
     let safety_information = checked_safety_information(state, &mut validator, body.safety_information)?;
     validator.finish()?;
     if body.draft {
-        state.require_version(4)?;
+        state.require(Feature::Drafts)?;
     }
     Ok(Create {
         product_id,
@@ -248,7 +248,7 @@ pub(super) fn checked_edit(
     let safety_information = checked_safety_information(state, &mut validator, body.safety_information)?;
     validator.finish()?;
     if body.draft == Some(true) {
-        state.require_version(4)?;
+        state.require(Feature::Drafts)?;
     }
     Ok(Edit {
         product_id,
@@ -301,7 +301,7 @@ fn validate_tags(validator: &mut Validator, tags: &[String]) {
 /// The ids of pictures. Invalid ones are recorded as an error.
 fn checked_pictures(state: &AppState, validator: &mut Validator, ids: &[String]) -> Result<Vec<PictureId>, Problem> {
     if !ids.is_empty() {
-        state.require_version(3)?;
+        state.require(Feature::Pictures)?;
     }
     let pictures: Vec<PictureId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
     let are_valid = ids.len() <= PICTURES_MAX
@@ -323,7 +323,7 @@ fn checked_safety_information(
     let Some(trimmed) = typed.as_deref().map(input::trim_invisible) else { return Ok(None) };
     // Forms send the field also when it is empty, which changes nothing before state version 4.
     if !trimmed.is_empty() {
-        state.require_version(4)?;
+        state.require(Feature::SafetyInformation)?;
     }
     validator.length(trimmed, 0..=SAFETY_INFORMATION_MAX, "/safety_information");
     Ok(Some(trimmed.to_owned()))

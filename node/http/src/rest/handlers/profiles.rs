@@ -2,8 +2,8 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::View;
 use livedrop_domain::profiles::{self, LINK_MAX, LINKS_MAX, Profile, Set, TEXT_MAX};
+use livedrop_domain::{Feature, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::pictures as api;
 use livedrop_proto::{input, rest};
@@ -46,7 +46,7 @@ pub async fn set(
     context: Context,
     Json(body): Json<api::Profile>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Profiles)?;
     let mut validator = Validator::default();
     let text = input::trim_invisible(&body.text).to_owned();
     validator.length(&text, 0..=TEXT_MAX, "/text");

@@ -11,7 +11,7 @@ use axum::extract::{OriginalUri, Path, State};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::sales::{self, ChangePosition, Position};
-use livedrop_domain::{AccountId, OrderId, Timestamp, View};
+use livedrop_domain::{AccountId, Feature, OrderId, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::Page;
@@ -180,6 +180,6 @@ fn ensure_complete(state: &AppState, is_complete: bool) -> Result<(), Problem> {
     if is_complete {
         return Ok(());
     }
-    state.require_version(4)?;
+    state.require(Feature::SalesIndex)?;
     Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-orders-indexing")))
 }

@@ -13,7 +13,7 @@ use data_encoding::BASE32_NOPAD;
 use http::HeaderMap;
 use livedrop_domain::accounts::{self, Account, MAIL_RESET_PAUSE_MS, Proof, SetSecondFactor, SignInMethods, Totp};
 use livedrop_domain::messaging::Kind;
-use livedrop_domain::{AccountId, Timestamp, View};
+use livedrop_domain::{AccountId, Feature, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::accounts::Session;
@@ -42,7 +42,7 @@ pub async fn methods(
     caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::SecondFactor)?;
     consistency::wait_until_fresh(&state, &headers, None, Consistency::Local).await?;
     let (account, SignInMethods { passkeys, totp }) = load_methods(&state, caller.account_id()).await?;
     Ok(ApiResponse::ok(&api::SignInMethods {
@@ -62,7 +62,7 @@ pub async fn methods(
     Problems,
 ))]
 pub async fn new_app(State(state): State<AppState>, caller: Caller) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::SecondFactor)?;
     caller.ensure_recent(&state).await?;
     let (account, _) = load_methods(&state, caller.account_id()).await?;
     let secret = totp::new_secret();
@@ -85,7 +85,7 @@ pub async fn confirm_app(
     context: Context,
     Json(body): Json<api::ConfirmApp>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::SecondFactor)?;
     caller.ensure_recent(&state).await?;
     let secret = BASE32_NOPAD.decode(body.secret.as_bytes()).ok().and_then(|secret| secret.try_into().ok());
     let secret: [u8; 20] = secret.ok_or_else(|| Problem::field("/secret", text("field-app-secret")))?;
@@ -105,7 +105,7 @@ pub async fn confirm_app(
     Problems,
 ))]
 pub async fn require(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::SecondFactor)?;
     caller.ensure_recent(&state).await?;
     let index = set(&state, &context, caller.account_id(), true, None).await.map_err(|problem| {
         let is_missing = *problem.code() == error_codes::NOT_FOUND;
@@ -123,7 +123,7 @@ pub async fn require(State(state): State<AppState>, caller: Caller, context: Con
     Problems,
 ))]
 pub async fn remove(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::SecondFactor)?;
     caller.ensure_recent(&state).await?;
     let index = set(&state, &context, caller.account_id(), false, None).await?;
     Ok(ApiResponse::no_content().at(index))
@@ -146,7 +146,7 @@ pub async fn sign_in(
     headers: HeaderMap,
     Json(body): Json<api::SecondFactor>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::SecondFactor)?;
     let opened = match (body.code, body.passkey) {
         (Some(code), None) => {
             let code = parse_code(&code).ok_or_else(|| Problem::field("/code", text("field-app-code")))?;
@@ -237,7 +237,7 @@ pub async fn request_reset(
     context: Context,
     Json(body): Json<api::Ticket>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::SecondFactor)?;
     state.ensure_mail()?;
     let Ticket { account, first, .. } = Ticket::open(&state, &body.ticket).await?;
     if first == FirstStep::MailedCode {

@@ -2,8 +2,8 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::View;
 use livedrop_domain::messaging::{self, Channel, Channels, Kind, SetCreatorChannels};
+use livedrop_domain::{Feature, View};
 use livedrop_proto::rest::studio::SellerAlerts;
 use livedrop_proto::rest::{self, Consistency};
 use livedrop_texts::text;
@@ -47,7 +47,7 @@ pub async fn set(
     context: Context,
     Json(body): Json<SellerAlerts>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::CreatorAlerts)?;
     let mut validator = Validator::default();
     let mail_off = switched_off(&mut validator, &body.mail, "/mail");
     let push_off = switched_off(&mut validator, &body.push, "/push");

@@ -3,7 +3,7 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::seller_details::{self, ADDRESS_MAX, NAME_MAX, PHONE_MAX, REGISTRATION_MAX, SellerDetails, Set};
-use livedrop_domain::{AccountId, View};
+use livedrop_domain::{AccountId, Feature, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::seller_details as api;
 use livedrop_proto::{input, rest};
@@ -65,7 +65,7 @@ pub async fn set(
     context: Context,
     Json(body): Json<api::NewSellerDetails>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::SellerDetails)?;
     let command = Set { creator_id, details: validate(&body)? };
     let (details, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::ok(&shape(&details)).at(index))

@@ -7,7 +7,7 @@ use livedrop_domain::sellers::{
     self, Application, ApplicationState, Apply, CreatorName, Decide, IndexNames, MESSAGE_MAX, NAMES_MAX, NameKeys,
     Position, REASON_MAX, Rejection,
 };
-use livedrop_domain::{AccountId, FatalError, View};
+use livedrop_domain::{AccountId, FatalError, Feature, View};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::{Consistency, sellers as api};
 use livedrop_proto::{input, rest};
@@ -73,7 +73,7 @@ pub async fn apply(
     context: Context,
     Json(body): Json<api::NewApplication>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::SellerApproval)?;
     let account_id = caller.account_id();
     let display_name = match body.display_name {
         Some(name) => name,
@@ -148,7 +148,7 @@ pub async fn decide(
     headers: HeaderMap,
     Json(body): Json<api::ApplicationDecision>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::SellerApproval)?;
     let (mut validator, shortest) = (Validator::default(), usize::from(!body.approved));
     let reason = checked_text(&mut validator, &body.reason.unwrap_or_default(), shortest..=REASON_MAX, "/reason");
     validator.finish()?;
@@ -183,7 +183,7 @@ pub async fn required_name_keys(state: &AppState, context: &Context, name: &str)
     if !state.sellers.requires_approval {
         return Ok(None);
     }
-    state.require_version(4)?;
+    state.require(Feature::SellerApproval)?;
     if look_alike(name, state.branding.name()) {
         return Err(Problem::field("/display_name", text("field-name-of-shop")));
     }

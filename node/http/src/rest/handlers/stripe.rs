@@ -3,7 +3,7 @@
 use axum::extract::State;
 use http::{HeaderMap, HeaderName};
 use livedrop_domain::payments::{self, Command, Payment, Rejection as PaymentRejection, Stage};
-use livedrop_domain::{OrderId, Rejection, Request, connect};
+use livedrop_domain::{Feature, OrderId, Rejection, Request, connect};
 use livedrop_proto::rest;
 use livedrop_proto::rest::payments as api;
 use livedrop_texts::text;
@@ -184,7 +184,7 @@ async fn missing_updates(
     kind: &str,
 ) -> Result<Vec<Command>, GatewayError> {
     match (payment.stage, payment.intent_id.as_deref()) {
-        (Stage::Charged, _) if is_dispute(kind) => match state.is_upgraded() {
+        (Stage::Charged, _) if is_dispute(kind) => match state.is_active(Feature::Disputes) {
             true => Ok(steps::dispute_update(gateway, payment).await?.into_iter().collect()),
             false => Err(GatewayError::Unavailable("not all nodes support disputes yet".to_owned())),
         },

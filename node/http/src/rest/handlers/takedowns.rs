@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::sellers::{self, Ground, Position, REASON_MAX, Restore, Subject, TakeDown, Takedown};
-use livedrop_domain::{AccountId, FatalError, View, accounts, drops, products};
+use livedrop_domain::{AccountId, FatalError, Feature, View, accounts, drops, products};
 use livedrop_proto::rest;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::{Consistency, sellers as api};
@@ -40,7 +40,7 @@ pub async fn take_down(
     context: Context,
     Json(body): Json<api::NewTakedown>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::Takedowns)?;
     let (subject, mut validator) = (parse_subject(&id)?, Validator::default());
     let reason = checked_text(&mut validator, &body.reason, 1..=REASON_MAX, "/reason");
     validator.finish()?;
@@ -65,7 +65,7 @@ pub async fn restore(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::Takedowns)?;
     let ((), index) = state.propose_as(&context.request_id, Some(by), Restore { subject: parse_subject(&id)? }).await?;
     Ok(ApiResponse::no_content().at(index))
 }

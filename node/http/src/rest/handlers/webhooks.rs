@@ -7,7 +7,7 @@ use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::accounts::Right;
 use livedrop_domain::webhooks::{self, EVENT_NAME_MAX, EVENTS_MAX, Endpoint, SecretBytes, URL_MAX};
-use livedrop_domain::{View, WebhookId};
+use livedrop_domain::{Feature, View, WebhookId};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::webhooks as api;
@@ -55,7 +55,7 @@ pub async fn create(
     validate(&state, Some(&url), Some(&events))?;
     let discord = match format {
         Some(api::WebhookFormat::Discord) => {
-            state.require_version(3)?;
+            state.require(Feature::DiscordWebhooks)?;
             Some(true)
         }
         None => None,

@@ -7,7 +7,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders::{self, Order};
 use livedrop_domain::withdrawals::{self, Notice, RETENTION_DAYS, Revoke, Submit};
-use livedrop_domain::{OrderId, Timestamp, View, accounts, sales};
+use livedrop_domain::{Feature, OrderId, Timestamp, View, accounts, sales};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest;
 use livedrop_proto::rest::order_reference::{order_reference, parse_reference};
@@ -43,7 +43,7 @@ pub async fn create(
     context: Context,
     Json(body): Json<api::NewWithdrawalNotice>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::WithdrawalNotices)?;
     let mut validator = Validator::default();
     let name = trim_invisible(&body.name);
     validator.line(name, 1..=NAME_MAX, "/name");
@@ -141,7 +141,7 @@ pub async fn revoke(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::WithdrawalNotices)?;
     let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
     state.count_mail_request(context.client).await?;
     let command = Revoke { order_id, buyer_id: caller.account_id(), creator_mail_id: state.new_mail_id() };

@@ -7,9 +7,7 @@
 use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue};
-use livedrop_domain::{
-    AccountId, Idempotency, OperatorIdentity, Request, TypedCommand, idempotency_record, state_version,
-};
+use livedrop_domain::{AccountId, Feature, Idempotency, OperatorIdentity, Request, TypedCommand, idempotency_record};
 use livedrop_texts::text;
 use utoipa::IntoParams;
 use utoipa::openapi::Required;
@@ -102,7 +100,8 @@ impl KeyDigest {
         let Some(bare) = self.bare else { return Ok(self.as_sent) };
         // Before state version 3 the quotes are part of the key. Keys that were stored that way must still be found.
         let as_before = read_state(&*state.backend, |view| {
-            Ok(state_version::current(view)? < 3 || idempotency_record(view, account, &self.as_sent)?.is_some())
+            Ok(!Feature::UnquotedIdempotencyKeys.is_active(view)?
+                || idempotency_record(view, account, &self.as_sent)?.is_some())
         })?;
         Ok(if as_before.value { self.as_sent } else { bare })
     }

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use http_body_util::BodyExt;
-use livedrop_domain::AccountId;
 use livedrop_domain::accounts::Right;
 use livedrop_domain::payments::{Command, Outcome, Report};
+use livedrop_domain::{AccountId, DAY_MS};
 use serde_json::{Value, json};
 use tonic::Code;
 
@@ -70,7 +70,6 @@ const CLOSED: [&str; 51] = [
 ];
 
 const RIGHTS: [&str; 4] = ["read", "buy", "sell", "fulfil"];
-const DAY_MS: u64 = 86_400_000;
 
 /// A node whose cluster has been upgraded.
 fn upgraded() -> Node {

@@ -1,6 +1,7 @@
 //! Tests of the second step of signing in: by an app, by a passkey, and without what was lost.
 
 use livedrop_consensus::backend::Backend;
+use livedrop_domain::DAY_MS;
 use livedrop_testing::authenticators::{App, PRESENT};
 use serde_json::{Value, json};
 
@@ -9,7 +10,6 @@ use super::{Node, OPERATOR_TOKEN, PASSWORD, TestResponse, caller_limits};
 use livedrop_workers::mail::links::Purpose;
 
 const NEW_PASSWORD: &str = "marble-heron-4-compass";
-const DAY_MS: u64 = 86_400_000;
 
 impl Node {
     /// Adds an authenticator app to the account of a session.

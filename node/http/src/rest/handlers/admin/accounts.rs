@@ -5,7 +5,7 @@ use http::HeaderMap;
 use livedrop_domain::accounts::{
     self, Account, ChangePassword, Disable, Enable, Role, SetRole, SetSecondFactor, SignOutEverywhere,
 };
-use livedrop_domain::{AccountId, OrderId, TypedCommand, View};
+use livedrop_domain::{AccountId, Feature, OrderId, TypedCommand, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts as accounts_shape;
 use livedrop_proto::rest::admin as api;
@@ -163,7 +163,7 @@ pub async fn remove_second_factor(
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::SecondFactor)?;
     let account_id = find_open_account(&state, &id).await?.id;
     let command = SetSecondFactor { account_id, required: false, totp: None };
     let (_, index) = change_account(&state, &context, &operator, command).await?;
@@ -238,7 +238,7 @@ pub async fn close(
     context: Context,
     Path(id): Path<String>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::AccountManagement)?;
     let account_id = find_account(&state, &id).await?.id;
     close_account(&state, &context, Some(by), account_id).await
 }

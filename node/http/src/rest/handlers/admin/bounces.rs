@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::messaging::{self, BATCH_MAX, Bounce, ReportBounces, ResumeInvitations};
-use livedrop_domain::{FatalError, View};
+use livedrop_domain::{FatalError, Feature, View};
 use livedrop_proto::rest::bounces::{self as api, BOUNCES_MAX};
 use livedrop_proto::{input, rest};
 use livedrop_workers::mail::links;
@@ -34,7 +34,7 @@ pub async fn report(
     context: Context,
     Json(body): Json<api::ReportBounces>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::Bounces)?;
     let lists = [(normalized(&body.bounced, "/bounced")?, false), (normalized(&body.complained, "/complained")?, true)];
     state.backend.linearizable().await?;
     let (mut addresses, mut accounts, mut index) = (0, 0, state.backend.applied());
@@ -68,7 +68,7 @@ pub async fn resume_invitations(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::Bounces)?;
     let creator_id = id.parse().map_err(|_| Problem::not_found("creator"))?;
     let (_, index) = state.propose_as(&context.request_id, Some(by), ResumeInvitations { creator_id }).await?;
     Ok(ApiResponse::no_content().at(index))

@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use livedrop_domain::accounts::{self, IMPORT_MAX, Import};
-use livedrop_domain::{AccountId, follows};
+use livedrop_domain::{AccountId, Feature, follows};
 use livedrop_proto::input;
 use livedrop_proto::rest;
 use livedrop_proto::rest::admin as api;
@@ -41,7 +41,7 @@ pub async fn accounts(
 ) -> Result<ApiResponse, Problem> {
     let verified = query.verified.filter(|is_known| *is_known);
     if verified.is_some() {
-        state.require_version(3)?;
+        state.require(Feature::Mail)?;
     }
     let mut validator = Validator::default();
     validator.ensure(body.accounts.len() <= IMPORT_MAX, "/accounts", format!("must be at most {IMPORT_MAX}"));

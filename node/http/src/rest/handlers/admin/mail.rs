@@ -3,7 +3,7 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::messaging::{self, Mail, Resend};
-use livedrop_domain::{MailId, View};
+use livedrop_domain::{Feature, MailId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
@@ -37,7 +37,7 @@ pub async fn list(
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Mail)?;
     let page_request = PageRequest::<MailId>::new(query.limit, query.cursor.as_deref())?;
     let scanned = if query.state.is_none() { page_request.fetch_limit() } else { SCAN_MAX };
     let get = |view: &dyn View| messaging::mails(view, page_request.after, scanned);
@@ -62,7 +62,7 @@ pub async fn resend(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Mail)?;
     let id = id.parse().map_err(|_| Problem::not_found("mail or invitation"))?;
     let (mail, index) = state.propose_as(&context.request_id, Some(by), Resend { id }).await?;
     Ok(ApiResponse::json(StatusCode::ACCEPTED, &mail_shape(&mail)).at(index))
@@ -82,7 +82,7 @@ pub async fn test(
     _: Operator,
     Json(body): Json<api::TestMail>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Mail)?;
     let mailer = state.ensure_mail()?;
     let to = input::normalize_email(&body.to).map_err(|why| Problem::field("/to", why.to_string()))?;
     Ok(ApiResponse::ok(&mailer.send_test(&to).await))

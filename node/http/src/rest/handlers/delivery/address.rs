@@ -7,7 +7,7 @@ use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::orders::Order;
 use livedrop_domain::shipping::{self, SealedAddress, SetAddress, StoredAddress};
-use livedrop_domain::{AccountId, Country, FatalError, OrderId, Outcome, Rejection, Request, View, payments};
+use livedrop_domain::{AccountId, Country, FatalError, Feature, OrderId, Outcome, Rejection, Request, View, payments};
 use livedrop_proto::input::address::parse_phone;
 use livedrop_proto::input::{country, trim_invisible};
 use livedrop_proto::rest;
@@ -48,7 +48,7 @@ pub async fn set_address(
     context: Context,
     Json(body): Json<ShippingAddress>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Shipping)?;
     let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
     let (address, country) = checked_address(&state, body)?;
     let mut outcome = propose_address(&state, &context, (order_id, buyer_id), country, &address).await?;
@@ -101,7 +101,7 @@ pub async fn latest_address(
     Params(query): Params<api::ReadAddress>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+    state.require(Feature::Shipping)?;
     let get = |view: &dyn View| shipping::latest_address(view, caller.account_id());
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let address = match read.value {
@@ -173,7 +173,7 @@ pub fn checked_address(state: &AppState, body: ShippingAddress) -> Result<(Shipp
         optional(body.phone).and_then(|typed| validator.require(parse_phone(&typed), "/phone", text("field-phone")));
     if phone.is_some() {
         // Older nodes cannot read an address that has one.
-        state.require_version(4)?;
+        state.require(Feature::PhoneNumbers)?;
     }
     let address = ShippingAddress::builder()
         .name(trimmed(body.name))

@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::{FatalError, OrderId, View, orders, payments, sales};
+use livedrop_domain::{FatalError, Feature, OrderId, View, orders, payments, sales};
 use livedrop_proto::rest;
 use livedrop_proto::rest::order_reference::parse_reference;
 use livedrop_proto::rest::sales::ByReference;
@@ -36,7 +36,7 @@ pub async fn find(
     Params(query): Params<ByReference>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::SalesIndex)?;
     let bits = parse_reference(&query.reference).ok_or_else(|| Problem::field("reference", text("field-reference")))?;
     let read = |view: &dyn View| {
         let mut items = Vec::new();

@@ -3,7 +3,7 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
-use livedrop_domain::{AccountId, Money, OrderId, Rejection, drops, orders};
+use livedrop_domain::{AccountId, Feature, Money, OrderId, Rejection, drops, orders};
 use livedrop_proto::rest;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
@@ -34,7 +34,7 @@ pub fn payment_terms(state: &AppState, buyer_id: AccountId, method: String) -> R
         return Err(invalid_method());
     }
     if is_card_token(&method) {
-        state.require_version(3)?;
+        state.require(Feature::CardTokens)?;
     }
     if method != payments::FREE_METHOD && lacks_shop_settings(state)? {
         return Err(Rejection::from(payments::Rejection::WrongGateway).into());
@@ -105,11 +105,11 @@ pub async fn pay(
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let body: api::PayOrder = body::parse(&headers, &context.body)?;
     // Older nodes do not know the option, so it is ignored until all are upgraded: a decline then ends the order.
-    let hold_on_decline = (hold_on_decline_requested && state.is_upgraded()).then_some(true);
+    let hold_on_decline = (hold_on_decline_requested && state.is_active(Feature::HoldOnDecline)).then_some(true);
     let terms = PaymentTerms { hold_on_decline, ..payment_terms(&state, buyer_id, body.payment_method)? };
     let pay = payments::Pay { order_id, buyer_id, terms };
     let ((order, payment), commit) = match expected_amount {
-        Some(amount) if state.require_version(4).is_ok() => {
+        Some(amount) if state.is_active(Feature::ExpectedAmount) => {
             propose_idempotent(&state, &context, idempotency, payments::PayAmount { pay, amount }).await?
         }
         Some(amount) => {
@@ -165,7 +165,7 @@ pub async fn cancel(
     let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
     let account_id = caller.account_id();
     let ((order, payment), index) = if is_managed_order(&state, &caller, order_id).await? {
-        state.require_version(4)?;
+        state.require(Feature::HoldLimits)?;
         let operator = (caller.0.role == Role::Operator).then(|| OperatorIdentity::account(account_id));
         let command = payments::CancelHold { order_id, creator_id: operator.is_none().then_some(account_id) };
         state.propose_as(&context.request_id, operator, command).await?
@@ -219,7 +219,7 @@ pub async fn refund(
     let is_operator = operator.is_some();
     let api::RefundRequest { amount, restock, units } = body;
     if units.is_some() {
-        state.require_version(3)?;
+        state.require(Feature::PartialRefunds)?;
         if amount.is_some() {
             return Err(Problem::field("/units", text("field-units-or-amount")));
         }

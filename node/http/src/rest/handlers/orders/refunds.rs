@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders::{self, Order};
 use livedrop_domain::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems};
-use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View, drops};
+use livedrop_domain::{AccountId, FatalError, Feature, Money, OrderId, Rejection, View, drops};
 use livedrop_proto::rest;
 use livedrop_proto::rest::refunds as api;
 use livedrop_proto::rest::{Consistency, models};
@@ -42,7 +42,7 @@ pub async fn quote(
     Params(query): Params<api::QuoteRefund>,
     headers: HeaderMap,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::ItemizedRefunds)?;
     let id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let items = checked_items(query.units, query.shipping, query.amount)?;
     let read = |view: &dyn View| managed_order(view, &manager, id);
@@ -83,7 +83,7 @@ pub async fn create(
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::ItemizedRefunds)?;
     let (creator_id, operator) = match &manager {
         Manager::Creator(id) => (Some(*id), None),
         Manager::Operator(by) => (None, Some(by.clone())),

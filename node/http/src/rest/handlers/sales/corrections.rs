@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::shipping::{self, CorrectAddress, CorrectShipment, UndoShipment};
-use livedrop_domain::{OrderId, Rejection, Request, View, orders};
+use livedrop_domain::{Feature, OrderId, Rejection, Request, View, orders};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery::{NewParcel, NewShipment};
@@ -41,7 +41,7 @@ pub async fn correct_shipment(
     context: Context,
     Json(NewShipment { carrier, number, link }): Json<NewShipment>,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::ShipmentCorrections)?;
     let (reader, order_id, shipment_id) = (Reader::new(seller, &caller), parse_id(&id)?, parse_shipment(&shipment)?);
     let parcel = checked_parcel(NewParcel { order_id: id, carrier, number, link })?;
     let command = CorrectShipment { creator_id: reader.creator_id, shipment_id, parcel };
@@ -66,7 +66,7 @@ pub async fn undo_shipment(
     Path((id, shipment)): Path<(String, String)>,
     context: Context,
 ) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+    state.require(Feature::ShipmentCorrections)?;
     let (reader, order_id, shipment_id) = (Reader::new(seller, &caller), parse_id(&id)?, parse_shipment(&shipment)?);
     let command = UndoShipment { creator_id: reader.creator_id, order_id, shipment_id };
     let ((), index) = state.propose(&context.request_id, command).await?;

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::sales::{self, Filter, Position, Sale, Scope};
-use livedrop_domain::{AccountId, FatalError, OrderId, Timestamp, View, drops};
+use livedrop_domain::{AccountId, DAY_MS, FatalError, OrderId, Timestamp, View, drops};
 use livedrop_proto::input::{parse_day, trim_invisible};
 use livedrop_proto::rest::order_reference::parse_reference;
 use livedrop_proto::rest::sales as api;
@@ -21,7 +21,6 @@ use crate::rest::{AppState, consistency};
 const QUERY_MAX: usize = 320;
 /// The most orders with the same reference that are read.
 pub const SAME_REFERENCE_MAX: usize = 20;
-const DAY_MS: u64 = 86_400_000;
 
 #[derive(Clone)]
 pub struct Selection {
