@@ -2,7 +2,7 @@
 //!
 //! Names end in their unit (`_bytes`, `_seconds`, `_entries`); counters end in `_total`.
 
-use livedrop_domain::{FatalError, Timestamp, View, backups, state_version};
+use livedrop_domain::{FatalError, Feature, Timestamp, View, backups};
 use livedrop_store::StoreMetrics;
 
 use crate::exposition::Exposition;
@@ -24,7 +24,7 @@ pub fn collect(status: &NodeStatus, has_quorum: bool, store: &StoreMetrics, expo
 
 /// The results of backups; `None` while the cluster cannot record any, so that an upgrade raises no alert.
 pub fn backup_status(view: &dyn View) -> Result<Option<backups::Status>, FatalError> {
-    (state_version::current(view)? >= 4).then(|| backups::status(view)).transpose()
+    Feature::BackupResults.is_active(view)?.then(|| backups::status(view)).transpose()
 }
 
 /// Adds the metrics of scheduled backups.

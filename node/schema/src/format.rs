@@ -4,7 +4,7 @@ use std::fmt;
 
 use data_encoding::{HEXLOWER, HEXLOWER_PERMISSIVE};
 use jiff::tz::TimeZone;
-use livedrop_domain::{Timestamp, accounts, draws, drops, orders};
+use livedrop_domain::{DAY_MS, Timestamp, accounts, draws, drops, orders};
 use livedrop_proto::input::{InputError, find_time_zone, parse_timestamp};
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::drops::DropStatus;
@@ -54,7 +54,6 @@ pub struct Rfc3339(pub Timestamp);
 impl Rfc3339 {
     /// The text, in ASCII.
     pub fn letters(&self) -> [u8; 24] {
-        const DAY_MS: u64 = 86_400_000;
         let (days, ms) = (self.0.0 / DAY_MS, self.0.0 % DAY_MS);
         let (year, month, day) = civil_from_days(days);
         let mut text = *b"0000-00-00T00:00:00.000Z";

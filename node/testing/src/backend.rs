@@ -9,8 +9,8 @@ use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::drops::{self, ChangeStatus, NewItem, Schedule};
 use livedrop_domain::{
-    AccountId, Command, DropId, Event, FatalError, MemView, Outcome, Request, Timestamp, WriteBuffer, apply, codec,
-    keys, products, scheduler,
+    AccountId, Command, DropId, Event, FatalError, Feature, MemView, Outcome, Request, Timestamp, WriteBuffer, apply,
+    codec, keys, products, scheduler,
 };
 use livedrop_proto::rest::admin::NodeStatus;
 use livedrop_proto::rest::cluster::{Cluster, ClusterNode, NodeRole};
@@ -130,7 +130,9 @@ impl FakeBackend {
         let rows = &mut self.state().view.0;
         rows.insert(keys::key(keys::META, &[&[3]]), vec![0x81, rules]);
         // As the command does: a shop without payments has no orders to backfill.
-        if rules >= 4 && rows.range(vec![keys::PAYMENT]..vec![keys::PAYMENT + 1]).next().is_none() {
+        if Feature::SalesIndex.is_in(rules.into())
+            && rows.range(vec![keys::PAYMENT]..vec![keys::PAYMENT + 1]).next().is_none()
+        {
             rows.insert(vec![keys::SALE_BACKFILL], vec![0x82, 0xf6, 0xf5]);
         }
     }

@@ -1,6 +1,7 @@
 //! The studio's overview, its list of drops, and followers.
 
 use http::StatusCode;
+use livedrop_domain::DAY_MS;
 use livedrop_domain::payments::{Dispute, ReportDispute};
 use livedrop_domain::scheduler::Tick;
 use livedrop_test_shop::{Options, Shop, euros};
@@ -9,7 +10,6 @@ use serde_json::{Value, json};
 use super::browser::Browser;
 use super::sample_shop::{add_drop, add_drop_of, add_product, change_status, sample_shop, shop_with_options};
 
-const DAY_MS: u64 = 86_400_000;
 /// 3 KiB below the limit of a page.
 pub const HTML_MAX: usize = 27 * 1_024;
 

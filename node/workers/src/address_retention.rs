@@ -10,11 +10,10 @@ use std::time::Duration;
 use anyhow::bail;
 use livedrop_domain::orders::Order;
 use livedrop_domain::shipping::{self, AddressChange, Retain, SEALED_MAX, StoredAddress};
-use livedrop_domain::{FatalError, View, drops};
+use livedrop_domain::{FatalError, Feature, View, drops};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
-use crate::payments::is_version_active;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::Leadership;
@@ -57,7 +56,7 @@ pub async fn run(
 
 async fn apply_retention(keys: &AddressKeys, backend: &dyn Backend, is_leader: bool) -> anyhow::Result<()> {
     keys.destroy_before(read_state(backend, shipping::first_key_day)?.value).await?;
-    if is_leader && is_version_active(backend, 3) {
+    if is_leader && backend.is_active(Feature::Shipping) {
         delete_due(keys, backend).await?;
     }
     Ok(())
@@ -128,12 +127,11 @@ mod tests {
     use livedrop_domain::orders::{self, PlaceOrder, Shipping, Status};
     use livedrop_domain::payments::{self, Gateway, Outcome, Pay, PaymentTerms, Report};
     use livedrop_domain::shipping::{NewParcel, SetAddress, Ship};
-    use livedrop_domain::{AccountId, Country, Currency, DropId, Money, OrderId, ProductId, Timestamp};
+    use livedrop_domain::{AccountId, Country, Currency, DAY_MS, DropId, Money, OrderId, ProductId, Timestamp};
     use livedrop_testing::{CREATOR, FakeBackend};
 
     use super::*;
 
-    const DAY_MS: u64 = 86_400_000;
     const DROP: DropId = DropId::from_u128(1);
     const BUYER: AccountId = AccountId::from_u128(2);
     const PAID: OrderId = OrderId::from_u128(1);

@@ -5,11 +5,9 @@ use std::collections::BTreeMap;
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Kind, NewBroadcast};
 use livedrop_domain::sales::{self, Filter, Scope};
-use livedrop_domain::{DropId, FatalError, OrderId, Timestamp, View, accounts, orders, products};
+use livedrop_domain::{DAY_MS, DropId, FatalError, MINUTE_MS, OrderId, Timestamp, View, accounts, orders, products};
 use livedrop_texts::{t, text};
 
-const MINUTE_MS: u64 = 60_000;
-const DAY_MS: u64 = 86_400_000;
 /// Shipments are due this many days before the promised date, or else this many days after their payment.
 const DAYS_BEFORE_PROMISE: u32 = 2;
 const DAYS_AFTER_PAYMENT: u64 = 3;

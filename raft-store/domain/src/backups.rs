@@ -8,10 +8,10 @@ use crate::error::ensure;
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::typed::replies;
-use crate::{ApplyError, Entry, FatalError, Timestamp, View, state_version};
+use crate::{ApplyError, Entry, FatalError, Feature, HOUR_MS, Timestamp, View};
 
 /// The age at which the last good backup is overdue. It leaves a daily job two hours; the shipped alerts use it too.
-pub const OVERDUE_AFTER_MS: u64 = 26 * 3_600_000;
+pub const OVERDUE_AFTER_MS: u64 = 26 * HOUR_MS;
 /// The longest reason for a failure, in characters.
 pub const REASON_MAX: usize = 200;
 
@@ -85,7 +85,7 @@ pub fn status(view: &dyn View) -> Result<Status, FatalError> {
 
 /// Rejects: `BadField`.
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, Command::Record(record): Command) -> Result<Reply, ApplyError> {
-    ensure(state_version::current(tx)? >= 4, Rejection::BadField)?;
+    ensure(Feature::BackupResults.is_active(tx)?, Rejection::BadField)?;
     let last_success = status(tx)?.last_success;
     let status = match record {
         // A time in the future would silence the alert until then.

@@ -7,12 +7,12 @@ use crate::keys::{self, key};
 use crate::messages::{Idempotency, Outcome, Reply};
 use crate::transaction::{self, DueRow, Tx};
 use crate::view::ScanOrder;
-use crate::{AccountId, Entry, FatalError, OrderId, Timestamp, View, codec, orders, payments};
+use crate::{AccountId, DAY_MS, Entry, FatalError, HOUR_MS, OrderId, Timestamp, View, codec, orders, payments};
 
 /// The minimum retention of a key: 24 hours.
-pub const RETENTION_MS: u64 = 24 * 60 * 60 * 1_000;
+pub const RETENTION_MS: u64 = DAY_MS;
 /// The retention is extended by this while the order is not final: one hour at a time.
-const RETENTION_EXTENSION_MS: u64 = 60 * 60 * 1_000;
+const RETENTION_EXTENSION_MS: u64 = HOUR_MS;
 /// An account id and the hash of an idempotency key.
 const SCOPED_KEY_BYTES: usize = 32;
 

@@ -1,11 +1,11 @@
 //! Length limits of user input.
 
-use crate::{FatalError, View, state_version};
+use crate::{FatalError, Feature, View};
 
 /// Whether a text has at most `max` characters. State versions before 3 count bytes, of which a Thai or Japanese letter
 /// has three.
 pub(crate) fn at_most(view: &dyn View, max: usize, text: &str) -> Result<bool, FatalError> {
-    Ok(text.len() <= max || (text.chars().count() <= max && state_version::current(view)? >= 3))
+    Ok(text.len() <= max || (text.chars().count() <= max && Feature::CharacterLimits.is_active(view)?))
 }
 
 /// Like [`at_most`], for each text.

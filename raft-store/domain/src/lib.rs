@@ -77,14 +77,8 @@ pub use iso_code::{Country, Currency, ParseCodeError};
 pub use messages::{Command, Event, Idempotency, OperatorIdentity, Outcome, Rejection, Reply, Request, request_id_of};
 pub use money::{Money, PRICE_MAX};
 pub use state_machine::{Applied, Entry, apply};
-pub use time::Timestamp;
+pub use state_version::Feature;
+pub use time::{DAY_MS, HOUR_MS, MINUTE_MS, Timestamp};
 pub use typed::{TypedCommand, UnexpectedReply};
 pub use view::{MemView, View};
 pub use write_buffer::{RowKey, WriteBuffer};
-
-/// The tests in `tests/` use this crate under its public name.
-#[cfg(test)]
-extern crate self as livedrop_domain;
-#[cfg(test)]
-#[path = "../tests/mod.rs"]
-mod tests;

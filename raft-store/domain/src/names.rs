@@ -9,7 +9,7 @@ use crate::drops::{self, Drop, Filter};
 use crate::orders::{self, Order};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{Entry, FatalError, View, accounts, codec, keys, products, state_version};
+use crate::{Entry, FatalError, Feature, View, accounts, codec, keys, products};
 
 /// The maximum number of drops that a rename searches for orders. If there are more, it stores the name anyway.
 const DROPS_SEARCHED: usize = 64;
@@ -74,7 +74,7 @@ fn keep(
     filter: Filter,
     shows_name: fn(&Drop) -> bool,
 ) -> Result<(), FatalError> {
-    if state_version::current(tx)? < 4 {
+    if !Feature::ReceiptNames.is_active(tx)? {
         return Ok(());
     }
     let last = transaction::rows_before(tx, &prefix, None, 1)?.pop();

@@ -72,7 +72,7 @@ mod tests {
     use crate::drops::{ChangeStatus, Phase, Schedule};
     use crate::members::{self, Command, Register};
     use crate::state_machine::testing::{self, Machine, change_status};
-    use crate::{DropId, OrderId, invariants, orders, scheduler, state_version, waitlist};
+    use crate::{DropId, Feature, OrderId, invariants, orders, scheduler, state_version, waitlist};
 
     fn restore(machine: &mut Machine) -> PausedDrops {
         let marker = RestoreMarker { from: machine.index, to: machine.index + 1_000 };
@@ -96,7 +96,7 @@ mod tests {
             machine.run(Command::ActivateVersion(members::ActivateVersion { version })).expect("it is supported");
             assert_eq!(restore(&mut machine), PausedDrops { live: 1, scheduled: 0 });
             machine.tick();
-            assert_eq!(machine.event_count("Paused"), usize::from(version >= 4));
+            assert_eq!(machine.event_count("Paused"), usize::from(Feature::RestoreEvents.is_in(version)));
             assert_eq!(machine.place(1, 1, 1), Err(orders::Rejection::Paused.into()));
             machine.run(drops::Command::Resume(change_status())).expect("it is paused");
             machine.activate_latest_version();

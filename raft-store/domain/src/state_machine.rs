@@ -14,7 +14,7 @@ use crate::transaction::Tx;
 use crate::view::View;
 use crate::write_buffer::WriteBuffer;
 use crate::{
-    Timestamp, accounts, audit, batch, cdn, codec, connect, draws, drops, earnings, follows, handles, members,
+    Feature, Timestamp, accounts, audit, batch, cdn, codec, connect, draws, drops, earnings, follows, handles, members,
     messaging, names, notifications, orders, payments, pictures, products, profiles, reports, sales, sandbox,
     scheduler, seller_details, sellers, shipping, state_version, waitlist, webhooks, withdrawals,
 };
@@ -58,8 +58,9 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     tx.add_to_hash(&before.hash);
     tx.add_to_hash(&index.to_be_bytes());
     let active = state_version::read(&tx)?;
-    (tx.may_share_writes, tx.may_have_fences) = (active.version >= 3, active.has_fences());
-    tx.indexes_creator_stages = active.version >= 4;
+    tx.may_share_writes = Feature::SharedWrites.is_in(active.version);
+    tx.may_have_fences = active.has_fences();
+    tx.indexes_creator_stages = Feature::CreatorIndexes.is_in(active.version);
     let mut outcomes = Vec::with_capacity(batch.requests.len());
     for request in batch.requests {
         outcomes.push(apply_request(&mut tx, &entry, codec::decode(request, "a request")?)?);
@@ -189,8 +190,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
     })
 }
 
-#[cfg(test)]
-pub(crate) mod testing;
+pub mod testing;
 
 #[cfg(test)]
 mod tests {

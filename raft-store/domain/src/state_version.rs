@@ -12,8 +12,8 @@
 //! The leader proposes the activation once every member has reported that it supports the version. A program stops
 //! before it applies an entry of an unsupported version, and does not open a state with one.
 //!
-//! A command handler checks the version where its behaviour changed: `if state_version::current(tx)? >= 3`. Commands,
-//! fields, replies and events of a version are only used once it is active, since an older program could not decode
+//! A command handler checks a [`Feature`] where its behaviour changed: `if Feature::Draws.is_active(tx)?`. Commands,
+//! fields, replies and events of a feature are only used once it is active, since an older program could not decode
 //! them.
 
 use minicbor::{Decode, Encode};
@@ -24,45 +24,178 @@ use crate::{FatalError, View};
 
 /// The newest state version that this program supports. It supports all earlier ones, too.
 ///
-/// - 1: the initial version, of programs that did not report which versions they support.
-/// - 2: members report the versions they support, which allows rolling upgrades. The audit trail has the names in client
-///   certificates.
-/// - 3: a completed refund can fail later and is then retried. A charge can be disputed and is then not refunded. Free
-///   orders are confirmed when they are offered to a waiter, and paying for one again returns it. Units can stay held
-///   after a decline, so that the buyer may try another method. A drop stores the time zone of its schedule. Length
-///   limits count characters instead of bytes. The quotes around an idempotency key are not part of it. Drops have sale
-///   terms, and orders addresses and shipments. The rules of a drop can be changed while it sells, its units be
-///   withdrawn, and some units of an order be refunded. Partial refunds are reported as events. Accounts confirm their
-///   addresses, and a drop can demand that and set how long offers last. There are mails, pushes and invitations, and
-///   endpoints that get messages for Discord. Creators upload pictures for products, and have a profile. The units of a
-///   drop can be drawn, or be only for those with a code or who have followed since a date. Each drop has a ledger of its
-///   stock. Consecutive purchases of a plain drop write its stock once. Accounts change their names and addresses, have
-///   API keys, and are closed. Sessions are listed by account, with the device that signed in. Accounts have passkeys,
-///   and can ask for a second factor. They have a language. Those that were disabled lately are listed, so that
-///   purchases read no others.
-/// - 4: the cluster records its payment gateway. Refunds that were made at the gateway are recorded. Receipts keep the
-///   names of the day of purchase. Closing an account releases the units that are offered to it.
-///   Creators have their own accounts at the gateway, and drops and payments an account and a fee rate.
-///   Creators have seller details, which their drops copy. Products have safety information.
-///   Products can be drafts, and are indexed by the words of their names and tags. Creators have defaults for drops.
-///   The limit of a drop that needs a confirmed email address also applies per mailbox, and on request per card.
-///   Creators may need approval. Drops, products and creators can be taken down, and operators cancel ended drops.
-///   There are abuse reports and withdrawal notices. Creators have handles, and products slugs.
-///   Payouts are recorded, and so are Stripe's mode and the days on which charges arrive and refunds fail.
-///   Accounts wait after repeated unpaid holds, five declines end an order, and creators and operators cancel unpaid
-///   orders.
-///   Creators are alerted to sales and due shipments. Their followers are counted by day and listed by time, and their
-///   drops are listed by stage.
-///   A payment can name the amount that the buyer expects. Sealed addresses may have a phone number.
-///   Entrants who did not win a draw are notified.
-///   Guests have an account without a password, and unconfirmed email addresses can be corrected.
-///   Paid orders are listed and summed by creator and by drop. Sellers correct and undo shipments, correct addresses, and
-///   refund the shipping cost.
-///   The results of scheduled backups are recorded.
-pub const LATEST: u32 = 4;
+/// Versions up to 4 are released and never change. New features get this one.
+pub const LATEST: u32 = 5;
 
-/// The version of a new cluster.
+/// The version of a new cluster, and of programs that do not report which versions they support.
 const INITIAL: u32 = 1;
+
+/// Declares [`Feature`]. The versions cannot be discriminants, because features share them.
+macro_rules! features {
+    ($($(#[$doc:meta])+ $name:ident = $version:literal,)+) => {
+        /// Behaviour that waits for a state version. Only the version is stored, so features can be renamed.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        pub enum Feature {
+            $($(#[$doc])+ $name,)+
+        }
+
+        impl Feature {
+            /// The first state version that has the feature.
+            pub const fn version(self) -> u32 {
+                match self {
+                    $(Self::$name => $version,)+
+                }
+            }
+        }
+
+        $(const _: () = assert!(Feature::$name.is_in(LATEST), "the feature would never become active");)+
+    };
+}
+
+features! {
+    /// The audit trail has the names in client certificates.
+    CertificateNames = 2,
+
+    /// Accounts have a language.
+    AccountLanguage = 3,
+    /// Accounts change their names and email addresses, export their data, and are closed.
+    AccountManagement = 3,
+    /// Accounts have API keys, and sites that may use them.
+    ApiKeys = 3,
+    /// A payment can name a token from the gateway's card form.
+    CardTokens = 3,
+    /// Length limits count characters instead of bytes.
+    CharacterLimits = 3,
+    /// Accounts that were disabled lately are listed, so that purchases read no others.
+    DisabledAccountList = 3,
+    /// A webhook endpoint can get messages for Discord.
+    DiscordWebhooks = 3,
+    /// A charge can be disputed, and is then not refunded.
+    Disputes = 3,
+    /// The units of a drop can be drawn.
+    Draws = 3,
+    /// A drop's rules change while it sells, its units are withdrawn, and its buyers are told of delays.
+    DropChanges = 3,
+    /// Free orders are confirmed when they are placed or offered, and paying for one again returns it.
+    FreeOrders = 3,
+    /// Units can stay held after a decline, so that the buyer may try another method.
+    HoldOnDecline = 3,
+    /// Creators invite people to follow them.
+    Invitations = 3,
+    /// The shop sends emails, with which accounts confirm their addresses, sign in and reset passwords.
+    Mail = 3,
+    /// A drop sets how long the offers of its waitlist last.
+    OfferDuration = 3,
+    /// A buyer who has an offer cannot join the waitlist for another variant.
+    OfferedVariant = 3,
+    /// Some units of an order can be refunded, and partial refunds are reported as events.
+    PartialRefunds = 3,
+    /// Accounts have passkeys, and can do without a password.
+    Passkeys = 3,
+    /// Creators upload pictures for products.
+    Pictures = 3,
+    /// Creators have a profile.
+    Profiles = 3,
+    /// The shop sends push notifications.
+    Push = 3,
+    /// A completed refund can fail later, and is then retried.
+    RefundRetries = 3,
+    /// Drops have sale terms: shipping, tax, and who may buy.
+    SaleTerms = 3,
+    /// Accounts can require a second factor.
+    SecondFactor = 3,
+    /// Sessions are listed by account, with the device that signed in.
+    SessionList = 3,
+    /// Consecutive purchases of a plain drop write its stock once.
+    SharedWrites = 3,
+    /// Orders have addresses and shipments.
+    Shipping = 3,
+    /// Each drop has a ledger of its stock.
+    StockLedger = 3,
+    /// A drop stores the time zone of its schedule.
+    TimeZones = 3,
+    /// The quotes around an idempotency key are not part of it.
+    UnquotedIdempotencyKeys = 3,
+
+    /// Visitors report abuse.
+    AbuseReports = 4,
+    /// The results of scheduled backups are recorded.
+    BackupResults = 4,
+    /// Bounces and complaints are counted, and can pause a creator's invitations.
+    Bounces = 4,
+    /// The limit of a drop that needs a confirmed email address also applies per mailbox, and on request per card.
+    Claims = 4,
+    /// Creators have their own accounts at the gateway, and drops and payments an account and a fee rate.
+    Connect = 4,
+    /// Creators are alerted to sales and due shipments.
+    CreatorAlerts = 4,
+    /// A creator's followers are counted by day and listed by time, and their drops are listed by stage.
+    CreatorIndexes = 4,
+    /// Each buyer of a delayed drop gets an email about the order.
+    DelayMails = 4,
+    /// Products can be drafts.
+    Drafts = 4,
+    /// Entrants who did not win a draw are notified.
+    DrawResults = 4,
+    /// Creators have defaults for drops.
+    DropDefaults = 4,
+    /// A drop can be the early access to another one.
+    EarlyAccess = 4,
+    /// Payouts are recorded, and so are the days on which charges arrive and refunds fail.
+    Earnings = 4,
+    /// A payment can name the amount that the buyer expects.
+    ExpectedAmount = 4,
+    /// Refunds that were made at the gateway are recorded.
+    ExternalRefunds = 4,
+    /// The cluster records its payment gateway and Stripe's mode.
+    GatewaySetting = 4,
+    /// Guests have an account without a password, and unconfirmed email addresses can be corrected.
+    Guests = 4,
+    /// Creators have handles, and products slugs.
+    Handles = 4,
+    /// Accounts wait after repeated unpaid holds, five declines end an order, and sellers cancel unpaid orders.
+    HoldLimits = 4,
+    /// Sellers refund chosen parts of an order, such as the shipping cost.
+    ItemizedRefunds = 4,
+    /// Sent emails are counted, and tries are not used up while an email is young.
+    MailQuota = 4,
+    /// Sealed addresses may have a phone number.
+    PhoneNumbers = 4,
+    /// Products are indexed by the words of their names and tags.
+    ProductWordIndex = 4,
+    /// Receipts keep the names of the day of purchase.
+    ReceiptNames = 4,
+    /// Closing or disabling an account releases the units that it holds or is offered.
+    ReleaseOnClosing = 4,
+    /// Drops that a restore has paused are reported as events.
+    RestoreEvents = 4,
+    /// Products have safety information.
+    SafetyInformation = 4,
+    /// Paid orders are listed and summed by creator and by drop.
+    SalesIndex = 4,
+    /// Creators may need approval, and stop selling when they are disabled.
+    SellerApproval = 4,
+    /// Creators have seller details, which their drops copy.
+    SellerDetails = 4,
+    /// Sellers correct and undo shipments, and correct addresses.
+    ShipmentCorrections = 4,
+    /// Drops, products and creators can be taken down, and operators change the status of any drop.
+    Takedowns = 4,
+    /// Buyers give notice of withdrawal from a purchase.
+    WithdrawalNotices = 4,
+}
+
+impl Feature {
+    /// Whether this state version has the feature.
+    pub const fn is_in(self, version: u32) -> bool {
+        version >= self.version()
+    }
+
+    /// Whether the cluster has activated the feature, which then stays active. Reads one row.
+    pub fn is_active(self, view: &dyn View) -> Result<bool, FatalError> {
+        Ok(self.is_in(current(view)?))
+    }
+}
 
 /// The stored row, once a version was activated.
 #[derive(Debug, Encode, Decode)]
@@ -112,9 +245,9 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
     if version > before {
         let row = StateVersion { version, ..read(tx)? };
         tx.put(state_version_key(), &row);
-        tx.indexes_creator_stages = version >= 4;
+        tx.indexes_creator_stages = Feature::CreatorIndexes.is_in(version);
     }
-    if before < 4 && version >= 4 {
+    if !Feature::SalesIndex.is_in(before) && Feature::SalesIndex.is_in(version) {
         crate::sales::skip_backfill_if_empty(tx)?;
     }
     Ok(version.max(before))
@@ -151,7 +284,16 @@ mod tests {
     }
 
     #[test]
-    #[should_panic(expected = "UnsupportedVersion { version: 5 }")]
+    fn feature_is_active_from_its_version_on() {
+        let mut machine = Machine::default();
+        for (version, is_active) in [(2, false), (3, true), (LATEST, true)] {
+            activate(&mut machine, version).expect("the version is supported");
+            assert_eq!(Feature::Draws.is_active(&machine.view).ok(), Some(is_active), "{version}");
+        }
+    }
+
+    #[test]
+    #[should_panic(expected = "UnsupportedVersion")]
     fn unsupported_version_stops_the_node_before_the_entry_is_applied() {
         let _stopped = activate(&mut Machine::default(), LATEST + 1);
     }

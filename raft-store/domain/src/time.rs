@@ -2,6 +2,10 @@
 
 use minicbor::{Decode, Encode};
 
+pub const MINUTE_MS: u64 = 60_000;
+pub const HOUR_MS: u64 = 60 * MINUTE_MS;
+pub const DAY_MS: u64 = 24 * HOUR_MS;
+
 /// Milliseconds since the Unix epoch, UTC.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]
 #[cbor(transparent)]
@@ -23,6 +27,6 @@ impl Timestamp {
 
     /// Days since 1970-01-01, UTC.
     pub const fn day(self) -> u32 {
-        (self.0 / 86_400_000) as u32
+        (self.0 / DAY_MS) as u32
     }
 }

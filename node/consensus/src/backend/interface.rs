@@ -3,7 +3,7 @@
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use livedrop_domain::event_log::{self, EntryRecord, Meta};
-use livedrop_domain::{FatalError, OperatorIdentity, Outcome, Request, Timestamp, TypedCommand, View};
+use livedrop_domain::{FatalError, Feature, OperatorIdentity, Outcome, Request, Timestamp, TypedCommand, View};
 use livedrop_proto::rest::admin::{Happened, Member, NodeStatus};
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::health::ClusterHealth;
@@ -89,6 +89,11 @@ pub trait Backend: Send + Sync + 'static {
 }
 
 impl dyn Backend {
+    /// Whether the cluster has activated `feature`, so that every member supports it; `false` if the read fails.
+    pub fn is_active(&self, feature: Feature) -> bool {
+        read_state(self, |view| feature.is_active(view)).is_ok_and(|seen| seen.value)
+    }
+
     /// As [`propose`](Backend::propose), for a command without idempotency key or operator, and with that command's
     /// reply. The reply of another command is a bug, which is logged; the outcome is then unknown.
     pub async fn propose_typed<C: TypedCommand>(

@@ -1,7 +1,7 @@
 //! Receives the results of scheduled backups. It is at the peer port, so that the job's certificate is sufficient.
 
 use livedrop_domain::backups::Record;
-use livedrop_domain::{Timestamp, state_version};
+use livedrop_domain::{Feature, Timestamp};
 use livedrop_proto::results as pb;
 use tonic::{Request, Response, Status};
 
@@ -14,9 +14,9 @@ pub(super) struct ResultsService(pub(super) PeerServices);
 impl pb::results_server::Results for ResultsService {
     async fn backup(&self, request: Request<pb::BackupRequest>) -> Result<Response<pb::BackupResponse>, Status> {
         let caller = operator_auth::caller(&self.0, &request, OperatorRole::Operator).await?;
-        let version = self.0.consensus()?.reader.try_read(|view| state_version::current(view));
+        let is_active = self.0.consensus()?.reader.try_read(|view| Feature::BackupResults.is_active(view));
         // Older nodes could not decode the command.
-        if version.map_err(|error| Status::internal(error.to_string()))? < 4 {
+        if !is_active.map_err(|error| Status::internal(error.to_string()))? {
             return Err(Status::unimplemented("results of backups are recorded once all nodes are upgraded"));
         }
         let request = request.into_inner();

@@ -26,7 +26,7 @@ use axum::Router;
 use axum::body::{Body, to_bytes};
 use http::{Request, header};
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::{FatalError, Timestamp, View, messaging, state_version};
+use livedrop_domain::{FatalError, Feature, Timestamp, View, messaging, state_version};
 use livedrop_schema::format;
 use livedrop_testing::FakeBackend;
 use serde_json::Value;
@@ -98,7 +98,7 @@ impl Shop {
     pub fn new(options: Options) -> Self {
         let backend = Arc::new(FakeBackend::at(parse_time(START)));
         backend.activate_version(options.state_version as u8);
-        if options.state_version >= 3 {
+        if Feature::Mail.is_in(options.state_version) {
             backend.execute(messaging::Command::AddKeys(livedrop_workers::push::generate_keys()));
         }
         let parts = SharedParts::new(backend, &options);

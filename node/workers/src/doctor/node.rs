@@ -1,6 +1,6 @@
 //! The mail relay, and what a node knows without asking anybody: its disk, the last backup and the other members.
 
-use livedrop_domain::{View, backups, state_version};
+use livedrop_domain::{Feature, View, backups};
 use livedrop_proto::rest::doctor::Finding;
 
 use super::finding::{Check, duration, problems_or};
@@ -70,9 +70,10 @@ fn size(bytes: u64) -> String {
 
 fn backup(doctor: &Doctor) -> Vec<Finding> {
     let (check, backend) = (Check::Backup, &*doctor.parts.backend);
-    let read = read_state(backend, |view: &dyn View| Ok((state_version::current(view)?, backups::status(view)?)));
+    let read =
+        read_state(backend, |view: &dyn View| Ok((Feature::BackupResults.is_active(view)?, backups::status(view)?)));
     let status = match read.map(|read| read.value) {
-        Ok((4.., status)) => status,
+        Ok((true, status)) => status,
         Ok(_) => {
             let message = "Backups are not recorded until all nodes run this version.";
             return vec![check.unknown(message, "Finish the upgrade, then try again.")];

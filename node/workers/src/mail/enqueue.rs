@@ -5,15 +5,14 @@ use std::time::Duration;
 
 use livedrop_domain::messaging::{self, AddKeys, BATCH_MAX, Enqueue, Kind, NewBroadcast, NewMail};
 use livedrop_domain::{
-    AccountId, DropId, Event, FatalError, MailId, OrderId, Timestamp, View, accounts, draws, drops, event_log,
-    notifications, orders, sellers, waitlist,
+    AccountId, DAY_MS, DropId, Event, FatalError, Feature, MailId, OrderId, Timestamp, View, accounts, draws, drops,
+    event_log, notifications, orders, sellers, waitlist,
 };
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
 use super::worker::MailWorker;
 use super::{delays, metrics};
-use crate::payments::is_version_active;
 use crate::{CURSOR_INTERVAL_ENTRIES, ENTRIES_PER_READ, creator_alerts, push};
 use livedrop_consensus::backend::{Backend, EventLogPage, read_event_log, read_state};
 use livedrop_consensus::clock;
@@ -21,7 +20,6 @@ use livedrop_consensus::clock;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// How often drops that open within a day are searched for.
 const REMINDER_INTERVAL: Duration = Duration::from_secs(10);
-const DAY_MS: u64 = 86_400_000;
 /// Drops of the next day per search, the earliest first.
 const REMINDERS_MAX: usize = 1_000;
 
@@ -89,7 +87,7 @@ impl MailWorker {
 
     /// Whether the cluster knows these commands, and has its keys, which the first leader creates.
     async fn is_prepared(&self) -> bool {
-        if !is_version_active(&*self.backend, 3) {
+        if !self.backend.is_active(Feature::Mail) {
             return false;
         }
         match read_state(&*self.backend, messaging::keys) {
@@ -171,7 +169,7 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
             }
             if let Event::Drops(drops::Event::Delayed { drop_id, .. }) = event
                 && by_mail
-                && is_version_active(backend, 4)
+                && backend.is_active(Feature::DelayMails)
             {
                 mails.extend(delays::mails(backend, *drop_id, entry.at, (*index, ordinal))?);
             }
@@ -194,7 +192,7 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
     let through = records.last().map_or(start, |(index, _)| *index);
     // The end of a pause is announced like an opening.
     let has_news = sells_again || !broadcasts.is_empty();
-    if !sold.is_empty() && is_version_active(backend, 4) {
+    if !sold.is_empty() && backend.is_active(Feature::CreatorAlerts) {
         let now = backend.now();
         broadcasts.extend(read_state(backend, |view| creator_alerts::after_sales(view, &sold, now))?.value);
     }

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use livedrop_domain::messaging::{self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail};
-use livedrop_domain::{AccountId, FatalError, MailId, TypedCommand};
+use livedrop_domain::{AccountId, FatalError, Feature, MailId, TypedCommand};
 use quick_cache::sync::Cache;
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::task::{JoinError, JoinSet};
@@ -24,7 +24,6 @@ use super::content::{self, Recipient};
 use super::pace::{Pace, Priority};
 use super::relay::{Delivery, RelayError};
 use super::{Connection, Mailer, OutgoingMail, Sender, metrics, notices};
-use crate::payments::is_version_active;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
@@ -422,7 +421,7 @@ async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Conn
         Some(Delivery::Blocked(_)) if mail.kind.urgency() == 0 => BLOCKED_URGENT_RETRY_MS,
         // Before state version 4, quick tries would soon be used up.
         Some(Delivery::Blocked(_))
-            if worker.allowance().is_down(priority) && is_version_active(&*worker.backend, 4) =>
+            if worker.allowance().is_down(priority) && worker.backend.is_active(Feature::MailQuota) =>
         {
             BLOCKED_RETRY_MS
         }

@@ -8,14 +8,13 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use anyhow::bail;
-use livedrop_domain::PictureId;
 use livedrop_domain::pictures::{self, Clean, Picture, PictureState};
+use livedrop_domain::{Feature, PictureId};
 use tokio::sync::watch;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
 use super::{PictureError, Pictures, metrics};
-use crate::payments::is_version_active;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
@@ -143,7 +142,7 @@ impl PictureWorker {
     /// Reports the pictures whose bytes are gone, and deletes those of the next ones. What is not reported is due again
     /// later, for whichever node leads then.
     pub(super) async fn clean_due(&self, removed: &mut Vec<PictureId>) -> anyhow::Result<()> {
-        if !is_version_active(&*self.backend, 3) {
+        if !self.backend.is_active(Feature::Pictures) {
             return Ok(());
         }
         let now = self.backend.now();

@@ -4,7 +4,7 @@ use http::header::{CONTENT_ENCODING, CONTENT_TYPE};
 use http::{HeaderMap, HeaderName, HeaderValue};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{Broadcast, Kind};
-use livedrop_domain::{FatalError, Timestamp, View, products};
+use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View, products};
 use livedrop_proto::input::single_line;
 use livedrop_schema::format;
 use livedrop_texts::{Language, TimeStyle, t, text};
@@ -12,8 +12,6 @@ use serde_json::{Value, json};
 
 use crate::creator_alerts;
 use crate::wording::{moment, money};
-
-const HOUR_MS: u64 = 3_600_000;
 
 /// The same for all devices whose owners read one language.
 pub struct Message {

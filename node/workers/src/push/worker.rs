@@ -21,7 +21,7 @@ use livedrop_domain::messaging::{
     self, Advance, BATCH_MAX, Broadcast, Channel, Device, FinishedRange, Keys, Kind, MarkUnreachable, NextRange,
     Progress, RANGES_MAX, TakenRange,
 };
-use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, follows};
+use livedrop_domain::{AccountId, DropId, FatalError, Feature, Timestamp, View, follows};
 use livedrop_proto::rest::cluster::NodeRole;
 use livedrop_texts::Language;
 use tokio::sync::{Mutex, watch};
@@ -31,7 +31,6 @@ use tokio_util::sync::CancellationToken;
 
 use super::message::{Message, Relevance, read_relevance};
 use super::sender::{PushSender, Report, Sending};
-use crate::payments::is_version_active;
 use crate::wording::language_of;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -366,7 +365,7 @@ impl PushWorker {
         loop {
             interval.tick().await;
             self.sender.close_idle();
-            if !is_version_active(&*self.backend, 3) {
+            if !self.backend.is_active(Feature::Push) {
                 continue;
             }
             let now = self.backend.now();

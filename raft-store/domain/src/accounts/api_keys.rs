@@ -5,10 +5,10 @@ use super::{
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, Timestamp, length};
+use crate::{AccountId, ApplyError, Entry, FatalError, HOUR_MS, Timestamp, length};
 
 /// How exactly the last use is known.
-const HOUR_MS: u64 = 3_600_000;
+const LAST_USE_PRECISION_MS: u64 = HOUR_MS;
 
 /// Adds a key, and drops those that have expired. If there are too many, the oldest that was made for a creator's site
 /// goes: those come without being noticed. Adding a key again returns the existing one.
@@ -80,7 +80,7 @@ pub(super) fn record_use(tx: &mut Tx, entry: &Entry, command: &UseApiKey) -> Res
     let &UseApiKey { account_id, key_id } = command;
     let mut keys = table::api_keys(tx, account_id)?;
     if let Some(key) = keys.iter_mut().find(|key| key.id == key_id)
-        && key.last_used_at.is_none_or(|at| entry.now.since_ms(at) >= HOUR_MS)
+        && key.last_used_at.is_none_or(|at| entry.now.since_ms(at) >= LAST_USE_PRECISION_MS)
     {
         key.last_used_at = Some(entry.now);
         table::put_api_keys(tx, account_id, &keys);
@@ -206,6 +206,9 @@ mod tests {
             let keys = api_keys(&machine.view, ADA).expect("in-memory reads do not fail");
             keys[0].last_used_at.map(|at| at.since_ms(begin))
         };
-        assert_eq!([0, HOUR_MS - 1, HOUR_MS].map(used_after), [Some(0), Some(0), Some(HOUR_MS)]);
+        assert_eq!(
+            [0, LAST_USE_PRECISION_MS - 1, LAST_USE_PRECISION_MS].map(used_after),
+            [Some(0), Some(0), Some(LAST_USE_PRECISION_MS)]
+        );
     }
 }

@@ -19,16 +19,16 @@ use crate::error::ensure;
 use crate::keys::{self, key};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{AccountId, ApplyError, Entry, FatalError, Timestamp, View};
+use crate::{AccountId, ApplyError, DAY_MS, Entry, FatalError, HOUR_MS, Timestamp, View};
 
 /// The display name of a guest. Names are public, so it is not taken from the email address.
 pub const GUEST_NAME: &str = "Guest";
 /// How long an unconfirmed guest that has bought nothing is kept.
-pub const GUEST_LIFETIME_MS: u64 = 7 * 86_400_000;
+pub const GUEST_LIFETIME_MS: u64 = 7 * DAY_MS;
 /// How many creators an unconfirmed guest can follow, so that one command can undo it.
 pub const GUEST_FOLLOWING_MAX: u32 = 20;
 /// How long a sign-in can be repeated, and how many of the newest sessions are compared with it.
-const REPEAT_MS: u64 = 3_600_000;
+const REPEAT_MS: u64 = HOUR_MS;
 const SESSIONS_COMPARED: usize = 4;
 /// The first two random bytes in the id of every guest.
 const ID_MARK: [u8; 2] = *b"gu";

@@ -2,7 +2,7 @@ use super::register::is_well_formed;
 use super::{Account, IMPORT_MAX, Import, ImportedAccount, Rejection, Reply, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, state_version};
+use crate::{ApplyError, Entry, FatalError, Feature};
 
 /// Imports accounts from elsewhere. An account whose id or address is taken is counted and skipped, so an import can be
 /// repeated.
@@ -14,7 +14,7 @@ pub(super) fn import(tx: &mut Tx, entry: &Entry, command: Import) -> Result<Repl
         ensure(is_well_formed(tx, &new.email, &new.display_name)?, Rejection::BadField)?;
     }
     // No rejections from here on.
-    let is_verified = command.verified == Some(true) && state_version::current(tx)? >= 3;
+    let is_verified = command.verified == Some(true) && Feature::Mail.is_active(tx)?;
     let (mut added, mut taken) = (0, 0);
     for new in command.accounts {
         if is_taken(tx, &new)? {

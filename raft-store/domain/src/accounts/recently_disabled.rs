@@ -6,7 +6,7 @@
 
 use super::{Release, TOKEN_LIFETIME_MAX_MS, is_disabled, put_release, table};
 use crate::transaction::{self, Tx};
-use crate::{AccountId, Entry, FatalError, Timestamp, View, keys, state_version};
+use crate::{AccountId, Entry, FatalError, Feature, Timestamp, View, keys};
 
 /// The maximum number of listed accounts. While there are any, each entry reads the list, which has 24 KB then.
 const LISTED_MAX: usize = 1_000;
@@ -25,13 +25,13 @@ pub(crate) struct RecentlyDisabled {
 /// Records that an account was disabled. It cannot pay any more, so ticks release the units that it holds.
 pub(super) fn record_disabled(tx: &mut Tx, entry: &Entry, id: AccountId) -> Result<(), FatalError> {
     let until = entry.now.after_ms(TOKEN_LIFETIME_MAX_MS);
-    if state_version::current(tx)? >= 3 {
+    if Feature::DisabledAccountList.is_active(tx)? {
         let mut recent = RecentlyDisabled::load(tx, entry.now)?;
         recent.add(id, until, entry.now);
         recent.put(tx);
         table::mark_disabled(tx, id);
     }
-    if state_version::current(tx)? >= 4 {
+    if Feature::ReleaseOnClosing.is_active(tx)? {
         put_release(tx, id, Some(Release::Orders { before: None }));
     }
     tx.put([keys::REVOKED_TOKENS_EXPIRY], &until);

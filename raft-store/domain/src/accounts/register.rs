@@ -2,7 +2,7 @@ use super::types::{DISPLAY_NAME_MAX, EMAIL_MAX, LANGUAGE_MAX};
 use super::{Account, Event, Register, Rejection, Reply, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, View, length, state_version};
+use crate::{ApplyError, Entry, FatalError, Feature, View, length};
 
 /// Registers an account.
 ///
@@ -10,7 +10,7 @@ use crate::{ApplyError, Entry, FatalError, View, length, state_version};
 /// the existing account.
 pub(crate) fn register(tx: &mut Tx, entry: &Entry, command: Register) -> Result<Reply, ApplyError> {
     ensure(is_well_formed(tx, &command.email, &command.display_name)?, Rejection::BadField)?;
-    let language = if state_version::current(tx)? >= 3 { command.language.clone() } else { None };
+    let language = if Feature::AccountLanguage.is_active(tx)? { command.language.clone() } else { None };
     ensure(language.as_deref().is_none_or(is_language), Rejection::BadField)?;
     if let Some(existing) = table::get(tx, command.account_id)? {
         return Ok(Reply::Registered(existing));

@@ -5,7 +5,7 @@ use super::{
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, SessionId, state_version};
+use crate::{ApplyError, Entry, FatalError, Feature, SessionId};
 
 /// Closes every session of an account, except `except`.
 ///
@@ -82,7 +82,7 @@ pub(super) fn open_session(tx: &mut Tx, entry: &Entry, command: SignIn) -> Resul
 /// Lists a session for its account, with what signed in: since state version 3. An older session is listed when it is
 /// used.
 fn listed(tx: &mut Tx, session: Session, device: Option<String>) -> Result<Session, FatalError> {
-    if session.device.is_some() || state_version::current(tx)? < 3 {
+    if session.device.is_some() || !Feature::SessionList.is_active(tx)? {
         return Ok(session);
     }
     let mut device = device.unwrap_or_default();

@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::{AccountId, ApiKeyId, SessionId, Timestamp};
+use crate::{AccountId, ApiKeyId, DAY_MS, SessionId, Timestamp};
 
 /// The longest e-mail address, in bytes (RFC 5321 path limit).
 pub const EMAIL_MAX: usize = 254;
@@ -25,7 +25,7 @@ pub const SITES_MAX: usize = 5;
 /// The longest origin of a site, in bytes.
 pub const ORIGIN_MAX: usize = 100;
 /// How long the former email address still works after a change.
-pub const FORMER_EMAIL_MS: u64 = 7 * 86_400_000;
+pub const FORMER_EMAIL_MS: u64 = 7 * DAY_MS;
 /// The longest code of a language, in bytes.
 pub const LANGUAGE_MAX: usize = 8;
 /// The longest name of what signed in, in bytes; longer ones are truncated.
@@ -38,7 +38,7 @@ pub const CREDENTIAL_ID_MAX: usize = 1_023;
 pub const PUBLIC_KEY_MAX: usize = 1_100;
 /// How long after a password reset by email two-factor authentication cannot be turned off by email. Otherwise the
 /// mailbox alone would open the account.
-pub const MAIL_RESET_PAUSE_MS: u64 = 3 * 86_400_000;
+pub const MAIL_RESET_PAUSE_MS: u64 = 3 * DAY_MS;
 
 /// What an account may do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, Timestamp, state_version};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, Timestamp};
 
 /// An account that is not closed.
 ///
@@ -42,7 +42,7 @@ pub(super) fn enable(tx: &mut Tx, entry: &Entry, command: Enable) -> Result<Repl
     if account.disabled_at.is_none() {
         return Ok(Reply::Changed(account));
     }
-    if state_version::current(tx)? >= 3 {
+    if Feature::DisabledAccountList.is_active(tx)? {
         table::unmark_disabled(tx, account.id);
     }
     let account = Account { disabled_at: None, version: entry.index, ..account };
@@ -92,7 +92,7 @@ pub(super) fn change_password(tx: &mut Tx, entry: &Entry, command: ChangePasswor
         // A guest has no password, so it is set by mail or by an operator.
         account = hand_over(account);
     }
-    if command.by_mail == Some(true) && state_version::current(tx)? >= 3 {
+    if command.by_mail == Some(true) && Feature::Mail.is_active(tx)? {
         account = end_unproven_access(tx, account)?;
         if !command.password_hash.is_empty() {
             account = Account { password_mailed_at: Some(entry.now), ..with_proven_address(entry, account) };

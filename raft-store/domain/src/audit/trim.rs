@@ -51,13 +51,12 @@ fn trim_marker(last: Head) -> (String, String) {
 
 #[cfg(test)]
 mod tests {
+    use crate::DAY_MS;
     use crate::accounts::{self, Role};
     use crate::audit::{Action, Head, after, verify};
     use crate::messages::Command;
     use crate::scheduler::{AUDIT_STEP_MS, Retention, Tick, audit_trail_needs_trim};
     use crate::state_machine::testing::{Machine, account};
-
-    const DAY_MS: u64 = 86_400_000;
 
     /// Five accounts, registered one per day.
     fn recorded() -> Machine {

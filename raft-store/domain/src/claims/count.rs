@@ -7,14 +7,14 @@ use crate::drops::{self, Drop};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{DropId, Entry, FatalError, View, keys, state_version};
+use crate::{DropId, Entry, FatalError, Feature, View, keys};
 
 /// Separates the keys of drops from everything else that is derived from the cluster's secret.
 const KEY_CONTEXT: &str = "livedrop 2026-12-26 claims";
 
 /// Whether the drop counts units per mailbox in the active state version.
 pub(crate) fn is_active(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
-    Ok(drop.limits_mailboxes() && state_version::current(view)? >= 4)
+    Ok(drop.limits_mailboxes() && Feature::Claims.is_active(view)?)
 }
 
 /// A buyer's mailbox in one drop. Reading it changes nothing.

@@ -4,9 +4,9 @@
 use super::{DropClaims, RETENTION_MS, table};
 use crate::drops::{self, Stage};
 use crate::transaction::{self, Tx};
-use crate::{DropId, Entry, FatalError, Timestamp, View, keys};
+use crate::{DAY_MS, DropId, Entry, FatalError, Timestamp, View, keys};
 
-const CHECK_INTERVAL_MS: u64 = 86_400_000;
+const CHECK_INTERVAL_MS: u64 = DAY_MS;
 
 /// A drop whose digests are being deleted.
 pub(crate) struct Deletion {

@@ -4,10 +4,10 @@ use std::fmt;
 
 use minicbor::{Decode, Encode};
 
-use crate::{AccountId, AliasId, Timestamp};
+use crate::{AccountId, AliasId, DAY_MS, Timestamp};
 
 /// How long digests are kept after a drop is over: 14 days. An offer can be paid for a week after the end.
-pub const RETENTION_MS: u64 = 14 * 86_400_000;
+pub const RETENTION_MS: u64 = 14 * DAY_MS;
 
 /// What a claim counts. The numbers are part of row keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

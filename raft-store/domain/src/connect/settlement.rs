@@ -6,7 +6,7 @@ use super::onboarding::ensure_creator;
 use super::{FEE_BASIS_POINTS_MAX, Mode, Rejection, Reply, Seller, SetFee, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Country, Currency, Entry, FatalError, Money, View, state_version};
+use crate::{AccountId, ApplyError, Country, Currency, Entry, FatalError, Feature, Money, View};
 
 /// 100 %.
 const WHOLE: u64 = 10_000;
@@ -76,7 +76,7 @@ pub(crate) fn settlement(
     creator: AccountId,
     terms: Option<Box<SellerTerms>>,
 ) -> Result<Option<Box<Settlement>>, ApplyError> {
-    if state_version::current(view)? < 4 {
+    if !Feature::Connect.is_active(view)? {
         return Ok(None);
     }
     let (terms, seller) = (terms.unwrap_or_default(), table::seller(view, creator)?);

@@ -2,14 +2,14 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::{AccountId, Country, Timestamp};
+use crate::{AccountId, Country, DAY_MS, Timestamp};
 
 /// The highest fee rate: 50 %.
 pub const FEE_BASIS_POINTS_MAX: u32 = 5_000;
 /// After this many attempts a creator can no longer replace an unfinished account by one in another country.
 pub(super) const ATTEMPTS_MAX: u32 = 10;
 /// The shortest time between two reminders of refunds that wait for funds: three days.
-const REMINDER_INTERVAL_MS: u64 = 3 * 86_400_000;
+const REMINDER_INTERVAL_MS: u64 = 3 * DAY_MS;
 
 /// Where an account exists. It is unknown in the other modes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]

@@ -6,7 +6,7 @@ use crate::error::ensure;
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
 use crate::waitlist::{self, Waiter};
-use crate::{ApplyError, DropId, Entry, FatalError, accounts, drops, state_version};
+use crate::{ApplyError, DropId, Entry, FatalError, Feature, accounts, drops};
 
 /// Closes the draw of a live or paused drop if its time has come. Does nothing otherwise. Emits `Failed` if the beacon
 /// may be known already.
@@ -164,7 +164,7 @@ fn place_entrants(tx: &mut Tx, entry: &Entry, drop: &Drop, mut draw: Draw, limit
     });
     waitlist::add_drawn(tx, entry, drop.id, placed)?;
     if read < limit {
-        let due_at = (state_version::current(tx)? >= 4).then_some(entry.now);
+        let due_at = Feature::DrawResults.is_active(tx)?.then_some(entry.now);
         draw = Draw { stage: Stage::Drawn, due_at, after: None, ..draw };
         drops::finish_draw(tx, entry, drop.id)?;
         tx.emit(Event::Drawn { drop_id: drop.id, creator_id: drop.creator_id, randomness });

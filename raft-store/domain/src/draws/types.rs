@@ -3,12 +3,12 @@
 use minicbor::{Decode, Encode};
 
 use crate::merkle::Tree;
-use crate::{AccountId, AliasId, OrderId, Timestamp};
+use crate::{AccountId, AliasId, DAY_MS, OrderId, Timestamp};
 
 /// The maximum number of entrants of a drop: its waitlist takes no more.
 pub const ENTRANTS_MAX: u64 = 1_000_000;
 /// How long a sealed draw waits for its beacon.
-pub const PATIENCE_MS: u64 = 86_400_000;
+pub const PATIENCE_MS: u64 = DAY_MS;
 
 /// The draw of a drop. Absent until there is an entrant or it is closed.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]

@@ -10,7 +10,7 @@ use minicbor::{Decode, Encode};
 use crate::drops::{self, Destination, SaleTerms};
 use crate::error::ensure;
 use crate::transaction::{self, Tx};
-use crate::{AccountId, ApplyError, Currency, Entry, FatalError, View, keys, state_version};
+use crate::{AccountId, ApplyError, Currency, Entry, FatalError, Feature, View, keys};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct DropDefaults {
@@ -45,7 +45,7 @@ pub(crate) fn apply(tx: &mut Tx, command: Command) -> Result<Reply, ApplyError> 
     let has_currency = currency.is_some() != ships_to.is_empty();
     let terms = SaleTerms { ships_to, tax_rate, seller, ..SaleTerms::default() };
     let is_valid = has_currency && drops::terms_are_well_formed(tx, &terms)?;
-    ensure(is_valid && state_version::current(tx)? >= 4, Rejection::BadField)?;
+    ensure(is_valid && Feature::DropDefaults.is_active(tx)?, Rejection::BadField)?;
     if defaults == DropDefaults::default() {
         tx.delete(key(creator_id));
     } else {

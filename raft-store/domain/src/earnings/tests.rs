@@ -1,9 +1,8 @@
 use super::*;
 use crate::payments::{self, Dispute, Gateway, GatewayMode, Outcome, PaymentTerms, RefundOutcome, SettingSource};
 use crate::state_machine::testing::{Machine, payment_terms};
-use crate::{AccountId, Currency, Money, OrderId, codec, connect, drops, invariants, keys, members};
+use crate::{AccountId, Currency, DAY_MS, Money, OrderId, codec, connect, drops, invariants, keys, members};
 
-const DAY_MS: u64 = 86_400_000;
 const CREATOR: AccountId = AccountId::from_u128(1);
 const TEST_EUROS: Funds = Funds { currency: Currency::EUR, livemode: false };
 const EUROS: Funds = Funds { currency: Currency::EUR, livemode: true };

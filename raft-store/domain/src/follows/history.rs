@@ -6,7 +6,7 @@ use super::{Edge, table};
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{AccountId, Entry, FatalError, Timestamp, View, codec, index_progress, state_version};
+use crate::{AccountId, Entry, FatalError, Feature, Timestamp, View, codec, index_progress};
 
 /// A day (UTC) on which the followers of a creator changed.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
@@ -30,7 +30,7 @@ pub(crate) fn time_key(creator: AccountId, at: Timestamp, follower: AccountId) -
 
 /// Counts a change of today. Called after the creator's counts are stored.
 pub(super) fn record(tx: &mut Tx, entry: &Entry, creator: AccountId, gained: u64, lost: u64) -> Result<(), FatalError> {
-    if state_version::current(tx)? >= 4 {
+    if Feature::CreatorIndexes.is_active(tx)? {
         let row = day_key(creator, entry.now.day());
         let before: FollowerDay = transaction::read_row(tx, &row, "a day of followers")?.unwrap_or_default();
         let followers = table::counts(tx, creator)?.followers;

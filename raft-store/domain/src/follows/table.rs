@@ -5,7 +5,7 @@ use super::{Counts, Edge};
 use crate::keys::{self, key};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{AccountId, FatalError, View, codec, state_version, transaction};
+use crate::{AccountId, FatalError, Feature, View, codec, transaction};
 
 /// The followers of a creator are partitioned into 16 buckets of about the same size, which can be processed in
 /// parallel. The last bytes of a ULID are random, so no hash is needed.
@@ -34,7 +34,7 @@ fn counts_key(account: AccountId) -> [u8; 17] {
 pub(super) fn put(tx: &mut Tx, follower: AccountId, creator: AccountId, edge: Edge) -> Result<(), FatalError> {
     tx.put_empty(follower_key(creator, follower));
     tx.put(following_key(follower, creator), &edge);
-    if state_version::current(tx)? >= 4 {
+    if Feature::CreatorIndexes.is_active(tx)? {
         tx.put_empty(time_key(creator, edge.at, follower));
     }
     Ok(())
@@ -42,7 +42,7 @@ pub(super) fn put(tx: &mut Tx, follower: AccountId, creator: AccountId, edge: Ed
 
 /// Deletes the rows of a relationship. The caller updates the counts.
 pub(super) fn delete(tx: &mut Tx, follower: AccountId, creator: AccountId) -> Result<(), FatalError> {
-    if state_version::current(tx)? >= 4
+    if Feature::CreatorIndexes.is_active(tx)?
         && let Some(edge) = edge(tx, follower, creator)?
     {
         tx.delete(time_key(creator, edge.at, follower));

@@ -8,12 +8,12 @@ use super::types::{ProductSlug, SLUG_MAX, SLUGS_MAX};
 use crate::products::Product;
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{FatalError, ProductId, View, accounts, codec, keys, state_version};
+use crate::{FatalError, Feature, ProductId, View, accounts, codec, keys};
 
 /// Gives a product the slug of its name, unless another product of its creator has had that.
 pub(crate) fn follow_product(tx: &mut Tx, product: &Product) -> Result<(), FatalError> {
     let (creator, id) = (product.creator_id, product.id);
-    if state_version::current(tx)? < 4 || !accounts::is_open(tx, creator)? {
+    if !Feature::Handles.is_active(tx)? || !accounts::is_open(tx, creator)? {
         return Ok(());
     }
     let before = table::product_slug(tx, creator, id)?;
@@ -48,7 +48,7 @@ fn progress(view: &dyn View) -> Result<Progress, FatalError> {
 }
 
 pub(crate) fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
-    Ok(state_version::current(view)? >= 4 && !progress(view)?.is_done)
+    Ok(Feature::Handles.is_active(view)? && !progress(view)?.is_done)
 }
 
 /// Processes at most `limit` products, oldest first, and returns their number, at least 1. Earlier writes are flushed:

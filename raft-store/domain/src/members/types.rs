@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::Timestamp;
+use crate::{DAY_MS, Timestamp};
 
 /// The greatest node id.
 pub const NODE_ID_MAX: u64 = u64::MAX >> 16;
@@ -15,7 +15,7 @@ pub const SECRET_BYTES: usize = 32;
 /// The maximum length of an address, in bytes.
 pub(super) const ADDRESS_MAX: usize = 256;
 /// How long an expired invitation is kept, so that its token is rejected with the right reason, in milliseconds.
-pub(super) const EXPIRED_INVITATION_RETENTION_MS: u64 = 24 * 3_600_000;
+pub(super) const EXPIRED_INVITATION_RETENTION_MS: u64 = DAY_MS;
 
 /// The incarnation of a node that was evicted when the cluster was recovered from the loss of its majority. It is never
 /// generated for a data directory.

@@ -6,7 +6,7 @@ use minicbor::{Decode, Encode};
 use super::{BATCH_MAX, Bounce, Kind, Mail, MailState, Rejection, Reply, ReportBounces, ResumeInvitations, table};
 use crate::error::ensure;
 use crate::transaction::{self, Tx};
-use crate::{AccountId, ApplyError, Entry, FatalError, InvitationId, View, accounts, keys, state_version};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, InvitationId, View, accounts, keys};
 
 /// Amazon SES reviews an account at 5 % bounces, and Gmail blocks senders at 0.3 % complaints.
 const BOUNCES_PER_MILLE: u64 = 50;
@@ -65,7 +65,7 @@ fn update(tx: &mut Tx, creator: AccountId, change: impl FnOnce(&mut InvitationDe
 /// Counts the result that the worker reports for the mail of an invitation.
 pub(super) fn count_result(tx: &mut Tx, mail: &Mail, state: MailState) -> Result<(), FatalError> {
     let Some(id) = mail.invitation_id else { return Ok(()) };
-    if state_version::current(tx)? < 4 {
+    if !Feature::Bounces.is_active(tx)? {
         return Ok(());
     }
     let Some(invitation) = table::invitation(tx, id)? else { return Ok(()) };
@@ -97,7 +97,7 @@ pub(super) fn count_result(tx: &mut Tx, mail: &Mail, state: MailState) -> Result
 /// Rejects: `BadField`.
 pub(super) fn report(tx: &mut Tx, entry: &Entry, command: ReportBounces) -> Result<Reply, ApplyError> {
     let ReportBounces { addresses, are_complaints } = command;
-    ensure(addresses.len() <= BATCH_MAX && state_version::current(tx)? >= 4, Rejection::BadField)?;
+    ensure(addresses.len() <= BATCH_MAX && Feature::Bounces.is_active(tx)?, Rejection::BadField)?;
     // No rejections from here on.
     for Bounce { anyone, account_id } in addresses {
         table::put_no_invitations(tx, anyone);

@@ -7,9 +7,7 @@
 
 use super::{Broadcast, Channel, Kind, Progress, table};
 use crate::transaction::Tx;
-use crate::{DropId, Entry, FatalError, Timestamp, View, accounts, drops, notifications, state_version};
-
-const DAY_MS: u64 = 86_400_000;
+use crate::{DAY_MS, DropId, Entry, FatalError, Feature, Timestamp, View, accounts, drops, notifications};
 
 impl Kind {
     /// What creators are told about their own drops.
@@ -43,7 +41,7 @@ pub(super) fn raise(tx: &mut Tx, entry: &Entry, drop_id: DropId, kind: Kind) -> 
         return Ok(());
     };
     let creator_id = drop.creator_id;
-    if state_version::current(tx)? < 4
+    if !Feature::CreatorAlerts.is_active(tx)?
         || accounts::is_disabled(tx, creator_id)?
         || !may_alert_creator(tx, drop_id, kind, entry.now)?
     {

@@ -3,11 +3,11 @@
 use super::{CODE_GUESSES, Kind, Mail, Rejection, Reply, RequestMail, Requests, SignInByCode, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, accounts, keys};
+use crate::{AccountId, ApplyError, Entry, FatalError, HOUR_MS, accounts, keys};
 
 /// The pause after the first request of a day. It doubles with each one.
 const PAUSE_MS: u64 = 60_000;
-const PAUSE_MAX_MS: u64 = 3_600_000;
+const PAUSE_MAX_MS: u64 = HOUR_MS;
 /// After this many requests of a day, the pause is the same for all addresses that an account wants to have.
 const ADDRESSES_PER_DAY: u32 = 10;
 

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, accounts, draws, drops, state_version};
+use crate::{ApplyError, Entry, FatalError, Feature, accounts, draws, drops};
 
 /// Like [`SENDING_MS`], for mails that may come twice.
 const URGENT_SENDING_MS: u64 = 15_000;
@@ -111,7 +111,7 @@ fn record_result(tx: &mut Tx, entry: &Entry, result: MailResult) -> Result<(), F
         bounces::count_result(tx, &before, state)?;
     }
     let may_come_twice = before.kind.may_come_twice();
-    let is_young = entry.now.since_ms(before.created_at) < TRIES_MS && state_version::current(tx)? >= 4;
+    let is_young = entry.now.since_ms(before.created_at) < TRIES_MS && Feature::MailQuota.is_active(tx)?;
     let (state, due_at) = match state {
         MailState::Pending if try_number < TRIES_MAX || is_young => (state, Some(entry.now.after_ms(retry_in_ms))),
         MailState::Pending => (MailState::Failed, None),
@@ -140,7 +140,7 @@ mod tests {
     use crate::messaging::{Advance, Channel, Command, NextRange, RETENTION_MS, due_mails, open_broadcasts};
     use crate::scheduler::is_due;
     use crate::state_machine::testing::{Machine, drop, empty_edit};
-    use crate::{MailId, Rejection as AnyRejection};
+    use crate::{DAY_MS, MailId, Rejection as AnyRejection};
 
     fn enqueue(from: Option<u64>, through: u64, mails: Vec<NewMail>) -> Command {
         Command::Enqueue(Enqueue { from, through, mails, broadcasts: vec![] })
@@ -231,7 +231,6 @@ mod tests {
 
     #[test]
     fn reminder_begins_anew_once_the_start_was_moved_by_more_than_a_day() {
-        const DAY_MS: u64 = 86_400_000;
         let mut machine = Machine::with_product();
         machine.activate_latest_version();
         let tomorrow = machine.now.after_ms(DAY_MS);

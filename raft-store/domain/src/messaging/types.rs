@@ -6,7 +6,7 @@ use minicbor::{Decode, Encode};
 
 use crate::accounts::{Account, FORMER_EMAIL_MS};
 use crate::shipping::SealedAddress;
-use crate::{AccountId, DropId, Entry, InvitationId, MailId, OrderId, ReportId, Timestamp};
+use crate::{AccountId, DAY_MS, DropId, Entry, InvitationId, MailId, OrderId, ReportId, Timestamp};
 
 /// The maximum number of mails, broadcasts, results and invitations in one command, each.
 pub const BATCH_MAX: usize = 250;
@@ -21,7 +21,7 @@ pub const CODE_GUESSES: u32 = 5;
 /// The maximum number of tries of a mail. Since state version 4, a mail that is younger than [`TRIES_MS`] gets more.
 pub const TRIES_MAX: u32 = 10;
 /// A relay that refuses the shop's account is asked often, and that must not use up the tries of a mail.
-pub const TRIES_MS: u64 = 2 * 86_400_000;
+pub const TRIES_MS: u64 = 2 * DAY_MS;
 /// A mail that is `Sending` for this long is in doubt. It is longer than any try; 15 s for one that may come twice.
 pub const SENDING_MS: u64 = 120_000;
 /// The maximum number of ranges of one channel of a broadcast that are taken at a time.
@@ -29,9 +29,9 @@ pub const RANGES_MAX: usize = 64;
 /// The maximum number of people that a creator may invite, ever.
 pub const INVITATIONS_MAX: u64 = 100_000;
 /// The retention of emails.
-pub const RETENTION_MS: u64 = 30 * 86_400_000;
+pub const RETENTION_MS: u64 = 30 * DAY_MS;
 /// A reminder is made on the day before the start. One that is older than this when the drop opens was about another day.
-const REMINDED_MS: u64 = 2 * 86_400_000;
+const REMINDED_MS: u64 = 2 * DAY_MS;
 
 /// What people hear of. The numbers are stored; they are also the bits of [`Channels`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode)]

@@ -3,9 +3,8 @@
 use minicbor::{Decode, Encode};
 
 use crate::transaction::{self, Tx};
-use crate::{FatalError, Timestamp, View, keys, state_version};
+use crate::{FatalError, Feature, HOUR_MS, Timestamp, View, keys};
 
-const HOUR_MS: u64 = 3_600_000;
 /// Relays count the last 24 hours, which the current hour and the 24 before it always include.
 const HOURS: u64 = 25;
 
@@ -40,7 +39,7 @@ pub fn usage(view: &dyn View) -> Result<Usage, FatalError> {
 
 /// Counts mails that the relay has accepted, or may have.
 pub(super) fn count(tx: &mut Tx, now: Timestamp, mails: u64) -> Result<(), FatalError> {
-    if mails > 0 && state_version::current(tx)? >= 4 {
+    if mails > 0 && Feature::MailQuota.is_active(tx)? {
         let mut usage = usage(tx)?;
         usage.add(now, mails);
         tx.put([keys::MAIL_USAGE], &usage);

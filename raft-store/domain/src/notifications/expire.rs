@@ -27,7 +27,7 @@ pub(crate) fn forget(tx: &mut Tx, entry: &Entry, account: AccountId, limit: usiz
 
 #[cfg(test)]
 mod tests {
-    use crate::idempotency::RETENTION_MS as DAY_MS;
+    use crate::DAY_MS;
     use crate::notifications::{RETENTION_MS, all, all_expiries};
     use crate::scheduler::is_due;
     use crate::state_machine::testing::Machine;

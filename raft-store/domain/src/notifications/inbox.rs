@@ -5,20 +5,13 @@ use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, state_version};
 
-/// How many kinds there are in state version 1 and 2.
-const KINDS_BEFORE_3: usize = 13;
-const KINDS_BEFORE_4: usize = 16;
-
 /// Replaces the notification preferences of an account.
 ///
 /// Rejects: `BadField`. Emits nothing.
 pub(super) fn set_preferences(tx: &mut Tx, command: SetPreferences) -> Result<Reply, ApplyError> {
     let SetPreferences { account_id, mut muted, mut disabled_kinds } = command;
-    let kinds_max = match state_version::current(tx)? {
-        ..3 => KINDS_BEFORE_3,
-        3 => KINDS_BEFORE_4,
-        _ => KINDS.len(),
-    };
+    let version = state_version::current(tx)?;
+    let kinds_max = KINDS.iter().filter(|kind| kind.feature().is_none_or(|feature| feature.is_in(version))).count();
     ensure(muted.len() <= MUTED_MAX && disabled_kinds.len() <= kinds_max, Rejection::BadField)?;
     let before = table::inbox(tx, account_id)?;
     // No rejections from here on.

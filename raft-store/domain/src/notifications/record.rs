@@ -1,7 +1,7 @@
 use super::types::{Recipient, classify};
 use super::{Kind, Notification, table};
 use crate::transaction::Tx;
-use crate::{Entry, FatalError, accounts, state_version};
+use crate::{Entry, FatalError, Feature, accounts};
 
 /// Records the events of an entry that accounts are notified of, after all of its commands.
 ///
@@ -23,7 +23,7 @@ fn should_record(tx: &Tx, kind: Kind, recipient: Recipient) -> Result<bool, Fata
     match recipient {
         Recipient::Followers(creator) if kind != Kind::DropCancelled => Ok(!accounts::is_disabled(tx, creator)?),
         Recipient::Account(buyer) if kind == Kind::OrderCancelled && accounts::is_marked_disabled(tx, buyer)? => {
-            Ok(state_version::current(tx)? < 4 || accounts::is_open(tx, buyer)?)
+            Ok(!Feature::ReleaseOnClosing.is_active(tx)? || accounts::is_open(tx, buyer)?)
         }
         _ => Ok(true),
     }

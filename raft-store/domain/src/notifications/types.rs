@@ -2,10 +2,10 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::{AccountId, DropId, Event, Timestamp, drops, orders, waitlist};
+use crate::{AccountId, DAY_MS, DropId, Event, Feature, Timestamp, drops, orders, waitlist};
 
 /// The retention of notifications.
-pub const RETENTION_MS: u64 = 90 * 24 * 60 * 60 * 1_000;
+pub const RETENTION_MS: u64 = 90 * DAY_MS;
 /// The maximum number of muted creators of an account.
 pub const MUTED_MAX: usize = 500;
 
@@ -111,6 +111,21 @@ impl Kind {
     /// The kind of notification for an event, if there is one.
     pub fn of(event: &Event) -> Option<Kind> {
         classify(event).map(|(kind, _)| kind)
+    }
+
+    /// The feature without which older nodes could not decode the kind.
+    pub fn feature(self) -> Option<Feature> {
+        use Kind::*;
+        match self {
+            DropScheduled | DropLive | DropLowStock | DropSoldOut | DropRestocked | DropCancelled | DropRescheduled
+            | OrderConfirmed | OrderFailed | OrderExpired | OrderCancelled | OrderRefunded | WaitlistOffered => None,
+            DropDelayed => Some(Feature::DropChanges),
+            OrderShipped => Some(Feature::Shipping),
+            OrderPartiallyRefunded => Some(Feature::PartialRefunds),
+            FirstSale | AllSold | ShipmentsDue => Some(Feature::CreatorAlerts),
+            DrawLost => Some(Feature::DrawResults),
+            ShipmentCorrected | ShipmentUndone | AddressCorrected => Some(Feature::ShipmentCorrections),
+        }
     }
 }
 

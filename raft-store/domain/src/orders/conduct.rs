@@ -7,11 +7,10 @@ use minicbor::{Decode, Encode};
 use super::{Order, Rejection};
 use crate::drops::{self, Drop};
 use crate::transaction::{self, Tx};
-use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Timestamp, View, accounts, keys, state_version};
+use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, HOUR_MS, Timestamp, View, accounts, keys};
 
 /// The number of declined payments within an hour after which an account has to wait.
 pub const DECLINES_PER_HOUR: usize = 10;
-const HOUR_MS: u64 = 3_600_000;
 /// People cancel once to change a size.
 const FREE_LAPSES: u32 = 1;
 const WAIT_MAX_MS: u64 = 7 * 24 * HOUR_MS;
@@ -58,7 +57,7 @@ fn lapses(view: &dyn View, account: AccountId, drop_id: DropId) -> Result<Option
 
 /// A closed account is disabled, and its row must stay deleted.
 fn is_recorded(tx: &Tx, account: AccountId) -> Result<bool, FatalError> {
-    Ok(state_version::current(tx)? >= 4 && !accounts::is_disabled(tx, account)?)
+    Ok(Feature::HoldLimits.is_active(tx)? && !accounts::is_disabled(tx, account)?)
 }
 
 /// Counts an order that is about to end unpaid, if it kept others from buying. From the second one on, the account waits

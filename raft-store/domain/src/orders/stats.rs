@@ -5,12 +5,9 @@
 use minicbor::{Decode, Encode};
 
 use super::{Order, Status};
-use crate::keys;
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{DropId, Entry, FatalError, View, codec};
-
-const MINUTE_MS: u64 = 60_000;
+use crate::{DropId, Entry, FatalError, MINUTE_MS, View, codec, keys};
 
 /// Totals of the orders of a drop. Amounts are in minor units of its currency.
 ///

@@ -4,7 +4,7 @@ use super::{Cancel, CancelHold, CancelReason, DECLINES_PER_ORDER, Event, Payment
 use crate::drops::Phase;
 use crate::orders::{Order, Status};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, drops, orders, state_version};
+use crate::{ApplyError, Entry, FatalError, Feature, drops, orders};
 
 /// Cancels an order and releases its units, at once or when the gateway can no longer charge for it. Idempotent.
 ///
@@ -116,7 +116,7 @@ pub(super) fn close(
     // It is not the buyer's doing if the seller cannot be paid.
     let is_card_declined =
         reason == CancelReason::Declined && before.decline_code.as_deref() != Some("seller_unavailable");
-    if is_card_declined && state_version::current(tx)? >= 4 {
+    if is_card_declined && Feature::HoldLimits.is_active(tx)? {
         *before.declines.get_or_insert_default() += 1;
         orders::record_decline(tx, entry, order.buyer_id)?;
     }

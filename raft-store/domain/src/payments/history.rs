@@ -8,7 +8,7 @@ use super::{Gateway, GatewayMode, Payment, Refund, ShopGateway};
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{Entry, FatalError, OrderId, Timestamp, View, codec, state_version};
+use crate::{Entry, FatalError, Feature, OrderId, Timestamp, View, codec};
 
 /// The stored row.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
@@ -41,7 +41,7 @@ pub fn history(view: &dyn View, id: OrderId) -> Result<PaymentHistory, FatalErro
 
 /// Records that a payment is charged now, so that the sale does not count for a day that is over.
 pub(super) fn record_charge(tx: &mut Tx, entry: &Entry, payment: &Payment) -> Result<(), FatalError> {
-    if payment.started_at.day() != entry.now.day() && state_version::current(tx)? >= 4 {
+    if payment.started_at.day() != entry.now.day() && Feature::Earnings.is_active(tx)? {
         let history = PaymentHistory { charged_at: Some(entry.now), failed_refunds: Vec::new() };
         tx.put(history_key(payment.order_id), &history);
     }
@@ -50,7 +50,7 @@ pub(super) fn record_charge(tx: &mut Tx, entry: &Entry, payment: &Payment) -> Re
 
 /// Records that a completed refund has failed now. Its retry overwrites the time at which it was completed.
 pub(super) fn record_failed_refund(tx: &mut Tx, entry: &Entry, id: OrderId, refund: &Refund) -> Result<(), FatalError> {
-    if refund.done_at.is_some_and(|at| at.day() != entry.now.day()) && state_version::current(tx)? >= 4 {
+    if refund.done_at.is_some_and(|at| at.day() != entry.now.day()) && Feature::Earnings.is_active(tx)? {
         let mut history = history(tx, id)?;
         history.failed_refunds.push(FailedRefund { refund: refund.clone(), failed_at: entry.now });
         tx.put(history_key(id), &history);

@@ -5,7 +5,7 @@ use super::{ItemizedRefund, Payment, REFUNDS_MAX, RefundItems, Rejection, Reply,
 use crate::error::ensure;
 use crate::orders::{self, Order, Status};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, drops, state_version};
+use crate::{ApplyError, Entry, Feature, drops};
 
 /// What a refund would be. Amounts are in minor units.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -69,7 +69,7 @@ pub fn quote_refund(order: &Order, payment: &Payment, items: RefundItems) -> Res
 /// `RestockShipped`, `RestockNeedsAll`. Emits `Due`; for a free order `Refunded`.
 pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: ItemizedRefund) -> Result<Reply, ApplyError> {
     let ItemizedRefund { order_id, creator_id, items, restock, expected_refundable } = command;
-    ensure(state_version::current(tx)? >= 4, Rejection::NotFound)?;
+    ensure(Feature::ItemizedRefunds.is_active(tx)?, Rejection::NotFound)?;
     let order = orders::get(tx, order_id)?.ok_or(Rejection::NotFound)?;
     let owner = drops::get_cached(tx, order.drop_id)?.map(|drop| drop.creator_id);
     ensure(creator_id.is_none() || creator_id == owner, Rejection::NotFound)?;

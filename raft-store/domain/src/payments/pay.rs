@@ -7,7 +7,7 @@ use crate::connect::Settlement;
 use crate::error::ensure;
 use crate::orders::{Order, Status};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, orders, state_version};
+use crate::{ApplyError, Entry, FatalError, Feature, orders};
 
 /// Starts the payment of a reserved order and extends its hold. A free order is confirmed at once, and paying for it
 /// again returns it.
@@ -21,7 +21,7 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     if order.status == Status::Confirmed
         && order.amount().amount == 0
-        && state_version::current(tx)? >= 3
+        && Feature::FreeOrders.is_active(tx)?
         && let Some(payment) = table::get(tx, order.id)?
     {
         return Ok(Reply::Changed(order, payment.into()));
@@ -66,7 +66,7 @@ pub(super) fn begin_payment(
         Some(_) => table::get(tx, order.id)?,
         None => None,
     };
-    let hold_on_decline = terms.hold_on_decline == Some(true) && state_version::current(tx)? >= 3;
+    let hold_on_decline = terms.hold_on_decline == Some(true) && Feature::HoldOnDecline.is_active(tx)?;
     let payment = Payment {
         order_id: order.id,
         gateway: terms.gateway,

@@ -6,7 +6,7 @@ use super::{
 use crate::error::ensure;
 use crate::orders::{Order, Status, UnitsAfterRefund};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, Money, drops, orders, state_version};
+use crate::{ApplyError, Entry, FatalError, Feature, Money, drops, orders};
 
 /// Refunds a part of a charge, some units without their postage, or all that remains, for the creator of the drop or an
 /// operator. Some units are for sale again at once; the gateway is asked until the refund is done.
@@ -49,7 +49,7 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: RequestRefund) -> Resu
 fn units_of_part(tx: &Tx, order: &Order, command: &RequestRefund) -> Result<Option<u32>, ApplyError> {
     let Some(units) = command.units else { return Ok(None) };
     // Older programs do not know the field.
-    if state_version::current(tx)? < 3 {
+    if !Feature::PartialRefunds.is_active(tx)? {
         return Ok(None);
     }
     let left = order.units_left();
@@ -149,7 +149,7 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
     if refund.done_at.is_some() {
         // Refunds of free orders are not known to the gateway.
         let was_returned = matches!(command.result, RefundOutcome::Failed { .. }) && refund.refund_id.is_some();
-        let (order, payment) = match was_returned && state_version::current(tx)? >= 3 {
+        let (order, payment) = match was_returned && Feature::RefundRetries.is_active(tx)? {
             true => retry_refund(tx, entry, order, before, command.number)?,
             false => (order, before),
         };
@@ -175,7 +175,7 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
         }
         if is_fully_refunded(&payment) {
             order = complete_refund(tx, entry, order, &payment)?;
-        } else if refund.was_returned.is_none() && state_version::current(tx)? >= 3 {
+        } else if refund.was_returned.is_none() && Feature::PartialRefunds.is_active(tx)? {
             // Reported amounts can be added up, and a repeated refund was reported before.
             let amount = Money { amount: refund.amount, ..payment.amount };
             orders::report_partial_refund(tx, &order, amount, refund.units);

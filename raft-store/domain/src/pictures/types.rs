@@ -2,12 +2,12 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::{AccountId, PictureId, Timestamp};
+use crate::{AccountId, DAY_MS, HOUR_MS, PictureId, Timestamp};
 
 /// How long an upload may take.
-pub const PENDING_MS: u64 = 3_600_000;
+pub const PENDING_MS: u64 = HOUR_MS;
 /// How long a picture is kept that no product or profile shows.
-pub const UNUSED_MS: u64 = 86_400_000;
+pub const UNUSED_MS: u64 = DAY_MS;
 /// When the next leader tries to delete a picture again.
 pub const REMOVING_MS: u64 = 600_000;
 /// The maximum length of each list of pictures in one command.

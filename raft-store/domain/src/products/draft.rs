@@ -2,12 +2,12 @@
 
 use super::{Event, Product, table};
 use crate::transaction::Tx;
-use crate::{Entry, FatalError, View, state_version};
+use crate::{Entry, FatalError, Feature, View};
 
 /// The value of [`Product::draft`] to store: `given`, or else `before`. Older programs do not know the field, so `given`
 /// counts only since state version 4.
 pub(super) fn storable(view: &dyn View, given: Option<bool>, before: Option<bool>) -> Result<Option<bool>, FatalError> {
-    let given = if given.is_some() && state_version::current(view)? < 4 { None } else { given };
+    let given = if given.is_some() && !Feature::Drafts.is_active(view)? { None } else { given };
     Ok(given.or(before).filter(|is_draft| *is_draft))
 }
 

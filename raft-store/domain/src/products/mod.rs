@@ -32,7 +32,7 @@ pub(crate) use word_index::{backfill, is_complete as is_word_index_complete, key
 
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, PictureId, ProductId, View, state_version};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, PictureId, ProductId, View};
 
 /// Whether a product was ever in a drop. The caller brings it, since the module of drops uses this one.
 pub(crate) type WasInDrop = fn(&dyn View, ProductId) -> Result<bool, FatalError>;
@@ -47,7 +47,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command, was_in_drop: W
 
 /// The pictures that a command names. Absent before state version 3: older programs do not know the field.
 fn given_pictures(tx: &Tx, pictures: Option<Vec<PictureId>>) -> Result<Option<Vec<PictureId>>, FatalError> {
-    Ok(if pictures.is_some() && state_version::current(tx)? < 3 { None } else { pictures })
+    Ok(if pictures.is_some() && !Feature::Pictures.is_active(tx)? { None } else { pictures })
 }
 
 /// The safety information to store: `given`, or else `before`. An empty text removes it. Older programs do not know the
@@ -57,7 +57,7 @@ fn storable_safety_information(
     given: Option<String>,
     before: Option<String>,
 ) -> Result<Option<String>, FatalError> {
-    let given = if given.is_some() && state_version::current(view)? < 4 { None } else { given };
+    let given = if given.is_some() && !Feature::SafetyInformation.is_active(view)? { None } else { given };
     Ok(given.or(before).filter(|text| !text.is_empty()))
 }
 

@@ -4,10 +4,10 @@ use super::{Product, word_index};
 use crate::keys::{self, key};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{AccountId, FatalError, ProductId, Timestamp, View, accounts, codec, state_version, transaction};
+use crate::{AccountId, DAY_MS, FatalError, Feature, ProductId, Timestamp, View, accounts, codec, transaction};
 
 /// The most that the clocks of nodes differ, by which ids are made.
-const CLOCKS_MS: u64 = 24 * 60 * 60 * 1_000;
+const CLOCKS_MS: u64 = DAY_MS;
 
 pub(super) fn product_key(id: ProductId) -> [u8; 17] {
     keys::of_id(keys::PRODUCT, id.bytes())
@@ -48,7 +48,7 @@ pub(super) fn put(tx: &mut Tx, product: &Product, before: Option<&Product>) -> R
     for row in rows {
         tx.put_empty(row);
     }
-    if state_version::current(tx)? >= 4 {
+    if Feature::ProductWordIndex.is_active(tx)? {
         word_index::put(tx, product, before);
     }
     Ok(())

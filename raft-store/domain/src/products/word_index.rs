@@ -6,7 +6,7 @@ use super::{Product, table, words};
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{AccountId, FatalError, ProductId, View, codec, state_version};
+use crate::{AccountId, FatalError, Feature, ProductId, View, codec};
 
 /// The value of an index row. It has what a search filters by, so that only products that match are read.
 #[derive(Debug, Encode, Decode)]
@@ -82,7 +82,7 @@ pub(crate) fn is_complete(view: &dyn View) -> Result<bool, FatalError> {
 }
 
 pub(crate) fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
-    Ok(state_version::current(view)? >= 4 && !is_complete(view)?)
+    Ok(Feature::ProductWordIndex.is_active(view)? && !is_complete(view)?)
 }
 
 /// Indexes at most `limit` products, which must be at least 1, and returns their number, at least 1. Earlier writes are

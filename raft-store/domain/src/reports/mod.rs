@@ -26,10 +26,10 @@ pub use types::{
 
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, state_version};
+use crate::{ApplyError, Entry, Feature};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
-    ensure(state_version::current(tx)? >= 4, Rejection::Unsupported)?;
+    ensure(Feature::AbuseReports.is_active(tx)?, Rejection::Unsupported)?;
     match command {
         Command::Submit(command) => submit::submit(tx, entry, command),
         Command::Decide(command) => decide::decide(tx, entry, command),

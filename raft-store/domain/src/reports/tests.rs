@@ -3,9 +3,7 @@ use crate::messaging::{self, Kind};
 use crate::sellers::{self, Ground, Subject, TakeDown};
 use crate::shipping::SealedAddress;
 use crate::state_machine::testing::{Machine, drop};
-use crate::{DropId, MailId, OperatorIdentity, Rejection as AnyRejection, ReportId, codec, keys};
-
-const DAY_MS: u64 = 86_400_000;
+use crate::{DAY_MS, DropId, MailId, OperatorIdentity, Rejection as AnyRejection, ReportId, codec, keys};
 
 fn content(day: u32) -> SealedAddress {
     SealedAddress { day, key_id: [3; 8], sealed: vec![4; 60] }

@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use crate::transaction::{self, Tx};
-use crate::{FatalError, OrderId, View, keys, payments, state_version};
+use crate::{FatalError, Feature, OrderId, View, keys, payments};
 
 #[derive(Debug, Default, Encode, Decode)]
 struct Progress {
@@ -24,7 +24,7 @@ pub fn is_complete(view: &dyn View) -> Result<bool, FatalError> {
 }
 
 pub(crate) fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
-    Ok(state_version::current(view)? >= 4 && !is_complete(view)?)
+    Ok(Feature::SalesIndex.is_active(view)? && !is_complete(view)?)
 }
 
 /// Called when state version 4 is activated, so that a new shop need not wait for a tick.

@@ -10,7 +10,7 @@ use crate::orders::{self, Order};
 use crate::payments::{self, Gateway, Payment, StripeModes};
 use crate::transaction::{self, Tx};
 use crate::view::Row;
-use crate::{AccountId, Entry, FatalError, OrderId, View, codec, state_version};
+use crate::{AccountId, Entry, FatalError, Feature, OrderId, View, codec};
 
 /// What a command has changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,7 +25,7 @@ pub(crate) enum Changed {
 /// changed no paid order.
 pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
     let changes = tx.take_sale_changes();
-    if changes.is_empty() || state_version::current(tx)? < 4 {
+    if changes.is_empty() || !Feature::SalesIndex.is_active(tx)? {
         return Ok(());
     }
     let mut ids = BTreeSet::new();

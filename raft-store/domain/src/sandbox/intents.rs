@@ -4,14 +4,14 @@ use super::types::{CARD_DECLINED, CARD_INSUFFICIENT_FUNDS, SHARED_CARD};
 use super::{Cancel, Confirm, Create, Intent, Kind, METHODS, Refund, Rejection, Reply, RequestRefund, Status, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, state_version};
+use crate::{ApplyError, Entry, Feature};
 
 /// Creates an intent. With the same key it returns the existing one, in any status.
 ///
 /// Rejects, in this order: `UnknownMethod`, `KeyReused`, `AccountInactive`.
 pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Reply, ApplyError> {
     let Create { id, order_id, amount, method, direct } = command;
-    let is_known = METHODS.contains(&method.as_str()) || method == SHARED_CARD && state_version::current(tx)? >= 4;
+    let is_known = METHODS.contains(&method.as_str()) || method == SHARED_CARD && Feature::Claims.is_active(tx)?;
     ensure(is_known, Rejection::UnknownMethod)?;
     if let Some(existing) = table::get(tx, id)? {
         let is_same = (existing.order_id, existing.amount, &existing.method) == (order_id, amount, &method);

@@ -3,10 +3,10 @@
 use crate::index_progress::{Progress, SOURCES, has_creator_indexes, next_key};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{FatalError, View, codec, drops, follows, keys, state_version};
+use crate::{FatalError, Feature, View, codec, drops, follows, keys};
 
 pub(super) fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
-    Ok(state_version::current(view)? >= 4 && !has_creator_indexes(view)?)
+    Ok(Feature::CreatorIndexes.is_active(view)? && !has_creator_indexes(view)?)
 }
 
 /// Indexes at most `limit` rows, which must be at least 1, and returns their number, at least 1.

@@ -4,10 +4,10 @@ use crate::accounts::{self, Account, Role};
 use crate::audit::{self, Action, Actor, AuditEvent};
 use crate::orders::{self, Status};
 use crate::transaction::Tx;
-use crate::{AccountId, Entry, FatalError, Timestamp};
+use crate::{AccountId, DAY_MS, Entry, FatalError, Timestamp};
 
 /// How much longer a guest is kept that has an unpaid order.
-const POSTPONE_MS: u64 = 86_400_000;
+const POSTPONE_MS: u64 = DAY_MS;
 /// The orders that are read to decide about a guest. One with more is kept.
 const ORDERS_READ: usize = 100;
 

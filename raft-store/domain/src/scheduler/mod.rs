@@ -23,7 +23,7 @@ pub(crate) use tick::tick;
 pub use crate::event_log::Retention;
 use crate::keys::{self, key};
 use crate::{
-    FatalError, Timestamp, View, accounts, audit, claims, draws, drops, event_log, idempotency, messaging,
+    DAY_MS, FatalError, Timestamp, View, accounts, audit, claims, draws, drops, event_log, idempotency, messaging,
     notifications, orders, reports, sales, sellers, transaction, waitlist, webhooks, withdrawals,
 };
 
@@ -47,7 +47,7 @@ pub struct Tick {
 }
 
 /// Audit records are trimmed when the oldest exceeds the retention by this much, to avoid a tick for each record.
-pub const AUDIT_STEP_MS: u64 = 86_400_000;
+pub const AUDIT_STEP_MS: u64 = DAY_MS;
 
 impl Tick {
     /// A tick with the default retention of the event log.

@@ -12,7 +12,7 @@ pub use types::{ADDRESS_MAX, NAME_MAX, PHONE_MAX, REGISTRATION_MAX, SellerDetail
 
 use crate::error::ensure;
 use crate::transaction::{self, Tx};
-use crate::{AccountId, ApplyError, Entry, FatalError, View, keys, state_version};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, View, keys};
 
 fn key(creator: AccountId) -> [u8; 17] {
     keys::of_id(keys::SELLER_DETAILS, creator.bytes())
@@ -25,7 +25,7 @@ pub fn get(view: &dyn View, creator: AccountId) -> Result<Option<SellerDetails>,
 
 /// The details to store with a drop of this creator: `None` before state version 4.
 pub(crate) fn for_drop(view: &dyn View, creator: AccountId) -> Result<Option<Box<SellerDetails>>, FatalError> {
-    if state_version::current(view)? < 4 {
+    if !Feature::SellerDetails.is_active(view)? {
         return Ok(None);
     }
     Ok(get(view, creator)?.map(Box::new))

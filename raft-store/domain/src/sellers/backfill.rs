@@ -6,7 +6,7 @@ use minicbor::{Decode, Encode};
 use super::standing::{follow_account, update};
 use crate::accounts::{self, Account, Role};
 use crate::transaction::{self, Tx};
-use crate::{AccountId, Entry, FatalError, View, drops, keys, products, state_version};
+use crate::{AccountId, Entry, FatalError, Feature, View, drops, keys, products};
 
 #[derive(Debug, Default, Encode, Decode)]
 struct Progress {
@@ -22,7 +22,7 @@ fn progress(view: &dyn View) -> Result<Progress, FatalError> {
 }
 
 pub(crate) fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
-    Ok(state_version::current(view)? >= 4 && !progress(view)?.is_done)
+    Ok(Feature::SellerApproval.is_active(view)? && !progress(view)?.is_done)
 }
 
 /// Processes at most `limit` accounts, which must be at least 1, and returns their number, at least 1. Earlier writes

@@ -45,10 +45,10 @@ pub use types::{
 pub use crate::drops::is_taken_down as is_drop_hidden;
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, drops, state_version};
+use crate::{ApplyError, Entry, Feature, drops};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
-    ensure(state_version::current(tx)? >= 4, Rejection::BadField)?;
+    ensure(Feature::SellerApproval.is_active(tx)?, Rejection::BadField)?;
     match command {
         Command::Register(command) => approval::register(tx, entry, command),
         Command::Apply(command) => approval::apply(tx, entry, command),

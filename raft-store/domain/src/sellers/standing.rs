@@ -6,7 +6,7 @@ use crate::accounts::{self, Account, Role};
 use crate::pictures::{self, Picture};
 use crate::products::Product;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, PictureId, View, state_version};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, PictureId, View};
 
 /// Whether a creator is taken down, suspended or not approved.
 pub fn is_creator_hidden(view: &dyn View, id: AccountId) -> Result<bool, FatalError> {
@@ -64,7 +64,7 @@ pub(crate) fn apply_to_account(
     command: accounts::Command,
 ) -> Result<accounts::Reply, ApplyError> {
     let ids = changed_accounts(&command);
-    if ids.is_empty() || state_version::current(tx)? < 4 {
+    if ids.is_empty() || !Feature::SellerApproval.is_active(tx)? {
         return accounts::apply(tx, entry, command);
     }
     let before = ids.iter().map(|id| accounts::get(tx, *id)).collect::<Result<Vec<_>, _>>()?;

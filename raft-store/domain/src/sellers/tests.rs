@@ -6,7 +6,7 @@ use crate::accounts::{self, Role};
 use crate::drops::{self, Phase};
 use crate::scheduler::{self, Tick};
 use crate::state_machine::testing::{Machine, account, change_status, drop, product};
-use crate::{AccountId, DropId, OrderId, ProductId, orders, products, waitlist};
+use crate::{AccountId, DropId, OrderId, ProductId, orders, products, state_version, waitlist};
 
 const CREATOR: AccountId = AccountId::from_u128(1);
 const DROP: DropId = DropId::from_u128(1);

@@ -12,7 +12,7 @@ use super::{
 use crate::error::ensure;
 use crate::orders::{self, Event, Order, Status};
 use crate::transaction::{self, Tx};
-use crate::{AccountId, ApplyError, Entry, FatalError, OrderId, Timestamp, View, drops, keys, state_version};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, OrderId, Timestamp, View, drops, keys};
 
 /// The maximum number of corrections of an order.
 pub const CORRECTIONS_MAX: usize = 10;
@@ -138,7 +138,7 @@ pub(super) fn correct_address(tx: &mut Tx, entry: &Entry, command: CorrectAddres
 
 /// Rejects: `NotFound`, also for the order of another creator and before state version 4.
 fn own_order(tx: &mut Tx, creator: AccountId, id: OrderId) -> Result<Order, ApplyError> {
-    ensure(state_version::current(tx)? >= 4, Rejection::NotFound)?;
+    ensure(Feature::ShipmentCorrections.is_active(tx)?, Rejection::NotFound)?;
     let order = orders::get(tx, id)?.ok_or(Rejection::NotFound)?;
     ensure(drops::get_cached(tx, order.drop_id)?.is_some_and(|drop| drop.creator_id == creator), Rejection::NotFound)?;
     Ok(order)

@@ -6,7 +6,7 @@ use crate::drops::Phase;
 use crate::error::ensure;
 use crate::orders::{Order, Status};
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, DropId, Entry, FatalError, drops, orders, state_version};
+use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, drops, orders};
 
 /// Joins the waitlist of a variant without units for sale.
 ///
@@ -40,7 +40,7 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
                 && (offered == item || order.status != Status::Confirmed)
             {
                 // The offer would look like an answer about the other variant.
-                ensure(offered == item || state_version::current(tx)? < 3, Rejection::AlreadyWaiting)?;
+                ensure(offered == item || !Feature::OfferedVariant.is_active(tx)?, Rejection::AlreadyWaiting)?;
                 return Ok(Reply::Offered { order_id });
             }
         }
@@ -96,7 +96,7 @@ fn is_open_offer(tx: &Tx, entry: &Entry, order: &Order) -> Result<bool, FatalErr
     Ok(match order.status {
         Status::Reserved | Status::Paying => true,
         Status::Confirmed => {
-            order.amount().amount == 0 && order.held_until() > entry.now && state_version::current(tx)? >= 3
+            order.amount().amount == 0 && order.held_until() > entry.now && Feature::FreeOrders.is_active(tx)?
         }
         _ => false,
     })

@@ -5,7 +5,7 @@ use super::{Event, OFFER_MIN_MS, Waiter, WaitlistEntry, table};
 use crate::drops::{self, Drop, Phase};
 use crate::orders::{self, WaitlistOffer};
 use crate::transaction::Tx;
-use crate::{DropId, Entry, FatalError, payments, state_version};
+use crate::{DropId, Entry, FatalError, Feature, payments};
 
 /// The maximum number of waiters read at a time.
 const PAGE_SIZE: usize = 64;
@@ -129,7 +129,7 @@ fn offer_to_waiter(
     };
     table::put_entry(tx, drop_id, account_id, &WaitlistEntry { item, sequence, offered: Some(order_id) });
     let quantity = order.quantity;
-    if drop.unit_price.amount == 0 && !order.needs_address() && state_version::current(tx)? >= 3 {
+    if drop.unit_price.amount == 0 && !order.needs_address() && Feature::FreeOrders.is_active(tx)? {
         payments::confirm_free(tx, entry, order)?;
     }
     tx.emit(Event::Offered { drop_id, creator_id, account_id, order_id, quantity, expires_at });

@@ -4,14 +4,14 @@ use super::types::EndpointCleanup;
 use super::{Create, Delete, ENDPOINTS_MAX, Edit, Endpoint, Rejection, Reply, Rotate, SECRETS_MAX, Secret, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, state_version};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature};
 
 /// Creates an enabled endpoint.
 ///
 /// Rejects, in this order: `BadField`, `IdTaken` (also by a deleted endpoint until its deliveries are purged),
 /// `TooManyEndpoints`.
 pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Reply, ApplyError> {
-    let is_discord = command.discord == Some(true) && state_version::current(tx)? >= 3;
+    let is_discord = command.discord == Some(true) && Feature::DiscordWebhooks.is_active(tx)?;
     let endpoint = Endpoint {
         id: command.endpoint_id,
         creator_id: command.creator_id,

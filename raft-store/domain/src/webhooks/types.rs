@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use minicbor::{Decode, Encode};
 
-use crate::{AccountId, Timestamp, WebhookId};
+use crate::{AccountId, DAY_MS, Timestamp, WebhookId};
 
 /// The maximum number of endpoints of a creator.
 pub const ENDPOINTS_MAX: usize = 16;
@@ -30,9 +30,9 @@ pub const ATTEMPTS_MAX: u32 = 12;
 /// The number of recent attempts that are stored with a delivery.
 pub const ATTEMPTS_KEPT: usize = 12;
 /// How long an endpoint may fail without a success before it is disabled.
-pub const FAILING_MAX_MS: u64 = 5 * 24 * 60 * 60 * 1_000;
+pub const FAILING_MAX_MS: u64 = 5 * DAY_MS;
 /// The retention of deliveries.
-pub const RETENTION_MS: u64 = 7 * 24 * 60 * 60 * 1_000;
+pub const RETENTION_MS: u64 = 7 * DAY_MS;
 
 /// A webhook endpoint of a creator.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -20,13 +20,13 @@ use crate::messaging::{self, Kind};
 use crate::orders::{self, Order, Status};
 use crate::shipping::SEALED_MAX;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, MailId, drops, state_version};
+use crate::{ApplyError, Entry, FatalError, Feature, MailId, drops};
 
 /// How many days the name and the email address in a notice are kept.
 pub const RETENTION_DAYS: u32 = 185;
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
-    ensure(state_version::current(tx)? >= 4, Rejection::Unsupported)?;
+    ensure(Feature::WithdrawalNotices.is_active(tx)?, Rejection::Unsupported)?;
     match command {
         Command::Submit(command) => submit(tx, entry, command),
         Command::Revoke(command) => revoke(tx, entry, command),

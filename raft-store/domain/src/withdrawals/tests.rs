@@ -2,9 +2,8 @@ use super::*;
 use crate::payments::RequestRefund;
 use crate::shipping::SealedAddress;
 use crate::state_machine::testing::{Machine, drop};
-use crate::{AccountId, OrderId, Rejection as AnyRejection, Reply as AnyReply};
+use crate::{AccountId, DAY_MS, OrderId, Rejection as AnyRejection, Reply as AnyReply};
 
-const DAY_MS: u64 = 86_400_000;
 const ORDER: OrderId = OrderId::from_u128(1);
 
 fn mail_id(machine: &Machine, n: u128) -> Option<MailId> {

@@ -2,14 +2,12 @@
 
 use jiff::tz::TimeZone;
 use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{FatalError, Timestamp, View, drops, names, seller_details};
+use livedrop_domain::{DAY_MS, FatalError, Timestamp, View, drops, names, seller_details};
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_texts::{TimeStyle, t, text};
 
 use super::{MailContent, name};
 use crate::wording::instant;
-
-const DAY_MS: u64 = 86_400_000;
 
 /// Names the latest promise. `None` if the order was shipped or refunded meanwhile.
 pub(super) fn content(view: &dyn View, order: &Order) -> Result<Option<MailContent>, FatalError> {

@@ -4,7 +4,7 @@ use livedrop_domain::draws::{self, Draw};
 use livedrop_domain::messaging::{self, Broadcast, Kind};
 use livedrop_domain::orders::Order;
 use livedrop_domain::waitlist::{self, Position, WaitlistStatus};
-use livedrop_domain::{AccountId, FatalError, View, names, state_version};
+use livedrop_domain::{AccountId, FatalError, Feature, View, names};
 use livedrop_texts::{Text, t, text};
 
 use super::{MailContent, name};
@@ -42,7 +42,7 @@ pub(super) fn after_draw(
     entrant: AccountId,
     say: &dyn Fn(&'static str) -> Text,
 ) -> Result<Option<(Text, Vec<Text>)>, FatalError> {
-    if state_version::current(view)? < 4 {
+    if !Feature::DrawResults.is_active(view)? {
         return Ok(Some((say("mail-drawn-subject"), vec![say("mail-drawn-text")])));
     }
     if draw.results_at.is_none_or(|at| broadcast.created_at < at) {

@@ -7,7 +7,7 @@ use livedrop_domain::drops::{self, ChangeStatus, Destination, NewItem, NewTerms,
 use livedrop_domain::messaging::{AnswerInvitation, Invite, Keys, NewInvitation, Progress, RequestMail, SetChannels};
 use livedrop_domain::payments::{Dispute, RefundOutcome, ReportDispute, ReportRefund, RequestRefund};
 use livedrop_domain::shipping::{self, NewParcel, SealedAddress, SetAddress, Ship};
-use livedrop_domain::{Country, InvitationId, MailId};
+use livedrop_domain::{Country, DAY_MS, InvitationId, MailId};
 
 use super::super::content::{self, Recipient};
 use super::super::links::{self, Purpose};
@@ -17,7 +17,6 @@ use crate::draws::testing::{self, GAP_MS, OPEN_MS, ROUND};
 const KEYS: Keys = Keys { push: Vec::new(), links: [7; 32] };
 const LAMP: DropId = DropId::from_u128(3);
 const DRAW: DropId = DropId::from_u128(4);
-const DAY_MS: u64 = 86_400_000;
 
 /// Lamps that are sent to Germany, and keys for links.
 fn shop() -> FakeBackend {

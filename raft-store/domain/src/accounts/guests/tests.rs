@@ -6,12 +6,11 @@ use crate::drops::{self, Schedule};
 use crate::messaging::{Kind, RequestMail, SignInByCode};
 use crate::state_machine::testing::{Machine, account, draw_terms, drop};
 use crate::{
-    AliasId, ApiKeyId, MailId, OrderId, Rejection as AnyRejection, Reply as AnyReply, SessionId, draws, follows,
-    messaging, orders,
+    AliasId, ApiKeyId, DAY_MS, MailId, OrderId, Rejection as AnyRejection, Reply as AnyReply, SessionId, draws,
+    follows, messaging, orders,
 };
 
 const EMAIL: &str = "kim@example.com";
-const DAY_MS: u64 = 86_400_000;
 
 fn guest() -> AccountId {
     guest_id(AccountId::from_u128(7))

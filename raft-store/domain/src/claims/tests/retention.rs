@@ -3,9 +3,7 @@ use super::{checks_of, claim_count, protected, shop};
 use crate::claims::{Checks, RETENTION_MS, all_drops, all_due};
 use crate::payments::Outcome;
 use crate::state_machine::testing::{Machine, change_status};
-use crate::{drops, keys};
-
-const DAY_MS: u64 = 86_400_000;
+use crate::{DAY_MS, drops, keys};
 
 fn pass(machine: &mut Machine, ms: u64) {
     machine.now = machine.now.after_ms(ms);

@@ -1,11 +1,11 @@
 use super::*;
-use crate::accounts;
 use crate::drops::{Command, NewItem, Schedule, Status as DropStatus};
 use crate::orders::{PlaceOrder, Rejection as NotPlaced, Status};
 use crate::payments::{self, RefundOutcome, ReportRefund, RequestRefund};
 use crate::scheduler::is_due;
 use crate::state_machine::testing::{Machine, account, change_status, drop, terms};
 use crate::waitlist::OFFERS_PER_COMMAND;
+use crate::{DAY_MS, accounts};
 
 fn status(machine: &Machine) -> DropStatus {
     drops::get(&machine.view, drop(1).drop_id).expect("in-memory reads do not fail").expect("it exists").status()
@@ -72,7 +72,6 @@ fn expired_offer_goes_to_the_next_waiter() {
 
 #[test]
 fn offer_of_a_day_outlives_the_drop() {
-    const DAY_MS: u64 = 86_400_000;
     let mut machine = Machine::with_product();
     machine.activate_latest_version();
     let (ends_at, offer_ms) = (Some(machine.now.after_ms(DAY_MS / 2)), Some(DAY_MS));
