@@ -1,6 +1,6 @@
 //! Three nodes in one process that call each other directly.
 
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{OnceLock, Weak};
 
 use futures_util::FutureExt;
@@ -12,6 +12,7 @@ use super::*;
 struct InProcessPeers {
     nodes: OnceLock<Vec<Weak<ClusterLimiter>>>,
     disconnected: AtomicBool,
+    lease_requests: AtomicUsize,
 }
 
 impl InProcessPeers {
@@ -24,6 +25,7 @@ impl InProcessPeers {
 impl OwnerClient for InProcessPeers {
     fn lease(&self, node: u64, request: pb::LeaseRequest) -> BoxFuture<'_, Option<pb::LeaseResponse>> {
         async move {
+            self.lease_requests.fetch_add(1, Ordering::Relaxed);
             tokio::task::yield_now().await;
             Some(self.node(node)?.grant_leases(request))
         }
@@ -171,18 +173,17 @@ async fn a_sign_in_without_a_response_from_its_owner_is_counted() {
     assert!(rendered.lines().any(|line| line == "livedrop_limits_unanswered_total 2"), "{rendered}");
 }
 
-/// `cargo nextest run --no-capture check_duration` prints the duration.
 #[tokio::test]
-async fn check_duration() {
-    let (_wire, nodes) = three_nodes(Rate { per_minute: 6_000_000, burst: 100_000_000 });
-    for (node, what) in nodes.iter().zip(["node 1", "node 2", "node 3"]) {
-        for name in 0..1_000 {
-            node.check(account(name), Instant::now()).await;
+async fn a_steady_caller_never_waits_for_the_owner_which_is_rarely_asked() {
+    let (peers, nodes) = three_nodes(RATE);
+    for node in &nodes {
+        // Several times the credit, so that leases must be refilled in advance.
+        for request in 0..100 {
+            let verdict = node.check(account(1), Instant::now()).now_or_never();
+            assert!(verdict.is_some_and(|verdict| verdict.wait_ns.is_none()), "request {request}: {verdict:?}");
+            tokio::task::yield_now().await;
         }
-        let began = Instant::now();
-        for name in 0..100_000 {
-            node.check(account(name % 1_000), began).await;
-        }
-        println!("{what}: {} ns a check", began.elapsed().as_nanos() / 100_000);
     }
+    let requests = peers.lease_requests.load(Ordering::Relaxed);
+    assert!((2..=30).contains(&requests), "the owner was asked {requests} times");
 }
