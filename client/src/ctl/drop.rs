@@ -1,14 +1,16 @@
 //! `drop`
 
+use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
-use clap::{ArgGroup, Args, Subcommand, ValueEnum};
+use clap::builder::RangedI64ValueParser;
+use clap::{Arg, ArgGroup, Args, Subcommand, ValueEnum};
 use livedrop_proto::input::{InputError, format_timestamp, moment_with_zone, parse_count, parse_timestamp};
 use livedrop_proto::rest::checks::LedgerFile;
 use livedrop_proto::rest::delivery::Destination;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::{DelayDrop, DropStage, DropStatus, Item, ListDrops, NewItem, Restock, Withdraw};
-use livedrop_proto::rest::models::{ChangeDrop, Drop, NewDrop};
+use livedrop_proto::rest::models::{ChangeDrop, Drop, DropOptions, NewDrop};
 use livedrop_proto::rest::studio::OwnDrops;
 
 use super::cert::clock;
@@ -17,6 +19,8 @@ use super::error::{CommandError, ErrorContext, Exit};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
 use super::{checks, delivery, draw, money, prompt, shared_addresses};
+
+const HOUR_SECONDS: u32 = 3_600;
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
@@ -95,9 +99,8 @@ pub struct CreateDropArgs {
     /// The maximum number of units per customer; 0 is no limit
     #[arg(long, default_value_t = 0)]
     per_customer_limit: u32,
-    /// How long units are held for an unpaid order
-    #[arg(long, value_name = "SECONDS")]
-    hold_seconds: Option<u32>,
+    #[command(flatten)]
+    options: OptionFlags,
     /// Notify followers when only this many units are left; 0 is never
     #[arg(long, default_value_t = 0, value_name = "UNITS")]
     low_stock_threshold: u64,
@@ -120,9 +123,6 @@ pub struct CreateDropArgs {
     /// The seller's name, address and tax number, for receipts [default: your display name]
     #[arg(long, value_name = "TEXT")]
     seller: Option<String>,
-    /// How long a waitlist offer lasts, up to a week [default: a day, if the shop sends email]
-    #[arg(long, value_name = "HOURS", value_parser = clap::value_parser!(u32).range(1..=168))]
-    offer_hours: Option<u32>,
     /// Sell only to accounts with a confirmed email address; a limit then also applies per mailbox
     #[arg(long)]
     verified_email: bool,
@@ -144,30 +144,59 @@ pub struct CreateDropArgs {
 }
 
 #[derive(Debug, Args)]
-#[command(group = ArgGroup::new("change").required(true).multiple(true))]
+#[command(group = ArgGroup::new("change").required(true).multiple(true), mut_args = count_as_change)]
 pub struct EditDropArgs {
     id: String,
     /// The start time; without a time zone, in the zone that the drop was scheduled with
-    #[arg(long, value_name = "TIME", group = "change")]
+    #[arg(long, value_name = "TIME")]
     starts_at: Option<String>,
     /// The end time, in the same format
-    #[arg(long, value_name = "TIME", group = "change")]
+    #[arg(long, value_name = "TIME")]
     ends_at: Option<String>,
     /// The maximum number of units per customer; it can only be raised while the drop is live
-    #[arg(long, value_name = "UNITS", group = "change")]
+    #[arg(long, value_name = "UNITS")]
     per_customer_limit: Option<u32>,
-    /// How long units are held for later orders
-    #[arg(long, value_name = "SECONDS", group = "change")]
-    hold_seconds: Option<u32>,
-    /// How long future waitlist offers last, up to a week
-    #[arg(long, value_name = "HOURS", group = "change", value_parser = clap::value_parser!(u32).range(1..=168))]
-    offer_hours: Option<u32>,
+    #[command(flatten)]
+    options: OptionFlags,
     /// Require a confirmed email address, and apply the limit per mailbox and per card; only before the start
-    #[arg(long, group = "change")]
+    #[arg(long)]
     protected: bool,
     /// Apply the limit per account only, and require no confirmed email address; only before the start
-    #[arg(long, group = "change", conflicts_with = "protected")]
+    #[arg(long, conflicts_with = "protected")]
     open: bool,
+}
+
+/// `drop edit` needs at least one of its flags.
+fn count_as_change(arg: Arg) -> Arg {
+    if arg.is_positional() { arg } else { arg.group("change") }
+}
+
+// The flags that `drop create` and `drop edit` share. Clap would use a doc comment as help text.
+#[derive(Debug, Args)]
+struct OptionFlags {
+    /// How long units are held for each new unpaid order
+    #[arg(long, value_name = "SECONDS")]
+    hold_seconds: Option<u32>,
+    /// How long each new waitlist offer lasts, up to a week; initially a day, if the shop sends email
+    #[arg(long, value_name = "HOURS", value_parser = hours_within(DropOptions::OFFER_SECONDS))]
+    offer_hours: Option<u32>,
+}
+
+impl From<OptionFlags> for DropOptions {
+    fn from(flags: OptionFlags) -> Self {
+        let OptionFlags { hold_seconds, offer_hours } = flags;
+        DropOptions {
+            hold_seconds,
+            offer_seconds: offer_hours.map(|hours| hours * HOUR_SECONDS),
+            ..DropOptions::default()
+        }
+    }
+}
+
+fn hours_within(seconds: RangeInclusive<u32>) -> RangedI64ValueParser<u32> {
+    let least = seconds.start().div_ceil(HOUR_SECONDS);
+    let most = seconds.end() / HOUR_SECONDS;
+    clap::value_parser!(u32).range(i64::from(least)..=i64::from(most))
 }
 
 #[derive(Debug, Args)]
@@ -223,16 +252,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .body
         }
         Command::List(args) => return list(context, args).await,
-        Command::Edit(EditDropArgs {
-            id,
-            starts_at,
-            ends_at,
-            per_customer_limit,
-            hold_seconds,
-            offer_hours,
-            protected,
-            open,
-        }) => {
+        Command::Edit(EditDropArgs { id, starts_at, ends_at, per_customer_limit, options, protected, open }) => {
             let what = format!("the drop {id} cannot be changed");
             let zone = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body.time_zone;
             let sent =
@@ -245,10 +265,9 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .maybe_starts_at(starts_at)
                 .maybe_ends_at(ends_at)
                 .maybe_per_customer_limit(per_customer_limit)
-                .maybe_hold_seconds(hold_seconds)
-                .maybe_offer_seconds(offer_hours.map(|hours| hours * 3_600))
                 .maybe_protected((protected || open).then_some(protected))
-                .build();
+                .build()
+                .with_options(options.into());
             context.signed_in(&what, async |client| client.sales().edit_drop(&id, &change).await).await?
         }
         Command::Restock(UnitsArgs { id, quantity, sku }) => {
@@ -454,13 +473,11 @@ impl CreateDropArgs {
             .maybe_items(Some(self.items).filter(|items| !items.is_empty()))
             .maybe_stock(self.stock)
             .per_customer_limit(self.per_customer_limit)
-            .maybe_hold_seconds(self.hold_seconds)
             .low_stock_threshold(self.low_stock_threshold)
             .maybe_ships_to(ships_to)
             .maybe_ships_by(self.ships_by)
             .maybe_tax_percent(self.tax)
             .maybe_seller(self.seller)
-            .maybe_offer_seconds(self.offer_hours.map(|hours| hours * 3_600))
             .maybe_verified_email(self.verified_email.then_some(true))
             .maybe_protected(self.protected.then_some(true))
             .maybe_mode(self.draw_at.is_some().then_some(DropMode::Draw))
@@ -469,7 +486,8 @@ impl CreateDropArgs {
             .maybe_followers_since(self.followers_since)
             .maybe_main_drop_id(self.main_drop)
             .maybe_use_defaults(self.defaults.then_some(true))
-            .build())
+            .build()
+            .with_options(self.options.into()))
     }
 }
 

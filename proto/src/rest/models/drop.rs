@@ -1,5 +1,7 @@
 //! A drop, and the requests that create and edit one.
 
+use std::ops::RangeInclusive;
+
 use bon::Builder;
 use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
@@ -214,4 +216,71 @@ pub struct Drop {
     /// The node's time when it responded, to count down against.
     #[schema(format = DateTime)]
     pub server_time: String,
+}
+
+/// Declares [`DropOptions`]. The patterns have no `..`, so a new field of a request does not compile until it is listed.
+macro_rules! drop_options {
+    (shared $shared:tt $($request:ident also has $others:tt)+) => {
+        drop_options!(@declare $shared);
+        $(drop_options!(@access $request $shared $others);)+
+    };
+    (@declare { $($name:ident: $type:ty,)+ }) => {
+        /// The fields that [`NewDrop`] and [`ChangeDrop`] share, so that the server, the studio and the CLI handle each
+        /// once.
+        ///
+        /// Not part of the stable API: it gains fields, and is exhaustive so that the server cannot overlook one.
+        #[doc(hidden)]
+        #[derive(Debug, Clone, Default, PartialEq, Eq)]
+        pub struct DropOptions {
+            $(pub $name: Option<$type>,)+
+        }
+    };
+    (@access $request:ident { $($name:ident: $type:ty,)+ } { $($other:ident),+ $(,)? }) => {
+        impl $request {
+            #[doc(hidden)]
+            pub fn take_options(&mut self) -> DropOptions {
+                let $request { $($name,)+ $($other: _,)+ } = self;
+                DropOptions { $($name: $name.take(),)+ }
+            }
+
+            /// Sets the options that are present.
+            #[doc(hidden)]
+            pub fn with_options(mut self, options: DropOptions) -> Self {
+                $(self.$name = options.$name.or(self.$name);)+
+                self
+            }
+        }
+    };
+}
+
+drop_options! {
+    shared {
+        hold_seconds: u32,
+        offer_seconds: u32,
+        ships_to: Vec<Destination>,
+        ships_by: String,
+        tax_percent: String,
+        seller: String,
+        verified_email: bool,
+        protected: bool,
+        access_code: String,
+        followers_since: String,
+    }
+    NewDrop also has {
+        product_id, starts_at, ends_at, items, stock, per_customer_limit, low_stock_threshold, mode, draw_at,
+        main_drop_id, use_defaults,
+    }
+    ChangeDrop also has { starts_at, ends_at, items, per_customer_limit, low_stock_threshold }
+}
+
+// `#[schema]` takes only literals, and the domain does not depend on this crate. A test of the server compares the
+// ranges with both.
+impl DropOptions {
+    pub const HOLD_SECONDS: RangeInclusive<u32> = 1..=86_400;
+    pub const DEFAULT_HOLD_SECONDS: u32 = 600;
+    pub const OFFER_SECONDS: RangeInclusive<u32> = 600..=604_800;
+    /// The default in a shop that sends email: people read it within a day.
+    pub const MAILED_OFFER_SECONDS: u32 = 86_400;
+    /// In characters.
+    pub const ACCESS_CODE_LENGTH: RangeInclusive<usize> = 6..=64;
 }

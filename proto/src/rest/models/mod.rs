@@ -18,6 +18,8 @@ mod parcel;
 mod product;
 mod shipping_address;
 
+#[doc(hidden)]
+pub use drop::DropOptions;
 pub use drop::{ChangeDrop, ChangeDropBuilder, Drop, DropBuilder, NewDrop, NewDropBuilder};
 pub use order::{Order, OrderBuilder};
 pub use parcel::{Parcel, ParcelBuilder};

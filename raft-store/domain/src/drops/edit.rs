@@ -1,12 +1,12 @@
-use super::schedule::{initial_stock, items_are_well_formed, storable_offer_ms, storable_terms, storable_time_zone};
+use super::schedule::{initial_stock, items_are_well_formed, storable_terms, storable_time_zone};
 use super::types::HOLD_MS_RANGE;
 use super::{Drop, Edit, Event, Phase, Rejection, Reply, ledger, of_creator, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, seller_details, state_version};
+use crate::{ApplyError, Entry, Feature, seller_details, state_version};
 
-/// Edits a drop that has not started. While it sells, since state version 3, its end, hold, low-stock threshold and the
-/// duration of offers can be changed, and its limit per customer be raised: orders and their terms stay as they are. So
+/// Edits a drop that has not started. While it sells, since state version 3, its end, hold, low-stock threshold and
+/// some of its options can be changed, and its limit per customer be raised: orders and their terms stay as they are. So
 /// does its time zone, in which receipts are dated. A drop that has not started copies the seller details again.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `BadTerms`, `LimitNotRaised`,
@@ -14,15 +14,21 @@ use crate::{ApplyError, Entry, seller_details, state_version};
 /// the next tick.
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, ApplyError> {
     let before = of_creator(tx, command.drop_id, command.creator_id)?;
-    let (has_started, is_version_3) = (before.phase != Phase::Scheduled, state_version::current(tx)? >= 3);
-    let changes_only_rules = command.starts_at.is_none() && command.items.is_none() && command.terms.is_none();
+    let has_started = before.phase != Phase::Scheduled;
+    let state_version = state_version::current(tx)?;
+    let has_drop_changes = Feature::DropChanges.is_in(state_version);
+    let options = command.options.known_in(state_version);
+    let changes_only_rules = command.starts_at.is_none()
+        && command.items.is_none()
+        && command.terms.is_none()
+        && options.can_change_while_selling();
     let is_selling = matches!(before.phase, Phase::Live | Phase::Paused) && before.ends_at > entry.now;
-    let is_allowed = !has_started || is_version_3 && is_selling && changes_only_rules;
+    let is_allowed = !has_started || has_drop_changes && is_selling && changes_only_rules;
     ensure(is_allowed, Rejection::WrongStatus { status: before.status() })?;
     let is_current = command.expected_version.is_none_or(|version| version == before.version);
     ensure(is_current, Rejection::ChangedSince { version: before.version })?;
     let new_time_zone = storable_time_zone(tx, command.time_zone)?.filter(|_| !has_started);
-    let offer_ms = storable_offer_ms(tx, command.offer_ms)?;
+    ensure(options.are_valid(), Rejection::BadField)?;
     let starts_at = command.starts_at.unwrap_or(before.starts_at);
     let mut drop = Drop {
         starts_at: if has_started { starts_at } else { starts_at.max(entry.now) },
@@ -32,7 +38,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
         low_stock_threshold: command.low_stock_threshold.unwrap_or(before.low_stock_threshold),
         version: entry.index,
         time_zone: new_time_zone.or_else(|| before.time_zone.clone()),
-        offer_ms: offer_ms.or(before.offer_ms),
+        options: before.options.clone().changed_by(options),
         set_aside: before.set_aside.filter(|_| command.items.is_none()),
         ..before.clone()
     };
@@ -71,9 +77,9 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
         drop_id: drop.id,
         creator_id: drop.creator_id,
         starts_at: (drop.starts_at != before.starts_at).then_some(drop.starts_at),
-        ends_at: (is_version_3 && drop.ends_at != before.ends_at).then_some(drop.ends_at),
-        per_customer_limit: (is_version_3 && new_limit != limit).then_some(new_limit),
-        hold_ms: (is_version_3 && drop.hold_ms != before.hold_ms).then_some(drop.hold_ms),
+        ends_at: (has_drop_changes && drop.ends_at != before.ends_at).then_some(drop.ends_at),
+        per_customer_limit: (has_drop_changes && new_limit != limit).then_some(new_limit),
+        hold_ms: (has_drop_changes && drop.hold_ms != before.hold_ms).then_some(drop.hold_ms),
         items: None,
     });
     Ok(Reply::Changed(drop, stock))
@@ -82,7 +88,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::drops::{Command, NewItem, NewTerms, Schedule, Status, get};
+    use crate::drops::{Command, DropOptions, NewItem, NewTerms, Schedule, Status, get};
     use crate::orders;
     use crate::state_machine::testing::{Machine, change_status, draw_terms, drop, empty_edit, terms};
 
@@ -160,11 +166,11 @@ mod tests {
     #[test]
     fn terms_and_offers_change_nothing_before_state_version_3() {
         let state_after = |terms: Option<NewTerms>| {
-            let offer_ms = terms.as_ref().map(|_| 600_000);
+            let options = DropOptions::default().offer_ms(terms.as_ref().map(|_| 600_000));
             let mut machine = Machine::with_product();
             let planned = Schedule { starts_at: Some(machine.now.after_ms(10)), terms: terms.clone(), ..drop(1) };
             machine.run(Command::Schedule(planned)).expect("the creator is allowed");
-            let edit = Edit { ends_at: Some(machine.now.after_ms(99)), terms, offer_ms, ..empty_edit() };
+            let edit = Edit { ends_at: Some(machine.now.after_ms(99)), terms, options, ..empty_edit() };
             machine.run(Command::Edit(edit)).expect("it has not started");
             machine.view
         };

@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Destination, DrawTerms, Drop, DropId, Item, Stock};
+use super::{Destination, DrawTerms, Drop, DropId, DropOptions, Item, Stock};
 use crate::typed::replies;
 use crate::{AccountId, ProductId, Timestamp};
 
@@ -60,9 +60,8 @@ pub struct Schedule {
     /// Since state version 3.
     #[n(10)]
     pub terms: Option<NewTerms>,
-    /// How long an offer of the waitlist lasts, in milliseconds. Since state version 3.
-    #[n(11)]
-    pub offer_ms: Option<u64>,
+    #[cbor(n(11), with = "super::options::encoding", has_nil)]
+    pub options: DropOptions,
     /// Without the last two fields. Since state version 3.
     #[n(12)]
     pub draw: Option<Box<DrawTerms>>,
@@ -135,9 +134,8 @@ pub struct Edit {
     /// Since state version 3.
     #[n(10)]
     pub terms: Option<NewTerms>,
-    /// Also while it sells: open offers keep their end. Since state version 3.
-    #[n(11)]
-    pub offer_ms: Option<u64>,
+    #[cbor(n(11), with = "super::options::encoding", has_nil)]
+    pub options: DropOptions,
     /// For a free drop that gets postage. Since state version 4.
     #[n(12)]
     pub seller_terms: Option<Box<crate::connect::SellerTerms>>,

@@ -35,6 +35,7 @@ mod edit;
 mod hold;
 mod ledger;
 mod messages;
+mod options;
 mod restore;
 mod schedule;
 mod table;
@@ -60,6 +61,7 @@ pub use messages::{
     Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply, Restock,
     Resume, Schedule, Withdraw,
 };
+pub use options::{DropOptions, OFFER_MS_RANGE, OptionRule};
 pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
 pub(crate) use schedule::terms_are_well_formed;
@@ -71,9 +73,8 @@ pub(crate) use takedown::{
 };
 pub(crate) use transitions::apply_schedule;
 pub use types::{
-    DESTINATIONS_MAX, DRAW_GAP_MAX_MS, Destination, DrawTerms, Drop, HOLD_MS_RANGE, ITEMS_MAX, Item, OFFER_MS_RANGE,
-    Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, SaleTerms, Stage, Status, Stock, TAX_RATE_MAX, TERMS_TEXT_MAX,
-    TakedownMark,
+    DESTINATIONS_MAX, DRAW_GAP_MAX_MS, Destination, DrawTerms, Drop, HOLD_MS_RANGE, ITEMS_MAX, Item, Phase,
+    SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, SaleTerms, Stage, Status, Stock, TAX_RATE_MAX, TERMS_TEXT_MAX, TakedownMark,
 };
 pub(crate) use waitlist_link::{
     free_waitlisted_units, hold_for_waitlist, queue_waitlists, refresh_reply, set_waitlist_demand,

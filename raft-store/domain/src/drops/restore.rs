@@ -10,7 +10,7 @@ use super::{Drop, Event, Phase, table};
 use crate::keys::{self, key};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{DropId, Entry, FatalError, View, codec, state_version};
+use crate::{DropId, Entry, FatalError, Feature, View, codec};
 
 /// The number of drops that are read at a time.
 const PAGE_SIZE: usize = 1_000;
@@ -65,7 +65,7 @@ pub(crate) fn pause_for_restore(tx: &mut Tx, version: u64) -> Result<PausedDrops
 fn pending(view: &dyn View, limit: usize) -> Result<Vec<PausedByRestore>, FatalError> {
     let from = row_key(DropId::from_u128(0));
     let rows = view.scan(&from, &keys::prefix_end(&ROW_PREFIX), ScanOrder::Forward, limit)?;
-    if rows.is_empty() || state_version::current(view)? < 4 {
+    if rows.is_empty() || !Feature::RestoreEvents.is_active(view)? {
         return Ok(Vec::new());
     }
     rows.iter().map(|(_, bytes)| codec::decode(bytes, "a drop that a restore has paused")).collect()

@@ -1,16 +1,16 @@
 use super::types::{
-    DESTINATIONS_MAX, HOLD_MS_RANGE, ITEMS_MAX, OFFER_MS_RANGE, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, TAX_RATE_MAX,
-    TERMS_TEXT_MAX, ZONE_MAX,
+    DESTINATIONS_MAX, HOLD_MS_RANGE, ITEMS_MAX, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, TAX_RATE_MAX, TERMS_TEXT_MAX,
+    ZONE_MAX,
 };
 use super::{
-    Drop, Event, Item, NewItem, NewTerms, Phase, Rejection, Reply, SaleTerms, Schedule, Stock, ledger, table,
-    transitions,
+    Drop, DropOptions, Event, Item, NewItem, NewTerms, Phase, Rejection, Reply, SaleTerms, Schedule, Stock, ledger,
+    table, transitions,
 };
 use crate::error::ensure;
 use crate::products;
 use crate::transaction::Tx;
 use crate::{
-    ApplyError, Entry, FatalError, PRICE_MAX, Timestamp, View, connect, length, seller_details, state_version,
+    ApplyError, Entry, FatalError, Feature, PRICE_MAX, Timestamp, View, connect, length, seller_details, state_version,
 };
 
 /// Schedules a drop of a product at the product's current price; it is live at once if it starts now or earlier. A product
@@ -25,12 +25,12 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     let items_fit = items_are_well_formed(tx, &command.items)?;
     ensure(items_fit && HOLD_MS_RANGE.contains(&command.hold_ms), Rejection::BadField)?;
     let time_zone = storable_time_zone(tx, command.time_zone)?;
-    let offer_ms = storable_offer_ms(tx, command.offer_ms)?;
+    let state_version = state_version::current(tx)?;
+    let options = command.options.known_in(state_version);
+    ensure(options.are_valid(), Rejection::BadField)?;
     let terms = storable_terms(tx, entry, None, command.terms)?;
     ensure(ends_at > starts_at, Rejection::EndsTooEarly)?;
-    // Older programs do not know the fields.
-    let is_version_3 = state_version::current(tx)? >= 3;
-    let draw = command.draw.filter(|_| is_version_3);
+    let draw = command.draw.filter(|_| Feature::Draws.is_in(state_version));
     let draw_fits = draw
         .as_ref()
         .is_none_or(|draw| draw.fits(starts_at, ends_at) && draw.closed_at.is_none() && draw.drawn_at.is_none());
@@ -40,10 +40,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         true => connect::settlement(tx, command.creator_id, command.seller_terms)?,
         false => None,
     };
-    let main_drop_id = match command.main_drop_id {
-        Some(id) if state_version::current(tx)? >= 4 => Some(id),
-        _ => None,
-    };
+    let main_drop_id = command.main_drop_id.filter(|_| Feature::EarlyAccess.is_in(state_version));
     let stock = initial_stock(command.items);
     let mut drop = Drop {
         id: command.drop_id,
@@ -63,8 +60,8 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         waitlisted_items: None,
         time_zone,
         terms,
-        offer_ms,
-        has_ledger: is_version_3.then_some(true),
+        options: DropOptions::default().changed_by(options),
+        has_ledger: Feature::StockLedger.is_in(state_version).then_some(true),
         seller_details: seller_details::for_drop(tx, command.creator_id)?,
         set_aside: None,
         takedown: None,
@@ -101,22 +98,11 @@ pub(super) fn items_are_well_formed(view: &dyn View, items: &[NewItem]) -> Resul
 /// `BadField`.
 pub(super) fn storable_time_zone(view: &dyn View, name: Option<String>) -> Result<Option<String>, ApplyError> {
     let Some(name) = name else { return Ok(None) };
-    if state_version::current(view)? < 3 {
+    if !Feature::TimeZones.is_active(view)? {
         return Ok(None);
     }
     ensure((1..=ZONE_MAX).contains(&name.len()), Rejection::BadField)?;
     Ok(Some(name))
-}
-
-/// The duration of offers to store with a drop: `None` before state version 3, like [`storable_time_zone`]. Rejects:
-/// `BadField`.
-pub(super) fn storable_offer_ms(view: &dyn View, offer_ms: Option<u64>) -> Result<Option<u64>, ApplyError> {
-    let Some(offer_ms) = offer_ms else { return Ok(None) };
-    if state_version::current(view)? < 3 {
-        return Ok(None);
-    }
-    ensure(OFFER_MS_RANGE.contains(&offer_ms), Rejection::BadField)?;
-    Ok(Some(offer_ms))
 }
 
 /// The terms to store with a drop: those of `before`, changed by `new`. `None` before state version 3, like
@@ -130,7 +116,7 @@ pub(super) fn storable_terms(
     let mut terms = before.cloned().unwrap_or_default();
     if let Some(NewTerms { ships_to, ships_by, tax_rate, seller, verified_email, code, followers_since, per_card }) =
         new
-        && state_version::current(view)? >= 3
+        && Feature::SaleTerms.is_active(view)?
     {
         if let Some(mut ships_to) = ships_to {
             ships_to.sort_by_key(|destination| destination.country);
@@ -159,7 +145,7 @@ pub(super) fn storable_terms(
             terms.followers_since = Some(since).filter(|since| since.0 > 0);
         }
         if let Some(is_limited) = per_card
-            && state_version::current(view)? >= 4
+            && Feature::Claims.is_active(view)?
         {
             terms.per_card = is_limited.then_some(true);
         }
@@ -253,12 +239,19 @@ mod tests {
     #[test]
     fn duration_of_offers_is_stored_since_state_version_3() {
         let mut machine = Machine::with_product();
-        let offering = |n, offer_ms| Command::Schedule(Schedule { offer_ms: Some(offer_ms), ..drop(n) });
+        let offering = |n, offer_ms| {
+            Command::Schedule(Schedule { options: DropOptions::default().offer_ms(Some(offer_ms)), ..drop(n) })
+        };
         machine.run(offering(1, 1)).expect("older programs do not know the field");
         machine.activate_latest_version();
         machine.run(offering(2, 600_000)).expect("ten minutes are allowed");
-        let stored =
-            |n| get(&machine.view, drop(n).drop_id).expect("in-memory reads do not fail").expect("it exists").offer_ms;
+        let stored = |n| {
+            get(&machine.view, drop(n).drop_id)
+                .expect("in-memory reads do not fail")
+                .expect("it exists")
+                .options
+                .offer_ms
+        };
         assert_eq!((stored(1), stored(2)), (None, Some(600_000)));
         for offer_ms in [599_999, 604_800_001] {
             assert_eq!(machine.run(offering(3, offer_ms)), Err(messages::Rejection::BadField.into()));

@@ -2,8 +2,9 @@
 
 use minicbor::{Decode, Encode};
 
+use super::DropOptions;
 use crate::seller_details::SellerDetails;
-use crate::{AccountId, Country, DropId, Money, ProductId, Timestamp};
+use crate::{AccountId, Country, DAY_MS, DropId, Money, ProductId, Timestamp};
 
 /// The maximum number of variants of a drop.
 pub const ITEMS_MAX: usize = 100;
@@ -14,9 +15,7 @@ pub const STOCK_MAX: u64 = 1_000_000_000;
 /// The longest name of a time zone, in bytes. Existing names have at most 32.
 pub const ZONE_MAX: usize = 64;
 /// The allowed range of `hold_ms`: from one second to one day.
-pub const HOLD_MS_RANGE: std::ops::RangeInclusive<u64> = 1_000..=86_400_000;
-/// The allowed range of `offer_ms`: from ten minutes to a week.
-pub const OFFER_MS_RANGE: std::ops::RangeInclusive<u64> = 600_000..=604_800_000;
+pub const HOLD_MS_RANGE: std::ops::RangeInclusive<u64> = 1_000..=DAY_MS;
 /// The maximum number of destinations of a drop.
 pub const DESTINATIONS_MAX: usize = 60;
 /// The longest seller text and the longest reason of a delay, in characters.
@@ -27,7 +26,7 @@ pub const SHIPS_BY_DAYS_MAX: u32 = 7_300;
 /// 100 %, in thousandths of a percent.
 pub const TAX_RATE_MAX: u32 = 100_000;
 /// The longest time from the closing of a draw to its beacon: one day.
-pub const DRAW_GAP_MAX_MS: u64 = 86_400_000;
+pub const DRAW_GAP_MAX_MS: u64 = DAY_MS;
 
 /// The lifecycle phase of a drop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
@@ -118,9 +117,8 @@ pub struct Drop {
     /// Since state version 3. Boxed: most drops have none.
     #[n(16)]
     pub terms: Option<Box<SaleTerms>>,
-    /// How long an offer of the waitlist lasts; `hold_ms`, at least ten minutes, if absent. Since state version 3.
-    #[n(17)]
-    pub offer_ms: Option<u64>,
+    #[cbor(n(17), with = "super::options::encoding", has_nil)]
+    pub options: DropOptions,
     /// Whether its stock ledger has been kept from the beginning. Since state version 3, like the next ones.
     #[n(18)]
     pub has_ledger: Option<bool>,

@@ -10,8 +10,8 @@ use crate::accounts::{self, Right, Role};
 use crate::audit::{Action, Actor, AuditEvent};
 use crate::messages::OperatorIdentity;
 use crate::{
-    AccountId, Command, FatalError, Reply, View, connect, drops, earnings, follows, members, messaging, payments,
-    products, reports, sellers, shipping, state_version, webhooks, withdrawals,
+    AccountId, Command, FatalError, Feature, Reply, View, connect, drops, earnings, follows, members, messaging,
+    payments, products, reports, sellers, shipping, state_version, webhooks, withdrawals,
 };
 
 /// The audit event of a command, to be recorded if it changes something and [`took_effect`]. Reads nothing but the
@@ -24,7 +24,9 @@ pub(super) fn event_for(
     // Before state version 2, names in certificates are not recorded.
     let unnamed = OperatorIdentity::token();
     let operator = match operator {
-        Some(OperatorIdentity { certificate: Some(_), .. }) if state_version::current(view)? < 2 => Some(&unnamed),
+        Some(OperatorIdentity { certificate: Some(_), .. }) if !Feature::CertificateNames.is_active(view)? => {
+            Some(&unnamed)
+        }
         operator => operator,
     };
     Ok(match command {
@@ -207,8 +209,8 @@ fn product_event(view: &dyn View, command: &products::Command) -> Result<AuditEv
                 ("price", it.price.is_some()),
                 ("tags", it.tags.is_some()),
                 // Older programs do not know the field.
-                ("pictures", it.pictures.is_some() && state_version::current(view)? >= 3),
-                ("draft", it.draft.is_some() && state_version::current(view)? >= 4),
+                ("pictures", it.pictures.is_some() && Feature::Pictures.is_active(view)?),
+                ("draft", it.draft.is_some() && Feature::Drafts.is_active(view)?),
             ]);
             of(it.creator_id, Action::ProductEdited, it.product_id, fields)
         }
@@ -224,18 +226,18 @@ fn drop_event(view: &dyn View, command: &drops::Command) -> Result<AuditEvent, F
             event(Actor::Account(it.creator_id), Action::DropScheduled, it.drop_id, it.product_id.to_string())
         }
         Edit(it) => {
-            // Older programs do not know the last two fields.
-            let is_version_3 = state_version::current(view)? >= 3;
-            let fields = field_names([
+            let version = state_version::current(view)?;
+            let fields = [
                 ("starts_at", it.starts_at.is_some()),
                 ("ends_at", it.ends_at.is_some()),
                 ("items", it.items.is_some()),
                 ("per_customer_limit", it.per_customer_limit.is_some()),
                 ("hold_ms", it.hold_ms.is_some()),
                 ("low_stock_threshold", it.low_stock_threshold.is_some()),
-                ("terms", it.terms.is_some() && is_version_3),
-                ("offer_ms", it.offer_ms.is_some() && is_version_3),
-            ]);
+                ("terms", it.terms.is_some() && Feature::SaleTerms.is_in(version)),
+            ];
+            let options = it.options.rules().map(|rule| (rule.name, rule.feature.is_in(version)));
+            let fields = field_names(fields.into_iter().chain(options));
             event(Actor::Account(it.creator_id), Action::DropEdited, it.drop_id, fields)
         }
         Restock(it) => {
@@ -358,7 +360,7 @@ fn payment_event(
         Refund(it) => {
             let what = match (it.units, it.amount) {
                 // Older programs do not know the field.
-                (Some(units), _) if state_version::current(view)? >= 3 => format!("units={units}"),
+                (Some(units), _) if Feature::PartialRefunds.is_active(view)? => format!("units={units}"),
                 (_, Some(amount)) => format!("amount={amount}"),
                 (_, None) => "amount=all".to_owned(),
             };
@@ -454,7 +456,7 @@ fn messaging_event(
 }
 
 /// The names of the fields that are set.
-fn field_names<const FIELDS: usize>(fields: [(&str, bool); FIELDS]) -> String {
+fn field_names(fields: impl IntoIterator<Item = (&'static str, bool)>) -> String {
     let names: Vec<&str> = fields.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| name).collect();
     names.join(" ")
 }

@@ -8,8 +8,8 @@ use livedrop_domain::accounts::{
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::{ApiKeyId, Timestamp};
 
-use crate::tests::golden::state::request;
-use crate::tests::golden::values::{self, BUYER, CREATOR, NOW};
+use crate::golden::state::request;
+use crate::golden::values::{self, BUYER, CREATOR, NOW};
 
 const KEY: ApiKeyId = ApiKeyId::from_u128(0x0be1);
 

@@ -10,9 +10,9 @@ use livedrop_domain::{
     AccountId, Command, InvitationId, MailId, MemView, Rejection, WriteBuffer, apply, keys, members, sample_shop,
 };
 
-use crate::tests::golden::file::{check_bytes, hex};
-use crate::tests::golden::state::request;
-use crate::tests::golden::values::{CREATOR, NOW};
+use crate::golden::file::{check_bytes, hex};
+use crate::golden::state::request;
+use crate::golden::values::{CREATOR, NOW};
 
 const PERSON: InvitationId = InvitationId::from_u128(7);
 

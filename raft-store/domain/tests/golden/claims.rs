@@ -12,8 +12,8 @@ use livedrop_domain::{
     waitlist,
 };
 
-use crate::tests::golden::file::{check, check_bytes, hex};
-use crate::tests::golden::{self, money, shipping, values};
+use crate::golden::file::{check, check_bytes, hex};
+use crate::golden::{self, money, shipping, values};
 
 pub fn order() -> Order {
     let claims = Claims { units: 2, mailbox: Digest([0xc1; 16]), card: Some(Digest([0xca; 16])) };

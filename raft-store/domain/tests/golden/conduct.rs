@@ -10,8 +10,8 @@ use livedrop_domain::{
     AccountId, Command, MemView, OrderId, Request, WriteBuffer, apply, codec, drops, keys, members, products,
 };
 
-use crate::tests::golden::file::{check, check_bytes, hex};
-use crate::tests::golden::{money, values};
+use crate::golden::file::{check, check_bytes, hex};
+use crate::golden::{money, values};
 
 /// A buyer whose payment for all units was declined.
 pub fn shop() -> MemView {

@@ -9,10 +9,10 @@ use livedrop_domain::{
     self as domain, Country, Currency, MemView, WriteBuffer, apply, drops, keys, members, payments, sandbox,
 };
 
-use crate::tests::golden::file::{check, check_bytes, hex};
-use crate::tests::golden::state::request;
-use crate::tests::golden::values::{self, BUYER, CREATOR, NOW, ORDER};
-use crate::tests::golden::{money, sandbox as sandbox_values};
+use crate::golden::file::{check, check_bytes, hex};
+use crate::golden::state::request;
+use crate::golden::values::{self, BUYER, CREATOR, NOW, ORDER};
+use crate::golden::{money, sandbox as sandbox_values};
 
 fn country() -> Country {
     "DE".parse().expect("two letters")

@@ -9,13 +9,12 @@ use livedrop_domain::members::{self, ActivateVersion};
 use livedrop_domain::merkle::Tree;
 use livedrop_domain::orders::{self, Unlock};
 use livedrop_domain::scheduler::Tick;
-use livedrop_domain::{self as domain, AliasId, DropId, OrderId, Timestamp};
+use livedrop_domain::{self as domain, AliasId, DropId, HOUR_MS, OrderId, Timestamp};
 
-use crate::tests::golden::state::request;
-use crate::tests::golden::values::{self, BUYER, CREATOR, DROP, NOW, ORDER, VERSION};
+use crate::golden::state::request;
+use crate::golden::values::{self, BUYER, CREATOR, DROP, NOW, ORDER, VERSION};
 
 const ALIAS: AliasId = AliasId::from_u128(0x0ad1);
-const HOUR_MS: u64 = 60 * 60 * 1_000;
 
 pub fn commands() -> Vec<domain::Command> {
     vec![

@@ -3,8 +3,8 @@
 use livedrop_domain::drops::{self, Drop, Schedule};
 use livedrop_domain::{DropId, Rejection};
 
-use crate::tests::golden::file::check;
-use crate::tests::golden::values;
+use crate::golden::file::check;
+use crate::golden::values;
 
 pub fn rejections() -> Vec<Rejection> {
     vec![drops::Rejection::BadEarlyAccess.into()]

@@ -10,10 +10,10 @@ use livedrop_domain::{
     sample_shop,
 };
 
-use crate::tests::golden::file::{check, check_bytes, hex};
-use crate::tests::golden::money;
-use crate::tests::golden::state::request;
-use crate::tests::golden::values::{BUYER, CREATOR, NOW};
+use crate::golden::file::{check, check_bytes, hex};
+use crate::golden::money;
+use crate::golden::state::request;
+use crate::golden::values::{BUYER, CREATOR, NOW};
 
 pub fn commands() -> Vec<domain::Command> {
     let Payout { amount, livemode, reference, number, .. } = payout();

@@ -5,7 +5,7 @@ use livedrop_domain::follows::{self, Counts, Edge, Follow, Unfollow};
 use livedrop_domain::notifications::{self, Inbox, KINDS, Kind, MarkRead, Notification, SetPreferences};
 use livedrop_domain::{Command, Event, Rejection, Reply, drops};
 
-use crate::tests::golden::values::{BUYER, CREATOR, DROP, NOW, VERSION};
+use crate::golden::values::{BUYER, CREATOR, DROP, NOW, VERSION};
 
 pub fn commands() -> Vec<Command> {
     let (follower_id, creator_id) = (BUYER, CREATOR);

@@ -2,11 +2,11 @@
 
 use livedrop_domain::handles::{self, Handles, Set};
 use livedrop_domain::scheduler::Tick;
-use livedrop_domain::{AccountId, Command, MemView, Rejection, Reply, keys};
+use livedrop_domain::{AccountId, Command, MemView, Rejection, Reply, keys, members};
 
 use super::file::{check_bytes, hex};
 use super::values::CREATOR;
-use crate::state_machine::testing::Machine;
+use livedrop_domain::state_machine::testing::Machine;
 
 pub fn commands() -> Vec<Command> {
     vec![Set { creator_id: CREATOR, handle: "ada".into(), name_keys: Some([1, 2]) }.into()]
@@ -24,7 +24,7 @@ pub fn rejections() -> Vec<Rejection> {
 /// A creator who has changed the handle, and a product with a slug.
 pub fn shop() -> MemView {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
+    machine.run(members::ActivateVersion { version: 4 }).expect("the version is supported");
     machine.run(Tick::new(1_000).with_backfill()).expect("ticks succeed");
     let set = Set { creator_id: AccountId::from_u128(1), handle: "ada".into(), name_keys: None };
     machine.run(set).expect("the handle is free");

@@ -5,7 +5,7 @@ use livedrop_domain::members::{
 };
 use livedrop_domain::{self as domain};
 
-use crate::tests::golden::values::{NOW, VERSION, member};
+use crate::golden::values::{NOW, VERSION, member};
 
 pub fn commands() -> Vec<domain::Command> {
     vec![

@@ -11,8 +11,8 @@ use livedrop_domain::messaging::{
 use livedrop_domain::shipping::SealedAddress;
 use livedrop_domain::{self as domain, InvitationId, MailId};
 
-use crate::tests::golden::state::request;
-use crate::tests::golden::values::{self, BUYER, CREATOR, DROP, NOW, ORDER};
+use crate::golden::state::request;
+use crate::golden::values::{self, BUYER, CREATOR, DROP, NOW, ORDER};
 
 const MAIL: MailId = MailId::from_u128(0x07a1);
 const INVITATION: InvitationId = InvitationId::from_u128(0x08b1);

@@ -1,7 +1,7 @@
 //! Golden files with the encoding of everything that is stored or sent: logs and rows must stay readable by all later
 //! versions.
 //!
-//! `UPDATE_GOLDEN=1 cargo nextest run tests::golden` updates the files. A changed line is an incompatible
+//! `UPDATE_GOLDEN=1 cargo nextest run golden::` updates the files. A changed line is an incompatible
 //! change for running clusters; a new line is a new message or row. See `codec.rs` for the rules.
 
 mod accounts;

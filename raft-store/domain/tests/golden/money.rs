@@ -7,7 +7,7 @@ use livedrop_domain::payments::{
     ReportGateway, ReportRefund, RequestRefund, SettingSource, ShopGateway, Stage,
 };
 
-use crate::tests::golden::values::{BUYER, CREATOR, NOW, ORDER, VERSION, order, place};
+use crate::golden::values::{BUYER, CREATOR, NOW, ORDER, VERSION, order, place};
 
 pub fn commands() -> Vec<Command> {
     let result = Outcome::Created { intent_id: "pi_1".into() };

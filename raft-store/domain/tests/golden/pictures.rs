@@ -7,8 +7,8 @@ use livedrop_domain::pictures::{
 use livedrop_domain::profiles::{self, Profile, Set};
 use livedrop_domain::{self as domain, PictureId, ProductId, products};
 
-use crate::tests::golden::state::request;
-use crate::tests::golden::values::{self, CREATOR, NOW, VERSION};
+use crate::golden::state::request;
+use crate::golden::values::{self, CREATOR, NOW, VERSION};
 
 pub const PICTURE: PictureId = PictureId::from_u128(0x09c1);
 pub const OTHER_PICTURE: PictureId = PictureId::from_u128(0x09c2);

@@ -6,13 +6,13 @@ use livedrop_domain::payments::{self, ItemizedRefund, Refund, RefundItems};
 use livedrop_domain::shipping::{
     self, CorrectAddress, CorrectShipment, Correction, CorrectionKind, NewParcel, Shipment, UndoShipment,
 };
-use livedrop_domain::{AccountId, Command, DropId, Event, MemView, Rejection, Reply, keys, sample_shop};
+use livedrop_domain::{AccountId, Command, DropId, Event, MemView, Rejection, Reply, keys, members, sample_shop};
 
-use crate::state_machine::testing::Machine;
-use crate::tests::golden::file::{check, check_bytes, hex};
-use crate::tests::golden::shipping::{shipment, stored_address};
-use crate::tests::golden::values::{BUYER, CREATOR, NOW, ORDER};
-use crate::tests::golden::{earnings, money};
+use crate::golden::file::{check, check_bytes, hex};
+use crate::golden::shipping::{shipment, stored_address};
+use crate::golden::values::{BUYER, CREATOR, NOW, ORDER};
+use crate::golden::{earnings, money};
+use livedrop_domain::state_machine::testing::Machine;
 
 pub fn commands() -> Vec<Command> {
     let (creator_id, order_id, Shipment { carrier, number, link, .. }) = (CREATOR, ORDER, shipment());
@@ -52,7 +52,7 @@ pub fn events() -> Vec<Event> {
 /// A shop with a corrected shipment, whose buyer was renamed and has more orders than one entry marks as changed.
 pub fn shop() -> MemView {
     let mut machine = Machine::with_parcels(60);
-    machine.activate_latest_version();
+    machine.run(members::ActivateVersion { version: 4 }).expect("the version is supported");
     let (account_id, creator_id) = (machine.buyer(1), AccountId::from_u128(1));
     machine.run(accounts::Register { account_id, ..sample_shop::account(7, Role::Buyer) }).expect("the id is free");
     let order_id = machine.paid_parcel(1, 1, 1).0.id;

@@ -6,7 +6,7 @@ use livedrop_domain::sandbox::{
 };
 use livedrop_domain::{self as domain, Currency, Money};
 
-use crate::tests::golden::values::{NOW, ORDER};
+use crate::golden::values::{NOW, ORDER};
 
 const ID: IntentId = IntentId::from_bytes([0x99; 16]);
 const REFUND: RefundId = RefundId::from_bytes([0xaa; 16]);

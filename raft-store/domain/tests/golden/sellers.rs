@@ -7,13 +7,14 @@ use livedrop_domain::sellers::{
     Register, Rejection, Rename, Reply, Restore, Seller, Subject, TakeDown, Takedown,
 };
 use livedrop_domain::{
-    self as domain, DropId, MemView, ProductId, SessionId, accounts, drops, keys, pictures, products, sample_shop,
+    self as domain, DropId, MemView, ProductId, SessionId, accounts, drops, keys, members, pictures, products,
+    sample_shop,
 };
 
 use super::file::{check, check_bytes, hex};
 use super::pictures::PICTURE;
 use super::values::{self, CREATOR, NOW};
-use crate::state_machine::testing::Machine;
+use livedrop_domain::state_machine::testing::Machine;
 
 const DROP: DropId = DropId::from_u128(0x0d01);
 const PRODUCT: Subject = Subject::Product(ProductId::from_u128(0x0b01));
@@ -96,7 +97,7 @@ fn rows_of_sellers_keep_their_bytes() {
 /// A shop with every kind of row of this module, in the middle of the takedown of a product with many drops.
 pub fn shop() -> MemView {
     let mut machine = Machine::with_creator();
-    machine.activate_latest_version();
+    machine.run(members::ActivateVersion { version: 4 }).expect("the version is supported");
     let product = products::Create { pictures: Some(vec![PICTURE]), ..sample_shop::product(1, 1) };
     let file = pictures::PictureFile { hash: [7; 32], bytes: 100, width: 40, height: 30, in_bucket: false };
     let subject = Subject::Product(product.product_id);

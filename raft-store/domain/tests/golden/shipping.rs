@@ -10,9 +10,9 @@ use livedrop_domain::shipping::{
 };
 use livedrop_domain::{self as domain, Country, DropId, OrderId, members};
 
-use crate::tests::golden::money;
-use crate::tests::golden::state::request;
-use crate::tests::golden::values::{self, BUYER, CREATOR, NOW, ORDER, VERSION};
+use crate::golden::money;
+use crate::golden::state::request;
+use crate::golden::values::{self, BUYER, CREATOR, NOW, ORDER, VERSION};
 
 pub fn commands() -> Vec<domain::Command> {
     let changes = vec![

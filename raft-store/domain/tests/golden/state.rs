@@ -10,16 +10,16 @@ use livedrop_domain::payments::{self, Pay, PlaceAndPay, Report};
 use livedrop_domain::restore_marker::RestoreMarker;
 use livedrop_domain::scheduler::Tick;
 use livedrop_domain::{
-    Applied, Command, DropId, Idempotency, MemView, OrderId, ProductId, Request, WebhookId, WriteBuffer, apply, cdn,
-    codec, event_log, follows, idempotency_record, members, notifications, products, restore_marker, sandbox, webhooks,
+    Applied, Command, DropId, HOUR_MS, Idempotency, MemView, OrderId, ProductId, Request, WebhookId, WriteBuffer,
+    apply, cdn, codec, event_log, follows, idempotency_record, members, notifications, products, restore_marker,
+    sandbox, webhooks,
 };
 
-use crate::tests::golden::file::{check_bytes, hex};
-use crate::tests::golden::values::{self, BUYER, NOW};
-use crate::tests::golden::{self, draws, messaging, money, pictures, shipping, waitlist};
+use crate::golden::file::{check_bytes, hex};
+use crate::golden::values::{self, BUYER, NOW};
+use crate::golden::{self, draws, messaging, money, pictures, shipping, waitlist};
 
 const KEY: Idempotency = Idempotency { account: BUYER, key_hash: [0x11; 16], body_hash: [0x22; 16] };
-const HOUR_MS: u64 = 60 * 60 * 1_000;
 
 /// Entries that together write every kind of row: everything else; a partial tick an hour later; payments; waitlists; a
 /// disabled account; trimming and backfill; members; parcels; messages; pictures; a draw; its closing; what people manage

@@ -8,9 +8,9 @@ use livedrop_domain::{
     AccountId, Command, Event, MemView, WriteBuffer, apply, follows, keys, members, notifications, sample_shop,
 };
 
-use crate::tests::golden::file::{check_bytes, hex};
-use crate::tests::golden::state::request;
-use crate::tests::golden::values::{CREATOR, DROP, NOW};
+use crate::golden::file::{check_bytes, hex};
+use crate::golden::state::request;
+use crate::golden::values::{CREATOR, DROP, NOW};
 
 pub fn commands() -> Vec<Command> {
     vec![SetCreatorChannels { account_id: CREATOR, mail_off: 1 << 25, push_off: 1 << 26 }.into()]

@@ -19,7 +19,7 @@ use livedrop_domain::{
     Reply, Request, SessionId, Timestamp, payments,
 };
 
-use crate::tests::golden::{self, draws, follows, money, pictures};
+use crate::golden::{self, draws, follows, money, pictures};
 
 pub const NOW: Timestamp = Timestamp(1_790_000_000_000);
 pub const CREATOR: AccountId = AccountId::from_u128(0x01a1);
@@ -215,7 +215,7 @@ pub fn requests() -> Vec<(&'static str, Request)> {
         expected_version: None,
         time_zone: None,
         terms: None,
-        offer_ms: None,
+        options: Default::default(),
         seller_terms: None,
     };
     let (place, edit) = (orders::Command::Place(place()).into(), drops::Command::Edit(edit).into());
@@ -336,7 +336,7 @@ pub fn schedule() -> Schedule {
         low_stock_threshold: 10,
         time_zone: None,
         terms: None,
-        offer_ms: None,
+        options: Default::default(),
         draw: None,
         seller_terms: None,
         main_drop_id: None,
@@ -384,7 +384,7 @@ pub fn edit_with_terms() -> drops::Edit {
 
 pub fn schedule_with_offers() -> Schedule {
     let terms = Some(new_terms_for_confirmed_addresses());
-    Schedule { terms, offer_ms: Some(86_400_000), ..schedule_in_a_time_zone() }
+    Schedule { terms, options: drops::DropOptions::default().offer_ms(Some(86_400_000)), ..schedule_in_a_time_zone() }
 }
 
 /// With all optional fields.
@@ -395,7 +395,7 @@ pub fn schedule_with_draw() -> Schedule {
 
 pub fn edit_with_offers() -> drops::Edit {
     let terms = Some(new_terms_for_confirmed_addresses());
-    drops::Edit { terms, offer_ms: Some(86_400_000), ..edit_in_a_time_zone() }
+    drops::Edit { terms, options: drops::DropOptions::default().offer_ms(Some(86_400_000)), ..edit_in_a_time_zone() }
 }
 
 /// With all optional fields.
@@ -416,7 +416,7 @@ fn edit_drop() -> drops::Edit {
         expected_version: Some(VERSION),
         time_zone: None,
         terms: None,
-        offer_ms: None,
+        options: Default::default(),
         seller_terms: None,
     }
 }
@@ -589,7 +589,7 @@ pub fn drop() -> Drop {
         waitlisted_items: None,
         time_zone: None,
         terms: None,
-        offer_ms: None,
+        options: Default::default(),
         has_ledger: None,
         seller_details: None,
         set_aside: None,
@@ -617,7 +617,7 @@ pub fn drop_with_terms() -> Drop {
 
 pub fn drop_with_offers() -> Drop {
     let terms = Some(sale_terms_for_confirmed_addresses().into());
-    Drop { terms, offer_ms: Some(86_400_000), ..drop_in_a_time_zone() }
+    Drop { terms, options: drops::DropOptions::default().offer_ms(Some(86_400_000)), ..drop_in_a_time_zone() }
 }
 
 /// A drop with all optional fields.

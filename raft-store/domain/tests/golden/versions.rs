@@ -6,7 +6,7 @@ use livedrop_domain::payments::Payment;
 use livedrop_domain::{Command, codec, drops};
 use minicbor::{Decode, Encode};
 
-use crate::tests::golden::{
+use crate::golden::{
     accounts, draws, follows, members, messaging, money, pictures, sandbox, shipping, values, waitlist, webhooks,
 };
 

@@ -7,8 +7,8 @@ use livedrop_domain::payments::{self, Cancel};
 use livedrop_domain::waitlist::{Command, Event, Join, Leave, Rejection, Reply, Waiter, Waitlist, WaitlistEntry};
 use livedrop_domain::{self as domain, AccountId, DropId, OrderId};
 
-use crate::tests::golden::state::request;
-use crate::tests::golden::values::{self, BUYER, CREATOR, DROP, NOW, ORDER};
+use crate::golden::state::request;
+use crate::golden::values::{self, BUYER, CREATOR, DROP, NOW, ORDER};
 
 pub fn commands() -> Vec<domain::Command> {
     vec![Command::Join(join()).into(), Command::Leave(leave()).into()]

@@ -6,7 +6,7 @@ use livedrop_domain::webhooks::{
 };
 use livedrop_domain::{self as domain, WebhookId};
 
-use crate::tests::golden::values::{CREATOR, NOW};
+use crate::golden::values::{CREATOR, NOW};
 
 pub const ENDPOINT: WebhookId = WebhookId::from_u128(0x06f1);
 const VERSION: u64 = 1_284;

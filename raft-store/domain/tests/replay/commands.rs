@@ -1,6 +1,6 @@
 //! Random commands of all modules, with few different ids, so that they interact.
 //!
-//! Some values are placeholders that [`crate::tests::replay::log::Leader`] resolves when the request is made: the times
+//! Some values are placeholders that [`crate::replay::log::Leader`] resolves when the request is made: the times
 //! of drops are relative to it, and versions, payment attempts and webhook events refer to the current state.
 
 mod accounts;
@@ -40,7 +40,7 @@ pub use sandbox::intent;
 pub use shipping::paid_order;
 pub use webhooks::endpoint;
 
-use crate::tests::replay::payment_commands;
+use crate::replay::payment_commands;
 
 /// A placeholder for the current version, cursor, attempt or session epoch.
 pub const CURRENT_VERSION: u64 = 0;
@@ -188,7 +188,7 @@ pub fn schedule(n: u128) -> BoxedStrategy<drops::Schedule> {
             low_stock_threshold: numbers.2,
             time_zone: (numbers.2 == 3).then(|| "Europe/Berlin".into()),
             terms,
-            offer_ms: (numbers.2 == 2).then_some(86_400_000),
+            options: drops::DropOptions::default().offer_ms((numbers.2 == 2).then_some(86_400_000)),
             draw: None,
             seller_terms: None,
             main_drop_id: None,
@@ -211,7 +211,7 @@ fn edit_of(drop: drops::Schedule, given: u8, expected_version: Option<u64>) -> d
         expected_version,
         time_zone: drop.time_zone.filter(|_| is_given(5)),
         terms: drop.terms.filter(|_| is_given(6)),
-        offer_ms: drop.offer_ms.filter(|_| is_given(7)),
+        options: if is_given(7) { drop.options } else { drops::DropOptions::default() },
         seller_terms: None,
     }
 }

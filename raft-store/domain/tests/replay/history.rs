@@ -9,7 +9,7 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::strategy::Union;
 
-use crate::tests::replay::commands::{self, commands, register};
+use crate::replay::commands::{self, commands, register};
 
 /// What a leader proposes as one log entry.
 #[derive(Clone)]

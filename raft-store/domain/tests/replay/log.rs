@@ -5,10 +5,10 @@ use livedrop_domain::{
     Command, Request, Timestamp, accounts, cdn, codec, drops, products, reports, webhooks, withdrawals,
 };
 
-use crate::tests::replay::commands::CURRENT_VERSION;
-use crate::tests::replay::history::{Proposal, TestRequest};
-use crate::tests::replay::replica::Replica;
-use crate::tests::replay::targets::{resolve_messaging_target, resolve_shipping_target, resolve_target};
+use crate::replay::commands::CURRENT_VERSION;
+use crate::replay::history::{Proposal, TestRequest};
+use crate::replay::replica::Replica;
+use crate::replay::targets::{resolve_messaging_target, resolve_shipping_target, resolve_target};
 
 /// The time of the first proposal.
 const START: Timestamp = Timestamp(1_000_000_000);

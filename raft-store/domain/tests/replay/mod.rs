@@ -1,6 +1,6 @@
 //! Replaying the same log gives the same state, however it is batched, and all invariants hold after every entry.
 //!
-//! `PROPTEST_CASES=20000 cargo nextest run tests::replay` searches for longer. A failure prints the minimal
+//! `PROPTEST_CASES=20000 cargo nextest run replay::` searches for longer. A failure prints the minimal
 //! failing history, and its seed is stored in `tests/replay/mod.seeds`.
 
 mod commands;
@@ -21,17 +21,17 @@ use expect_test::expect_file;
 use livedrop_domain::orders::Order;
 use livedrop_domain::payments::{self, Payment};
 use livedrop_domain::scheduler::Tick;
-use livedrop_domain::{Applied, Command, Outcome, Rejection, Reply, Timestamp, invariants, keys, scheduler};
+use livedrop_domain::{Applied, Command, DAY_MS, Outcome, Rejection, Reply, Timestamp, invariants, keys, scheduler};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 
-use crate::tests::proptest_config;
-use crate::tests::replay::history::{TestRequest, history};
-use crate::tests::replay::ledgers::Ledgers;
-use crate::tests::replay::log::{Leader, LogEntry, log_of, play, rebatch};
-use crate::tests::replay::replica::Replica;
+use crate::proptest_config;
+use crate::replay::history::{TestRequest, history};
+use crate::replay::ledgers::Ledgers;
+use crate::replay::log::{Leader, LogEntry, log_of, play, rebatch};
+use crate::replay::replica::Replica;
 
 proptest! {
     #![proptest_config(proptest_config())]
@@ -208,8 +208,6 @@ fn variant_name(message: &impl Debug) -> String {
 fn later_ms() -> impl Strategy<Value = u64> {
     prop_oneof![3 => 0..100_000_000_u64, 1 => 600_000_000..700_000_000_u64, 1 => 7_700_000_000..7_900_000_000_u64]
 }
-
-const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// How a key was decided, as observed by the test.
 #[derive(Debug)]

@@ -33,8 +33,8 @@ use livedrop_domain::{
     webhooks,
 };
 
-use crate::tests::replay::log::LogEntry;
-use crate::tests::replay::replica::Replica;
+use crate::replay::log::LogEntry;
+use crate::replay::replica::Replica;
 
 /// Removes requests that refer to a version or a log index.
 pub fn without_versioned_requests(mut log: Vec<LogEntry>) -> Vec<LogEntry> {

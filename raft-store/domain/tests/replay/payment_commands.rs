@@ -9,8 +9,8 @@ use livedrop_domain::payments::{
 use proptest::option;
 use proptest::prelude::*;
 
-use crate::tests::replay::commands::{self, any_place_order, buyer, creator};
-use crate::tests::replay::targets::{LATEST_ATTEMPT, PLACEHOLDER_ID};
+use crate::replay::commands::{self, any_place_order, buyer, creator};
+use crate::replay::targets::{LATEST_ATTEMPT, PLACEHOLDER_ID};
 
 pub fn command() -> BoxedStrategy<Command> {
     prop_oneof![

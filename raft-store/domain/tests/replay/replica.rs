@@ -2,7 +2,7 @@
 
 use livedrop_domain::{Applied, MemView, WriteBuffer, apply};
 
-use crate::tests::replay::log::LogEntry;
+use crate::replay::log::LogEntry;
 
 /// A row written by an apply batch: its key, and its value, or `None` if it was deleted.
 pub type Written = (Vec<u8>, Option<Vec<u8>>);

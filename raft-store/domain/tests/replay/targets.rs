@@ -4,8 +4,8 @@ use livedrop_domain::orders::{Order, Status};
 use livedrop_domain::payments::{self, Command, Outcome, Payment, RefundOutcome, Stage};
 use livedrop_domain::{AccountId, OrderId, accounts, codec, keys, messaging, shipping};
 
-use crate::tests::replay::commands::CURRENT_VERSION;
-use crate::tests::replay::replica::Replica;
+use crate::replay::commands::CURRENT_VERSION;
+use crate::replay::replica::Replica;
 
 /// Order ids from here on are placeholders for an order that the command applies to.
 pub const PLACEHOLDER_ID: u128 = 1_000;

@@ -91,7 +91,7 @@ pub fn drop_with_draw() -> impl Strategy<Value = Schedule> {
             low_stock_threshold: 0,
             time_zone: None,
             terms,
-            offer_ms: None,
+            options: Default::default(),
             draw: Some(Box::new(draw)),
             seller_terms: None,
             main_drop_id: None,

@@ -7,7 +7,7 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::tests::replay::targets::LATEST_ATTEMPT;
+use crate::replay::targets::LATEST_ATTEMPT;
 
 pub fn guest_commands() -> BoxedStrategy<AnyCommand> {
     let mail_id = || (1_000..1_100_u128).prop_map(MailId::from_u128);

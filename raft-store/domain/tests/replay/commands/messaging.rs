@@ -16,7 +16,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 
 use super::{CURRENT_VERSION, drop_id, order_id};
-use crate::tests::replay::targets::{LATEST_ATTEMPT, PLACEHOLDER_ID};
+use crate::replay::targets::{LATEST_ATTEMPT, PLACEHOLDER_ID};
 
 pub fn messaging_commands() -> BoxedStrategy<AnyCommand> {
     prop_oneof![

@@ -13,7 +13,7 @@ use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 
 use super::{CURRENT_VERSION, buyer, creator, draws};
-use crate::tests::replay::targets::PLACEHOLDER_ID;
+use crate::replay::targets::PLACEHOLDER_ID;
 
 pub fn shipping_commands() -> BoxedStrategy<AnyCommand> {
     let parcels = prop_oneof![

@@ -1,0 +1,164 @@
+//! Maps a drop's options between the API and the domain, for creating, editing, reading and duplicating.
+//!
+//! No pattern or literal here has `..`, so a new option does not compile until it is mapped in both directions.
+
+use std::ops::RangeInclusive;
+
+use livedrop_domain::Feature;
+use livedrop_domain::drops::{Drop, DropOptions};
+use livedrop_proto::input::{format_day, format_percent};
+use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
+use livedrop_schema::format;
+
+use super::terms::{RequestedTerms, destination_shapes};
+use crate::rest::AppState;
+use crate::rest::problem::{Problem, from_to};
+use crate::rest::validation::Validator;
+
+/// The options of a request, as the commands group them.
+pub struct Requested {
+    pub hold_ms: Option<u64>,
+    pub options: DropOptions,
+    /// Not checked yet, because that needs the price.
+    pub terms: RequestedTerms,
+}
+
+/// Converts the options of a request, and records the invalid ones. Fails if one needs a feature that is not active.
+pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) -> Result<Requested, Problem> {
+    let ApiOptions {
+        hold_seconds,
+        offer_seconds,
+        ships_to,
+        ships_by,
+        tax_percent,
+        seller,
+        verified_email,
+        protected,
+        access_code,
+        followers_since,
+    } = given;
+    let hold_ms = checked_ms(validator, hold_seconds, ApiOptions::HOLD_SECONDS, "/hold_seconds");
+    let offer_ms = checked_ms(validator, offer_seconds, ApiOptions::OFFER_SECONDS, "/offer_seconds");
+    let options = DropOptions {
+        // Left out and not refused, because a new drop gets it by default.
+        offer_ms: offer_ms.filter(|_| state.is_active(Feature::OfferDuration)),
+    };
+    // Older nodes could not decode the command.
+    for rule in options.rules() {
+        state.require(rule.feature)?;
+    }
+    let terms = RequestedTerms {
+        ships_to,
+        ships_by,
+        tax_percent,
+        seller,
+        verified_email,
+        protected,
+        access_code,
+        followers_since,
+    };
+    Ok(Requested { hold_ms, options, terms })
+}
+
+/// The options that a request for this drop would have.
+fn to_api(drop: &Drop) -> ApiOptions {
+    let DropOptions { offer_ms } = &drop.options;
+    let terms = drop.terms.as_deref();
+    ApiOptions {
+        hold_seconds: Some(seconds(drop.hold_ms)),
+        offer_seconds: offer_ms.map(seconds),
+        ships_to: terms.filter(|_| drop.ships()).map(|terms| destination_shapes(terms, drop.unit_price)),
+        ships_by: terms.and_then(|terms| terms.ships_by).map(format_day),
+        tax_percent: terms.and_then(|terms| terms.tax_rate).map(format_percent),
+        seller: terms.and_then(|terms| terms.seller.clone()),
+        verified_email: drop.needs_verified_email().then_some(true),
+        protected: drop.limits_cards().then_some(true),
+        // Only its digest is stored.
+        access_code: None,
+        followers_since: terms.and_then(|terms| terms.followers_since).map(format::time),
+    }
+}
+
+/// The options that a duplicate copies: all but the dates of this sale.
+pub fn for_duplicate(drop: &Drop) -> ApiOptions {
+    let mut options = to_api(drop);
+    options.ships_by = None;
+    options
+}
+
+/// Adds the options that everybody may read to the response for `drop`.
+pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop {
+    let ApiOptions {
+        // The response cannot be built without it.
+        hold_seconds: _,
+        offer_seconds,
+        ships_to,
+        ships_by,
+        tax_percent,
+        seller,
+        verified_email,
+        protected,
+        // The response has `access` for these two.
+        access_code: _,
+        followers_since: _,
+    } = to_api(drop);
+    response.offer_seconds = offer_seconds;
+    response.ships_to = ships_to.unwrap_or_default();
+    response.ships_by = ships_by;
+    response.tax_percent = tax_percent;
+    response.seller = seller;
+    response.verified_email = verified_email;
+    response.protected = protected;
+    response
+}
+
+pub fn seconds(ms: u64) -> u32 {
+    u32::try_from(ms / 1_000).unwrap_or(u32::MAX)
+}
+
+pub fn milliseconds(seconds: u32) -> u64 {
+    u64::from(seconds) * 1_000
+}
+
+fn checked_ms(
+    validator: &mut Validator,
+    seconds: Option<u32>,
+    range: RangeInclusive<u32>,
+    pointer: &str,
+) -> Option<u64> {
+    let seconds = seconds?;
+    let detail = from_to(u64::from(*range.start()), u64::from(*range.end()));
+    validator.ensure(range.contains(&seconds), pointer, detail);
+    Some(milliseconds(seconds))
+}
+
+#[cfg(test)]
+mod tests {
+    use livedrop_domain::drops::{HOLD_MS_RANGE, OFFER_MS_RANGE};
+    use serde_json::json;
+    use utoipa::PartialSchema;
+
+    use super::*;
+
+    #[test]
+    fn ranges_agree_with_the_domain_and_the_schemas() {
+        let create = json!(models::NewDrop::schema());
+        let edit = json!(models::ChangeDrop::schema());
+        for (name, range, in_domain) in [
+            ("hold_seconds", ApiOptions::HOLD_SECONDS, HOLD_MS_RANGE),
+            ("offer_seconds", ApiOptions::OFFER_SECONDS, OFFER_MS_RANGE),
+        ] {
+            assert_eq!(milliseconds(*range.start())..=milliseconds(*range.end()), in_domain, "{name}");
+            for schema in [&create, &edit] {
+                let field = &schema["properties"][name];
+                assert_eq!(field["minimum"].as_f64(), Some(f64::from(*range.start())), "{name}");
+                assert_eq!(field["maximum"].as_f64(), Some(f64::from(*range.end())), "{name}");
+            }
+        }
+        let (shortest, longest) = ApiOptions::ACCESS_CODE_LENGTH.into_inner();
+        assert_eq!(create["properties"]["access_code"]["minLength"], shortest);
+        for schema in [&create, &edit] {
+            assert_eq!(schema["properties"]["access_code"]["maxLength"], longest);
+        }
+    }
+}

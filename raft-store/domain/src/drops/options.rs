@@ -1,0 +1,98 @@
+//! The options of a drop, each declared once for the stored drop, its commands and the audit trail.
+
+pub(super) mod encoding;
+#[cfg(test)]
+mod tests;
+
+use std::ops::RangeInclusive;
+
+use minicbor::{Decode, Encode};
+
+use crate::{DAY_MS, Feature, MINUTE_MS};
+
+/// The allowed range of `offer_ms`.
+pub const OFFER_MS_RANGE: RangeInclusive<u64> = 10 * MINUTE_MS..=7 * DAY_MS;
+
+/// Declares [`DropOptions`], and the methods that go through all its fields.
+macro_rules! drop_options {
+    ($(
+        $(#[$attribute:meta])+
+        $name:ident: $type:ty {
+            feature: $feature:expr,
+            changes_while_selling: $changes_while_selling:expr,
+            is_valid: $is_valid:expr,
+        }
+    )+) => {
+        /// The optional settings of a [`Drop`](super::Drop), which [`Schedule`](super::Schedule) and
+        /// [`Edit`](super::Edit) set.
+        ///
+        /// In a command, an absent option does not change, and a valid empty value (`false`, 0, `""`) removes it.
+        #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+        pub struct DropOptions {
+            $($(#[$attribute])+ pub $name: Option<$type>,)+
+        }
+
+        impl DropOptions {
+            $(
+                /// Sets this option. Unlike a struct literal, a call still compiles when options are added.
+                pub fn $name(mut self, value: Option<$type>) -> Self {
+                    self.$name = value;
+                    self
+                }
+            )+
+
+            /// The rules of the options that are present.
+            pub fn rules(&self) -> impl Iterator<Item = OptionRule> {
+                let rules = [$(self.$name.is_some().then_some(OptionRule {
+                    name: stringify!($name),
+                    feature: $feature,
+                    changes_while_selling: $changes_while_selling,
+                })),+];
+                rules.into_iter().flatten()
+            }
+
+            /// Without the options that this state version ignores.
+            pub(super) fn known_in(self, version: u32) -> Self {
+                DropOptions { $($name: self.$name.filter(|_| $feature.is_in(version)),)+ }
+            }
+
+            pub(super) fn are_valid(&self) -> bool {
+                $(self.$name.as_ref().is_none_or($is_valid))&&+
+            }
+
+            /// These stored options after a command.
+            pub(super) fn changed_by(self, change: Self) -> Self {
+                DropOptions { $($name: change.$name.or(self.$name).filter(|value| *value != <$type>::default()),)+ }
+            }
+        }
+    };
+}
+
+// Append new options: the audit trail lists them in this order, and is hashed.
+drop_options! {
+    /// How long an offer of the waitlist lasts; `hold_ms`, at least ten minutes, if absent. Open offers keep their end
+    /// when it changes.
+    #[n(0)]
+    offer_ms: u64 {
+        feature: Feature::OfferDuration,
+        changes_while_selling: true,
+        is_valid: |ms| OFFER_MS_RANGE.contains(ms),
+    }
+}
+
+/// When an option can be set.
+#[derive(Debug, Clone, Copy)]
+pub struct OptionRule {
+    /// The option's name in the audit trail.
+    pub name: &'static str,
+    /// No command with the option may be proposed before this is active.
+    pub feature: Feature,
+    pub changes_while_selling: bool,
+}
+
+impl DropOptions {
+    /// Whether all options that are present can be set after the drop has opened.
+    pub fn can_change_while_selling(&self) -> bool {
+        self.rules().all(|rule| rule.changes_while_selling)
+    }
+}
