@@ -5,17 +5,14 @@ use std::ops::RangeInclusive;
 use jiff::Timestamp;
 use livedrop_proto::input;
 use livedrop_proto::rest::drops::NewItem;
+use livedrop_proto::rest::models::DropOptions;
 use livedrop_texts::{t, text};
 
+use super::field::{Field, MINUTE_SECONDS};
 use super::form::PlanForm;
 use super::rates::Rates;
 use super::stock;
 use crate::studio::field_errors::FieldErrors;
-
-/// The API allows a day for a hold, and a week for an offer of the waitlist.
-const HOLD_MINUTES: RangeInclusive<u64> = 1..=1_440;
-const OFFER_HOURS: RangeInclusive<u64> = 1..=168;
-const CODE_LENGTH: RangeInclusive<usize> = 6..=64;
 
 /// Its methods return `None`, or a stand-in, for input that is empty or invalid: nothing is sent if there are errors.
 pub struct Checker<'a> {
@@ -31,7 +28,7 @@ impl<'a> Checker<'a> {
     }
 
     /// The text of a field, unless it is empty.
-    pub fn given(&self, field: &str) -> Option<&'a str> {
+    pub fn given(&self, field: Field) -> Option<&'a str> {
         Some(self.form.get(field)).filter(|typed| !typed.is_empty())
     }
 
@@ -45,21 +42,47 @@ impl<'a> Checker<'a> {
         count
     }
 
-    fn small_count(&mut self, field: &str, range: RangeInclusive<u64>) -> Option<u32> {
-        self.count(field, self.given(field)?, range).and_then(|count| count.try_into().ok())
+    fn small_count(&mut self, field: Field, range: RangeInclusive<u64>) -> Option<u32> {
+        self.count(field.name(), self.given(field)?, range).and_then(|count| count.try_into().ok())
     }
 
     /// The limit per customer; 0 is none. Released forms that leave the field out mean 1.
     pub fn limit(&mut self) -> u32 {
-        self.small_count("limit", 0..=u64::from(u32::MAX)).unwrap_or(1)
+        self.small_count(Field::Limit, 0..=u64::from(u32::MAX)).unwrap_or(1)
+    }
+
+    /// A duration that is typed as a whole number of units. Unit, range and result are in seconds.
+    pub fn seconds(&mut self, field: Field, unit: u32, range: RangeInclusive<u32>) -> Option<u32> {
+        let units = u64::from(range.start().div_ceil(unit))..=u64::from(range.end() / unit);
+        self.small_count(field, units).map(|count| count * unit)
     }
 
     pub fn hold_seconds(&mut self) -> u32 {
-        self.small_count("hold", HOLD_MINUTES).unwrap_or(10) * 60
+        self.seconds(Field::Hold, MINUTE_SECONDS, DropOptions::HOLD_SECONDS)
+            .unwrap_or(DropOptions::DEFAULT_HOLD_SECONDS)
     }
 
-    pub fn offer_seconds(&mut self) -> Option<u32> {
-        self.small_count("offer", OFFER_HOURS).map(|hours| hours * 3_600)
+    /// The options of a new drop that have one field each.
+    pub fn options(&mut self) -> DropOptions {
+        let mut options = DropOptions::default();
+        for field in Field::ALL {
+            (field.spec().send)(self, &mut options);
+        }
+        options
+    }
+
+    /// The [`options`](Self::options) whose field differs from `current`.
+    pub fn changed_options(&mut self, current: &PlanForm) -> DropOptions {
+        let form = self.form;
+        let mut options = DropOptions::default();
+        for &field in Field::ALL.iter().filter(|&&field| !form.is(field, current.get(field))) {
+            let spec = field.spec();
+            match spec.remove {
+                Some(remove) if !form.has(field) => remove(&mut options),
+                _ => (spec.send)(self, &mut options),
+            }
+        }
+        options
     }
 
     /// A tax rate as the API takes it.
@@ -69,51 +92,39 @@ impl<'a> Checker<'a> {
     }
 
     pub fn tax(&mut self) -> Option<String> {
-        self.percent("tax", self.form.get("tax"))
+        self.percent(Field::Tax.name(), self.form.get(Field::Tax))
     }
 
     pub fn ships_by(&mut self) -> Option<String> {
-        let typed = self.given("ships_by").filter(|_| self.form.is("ships", "yes"))?;
-        let day = self.errors.parsed("ships_by", input::parse_day(typed))?;
+        let typed = self.given(Field::ShipsBy).filter(|_| self.form.is(Field::Ships, "yes"))?;
+        let day = self.errors.parsed(Field::ShipsBy.name(), input::parse_day(typed))?;
         // Somewhere yesterday in UTC is not over yet.
         if i64::from(day) + 1 < self.now.as_second() / 86_400 {
-            self.errors.add("ships_by", t("planner-error-past-day"));
+            self.errors.add(Field::ShipsBy.name(), t("planner-error-past-day"));
         }
         Some(input::format_day(day))
     }
 
     pub fn code(&mut self) -> Option<String> {
-        let code = self.given("code")?;
-        if !CODE_LENGTH.contains(&code.chars().count()) {
-            self.errors.add("code", t("planner-error-code"));
+        let code = self.given(Field::Code)?;
+        if !DropOptions::ACCESS_CODE_LENGTH.contains(&code.chars().count()) {
+            self.errors.add(Field::Code.name(), t("planner-error-code"));
         }
         Some(code.to_owned())
     }
 
     /// Whether the drop is protected. That needs a limit.
     pub fn is_protected(&self, limit: u32) -> bool {
-        self.form.is("protection", "protected") && limit > 0
+        self.form.is(Field::Protection, "protected") && limit > 0
     }
 }
 
 /// The field for the segments of a JSON pointer into a request that had these variants and rates.
 pub fn field_of(form: &PlanForm, items: &[NewItem], rates: &Rates, pointer: &[&str]) -> Option<String> {
     let (name, rest) = pointer.split_first()?;
-    let field = match *name {
-        "items" => return Some(stock::field_of(form, items, rest)),
-        "ships_to" => return Some(rates.field_of(form, rest)),
-        "starts_at" => "starts",
-        "ends_at" => "ends",
-        "draw_at" => "draws",
-        "access_code" => "code",
-        "followers_since" => "since",
-        "per_customer_limit" => "limit",
-        "hold_seconds" => "hold",
-        "offer_seconds" => "offer",
-        "ships_by" => "ships_by",
-        "tax_percent" => "tax",
-        "seller" => "seller",
-        _ => return None,
-    };
-    Some(field.to_owned())
+    match *name {
+        "items" => Some(stock::field_of(form, items, rest)),
+        "ships_to" => Some(rates.field_of(form, rest)),
+        name => Field::for_api_name(name).map(|field| field.name().to_owned()),
+    }
 }

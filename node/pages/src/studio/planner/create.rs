@@ -11,6 +11,7 @@ use livedrop_proto::rest::problem::code;
 use livedrop_texts::t;
 
 use super::check::{Checker, field_of};
+use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::page::{self, Purpose};
 use super::rates::Rates;
@@ -34,11 +35,11 @@ pub async fn show(
 ) -> Result<Page, PageError> {
     context.require_creator()?;
     let given = |name| submitted(&fields, name).filter(|id| !id.is_empty());
-    let original = match given("from") {
+    let original = match given(Field::From.name()) {
         Some(id) => Some(load_original(&context, id).await?),
         None => None,
     };
-    let product_id = given("product").or(original.as_ref().map(|(drop, _)| drop.product.id.as_str()));
+    let product_id = given(Field::Product.name()).or(original.as_ref().map(|(drop, _)| drop.product.id.as_str()));
     let product = match product_id {
         Some(id) => Some(load_product(&context, id).await?).filter(|product| !product.retired),
         None => None,
@@ -50,16 +51,16 @@ pub async fn show(
         None => PlanForm::new(&defaults, currency),
     };
     form.receive(&fields, currency, &[]);
-    form.set("product", &product.id);
+    form.set(Field::Product, &product.id);
     if !context.sends_mail() {
-        form.set("protection", "");
+        form.set(Field::Protection, "");
     }
     page::render(&context, purpose(&defaults), &product, &form, &FieldErrors::default())
 }
 
 pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadForm) -> Result<Page, PageError> {
     context.require_creator()?;
-    let product = load_product(&context, submitted(&fields, "product").unwrap_or_default()).await?;
+    let product = load_product(&context, submitted(&fields, Field::Product.name()).unwrap_or_default()).await?;
     let (mut form, currency) = (PlanForm::empty(), &product.price.currency);
     form.receive(&fields, currency, &[]);
     if submitted(&fields, "intent") == Some("summary") {
@@ -108,17 +109,14 @@ fn plan(checker: &mut Checker) -> Plan {
     let form = checker.form;
     let (stock, rates, times, limit) = (checker.stock(), checker.shipping(), checker.times(), checker.limit());
     let terms = NewDrop::builder()
-        .product_id(form.get("product"))
+        .product_id(form.get(Field::Product))
         .per_customer_limit(limit)
-        .hold_seconds(checker.hold_seconds())
-        .maybe_offer_seconds(checker.offer_seconds())
         .maybe_ships_to(Some(rates.ships_to.clone()).filter(|ships_to| !ships_to.is_empty()))
         .maybe_ships_by(checker.ships_by())
-        .maybe_tax_percent(checker.tax())
-        .maybe_seller(checker.given("seller"))
-        .maybe_verified_email(form.is("protection", "email").then_some(true))
+        .maybe_verified_email(form.is(Field::Protection, "email").then_some(true))
         .maybe_protected(checker.is_protected(limit).then_some(true))
-        .build();
+        .build()
+        .with_options(checker.options());
     let selling = |items: Vec<NewItem>| {
         let mut drop = terms.clone();
         drop.low_stock_threshold = units(&items) / 10;
@@ -132,16 +130,16 @@ fn plan(checker: &mut Checker) -> Plan {
     main.ends_at = checker.with_zone(times.ends);
     main.mode = times.draws.map(|_| DropMode::Draw);
     main.draw_at = checker.with_zone(times.draws);
-    let mut early = form.is("access", "early").then(|| selling(stock.early));
+    let mut early = form.is(Field::Access, "early").then(|| selling(stock.early));
     if let Some(early) = &mut early {
         early.starts_at = checker.with_zone(times.early_starts);
     }
-    if early.is_some() || form.is("access", "only") {
+    if early.is_some() || form.is(Field::Access, "only") {
         let restricted = early.as_mut().unwrap_or(&mut main);
         restricted.access_code = checker.code();
         restricted.followers_since = checker.followers_since();
-        if !form.has("code") && !form.has("since") {
-            checker.errors.add("code", t("planner-error-no-access"));
+        if !form.has(Field::Code) && !form.has(Field::Since) {
+            checker.errors.add(Field::Code.name(), t("planner-error-no-access"));
         }
     }
     Plan { main, early, rates }
@@ -155,7 +153,7 @@ async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<
     }
     match schedule(context, &plan).await {
         Ok(drop) => {
-            if checker.form.has("save_defaults") {
+            if checker.form.has(Field::SaveDefaults) {
                 save_defaults(context, plan.main).await;
             }
             return Ok(Some(drop));

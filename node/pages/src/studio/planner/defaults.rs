@@ -7,6 +7,7 @@ use livedrop_proto::rest::planning::NewDropDefaults;
 use serde::Deserialize;
 
 use super::check::{Checker, field_of};
+use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::rates::place_names;
 use super::rows::RowsView;
@@ -61,7 +62,7 @@ pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm
     let defaults = NewDropDefaults::builder()
         .ships_to(rates.ships_to.clone())
         .maybe_tax_percent(checker.tax())
-        .maybe_seller(checker.given("seller"))
+        .maybe_seller(checker.given(Field::Seller))
         .build();
     let mut errors = checker.errors;
     if errors.is_empty() {

@@ -6,12 +6,13 @@
 use axum::extract::Path;
 use jiff::Timestamp;
 use livedrop_proto::rest::drops::{DropStatus, NewItem};
-use livedrop_proto::rest::models::{ChangeDrop, Drop};
+use livedrop_proto::rest::models::{ChangeDrop, Drop, DropOptions};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::t;
 
 use super::check::{Checker, field_of};
+use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::page::{self, Purpose};
 use super::rates::Rates;
@@ -41,9 +42,9 @@ pub async fn save(
         return Ok(Page::redirect(&format!("/studio/drops/{id}")));
     }
     // In the released forms, these were empty to stay as they are.
-    if submitted(&fields, "product").is_none() {
-        fields
-            .retain(|(name, value)| !value.is_empty() || !["ends", "limit", "hold", "offer"].contains(&name.as_str()));
+    if submitted(&fields, Field::Product.name()).is_none() {
+        let kept = [Field::Ends, Field::Limit, Field::Hold, Field::Offer].map(Field::name);
+        fields.retain(|(name, value)| !value.is_empty() || !kept.contains(&name.as_str()));
     }
     let (mut form, currency) = (current.clone(), &drop.product.price.currency);
     form.receive(&fields, currency, &drop.ships_to);
@@ -53,16 +54,16 @@ pub async fn save(
     let mut checker = Checker::new(&form, currency, context.now());
     let (mut change, rates) = changes(&mut checker, &current, &drop, context.sends_mail());
     // Another time zone must not move an end that the form did not show.
-    if submitted(&fields, "ends").is_some() {
+    if submitted(&fields, Field::Ends.name()).is_some() {
         change.ends_at = new_end(&mut checker, &current);
     }
     let mut errors = checker.errors;
     let saved = Page::redirect(&format!("/studio/drops/{id}?saved=1"));
     // The form was loaded before the drop opened, and has fields that the page no longer shows.
-    let is_outdated = drop.status != DropStatus::Upcoming && submitted(&fields, "start").is_some();
+    let is_outdated = drop.status != DropStatus::Upcoming && submitted(&fields, Field::Start.name()).is_some();
     if is_outdated && (!errors.is_empty() || change != ChangeDrop::default()) {
         errors.add_general(t("planner-error-opened"));
-        form.set("version", current.get("version"));
+        form.set(Field::Version, current.get(Field::Version));
     }
     if !errors.is_empty() {
         return render(&context, &drop, &form, &errors).await;
@@ -71,21 +72,23 @@ pub async fn save(
         return Ok(saved);
     }
     // Setting units aside changes the ETag, but not the part of it that the API compares.
-    let has_stale_stock = change.items.is_some() && form.get("version") != current.get("version");
+    let has_stale_stock = change.items.is_some() && form.get(Field::Version) != current.get(Field::Version);
     let items = change.items.clone().unwrap_or_default();
     // A value that the drop had when the form was filled in would look like a change.
-    let call = context.api().request(op::EditDrop::new(&id, change)).header("if-match", form.get("version"));
+    let call = context.api().request(op::EditDrop::new(&id, change)).header("if-match", form.get(Field::Version));
     let result = if has_stale_stock { None } else { Some(call.execute().await) };
     match result {
         Some(Ok(())) => return Ok(saved),
         Some(Err(error)) if error.code() != Some(code::CHANGED_SINCE) => {
             // The editor has no field for the time of a draw.
-            let field = |pointer: &[&str]| field_of(&form, &items, &rates, pointer).filter(|field| field != "draws");
+            let field = |pointer: &[&str]| {
+                field_of(&form, &items, &rates, pointer).filter(|field| field != Field::Draws.name())
+            };
             errors.add_refusal(error, field)?;
         }
         _ => {
             errors.add_general(t("planner-error-changed"));
-            form.set("version", current.get("version"));
+            form.set(Field::Version, current.get(Field::Version));
         }
     }
     render(&context, &drop, &form, &errors).await
@@ -102,7 +105,7 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
     let (version, drop) = found.ok_or_else(PageError::not_found)?;
     context.require_owner(&drop.creator_id)?;
     let mut form = PlanForm::of(&drop, &drop.product.price.currency);
-    form.set("version", version);
+    form.set(Field::Version, version);
     Ok((drop, form))
 }
 
@@ -119,50 +122,48 @@ async fn render(
 /// What differs from `current`, which is the form of `drop` as it is stored.
 fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: bool) -> (ChangeDrop, Rates) {
     let form = checker.form;
-    let is_new = |name: &str| form.get(name) != current.get(name);
-    let (limit, hold_seconds) = (checker.limit(), checker.hold_seconds());
-    let mut change = ChangeDrop::default();
-    change.per_customer_limit = is_new("limit").then_some(limit);
-    change.hold_seconds = is_new("hold").then_some(hold_seconds);
-    if is_new("offer") {
-        let usual = if has_mail { 86_400 } else { hold_seconds.max(600) };
-        change.offer_seconds = Some(checker.offer_seconds().unwrap_or(usual));
+    let is_new = |field: Field| form.get(field) != current.get(field);
+    let limit = checker.limit();
+    let mut change = ChangeDrop::default().with_options(checker.changed_options(current));
+    change.per_customer_limit = is_new(Field::Limit).then_some(limit);
+    // The API cannot remove it, so it gets the value that applies without one.
+    if is_new(Field::Offer) && !form.has(Field::Offer) {
+        let like_hold = checker.hold_seconds().max(*DropOptions::OFFER_SECONDS.start());
+        change.offer_seconds = Some(if has_mail { DropOptions::MAILED_OFFER_SECONDS } else { like_hold });
     }
     let is_upcoming = drop.status == DropStatus::Upcoming;
     // "Now" asks for nothing if the drop has opened in the meantime.
-    if form.is("start", "now") && is_upcoming
-        || form.is("start", "later") && is_new("starts")
-        || is_upcoming && is_new("zone")
+    if form.is(Field::Start, "now") && is_upcoming
+        || form.is(Field::Start, "later") && is_new(Field::Starts)
+        || is_upcoming && is_new(Field::Zone)
     {
         // The editor filled in the time, so unlike in a new drop it does not contradict "Now".
-        let starts = if form.is("start", "now") { Some(Timestamp::UNIX_EPOCH) } else { checker.start() };
+        let starts = if form.is(Field::Start, "now") { Some(Timestamp::UNIX_EPOCH) } else { checker.start() };
         change.starts_at = checker.with_zone(starts);
     }
-    if is_new("has_sizes") || is_new("stock") || form.sizes.rows != current.sizes.rows {
+    if is_new(Field::HasSizes) || is_new(Field::Stock) || form.sizes.rows != current.sizes.rows {
         change_stock(&mut change, checker.stock().main, drop);
     }
     let mut rates = Rates::default();
-    if is_new("ships") || form.rates.rows != current.rates.rows {
+    if is_new(Field::Ships) || form.rates.rows != current.rates.rows {
         rates = checker.shipping();
         change.ships_to = Some(rates.ships_to.clone()).filter(|ships_to| *ships_to != drop.ships_to);
     }
-    if is_new("ships_by") || form.is("ships", "no") && is_new("ships") {
+    if is_new(Field::ShipsBy) || form.is(Field::Ships, "no") && is_new(Field::Ships) {
         let ships_by = checker.ships_by();
         change.ships_by = (ships_by != drop.ships_by).then(|| ships_by.unwrap_or_default());
     }
-    change.tax_percent = is_new("tax").then(|| checker.tax().unwrap_or_else(|| "0".to_owned()));
-    change.seller = is_new("seller").then(|| form.get("seller").to_owned());
     // Removing the limit ends the protection, too. A shop without mail offers no choice.
     let is_protected = checker.is_protected(limit);
-    if has_mail && is_upcoming && (is_new("protection") || is_protected != (drop.protected == Some(true))) {
+    if has_mail && is_upcoming && (is_new(Field::Protection) || is_protected != (drop.protected == Some(true))) {
         change.protected = Some(is_protected);
-        change.verified_email = form.is("protection", "email").then_some(true);
+        change.verified_email = form.is(Field::Protection, "email").then_some(true);
     }
     if let Some(access) = &drop.access {
         change.access_code = checker.code();
-        change.followers_since = is_new("since").then(|| checker.followers_since().unwrap_or_default());
-        if !access.code && !form.has("code") && !form.has("since") {
-            checker.errors.add("code", t("planner-error-no-access"));
+        change.followers_since = is_new(Field::Since).then(|| checker.followers_since().unwrap_or_default());
+        if !access.code && !form.has(Field::Code) && !form.has(Field::Since) {
+            checker.errors.add(Field::Code.name(), t("planner-error-no-access"));
         }
     }
     (change, rates)
@@ -170,13 +171,13 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
 
 fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<String> {
     let form = checker.form;
-    if form.is("ends", current.get("ends")) && form.zone() == current.zone() {
+    if form.is(Field::Ends, current.get(Field::Ends)) && form.zone() == current.zone() {
         return None;
     }
-    if !form.has("ends") && current.has("ends") {
-        checker.errors.add("ends", t("planner-error-end-stays"));
+    if !form.has(Field::Ends) && current.has(Field::Ends) {
+        checker.errors.add(Field::Ends.name(), t("planner-error-end-stays"));
     }
-    let ends = checker.future_time("ends");
+    let ends = checker.future_time(Field::Ends);
     checker.with_zone(ends)
 }
 

@@ -3,6 +3,7 @@
 use livedrop_proto::input::{parse_ships_to, parse_sizes};
 use livedrop_proto::rest::delivery::Destination;
 
+use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::rates;
 
@@ -13,9 +14,9 @@ pub fn convert(form: &mut PlanForm, fields: &[(String, String)], currency: &str,
     }
     let unreadable = |text: &str| vec![[text.to_owned(), String::new(), String::new()]];
     if let Some(text) = submitted(fields, "sizes") {
-        let early = parse_sizes(form.get("early")).unwrap_or_default();
+        let early = parse_sizes(form.get(Field::Early)).unwrap_or_default();
         let part = |name: &str| early.iter().find(|size| size.name == name).map(|size| size.stock.to_string());
-        form.set("has_sizes", if text.is_empty() { "" } else { "on" });
+        form.set(Field::HasSizes, if text.is_empty() { "" } else { "on" });
         form.sizes.rows = parse_sizes(text).map_or_else(
             |_| unreadable(text),
             |sizes| {
@@ -27,7 +28,7 @@ pub fn convert(form: &mut PlanForm, fields: &[(String, String)], currency: &str,
         );
     }
     if let Some(text) = submitted(fields, "ships_to") {
-        form.set("ships", if text.is_empty() { "no" } else { "yes" });
+        form.set(Field::Ships, if text.is_empty() { "no" } else { "yes" });
         // The old form did not show the tax rates of single countries.
         let with_tax = |to: Destination| {
             let tax_percent = known.iter().find(|it| it.country == to.country).and_then(|it| it.tax_percent.clone());
@@ -40,15 +41,15 @@ pub fn convert(form: &mut PlanForm, fields: &[(String, String)], currency: &str,
     }
     // Its last step left out the fields that were empty.
     let is_last_step = submitted(fields, "step") == Some("3") || submitted(fields, "start").is_some();
-    if is_last_step && !form.has("ships") {
-        form.set("ships", "no");
+    if is_last_step && !form.has(Field::Ships) {
+        form.set(Field::Ships, "no");
     }
     if submitted(fields, "step") == Some("3") && submitted(fields, "protection").is_none() {
-        form.set("protection", "open");
+        form.set(Field::Protection, "open");
     }
-    if !form.has("version")
+    if !form.has(Field::Version)
         && ["early", "code", "since"].iter().any(|name| submitted(fields, name).is_some_and(|it| !it.is_empty()))
     {
-        form.set("access", "early");
+        form.set(Field::Access, "early");
     }
 }

@@ -7,6 +7,7 @@ mod check;
 pub mod create;
 pub mod defaults;
 pub mod edit;
+mod field;
 mod form;
 mod legacy;
 mod page;

@@ -4,6 +4,7 @@ use askama::Template;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{Drop, Product};
 
+use super::field::Field;
 use super::form::PlanForm;
 use super::rates::place_names;
 use super::rows::RowsView;
@@ -56,18 +57,10 @@ struct PlannerPage<'a> {
 }
 
 impl PlannerPage<'_> {
-    /// Whether an option's section is open: if one of the fields, which are separated by spaces, has an error or a value
-    /// that is not the usual one.
-    fn is_open(&self, fields: &str) -> bool {
-        fields.split(' ').any(|field| {
-            let usual: &[&str] = match field {
-                "hold" => &["10"],
-                "offer" => &["24"],
-                "access" => &["all"],
-                "protection" => &["protected"],
-                _ => &[],
-            };
-            self.errors.of(field).is_some() || self.form.has(field) && !usual.contains(&self.form.get(field))
+    /// Whether an option's section is open: if one of its fields has an error or a value that is not the usual one.
+    fn is_open(&self, fields: &[Field]) -> bool {
+        fields.iter().any(|&field| {
+            self.errors.of(field.name()).is_some() || self.form.has(field) && !self.form.is(field, field.spec().usual)
         })
     }
 }

@@ -8,6 +8,7 @@ use livedrop_proto::rest::delivery::Destination;
 use livedrop_texts::{Language, t, text};
 
 use super::check::Checker;
+use super::field::Field;
 use super::form::PlanForm;
 use super::rows::{Column, Layout, Row};
 use crate::format::plain_amount;
@@ -83,11 +84,11 @@ pub struct Rates {
 impl Checker<'_> {
     /// The rates of a drop, which must say whether it is shipped.
     pub fn shipping(&mut self) -> Rates {
-        match self.form.get("ships") {
+        match self.form.get(Field::Ships) {
             "yes" if self.form.rates.filled().next().is_some() => return self.rates(),
             "yes" => self.errors.add(&self.form.rates.field(0, 0), t("planner-error-no-rates")),
             "no" => {}
-            _ => self.errors.add("ships", t("planner-error-ships")),
+            _ => self.errors.add(Field::Ships.name(), t("planner-error-ships")),
         }
         Rates::default()
     }

@@ -4,6 +4,7 @@ use livedrop_proto::rest::drops::{DEFAULT_SKU, NewItem};
 use livedrop_texts::{t, text};
 
 use super::check::Checker;
+use super::field::Field;
 use super::form::PlanForm;
 use super::rows::{Column, Layout, Row};
 
@@ -41,11 +42,11 @@ pub fn units(items: &[NewItem]) -> u64 {
 impl Checker<'_> {
     pub fn stock(&mut self) -> Stock {
         let (form, mut stock) = (self.form, Stock::default());
-        if !form.has("has_sizes") {
-            if let Some(total) = self.quantity("stock", form.get("stock"), 1) {
-                self.split(&mut stock, DEFAULT_SKU, total, ("early", form.get("early")));
+        if !form.has(Field::HasSizes) {
+            if let Some(total) = self.quantity(Field::Stock.name(), form.get(Field::Stock), 1) {
+                self.split(&mut stock, DEFAULT_SKU, total, (Field::Early.name(), form.get(Field::Early)));
             }
-            self.check_parts(&stock, "early");
+            self.check_parts(&stock, Field::Early.name());
             return stock;
         }
         let mut names = Vec::new();
@@ -80,7 +81,7 @@ impl Checker<'_> {
 
     /// Adds a variant to the main drop and to early access, wherever it has units.
     fn split(&mut self, stock: &mut Stock, sku: &str, total: u64, (early_field, early): (&str, &str)) {
-        let is_split = self.form.is("access", "early") && !early.is_empty();
+        let is_split = self.form.is(Field::Access, "early") && !early.is_empty();
         let early = if is_split { self.count(early_field, early, 0..=total).unwrap_or(0) } else { 0 };
         for (items, units) in [(&mut stock.main, total - early), (&mut stock.early, early)] {
             if units > 0 {
@@ -90,7 +91,7 @@ impl Checker<'_> {
     }
 
     fn check_parts(&mut self, stock: &Stock, field: &str) {
-        if self.form.is("access", "early") && stock.main.is_empty() != stock.early.is_empty() {
+        if self.form.is(Field::Access, "early") && stock.main.is_empty() != stock.early.is_empty() {
             let total = units(&stock.main) + units(&stock.early);
             self.errors.add(field, text("planner-error-early-part").with("count", total));
         }
@@ -99,8 +100,8 @@ impl Checker<'_> {
 
 /// The field for the rest of a pointer into `/items`, which had these variants.
 pub fn field_of(form: &PlanForm, items: &[NewItem], pointer: &[&str]) -> String {
-    if !form.has("has_sizes") {
-        return "stock".to_owned();
+    if !form.has(Field::HasSizes) {
+        return Field::Stock.name().to_owned();
     }
     let item = pointer.first().and_then(|index| items.get(index.parse::<usize>().ok()?));
     let row = item.and_then(|item| form.sizes.filled().find(|(_, [name, ..])| *name == item.sku));

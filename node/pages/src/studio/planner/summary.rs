@@ -6,6 +6,7 @@ use jiff::Timestamp;
 use livedrop_texts::{t, text};
 
 use super::check::Checker;
+use super::field::Field;
 use super::form::PlanForm;
 use super::stock::units;
 use crate::studio::wording::local_time;
@@ -30,13 +31,13 @@ impl Summary {
         let lines = [
             counted("planner-summary-units", units(&stock.main) + units(&stock.early)),
             counted("planner-summary-early", units(&stock.early)),
-            counted("planner-summary-limit", limit.into()).filter(|_| checker.errors.of("limit").is_none()),
+            counted("planner-summary-limit", limit.into()).filter(|_| checker.errors.of(Field::Limit.name()).is_none()),
             when(checker.is_protected(limit), "planner-summary-protected"),
-            when(form.is("access", "only"), "planner-access-only"),
-            when(form.is("ships", "no"), "planner-summary-no-shipping"),
+            when(form.is(Field::Access, "only"), "planner-access-only"),
+            when(form.is(Field::Ships, "no"), "planner-summary-no-shipping"),
             when(is_worldwide, "planner-summary-worldwide")
                 .or_else(|| counted("planner-summary-countries", rates.ships_to.len() as u64)),
-            when(form.is("start", "now"), "planner-summary-now"),
+            when(form.is(Field::Start, "now"), "planner-summary-now"),
             at("planner-summary-opens", times.starts),
             at("planner-summary-draw", times.draws),
             at("planner-summary-ends", times.ends),

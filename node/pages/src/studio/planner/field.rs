@@ -1,0 +1,181 @@
+//! The table of the planner's fields, besides its rows.
+
+use livedrop_proto::input::moment_to_type;
+use livedrop_proto::rest::models::{Drop, DropOptions};
+
+use super::check::Checker;
+
+pub const MINUTE_SECONDS: u32 = 60;
+const HOUR_SECONDS: u32 = 3_600;
+
+/// How a field relates to a drop.
+pub struct Spec {
+    /// The field of a request whose errors are shown here.
+    api_name: Option<&'static str>,
+    /// Its value in the form of a new drop.
+    pub initial: &'static str,
+    /// The value for which its section stays closed, besides the empty one.
+    pub usual: &'static str,
+    /// Its value for a drop that is edited or duplicated.
+    pub stored: fn(&Drop) -> Option<String>,
+    /// Puts it into a request. Fields that depend on each other are read in `create.rs` and `edit.rs` instead.
+    pub send: fn(&mut Checker, &mut DropOptions),
+    /// Replaces `send` when an edit has emptied the field.
+    pub remove: Option<fn(&mut DropOptions)>,
+}
+
+impl Spec {
+    const PLAIN: Spec =
+        Spec { api_name: None, initial: "", usual: "", stored: |_| None, send: |_, _| {}, remove: None };
+}
+
+/// Declares [`Field`]. Each has its name in the form, and the parts of its [`Spec`] that differ from the plain one.
+macro_rules! fields {
+    ($($(#[$doc:meta])* $field:ident = $name:literal { $($part:ident: $value:expr),* $(,)? })+) => {
+        #[derive(Clone, Copy)]
+        pub enum Field {
+            $($(#[$doc])* $field,)+
+        }
+
+        impl Field {
+            pub const ALL: &[Field] = &[$(Field::$field),+];
+
+            /// Its name in forms and links.
+            pub fn name(self) -> &'static str {
+                match self {
+                    $(Field::$field => $name,)+
+                }
+            }
+
+            pub fn spec(self) -> Spec {
+                match self {
+                    $(Field::$field => Spec { $($part: $value,)* ..Spec::PLAIN },)+
+                }
+            }
+        }
+    };
+}
+
+fields! {
+    Product = "product" { stored: |drop| Some(drop.product.id.clone()) }
+    /// The ETag of the drop that is edited.
+    Version = "version" {}
+    /// The drop that is duplicated.
+    From = "from" {}
+    HasSizes = "has_sizes" {}
+    Stock = "stock" {}
+    Limit = "limit" {
+        api_name: Some("per_customer_limit"),
+        initial: "1",
+        stored: |drop| Some(drop.per_customer_limit.to_string()),
+    }
+    /// `yes` or `no`.
+    Ships = "ships" { stored: |drop| Some(if drop.ships_to.is_empty() { "no" } else { "yes" }.to_owned()) }
+    ShipsBy = "ships_by" {
+        api_name: Some("ships_by"),
+        stored: |drop| drop.ships_by.clone(),
+    }
+    /// In percent.
+    Tax = "tax" {
+        api_name: Some("tax_percent"),
+        stored: |drop| drop.tax_percent.clone(),
+        send: |checker, options| options.tax_percent = checker.tax(),
+        remove: Some(|options| options.tax_percent = Some("0".to_owned())),
+    }
+    Seller = "seller" {
+        api_name: Some("seller"),
+        stored: |drop| drop.seller.clone(),
+        send: |checker, options| options.seller = checker.given(Field::Seller).map(str::to_owned),
+        remove: Some(|options| options.seller = Some(String::new())),
+    }
+    SaveDefaults = "save_defaults" {}
+    /// `now` or `later`.
+    Start = "start" {
+        initial: "now",
+        stored: |_| Some("later".to_owned()),
+    }
+    Starts = "starts" {
+        api_name: Some("starts_at"),
+        stored: |drop| local_time(drop, &drop.starts_at),
+    }
+    Ends = "ends" {
+        api_name: Some("ends_at"),
+        stored: |drop| local_time(drop, drop.ends_at.as_deref()?),
+    }
+    /// An IANA name.
+    Zone = "zone" { stored: |drop| Some(zone_of(drop).to_owned()) }
+    /// `draw`, or empty.
+    Mode = "mode" {}
+    /// When the entries of a draw close.
+    Draws = "draws" { api_name: Some("draw_at") }
+    /// `all`, `early`, or `only` for a drop that needs the code or a follow date.
+    Access = "access" {
+        initial: "all",
+        usual: "all",
+        stored: |drop| Some(if drop.access.is_some() { "only" } else { "all" }.to_owned()),
+    }
+    /// The part of the stock that is for early access.
+    Early = "early" {}
+    EarlyStarts = "early_starts" {}
+    Code = "code" { api_name: Some("access_code") }
+    Since = "since" {
+        api_name: Some("followers_since"),
+        stored: follow_date,
+    }
+    /// `protected`, `open`, or `email` for a drop that only needs a confirmed email address.
+    Protection = "protection" {
+        initial: "protected",
+        usual: "protected",
+        stored: |drop| Some(protection_of(drop).to_owned()),
+    }
+    /// In minutes.
+    Hold = "hold" {
+        api_name: Some("hold_seconds"),
+        initial: "10",
+        usual: "10",
+        stored: |drop| Some(drop.hold_seconds.div_ceil(MINUTE_SECONDS).to_string()),
+        send: |checker, options| options.hold_seconds = Some(checker.hold_seconds()),
+    }
+    /// In hours.
+    Offer = "offer" {
+        api_name: Some("offer_seconds"),
+        usual: "24",
+        stored: |drop| Some(drop.offer_seconds?.div_ceil(HOUR_SECONDS).to_string()),
+        send: |checker, options| {
+            options.offer_seconds = checker.seconds(Field::Offer, HOUR_SECONDS, DropOptions::OFFER_SECONDS);
+        },
+    }
+}
+
+impl Field {
+    pub fn named(name: &str) -> Option<Field> {
+        Field::ALL.iter().copied().find(|field| field.name() == name)
+    }
+
+    pub fn for_api_name(name: &str) -> Option<Field> {
+        Field::ALL.iter().copied().find(|field| field.spec().api_name == Some(name))
+    }
+}
+
+fn zone_of(drop: &Drop) -> &str {
+    drop.time_zone.as_deref().unwrap_or("UTC")
+}
+
+fn local_time(drop: &Drop, time: &str) -> Option<String> {
+    Some(moment_to_type(time.parse().ok()?, zone_of(drop)))
+}
+
+fn follow_date(drop: &Drop) -> Option<String> {
+    let since = drop.access.as_ref()?.followers_since.as_deref()?;
+    local_time(drop, since)?.split('T').next().map(str::to_owned)
+}
+
+/// The choice that stands for a drop's protection. Without a limit it is the default, which applies once one is set.
+fn protection_of(drop: &Drop) -> &'static str {
+    match (drop.protected, drop.verified_email) {
+        (Some(true), _) => "protected",
+        (_, Some(true)) => "email",
+        _ if drop.per_customer_limit == 0 => "protected",
+        _ => "open",
+    }
+}
