@@ -17,7 +17,7 @@ use super::rolling_restart::{versions, wait_version_activated};
 use super::{Report, conclude, payments};
 
 /// The state version of the last release. A new cluster activates it shortly after its start.
-const OLDER_STATE_VERSION: u64 = 3;
+const OLDER_STATE_VERSION: u64 = 4;
 const BUYERS: usize = 30;
 const PAYERS: usize = 8;
 const PAYMENT_INTERVAL: Duration = Duration::from_millis(200);
