@@ -7,7 +7,7 @@ use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::push_service::PushService;
 use livedrop_harness::relay::{Relay, Upstream};
 use livedrop_scenarios::{
-    come_back, many_followers, many_pages, opening, push, reach, search, search_load, sign_in_rush, slow_disk,
+    come_back, many_followers, many_pages, opening, push, reach, search, sign_in_rush, slow_disk,
 };
 
 use crate::seed;
@@ -32,9 +32,11 @@ async fn the_results_of_an_opening_are_true_though_the_leader_dies() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn pages_of_many_drops_are_shown_in_the_right_language() {
     let mut seed = seed("pages_of_many_drops_are_shown_in_the_right_language");
-    let size = many_pages::Parameters { drops: 100, rounds: 1, round: Duration::from_secs(2) };
+    // In a round without a duration, each connection views one page. Only some of them fit into the cache.
+    let options = Options::three().with_slow_elections().set("http", "page_cache_bytes", 128 << 10);
+    let size = many_pages::Parameters { drops: 20, rounds: 4, round: Duration::ZERO };
     let run = async |cluster: &mut Cluster| many_pages::run(cluster, &mut seed, size).await;
-    Cluster::with(many_pages::options(Options::three().with_slow_elections()), run).await.unwrap();
+    Cluster::with(many_pages::options(options), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -57,18 +59,14 @@ async fn none_of_many_who_sign_in_at_once_is_refused() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn everybody_signs_in_by_passkey_or_session_after_an_opening() {
     let mut seed = seed("everybody_signs_in_by_passkey_or_session_after_an_opening");
-    let size = come_back::Parameters { people: 200, rounds: 1, within: Duration::from_secs(2) };
-    let run = async |cluster: &mut Cluster| come_back::run(cluster, &mut seed, size).await;
+    let run = async |cluster: &mut Cluster| come_back::check(cluster, &mut seed, 100, Duration::from_secs(1)).await;
     Cluster::with(come_back::options(Options::three().with_slow_elections().with_own_clocks()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn all_nodes_give_the_same_search_results_even_after_an_index_rebuild() {
     let mut seed = seed("all_nodes_give_the_same_search_results_even_after_an_index_rebuild");
-    let round = Duration::from_secs(2);
-    let load = search_load::Parameters { rate: 50, rounds: 1, round, refused_max: 1.0 };
-    let size = search::Parameters { products: 2_000, rate: 50, seconds: 5, load };
-    let run = async |cluster: &mut Cluster| search::run(cluster, &mut seed, size).await;
+    let run = async |cluster: &mut Cluster| search::check(cluster, &mut seed, 1_000).await;
     Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
 }
 
@@ -76,9 +74,8 @@ async fn all_nodes_give_the_same_search_results_even_after_an_index_rebuild() {
 async fn each_device_hears_once_of_a_drop_though_the_leader_dies() {
     let mut seed = seed("each_device_hears_once_of_a_drop_though_the_leader_dies");
     let service = PushService::start().unwrap();
-    let size =
-        push::Parameters { devices: 1_000, lead: Duration::from_secs(5), rounds: 1, round: Duration::from_secs(2) };
-    let run = async |cluster: &mut Cluster| push::run(cluster, &service, &mut seed, size).await;
+    let run =
+        async |cluster: &mut Cluster| push::check(cluster, &service, &mut seed, 1_000, Duration::from_secs(5)).await;
     Cluster::with(push::options(Options::three()), run).await.unwrap();
 }
 

@@ -18,7 +18,6 @@ async fn a_draw_is_right_or_fails_visibly_though_beacon_and_clocks_are_wrong() {
 async fn purchases_go_on_while_thousands_are_drawn() {
     let mut seed = seed("purchases_go_on_while_thousands_are_drawn");
     let beacon = Beacon::start().await.unwrap();
-    let size = draw_load::Parameters { entrants: 5_000, rounds: 1 };
-    let run = async |cluster: &mut Cluster| draw_load::run(cluster, &beacon, &mut seed, size).await;
+    let run = async |cluster: &mut Cluster| draw_load::check(cluster, &beacon, &mut seed, 5_000).await;
     Cluster::with(draw_load::options(Options::three().with_slow_elections(), &beacon), run).await.unwrap();
 }

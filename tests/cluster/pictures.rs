@@ -1,7 +1,5 @@
 //! Uploaded pictures: bad files, many at once, and what becomes of those that nothing shows.
 
-use std::time::Duration;
-
 use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_scenarios::{picture_uploads, pictures};
 
@@ -24,7 +22,6 @@ async fn every_upload_gets_a_response_in_little_memory_while_purchases_go_on() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn purchases_go_on_while_pictures_are_read_and_a_new_node_fetches_them() {
     let seed = seed("purchases_go_on_while_pictures_are_read_and_a_new_node_fetches_them");
-    let size = pictures::Parameters { pictures: 60, reads: 200, rounds: 1, round: Duration::from_secs(2) };
-    let run = async |cluster: &mut Cluster| pictures::run(cluster, &seed, size).await;
+    let run = async |cluster: &mut Cluster| pictures::check(cluster, &seed, 20).await;
     Cluster::with(pictures::options(Options::three().with_slow_elections()), run).await.unwrap();
 }

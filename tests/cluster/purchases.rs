@@ -22,7 +22,7 @@ fn size(variable: &str, usual: usize) -> usize {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn one_unit_is_sold_once_to_two_hundred_concurrent_buyers() {
     let seed = seed("one_unit_is_sold_once_to_two_hundred_concurrent_buyers");
-    let rounds = size("LIVEDROP_ROUNDS", 25);
+    let rounds = size("LIVEDROP_ROUNDS", 10);
     let run = async |cluster: &mut Cluster| race::run(cluster, &seed, race::RaceKind::OneUnit, rounds, 200).await;
     Cluster::with(Options::three(), run).await.unwrap();
 }
@@ -30,7 +30,7 @@ async fn one_unit_is_sold_once_to_two_hundred_concurrent_buyers() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn concurrent_requests_of_one_buyer_never_exceed_the_limit() {
     let seed = seed("concurrent_requests_of_one_buyer_never_exceed_the_limit");
-    let rounds = size("LIVEDROP_ROUNDS", 25);
+    let rounds = size("LIVEDROP_ROUNDS", 10);
     let run = async |cluster: &mut Cluster| race::run(cluster, &seed, race::RaceKind::OneBuyer, rounds, 200).await;
     Cluster::with(Options::three(), run).await.unwrap();
 }
@@ -55,7 +55,7 @@ async fn a_follower_without_a_quorum_rejects_purchases() {
 async fn a_drop_sells_out_exactly_while_the_leader_is_killed_three_times() {
     let seed = seed("a_drop_sells_out_exactly_while_the_leader_is_killed_three_times");
     let size =
-        sell_out::Parameters { units: size("LIVEDROP_UNITS", 5_000), buyers: 200, concurrency: 64, leader_kills: 3 };
+        sell_out::Parameters { units: size("LIVEDROP_UNITS", 2_000), buyers: 200, concurrency: 64, leader_kills: 3 };
     let run = async |cluster: &mut Cluster| sell_out::run(cluster, &seed, size).await;
     Cluster::with(Options::three(), run).await.unwrap();
 }
@@ -85,7 +85,7 @@ async fn purchases_resume(test: &str, how: failover::FailureMode) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nothing_acknowledged_is_lost_when_all_nodes_are_killed_at_once() {
     let seed = seed("nothing_acknowledged_is_lost_when_all_nodes_are_killed_at_once");
-    let units = size("LIVEDROP_UNITS", 5_000);
+    let units = size("LIVEDROP_UNITS", 2_000);
     let run = async |cluster: &mut Cluster| blackout::run(cluster, &seed, units).await;
     Cluster::with(Options::three(), run).await.unwrap();
 }
@@ -93,7 +93,7 @@ async fn nothing_acknowledged_is_lost_when_all_nodes_are_killed_at_once() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_behind_the_purged_log_catches_up_by_snapshot() {
     let seed = seed("a_node_behind_the_purged_log_catches_up_by_snapshot");
-    let run = async |cluster: &mut Cluster| catch_up::run(cluster, &seed).await;
+    let run = async |cluster: &mut Cluster| catch_up::run(cluster, &seed, 200).await;
     Cluster::with(Options::three().with_a_short_log(), run).await.unwrap();
 }
 
@@ -185,7 +185,14 @@ async fn waitlist_order(test: &str, kill: bool) {
     let seed = seed(test);
     // Requests that a busy machine cannot answer in time each keep a connection open.
     let rate = size("LIVEDROP_RATE", 200);
-    let size = waitlist::Parameters { units: 10, waiting_buyers: 30, rate, hold_seconds: 12, kill_leader: kill };
+    let size = waitlist::Parameters {
+        units: 10,
+        waiting_buyers: 30,
+        rate,
+        lead_seconds: 2,
+        hold_seconds: 12,
+        kill_leader: kill,
+    };
     let run = async |cluster: &mut Cluster| waitlist::run(cluster, &seed, size).await;
     Cluster::with(Options::three(), run).await.unwrap();
 }

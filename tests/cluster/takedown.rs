@@ -8,9 +8,6 @@ use crate::seed;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_purchase_follows_a_takedown_and_no_node_shows_the_product() {
     let seed = seed("no_purchase_follows_a_takedown_and_no_node_shows_the_product");
-    let run = async |cluster: &mut Cluster| {
-        let nodes = cluster.urls().to_vec();
-        takedown::run(cluster, &seed, &nodes, 3).await
-    };
+    let run = async |cluster: &mut Cluster| takedown::run(cluster, &seed, None, 3).await;
     Cluster::with(Options::three(), run).await.unwrap();
 }

@@ -8,6 +8,9 @@ use livedrop_scenarios::{http_cache, load_balancer, private_metrics, proxy_retri
 
 use super::seed;
 
+/// Two for each route that is read through a load balancer.
+const READERS: usize = 6;
+
 pub fn tests() -> Vec<Trial> {
     vec![
         external_test(
@@ -68,7 +71,7 @@ async fn a_takedown_reaches_varnish() {
     let options = varnish.with_purges(Options::three());
     let run = async |cluster: &mut Cluster| {
         varnish.start(cluster.urls()).await?;
-        takedown::run(cluster, &seed, &[varnish.url()], 3).await
+        takedown::run(cluster, &seed, Some(&varnish.url()), 1).await
     };
     Cluster::with(options, run).await.unwrap();
 }
@@ -79,7 +82,7 @@ async fn streams_do_not_exhaust_the_cache() {
 
 async fn no_read_through_haproxy_fails_while_nodes_fail() {
     let seed = seed("no_read_through_haproxy_fails_while_nodes_are_killed_and_one_freezes");
-    let run = async |cluster: &mut Cluster| load_balancer::run(cluster, &seed, Balancer::Haproxy, 1).await;
+    let run = async |cluster: &mut Cluster| load_balancer::run(cluster, &seed, Balancer::Haproxy, READERS, 1).await;
     Cluster::with(Options::three(), run).await.unwrap();
 }
 
@@ -108,6 +111,6 @@ async fn nginx_retries_reads_and_never_writes() {
 
 async fn no_read_through_nginx_fails_while_nodes_fail() {
     let seed = seed("no_read_through_nginx_fails_while_nodes_are_killed_and_one_freezes");
-    let run = async |cluster: &mut Cluster| load_balancer::run(cluster, &seed, Balancer::Nginx, 1).await;
+    let run = async |cluster: &mut Cluster| load_balancer::run(cluster, &seed, Balancer::Nginx, READERS, 1).await;
     Cluster::with(Options::three(), run).await.unwrap();
 }

@@ -14,8 +14,9 @@ use super::{Report, conclude};
 const CONCURRENCY: usize = 16;
 const PURCHASES_MAX: usize = 1_000_000;
 
+/// The node is away for `missed` log entries, which must be more than can be in flight: at least 100.
 /// Needs a cluster with a short log, [`livedrop_harness::cluster::Options::with_a_short_log`].
-pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
+pub async fn run(cluster: &mut Cluster, seed: &SeededRng, missed: u64) -> Result<Report> {
     let mut report = Report::new("a node that was away for longer than the kept log");
     let mut shop = Shop::open(cluster, seed.seed(), CONCURRENCY).await?;
     let drop_id = shop.open_drop(u64::try_from(PURCHASES_MAX)?, 0).await?;
@@ -28,8 +29,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
     let applied = cluster.applied_index(away).await?;
     shop.recorder.fault("kill", away);
     cluster.kill(away)?;
-    // What it applied between that response and its crash is much less.
-    let beyond = applied + 2_000;
+    let beyond = cluster.applied_index(leader).await? + missed;
     // That many entries take as long as the machine needs for them.
     let timeout = wait::stretched(STATE_TIMEOUT);
     let purged = wait::until("the leader to purge entries that the stopped node needs", timeout, async || {

@@ -10,6 +10,7 @@ use livedrop_harness::api::{Account, PASSWORD};
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::workload::authenticator::Authenticator;
+use livedrop_harness::workload::background_purchases::{PAUSE, buy_beside};
 use livedrop_harness::workload::bulk_accounts::{self, Known};
 use livedrop_harness::workload::shop::Shop;
 use livedrop_harness::workload::throughput::{PairedRounds, buy};
@@ -59,16 +60,25 @@ enum Ticket {
     Session(String),
 }
 
-/// Needs a cluster with these [`options`]; it takes less time with clocks that can be moved.
-pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
+/// Checks that everybody gets in, and that purchases succeed meanwhile. Needs a cluster with these [`options`]; it takes
+/// less time with clocks that can be moved.
+pub async fn check(cluster: &mut Cluster, seed: &mut SeededRng, people: usize, within: Duration) -> Result<()> {
+    let mut shop = open_shop(cluster, seed, people).await?;
+    let other_drop = open_drop(&mut shop).await?;
+    let tickets = prepare_tickets(cluster, &shop, seed, people).await?;
+    let newest = shop.api.sign_in(&shop.urls[0], &shop.creator.name).await?;
+    expire_tokens(cluster, &shop, &newest, 0).await?;
+    let drop_id = open_drop(&mut shop).await?;
+    buy_beside(sign_in_all(&shop, &drop_id, tickets, within), &shop, &other_drop, "beside", PAUSE).await.map(drop)
+}
+
+/// Needs a cluster with these [`options`].
+pub async fn measure(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
     let Parameters { people, rounds, within } = size;
     let seconds = within.as_secs_f32();
     let mut report =
         Report::new(&format!("{people} come back by passkeys and {people} by sessions, within {seconds:.0} s"));
-    open_files::raise_limit(FILES_MAX.min(2 * people as u64 + 1_000))?;
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
-    let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
-    give_keys(&mut shop).await?;
+    let mut shop = open_shop(cluster, seed, people).await?;
     let other_drop = open_drop(&mut shop).await?;
     let mut tickets = prepare_tickets(cluster, &shop, seed, people).await?;
 
@@ -81,15 +91,7 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
         // Its token is newer than those of all others.
         let newest = shop.api.sign_in(&shop.urls[0], &shop.creator.name).await?;
         pairs.alone.push(buy(&shop, &other_drop, &format!("alone-{round}"), within).await?);
-        if cluster.has_own_clocks() {
-            let ahead = TOKEN_SECONDS * i64::try_from(round + 1)?;
-            cluster.running().into_iter().try_for_each(|id| cluster.move_clock(id, ahead))?;
-        }
-        wait::until("all access tokens to run out", STATE_TIMEOUT, async || {
-            let answer = shop.api.get(&format!("{}/v1/me", shop.urls[0]), Some(&newest)).await?;
-            answer.expect_status(401, "the newest one").map(drop)
-        })
-        .await?;
+        expire_tokens(cluster, &shop, &newest, round).await?;
         let (drop_id, mark) = (open_drop(&mut shop).await?, format!("beside-{round}"));
         let purchases = buy(&shop, &other_drop, &mark, within);
         let (rate, returns) = tokio::try_join!(purchases, sign_in_all(&shop, &drop_id, tickets, within))?;
@@ -116,6 +118,27 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
     report.check_target(last <= OUT_MAX, format!("the last one was out for {last:?}; the limit is {OUT_MAX:?}"));
     report.check_target(times <= SLOWDOWN_MAX, format!("purchases are {times:.2} times slower while people come back"));
     Ok(report)
+}
+
+async fn open_shop(cluster: &mut Cluster, seed: &SeededRng, people: usize) -> Result<Shop> {
+    open_files::raise_limit(FILES_MAX.min(2 * people as u64 + 1_000))?;
+    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
+    let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
+    give_keys(&mut shop).await?;
+    Ok(shop)
+}
+
+/// Waits until the access token of `newest` has expired, and so all older ones.
+async fn expire_tokens(cluster: &Cluster, shop: &Shop, newest: &Account, round: usize) -> Result<()> {
+    if cluster.has_own_clocks() {
+        let ahead = TOKEN_SECONDS * i64::try_from(round + 1)?;
+        cluster.running().into_iter().try_for_each(|id| cluster.move_clock(id, ahead))?;
+    }
+    wait::until("all access tokens to run out", STATE_TIMEOUT, async || {
+        let answer = shop.api.get(&format!("{}/v1/me", shop.urls[0]), Some(newest)).await?;
+        answer.expect_status(401, "the newest one").map(drop)
+    })
+    .await
 }
 
 /// Has the buyers buy by keys, which do not run out.

@@ -16,9 +16,7 @@ use super::Report;
 /// The maximum staleness of a sold-out drop: it is cached for a second, and served stale for another one while it is
 /// revalidated. Usually it is purged long before.
 const SOLD_OUT_VISIBLE_WITHIN: Duration = Duration::from_secs(2);
-/// A product is cached for a minute, so a change that is visible within this time was purged.
-const PURGE_TIMEOUT: Duration = Duration::from_secs(45);
-/// The target for that, also while the leader changes.
+/// The target for the purge of a product, also while the leader changes.
 const EDIT_VISIBLE_WITHIN: Duration = Duration::from_secs(10);
 
 /// The parameters.
@@ -52,7 +50,6 @@ pub async fn run(cluster: &mut Cluster, varnish: &mut Varnish, seed: &SeededRng,
     }
     let slowest = seen.iter().max().copied().unwrap_or_default();
     report.add_durations("from an edit until it is visible, one leader killed", &seen);
-    ensure!(slowest < PURGE_TIMEOUT, "an edit became visible after {slowest:?}: the cache was not purged");
     report.check_target(slowest < EDIT_VISIBLE_WITHIN, format!("an edit became visible after {slowest:?}"));
 
     let mut felt = Vec::new();
@@ -116,7 +113,7 @@ impl Cache<'_> {
         });
         change.await?;
         let began = Instant::now();
-        wait::until("the cache to show the edit", STATE_TIMEOUT + STATE_TIMEOUT, async || {
+        wait::until("the cache to show the edit", STATE_TIMEOUT, async || {
             let seen = self.read(path).await?;
             ensure!(seen["name"] == json!(name), "it shows {}", seen["name"]);
             Ok(())

@@ -29,7 +29,17 @@ pub struct Parameters {
     pub rounds: usize,
 }
 
-pub async fn run(options: Options, size: Parameters) -> Result<Report> {
+/// Checks the pages and lists of one creator, on a node that has yet to build its index of orders.
+pub async fn check(cluster: &mut Cluster, size: Parameters) -> Result<()> {
+    let studio = Studio::open(Business::set_up(cluster, size).await?).await?;
+    studio.restart(cluster, "/studio/orders?q=Kim").await?;
+    for (_, path) in studio.pages() {
+        studio.get(&path).await?;
+    }
+    check_lists(&studio, &mut Report::new("the lists of a large studio")).await
+}
+
+pub async fn measure(options: Options, size: Parameters) -> Result<Report> {
     ensure!(size.drops >= 20 && size.products >= size.drops, "it takes 20 drops, and a product for each");
     ensure!(size.orders >= 200, "it takes 200 orders");
     let both = async |large: &mut Cluster| {
@@ -65,17 +75,23 @@ async fn compare(large_cluster: &mut Cluster, small_cluster: &mut Cluster, size:
         report.check_target(ratio <= RATIO_MAX, format!("{name} takes {ratio:.2} times as long"));
     }
 
-    let Business { products, drops, orders, rare_order, .. } = &large.business;
+    check_lists(&large, &mut report).await?;
+    Ok(report)
+}
+
+/// Fails unless paging reaches everything, and a search finds the oldest order.
+async fn check_lists(studio: &Studio, report: &mut Report) -> Result<()> {
+    let Business { products, drops, orders, rare_order, .. } = &studio.business;
     for (list, ids) in [("products", products), ("drops", drops), ("orders", orders)] {
-        let (reached, pages) = large.follow_pages(&format!("/studio/{list}"), &format!("/studio/{list}/")).await?;
+        let (reached, pages) = studio.follow_pages(&format!("/studio/{list}"), &format!("/studio/{list}/")).await?;
         let missing = ids.iter().filter(|id| !reached.contains(*id)).count();
         ensure!(missing == 0, "{missing} of {} {list} are on none of {pages} pages", ids.len());
         report.add_line(format!("all {} {list} are reached, on {pages} pages", ids.len()));
         report.operations += pages;
     }
-    let (found, _) = large.follow_pages(&format!("/studio/orders?q={RARE_NAME}"), "/studio/orders/").await?;
+    let (found, _) = studio.follow_pages(&format!("/studio/orders?q={RARE_NAME}"), "/studio/orders/").await?;
     ensure!(found.iter().eq([rare_order]), "a search for the oldest order finds {found:?}");
-    Ok(report)
+    Ok(())
 }
 
 fn times(small: Duration, large: Duration) -> String {

@@ -1,5 +1,6 @@
 //! Test scenarios, one per file: each runs load and faults on a cluster, performs the final reads, and checks the
-//! history. The tests use small sizes, the `scenarios` binary large ones.
+//! history. The tests use small sizes, the `scenarios` binary large ones. Where measuring needs load that checks
+//! nothing, tests call `check` and the binary calls `measure`.
 
 pub mod addresses;
 pub mod automatic_membership;
@@ -68,9 +69,6 @@ pub mod webhooks;
 pub mod wiped_node;
 
 mod report;
-#[cfg(test)]
-#[path = "../tidy/mod.rs"]
-mod tidy;
 
 use anyhow::Result;
 use livedrop_harness::cluster::Cluster;

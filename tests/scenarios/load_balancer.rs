@@ -15,7 +15,6 @@ use tokio::task::JoinSet;
 
 use super::Report;
 
-const READERS: usize = 16;
 /// The interval of one reader's reads.
 const READ_INTERVAL: Duration = Duration::from_millis(10);
 /// Reads per reader between two faults.
@@ -30,7 +29,13 @@ pub enum Balancer {
 
 /// Kills each node, including the leader, `times` times. At the end the leader hangs: the load balancer has a timeout
 /// for each kind of request, and retries on another node.
-pub async fn run(cluster: &mut Cluster, seed: &SeededRng, by: Balancer, times: usize) -> Result<Report> {
+pub async fn run(
+    cluster: &mut Cluster,
+    seed: &SeededRng,
+    by: Balancer,
+    readers: usize,
+    times: usize,
+) -> Result<Report> {
     let nodes = cluster.ids();
     let mut report = Report::new(&format!("{by:?} in front, each of {} nodes killed {times} times", nodes.len()));
     let shop = Shop::open(cluster, seed.seed(), 1).await?;
@@ -43,7 +48,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, by: Balancer, times: u
     let url = haproxy.as_ref().map(Haproxy::url).or_else(|| nginx.as_ref().map(Nginx::url)).expect("one is there");
     // The drop is read linearizably from the leader, the others from the local state.
     let paths = [format!("/v1/drops/{drop_id}"), format!("/v1/products/{}", shop.product()), "/v1/drops".to_owned()];
-    let readers = Readers::start(&url, paths.to_vec())?;
+    let readers = Readers::start(&url, paths.to_vec(), readers)?;
     let mut leaders = 0;
     for id in nodes.iter().cycle().take(nodes.len() * times) {
         readers.wait_reads(READS_BETWEEN_FAULTS).await?;
@@ -71,23 +76,24 @@ struct Readers {
     tasks: JoinSet<(Vec<String>, Duration)>,
 }
 
-#[derive(Default)]
 struct Inner {
     /// By reader.
-    reads: [AtomicU64; READERS],
+    reads: Vec<AtomicU64>,
     stop: AtomicBool,
 }
 
 impl Inner {
-    fn reads(&self) -> [u64; READERS] {
-        self.reads.each_ref().map(|reads| reads.load(Ordering::Relaxed))
+    fn reads(&self) -> Vec<u64> {
+        self.reads.iter().map(|reads| reads.load(Ordering::Relaxed)).collect()
     }
 }
 
 impl Readers {
-    fn start(url: &str, paths: Vec<String>) -> Result<Self> {
-        let (shared, mut at_work) = (Arc::new(Inner::default()), JoinSet::new());
-        for reader in 0..READERS {
+    fn start(url: &str, paths: Vec<String>, count: usize) -> Result<Self> {
+        let reads = (0..count).map(|_| AtomicU64::new(0)).collect();
+        let shared = Arc::new(Inner { reads, stop: AtomicBool::new(false) });
+        let mut at_work = JoinSet::new();
+        for reader in 0..count {
             let (api, shared) = (Api::new()?, shared.clone());
             let url = format!("{url}{}", paths[reader % paths.len()]);
             at_work.spawn(async move { read(&api, &url, &shared, reader).await });
@@ -98,7 +104,7 @@ impl Readers {
     async fn wait_reads(&self, reads: u64) -> Result<()> {
         let before = self.inner.reads();
         wait::until("readers to read", STATE_TIMEOUT, async || {
-            let more = self.inner.reads().into_iter().zip(before).map(|(now, before)| now - before).min();
+            let more = self.inner.reads().into_iter().zip(&before).map(|(now, before)| now - before).min();
             ensure!(more >= Some(reads), "{more:?} of {reads} reads");
             Ok(())
         })

@@ -19,7 +19,7 @@ use super::Report;
 const LANGUAGES: [&str; 4] = ["en", "de", "es", "fr"];
 const DROPS_PER_CREATOR: usize = 100;
 const CONNECTIONS: usize = 64;
-/// One of so many pages is read. Reading all would take the CPU from the node.
+/// The first pages of a round are read, and then one of so many. Reading all would take the CPU from the node.
 const READ_EVERY: u64 = 50;
 const GAUGE: &str = "livedrop_page_cache_bytes";
 const GAUGE_INTERVAL: Duration = Duration::from_millis(500);
@@ -69,7 +69,7 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
             ((after.1 - before.1) / pages).as_micros(),
             cluster.resident_bytes(node)? >> 20,
         ));
-        cache_max = cache_max.max(cache);
+        cache_max = cache_max.max(cache).max(cluster.metric(node, GAUGE).await? as u64);
         report.operations += u64::from(pages);
     }
 
@@ -139,7 +139,7 @@ async fn view(
         let number = seed.below(paths.len() as u64) as usize;
         browser.language = LANGUAGES[seed.below(LANGUAGES.len() as u64) as usize];
         let page = browser.get(&paths[number]).await?;
-        if page.status != 200 || seed.below(READ_EVERY) == 0 {
+        if page.status != 200 || (totals.pages.get() as usize) < CONNECTIONS || seed.below(READ_EVERY) == 0 {
             let html = page.expect_ok()?;
             let title = html.split_once("</title>").context("a page has a title")?.0;
             let is_right =

@@ -37,7 +37,6 @@ const PACE: Pace = Pace {
     pays: true,
 };
 const BROWSERS: usize = 6;
-const BROWSE_INTERVAL: Duration = Duration::from_millis(5);
 /// Concurrent creations of products.
 const CONCURRENT_CREATES: usize = 64;
 /// The maximum memory for one reader: its send buffer, data in transit, and the connection.
@@ -50,6 +49,8 @@ const TABLE_ROWS: usize = 20;
 pub struct Parameters {
     pub readers: usize,
     pub duration: Duration,
+    /// The pause of each client between two products.
+    pub browse_interval: Duration,
     /// The output file for all samples.
     pub csv: Option<PathBuf>,
 }
@@ -82,7 +83,7 @@ struct Sample {
 
 /// Needs a cluster with these [`options`].
 pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> Result<Report> {
-    let Parameters { readers, duration: lasts, csv } = size;
+    let Parameters { readers, duration: lasts, browse_interval, csv } = size;
     let mut report = Report::new(&format!("{readers} slow readers for {} s, and a long browse", lasts.as_secs()));
     open_files::raise_limit(readers as u64 + 1_000)?;
     let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
@@ -105,7 +106,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> R
         })
         .collect();
     let slow_readers = SlowReaders::start(&streams, readers)?;
-    let browse = Browse::start(&shop, products);
+    let browse = Browse::start(&shop, products, browse_interval);
     let activity = BackgroundActivity::start(&shop, &drops, PACE);
     let samples = collect_samples(cluster, &slow_readers, &browse, lasts).await?;
     activity.finish().await?;
@@ -240,7 +241,7 @@ struct Browse {
 }
 
 impl Browse {
-    fn start(shop: &Shop, products: Vec<String>) -> Self {
+    fn start(shop: &Shop, products: Vec<String>, interval: Duration) -> Self {
         let (read, stop, mut at_work) = (Arc::<AtomicU64>::default(), Arc::<AtomicBool>::default(), JoinSet::new());
         let products = Arc::new(products);
         for browser in 0..BROWSERS {
@@ -254,7 +255,7 @@ impl Browse {
                     let answer = shop.api.get(&format!("{node}/v1/products/{product}"), None).await?;
                     answer.expect_status(200, "looking at a product")?;
                     read.fetch_add(1, Ordering::Relaxed);
-                    wait::delay(BROWSE_INTERVAL).await;
+                    wait::delay(interval).await;
                 }
                 Ok(())
             });

@@ -12,13 +12,12 @@ use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
 use livedrop_harness::photos::{self, Photo};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
+use livedrop_harness::workload::background_purchases::{PAUSE, buy_beside};
 use livedrop_harness::workload::shop::Shop;
-use livedrop_harness::workload::throughput::keep_buying;
 use serde_json::json;
 
 use super::{Report, sale};
 
-const BUYERS: usize = 16;
 const UPLOAD_TIMEOUT: Duration = Duration::from_secs(60);
 /// How much a node may grow, with its children: a process that decodes, and eight uploads that arrive or wait.
 const GROWTH_MAX: u64 = (1 << 30) + (120 << 20);
@@ -33,7 +32,7 @@ const REMOVAL_POLL_INTERVAL: Duration = Duration::from_millis(500);
 pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
     let mut report = Report::new("uploads of every kind while the shop sells");
     cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
-    let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
+    let mut shop = Shop::open(cluster, seed.seed(), cluster.urls().len()).await?;
     shop.api = Api::with_timeout(wait::stretched(UPLOAD_TIMEOUT))?;
     let drop_id = shop.open_drop(100_000_000, 0).await?;
     let phone = Bytes::from(Photo::new(seed.seed(), 3_000, 4_000).turned(6).with_place().jpeg());
@@ -43,21 +42,21 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng) -> Result<Report> {
     for id in cluster.ids() {
         before.push(cluster.resident_bytes_with_children(id)?);
     }
-    let (mut most, mut rates) = (before.clone(), Vec::new());
+    let mut most = before.clone();
     let uploads = async {
         upload_each(&shop, files, &mut report).await?;
         upload_at_once(&shop, &phone, &mut report).await
     };
-    let picture = tokio::select! {
-        picture = uploads => picture?,
+    let (picture, purchases) = tokio::select! {
+        done = buy_beside(uploads, &shop, &drop_id, "uploading", PAUSE) => done?,
         never = watch_memory(cluster, &mut most) => match never? {},
-        never = keep_buying(&shop, &drop_id, "kept", &mut rates) => match never? {},
     };
     let ended = cluster.take_exited()?;
     ensure!(ended.is_empty(), "nodes ended: {ended:?}");
     shop.check_photo(&picture, &cluster.ids()).await?;
-    let slowest = rates.iter().copied().reduce(f64::min).context("nothing was sold meanwhile")?;
-    report.add_line(format!("purchases per second meanwhile: {slowest:.0} in the slowest of {} rounds", rates.len()));
+    // A buyer's second purchase begins only if the first one was acknowledged before the uploads were over.
+    ensure!(purchases.len() > shop.urls.len(), "nothing was sold meanwhile");
+    report.add_line(format!("{} purchases meanwhile", purchases.len()));
     let grown: Vec<u64> = before.iter().zip(&most).map(|(before, most)| most - before).collect();
     report.add_line(format!(
         "the nodes grew by {:?} MiB at most",

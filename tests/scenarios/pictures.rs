@@ -7,9 +7,11 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, ensure};
 use axum::body::Bytes;
 use futures_util::future::try_join_all;
+use livedrop_harness::api::Api;
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::photos::photo;
 use livedrop_harness::rng::SeededRng;
+use livedrop_harness::workload::background_purchases::{PAUSE, buy_beside};
 use livedrop_harness::workload::shop::Shop;
 use livedrop_harness::workload::throughput::{PairedRounds, buy, keep_buying, median};
 use serde_json::{Value, json};
@@ -49,20 +51,28 @@ pub fn options(options: Options) -> Options {
     options.with_extra_nodes(1).set("pictures", "quota_bytes", 64_u64 << 30)
 }
 
+/// Checks that every node serves every picture and a new node fetches them, and that purchases succeed meanwhile. Needs a
+/// cluster with these [`options`].
+pub async fn check(cluster: &mut Cluster, seed: &SeededRng, pictures: usize) -> Result<()> {
+    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
+    let mut shop = Shop::open(cluster, seed.seed(), cluster.urls().len()).await?;
+    let (ids, _) = upload_all(&shop, seed, pictures).await?;
+    shop.sign_in_again().await?;
+    let drop_id = shop.open_drop(100_000_000, 0).await?;
+    let index = cluster.applied_index(1).await?;
+    cluster.wait_applied(index, STATE_TIMEOUT).await?;
+    let reads = try_join_all(shop.urls.iter().map(|node| read_all(&shop.api, node, &ids)));
+    buy_beside(reads, &shop, &drop_id, "reading", Duration::ZERO).await?;
+    buy_beside(join(cluster, &ids), &shop, &drop_id, "joining", PAUSE).await.map(drop)
+}
+
 /// Needs a cluster with these [`options`].
-pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> Result<Report> {
+pub async fn measure(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> Result<Report> {
     let Parameters { pictures, reads, rounds, round } = size;
     let mut report = Report::new(&format!("purchases in a shop with {pictures} pictures"));
     cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
-    let photos: Vec<Bytes> = (0..PHOTOS).map(|seed| photo(seed, WIDTH, WIDTH * 3 / 4).into()).collect();
-    let began = Instant::now();
-    let creators = (0..CREATORS).map(|creator| {
-        let count = pictures / CREATORS + usize::from(creator < pictures % CREATORS);
-        fill_products(&shop, &photos, format!("photographer-{}-{creator}", seed.seed()), creator, count)
-    });
-    let ids = try_join_all(creators).await?.concat();
-    let uploaded_in = began.elapsed();
+    let (ids, uploaded_in) = upload_all(&shop, seed, pictures).await?;
 
     shop.sign_in_again().await?;
     let drop_id = shop.open_drop(100_000_000, 0).await?;
@@ -110,6 +120,19 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> R
     Ok(report)
 }
 
+/// Returns the ids of the pictures, and how long the uploads took.
+async fn upload_all(shop: &Shop, seed: &SeededRng, pictures: usize) -> Result<(Vec<String>, Duration)> {
+    let photos: Vec<Bytes> =
+        (0..PHOTOS).take(pictures.div_ceil(CREATORS)).map(|seed| photo(seed, WIDTH, WIDTH * 3 / 4).into()).collect();
+    let began = Instant::now();
+    let creators = (0..CREATORS).map(|creator| {
+        let count = pictures / CREATORS + usize::from(creator < pictures % CREATORS);
+        fill_products(shop, &photos, format!("photographer-{}-{creator}", seed.seed()), creator, count)
+    });
+    let ids = try_join_all(creators).await?.concat();
+    Ok((ids, began.elapsed()))
+}
+
 /// Uploads photos through one node as a new creator, and makes products with them. Returns the ids.
 async fn fill_products(
     shop: &Shop,
@@ -136,6 +159,21 @@ async fn fill_products(
     Ok(ids)
 }
 
+async fn read_jpeg(api: &Api, url: &str) -> Result<()> {
+    let jpeg = api.get_bytes(url).await?;
+    ensure!(jpeg.starts_with(&[0xff, 0xd8]), "{url} is no JPEG");
+    Ok(())
+}
+
+async fn read_all(api: &Api, node: &str, ids: &[String]) -> Result<()> {
+    for id in ids {
+        for width in READ_WIDTHS {
+            read_jpeg(api, &format!("{node}/pictures/{id}/{width}")).await?;
+        }
+    }
+    Ok(())
+}
+
 /// Reads pictures at a constant rate, also while earlier reads wait. Returns how long each took from when it was due.
 async fn read(
     shop: &Shop,
@@ -154,8 +192,7 @@ async fn read(
             let url = format!("{}/pictures/{id}/{width}", shop.urls[started % shop.urls.len()]);
             let api = shop.api.clone();
             reads.spawn(async move {
-                let jpeg = api.get_bytes(&url).await?;
-                ensure!(jpeg.starts_with(&[0xff, 0xd8]), "{url} is no JPEG");
+                read_jpeg(&api, &url).await?;
                 anyhow::Ok(due.elapsed())
             });
             started += 1;

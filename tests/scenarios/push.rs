@@ -12,6 +12,7 @@ use livedrop_harness::gateway::since_epoch;
 use livedrop_harness::push_service::{self, PushRequest, PushService};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
+use livedrop_harness::workload::background_purchases::{PAUSE, buy_beside};
 use livedrop_harness::workload::bulk_accounts::{self, Known};
 use livedrop_harness::workload::devices;
 use livedrop_harness::workload::response_times::{buy_during, p99};
@@ -52,50 +53,35 @@ pub fn options(options: Options) -> Options {
     options.set("webhooks", "allow_private", true)
 }
 
+/// Checks the messages, and that purchases succeed meanwhile. Needs a cluster with these [`options`], and a new service.
+pub async fn check(
+    cluster: &mut Cluster,
+    service: &PushService,
+    seed: &mut SeededRng,
+    devices: usize,
+    lead: Duration,
+) -> Result<()> {
+    let mut report = Report::new(&format!("{devices} devices hear of a drop, the leader killed meanwhile"));
+    let (shop, other_drop) = notify_during_failover(cluster, service, seed, devices, lead, &mut report).await?;
+    for opening in ["second", "third"] {
+        let (drop_id, _) = schedule_drop(&shop, lead).await?;
+        buy_beside(wait_notified(&shop, &drop_id, "push"), &shop, &other_drop, opening, PAUSE).await?;
+        let asked = service.gone_requests();
+        ensure!(asked == 1, "after the {opening} opening, a device that was gone has got {asked} messages");
+    }
+    Ok(())
+}
+
 /// Needs a cluster with these [`options`], and a new service.
-pub async fn run(
+pub async fn measure(
     cluster: &mut Cluster,
     service: &PushService,
     seed: &mut SeededRng,
     size: Parameters,
 ) -> Result<Report> {
     let mut report = Report::new(&format!("{} devices hear of a drop, the leader killed meanwhile", size.devices));
-    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
-    let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
-    // Long before the creator has followers, who would hear of this one too.
-    let other_drop = shop.open_drop(100_000_000, 0).await?;
-    let began = Instant::now();
-    let people = bulk_accounts::generate(seed, size.devices);
-    bulk_accounts::import_accounts(cluster, &people, Known::Password).await?;
-    bulk_accounts::import_follows(cluster, &shop.creator.id, people.iter().map(|person| person.id.as_str())).await?;
-    wait_quiescent(cluster).await?;
-    let devices = devices::subscribe(&shop, service, &people).await?;
-    report.add_line(format!("subscribed in {:.0} s", began.elapsed().as_secs_f32()));
-
-    shop.sign_in_again().await?;
-    let (drop_id, opens_at) = schedule_drop(&shop, size.lead).await?;
-    let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
-    wait_heard(service, size.devices.div_ceil(5), size.lead + NOTIFY_TIMEOUT).await?;
-    cluster.kill(leader)?;
-    let heard_before = service.count();
-    wait_heard(service, size.devices, NOTIFY_TIMEOUT).await?;
-    cluster.start(leader)?;
-    cluster.wait_ready(STATE_TIMEOUT).await?;
-    let notified = wait_notified(&shop, &drop_id, "push").await?;
-    ensure!(notified == size.devices as u64, "the shop counts {notified} of {} devices", size.devices);
-    let waited = check_requests(&service.requests(), size.devices, opens_at)?;
-    ensure!(service.rejected().is_empty(), "malformed: {:?}", service.rejected().first());
-    report.add_line(format!("each device heard once; {heard_before} had when the leader was killed"));
-    report.add_percentiles("from the opening to the device", &waited);
-    check_contents(service, &drop_id, size.devices, &mut report).await?;
-    let slowest = waited.iter().max().copied().unwrap_or_default();
-    report.check_target(
-        slowest <= DELIVERY_MAX,
-        format!("the last device heard after {slowest:?}; the limit is {DELIVERY_MAX:?}"),
-    );
-
-    service.take_requests();
-    service.gone(&devices[0]);
+    let (mut shop, other_drop) =
+        notify_during_failover(cluster, service, seed, size.devices, size.lead, &mut report).await?;
     // The leader leaves alerts to the other nodes. What those and the push service do must not slow it down by being on
     // the same machine.
     let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
@@ -109,6 +95,55 @@ pub async fn run(
     ensure!(asked == 1, "a device that was gone got {asked} messages in {} openings", 2 * size.rounds);
     report.add_line("a device that was gone got one further message");
     Ok(report)
+}
+
+/// Checks that each of `count` devices hears of an opening once. Afterwards one of them is gone. Returns the shop, and
+/// another drop to buy from.
+async fn notify_during_failover(
+    cluster: &mut Cluster,
+    service: &PushService,
+    seed: &mut SeededRng,
+    count: usize,
+    lead: Duration,
+    report: &mut Report,
+) -> Result<(Shop, String)> {
+    cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
+    let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
+    // Long before the creator has followers, who would hear of this one too.
+    let other_drop = shop.open_drop(100_000_000, 0).await?;
+    let began = Instant::now();
+    let people = bulk_accounts::generate(seed, count);
+    bulk_accounts::import_accounts(cluster, &people, Known::Password).await?;
+    bulk_accounts::import_follows(cluster, &shop.creator.id, people.iter().map(|person| person.id.as_str())).await?;
+    wait_quiescent(cluster).await?;
+    let devices = devices::subscribe(&shop, service, &people).await?;
+    report.add_line(format!("subscribed in {:.0} s", began.elapsed().as_secs_f32()));
+
+    shop.sign_in_again().await?;
+    let (drop_id, opens_at) = schedule_drop(&shop, lead).await?;
+    let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
+    wait_heard(service, count.div_ceil(5), lead + NOTIFY_TIMEOUT).await?;
+    cluster.kill(leader)?;
+    let heard_before = service.count();
+    wait_heard(service, count, NOTIFY_TIMEOUT).await?;
+    cluster.start(leader)?;
+    cluster.wait_ready(STATE_TIMEOUT).await?;
+    let notified = wait_notified(&shop, &drop_id, "push").await?;
+    ensure!(notified == count as u64, "the shop counts {notified} of {count} devices");
+    let waited = check_requests(&service.requests(), count, opens_at)?;
+    ensure!(service.rejected().is_empty(), "malformed: {:?}", service.rejected().first());
+    report.add_line(format!("each device heard once; {heard_before} had when the leader was killed"));
+    report.add_percentiles("from the opening to the device", &waited);
+    check_contents(service, &drop_id, count, report).await?;
+    let slowest = waited.iter().max().copied().unwrap_or_default();
+    report.check_target(
+        slowest <= DELIVERY_MAX,
+        format!("the last device heard after {slowest:?}; the limit is {DELIVERY_MAX:?}"),
+    );
+
+    service.take_requests();
+    service.gone(&devices[0]);
+    Ok((shop, other_drop))
 }
 
 /// Schedules a drop. Returns its id, and when it opens.

@@ -44,13 +44,40 @@ pub struct Parameters {
     pub load: search_load::Parameters,
 }
 
-pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
+/// Checks the results, and measures nothing.
+pub async fn check(cluster: &mut Cluster, seed: &mut SeededRng, products: usize) -> Result<()> {
+    let mut report = Report::new(&format!("search over {products} products"));
+    let shop = check_results(cluster, seed, products, &mut report).await?;
+    let changes = ["bench", "search", "--rate", "1", "--duration", "1", "--changes", "5"].map(str::to_owned);
+    // Polls for the new products can crowd out the other search. The next step allows no refusal.
+    let is_only_overloaded = |output: &Value| {
+        output["failed"].as_object().is_some_and(|failed| failed.keys().all(|reason| reason == "overloaded"))
+    };
+    index_lag_p99(&cluster.run_livedropctl_allowing(&changes, is_only_overloaded).await?)?;
+    search_load::check(cluster, &shop).await
+}
+
+/// Checks the results, and measures searches, indexing, and purchases beside them.
+pub async fn measure(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
     let mut report = Report::new(&format!("search over {} products", size.products));
+    let shop = check_results(cluster, seed, size.products, &mut report).await?;
+    measure_index_lag(cluster, size, &mut report).await?;
+    search_load::measure(cluster, &shop, size.load, &mut report).await?;
+    Ok(report)
+}
+
+/// Creates the products, and compares nodes, pages and a rebuilt index.
+async fn check_results(
+    cluster: &mut Cluster,
+    seed: &mut SeededRng,
+    products: usize,
+    report: &mut Report,
+) -> Result<Shop> {
     // Its activation is a log entry, and nodes are compared while there are none.
     cluster.wait_state_version(sale::STATE_VERSION, STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let began = Instant::now();
-    let count = size.products.to_string();
+    let count = products.to_string();
     cluster.start_livedropctl(&["bench", "search", "--products", &count, "--duration", "0"])?.finish().await?;
     report.add_line(format!("{count} products made in {:.0} s", began.elapsed().as_secs_f32()));
     let products = all_products(&shop).await?;
@@ -61,13 +88,11 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
     report.add_line(format!("{} queries, {PAGES_COMPARED} pages each: all nodes return the same", queries.len()));
     let sorts: &[&str] = &["sort=newest", "sort=price", "q=&sort=relevance"];
     for sort in sorts {
-        check_pagination(cluster, &shop, sort, &mut report).await?;
+        check_pagination(cluster, &shop, sort, report).await?;
     }
-    rebuild_index(cluster, &shop, &queries, seed, &mut report).await?;
+    rebuild_index(cluster, &shop, &queries, seed, report).await?;
     ensure!(before > 0, "no query found anything: the result is meaningless");
-    measure_index_lag(cluster, size, &mut report).await?;
-    search_load::run(cluster, &shop, size.load, &mut report).await?;
-    Ok(report)
+    Ok(shop)
 }
 
 /// All products, from the state and not the index.
@@ -200,18 +225,24 @@ async fn check_pagination(cluster: &mut Cluster, shop: &Shop, sort: &str, report
 async fn measure_index_lag(cluster: &Cluster, size: Parameters, report: &mut Report) -> Result<()> {
     let (rate, seconds) = (size.rate.to_string(), size.seconds.to_string());
     let measure = ["bench", "search", "--rate", &rate, "--duration", &seconds, "--changes", "5"].map(str::to_owned);
-    let measured = search_load::bench(cluster, &measure, size.load.refused_max).await?;
+    let measured = cluster.run_livedropctl(&measure).await?;
     let times = |of: &str| {
         let at = |part: &str| measured[of][part].as_f64().unwrap_or(f64::NAN);
         format!("p50 {:.1} ms, p99 {:.1} ms, most {:.1} ms", at("p50"), at("p99"), at("max"))
     };
     report.add_line(format!("{} searches at {rate} a second: {}", measured["searches"], times("latency_ms")));
     report.add_line(format!("from the creation of a product until every node finds it: {}", times("lag_ms")));
+    let p99 = index_lag_p99(&measured)?;
+    report.check_target(p99 <= LAG_P99_MAX.as_secs_f64() * 1e3, format!("the index lags {p99:.0} ms behind (p99)"));
+    Ok(())
+}
+
+/// Reads the lag from the output of `bench search`. Fails unless every node has found every new product.
+fn index_lag_p99(measured: &Value) -> Result<f64> {
     let p99 = measured["lag_ms"]["p99"].as_f64().context("the lag was measured")?;
     ensure!(measured["lost"] == json!(0), "{} new products were never found", measured["lost"]);
     ensure!(p99 > 0.0, "no new product was found: the result is meaningless");
-    report.check_target(p99 <= LAG_P99_MAX.as_secs_f64() * 1e3, format!("the index lags {p99:.0} ms behind (p99)"));
-    Ok(())
+    Ok(p99)
 }
 
 /// Deletes the index of a stopped node: after the start it serves reads at once, and finally returns the same search

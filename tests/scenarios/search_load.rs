@@ -3,11 +3,12 @@
 
 use std::time::Duration;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use livedrop_harness::cluster::Cluster;
+use livedrop_harness::workload::background_purchases::{PAUSE, buy_beside};
 use livedrop_harness::workload::shop::Shop;
 use livedrop_harness::workload::throughput::{PairedRounds, buy};
-use serde_json::Value;
+use serde_json::json;
 
 use super::Report;
 
@@ -26,24 +27,23 @@ pub struct Parameters {
     /// Pairs of rounds.
     pub rounds: usize,
     pub round: Duration,
-    /// The share of searches that may be refused as `overloaded`, as a node does that lacks processor time for a moment.
-    pub refused_max: f64,
 }
 
-/// Runs `livedropctl bench search`. No search may fail, but for a share that is refused as `overloaded`.
-pub(super) async fn bench(cluster: &Cluster, arguments: &[String], refused_max: f64) -> Result<Value> {
-    let few_were_refused = |measured: &Value| {
-        let count = |number: &Value| number.as_f64().unwrap_or(f64::NAN);
-        let (answered, refused) = (count(&measured["searches"]), count(&measured["failed"]["overloaded"]));
-        let has_one_reason = measured["failed"].as_object().is_some_and(|reasons| reasons.len() == 1);
-        has_one_reason && refused / (answered + refused) <= refused_max
-    };
-    cluster.run_livedropctl_allowing(arguments, few_were_refused).await
+/// Checks that searches and purchases succeed beside each other. Needs a cluster with products.
+pub async fn check(cluster: &Cluster, shop: &Shop) -> Result<()> {
+    let drop_id = shop.open_drop(100_000_000, 0).await?;
+    // A node refuses a search only while it runs others, so with one connection to each it refuses none, however slow it is.
+    let connections = cluster.urls().len().to_string();
+    let search =
+        ["bench", "search", "--rate", "50", "--duration", "1", "--connections", &connections].map(str::to_owned);
+    let (searched, _) = buy_beside(cluster.run_livedropctl(&search), shop, &drop_id, "searching", PAUSE).await?;
+    ensure!(searched["searches"].as_u64() > Some(0) && searched["failed"] == json!({}), "{searched}");
+    Ok(())
 }
 
 /// Needs a cluster with products.
-pub async fn run(cluster: &Cluster, shop: &Shop, size: Parameters, report: &mut Report) -> Result<()> {
-    let Parameters { rate, rounds, round, refused_max } = size;
+pub async fn measure(cluster: &Cluster, shop: &Shop, size: Parameters, report: &mut Report) -> Result<()> {
+    let Parameters { rate, rounds, round } = size;
     let drop_id = shop.open_drop(100_000_000, 0).await?;
     let (at, lasts) = (rate.to_string(), round.as_secs().to_string());
     let search = ["bench", "search", "--rate", &at, "--duration", &lasts].map(str::to_owned);
@@ -54,7 +54,7 @@ pub async fn run(cluster: &Cluster, shop: &Shop, size: Parameters, report: &mut 
         let alone = buy(shop, &drop_id, &format!("browse-alone-{number}"), round).await?;
         let mark = format!("browse-beside-{number}");
         let (measured, beside) =
-            tokio::join!(bench(cluster, &search, refused_max), buy(shop, &drop_id, &mark, WARM_UP + round));
+            tokio::join!(cluster.run_livedropctl(&search), buy(shop, &drop_id, &mark, WARM_UP + round));
         let (measured, beside) = (measured?, beside?);
         let time = |part: &str| measured["latency_ms"][part].as_f64().context("searches were measured");
         let (p50, p99) = (time("p50")?, time("p99")?);

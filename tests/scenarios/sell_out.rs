@@ -37,8 +37,8 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> R
     let share = units / (kills + 1);
     let (mut back, mut faults) = (Vec::new(), Vec::new());
     for kill in 0..kills {
-        sale.admit(share);
         let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
+        sale.admit(share);
         let sold = |part: usize| u64::try_from(kill * share + part).expect("a count of units");
         shop.recorder.wait_acknowledged(sold(share / 4), STATE_TIMEOUT).await?;
         let waiting = sale.waiting();

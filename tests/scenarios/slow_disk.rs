@@ -42,8 +42,11 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, until_cleared: bool) -
     ensure!(cluster.metric(leader, "livedrop_disk_slow").await? == 0.0, "node {leader} is not slow");
     let status = cluster.operate(&["status"])?;
     ensure!(status.contains("disk_slow: "), "the status does not report it: {status}");
-    let refused = cluster.operate(&["leader", "transfer"])?;
-    ensure!(!refused.contains(&format!("node {slow} leads")), "leadership went back to the slow node: {refused}");
+    shop.recorder.wait_acknowledged(shop.recorder.acknowledged() + 50, STATE_TIMEOUT).await?;
+    let healthy = cluster.ids().into_iter().filter(|id| *id != slow);
+    let expected: Vec<String> = healthy.map(|id| format!("node {id} is the leader")).collect();
+    let output = cluster.operate(&["leader", "transfer"])?;
+    ensure!(expected.iter().any(|text| output.contains(text)), "leadership went back to the slow node: {output}");
     shop.recorder.wait_acknowledged(shop.recorder.acknowledged() + 50, STATE_TIMEOUT).await?;
     cluster.set_sync_delay(slow, Duration::ZERO)?;
     if until_cleared {

@@ -24,6 +24,7 @@ const PACE: Pace = Pace {
     status_change_interval: Duration::from_millis(300),
     pays: true,
 };
+const KILLS_MIN: usize = 3;
 /// The pause between a node's return and the next kill.
 const PAUSE_BETWEEN_KILLS: Duration = Duration::from_secs(2);
 /// The retention of the feed, in log entries: the lowest allowed value.
@@ -35,6 +36,7 @@ const RETENTION_TIMEOUT: Duration = Duration::from_secs(600);
 #[derive(Debug, Clone, Copy)]
 pub struct Parameters {
     pub readers: usize,
+    /// The minimum. A run also lasts until some nodes were killed and a reader got a reset.
     pub duration: Duration,
 }
 
@@ -43,10 +45,10 @@ pub fn options(options: Options) -> Options {
     options.set("events", "keep_entries", KEEP_ENTRIES).set("events", "buffer_bytes", 65_536)
 }
 
-/// Needs a cluster with these [`options`]. Kills one node after another during the given time.
+/// Needs a cluster with these [`options`]. Kills the leader, and then random nodes.
 pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) -> Result<Report> {
     let Parameters { readers: count, duration: lasts } = size;
-    let mut report = Report::new(&format!("{count} streams for {} s while nodes are killed", lasts.as_secs()));
+    let mut report = Report::new(&format!("{count} streams for at least {} s while nodes are killed", lasts.as_secs()));
     let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let drops = [shop.open_drop(1_000_000, 0).await?, shop.open_drop(1_000_000, 0).await?];
     let event_recorder = EventRecorder::start(cluster, &shop.api)?;
@@ -59,10 +61,13 @@ pub async fn run(cluster: &mut Cluster, seed: &mut SeededRng, size: Parameters) 
     readers.wait_connected(STATE_TIMEOUT).await?;
     let activity = BackgroundActivity::start(&shop, &drops, PACE);
     let (began, mut kills) = (Instant::now(), 0);
-    while began.elapsed() < lasts || readers.resets() == 0 {
+    while began.elapsed() < lasts || kills < KILLS_MIN || readers.resets() == 0 {
         ensure!(began.elapsed() < lasts + RETENTION_TIMEOUT, "there was no reset: trimming the feed was not tested");
         let ids = cluster.ids();
-        let id = ids[usize::try_from(seed.below(ids.len() as u64))?];
+        let id = match kills {
+            0 => cluster.wait_leader(STATE_TIMEOUT).await?,
+            _ => ids[usize::try_from(seed.below(ids.len() as u64))?],
+        };
         cluster.kill(id)?;
         kills += 1;
         cluster.wait_leader(STATE_TIMEOUT).await?;

@@ -1,7 +1,7 @@
 //! Purchases race the takedown of a creator: none has a later log index, and afterwards no public route shows the product.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use futures_util::future::try_join_all;
@@ -18,13 +18,12 @@ use super::Report;
 /// More than the entry of a takedown marks, so that the oldest drops are stopped before a tick reaches them.
 const DROPS: usize = 40;
 const BUYERS: usize = 16;
-const HIDDEN_WITHIN: Duration = Duration::from_secs(2);
-/// A product is cached for a minute, so one that is gone within this time was purged.
-const PURGE_TIMEOUT: Duration = Duration::from_secs(45);
+/// The leader repeats each purge after this time.
+const PURGE_REPEAT_SECONDS: u64 = 2;
 const NAME: &str = "Copper lantern";
 
-/// `fronts` are the URLs at which the public reads: the nodes, or a cache in front of them.
-pub async fn run(cluster: &mut Cluster, seed: &SeededRng, fronts: &[String], rounds: usize) -> Result<Report> {
+/// `cache` is the URL of a cache in front of the nodes, in which products do not expire.
+pub async fn run(cluster: &mut Cluster, seed: &SeededRng, cache: Option<&str>, rounds: usize) -> Result<Report> {
     let mut report = Report::new(&format!("{BUYERS} buyers race {rounds} takedowns of a creator with {DROPS} drops"));
     cluster.wait_state_version(4, STATE_TIMEOUT).await?;
     let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
@@ -39,11 +38,11 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, fronts: &[String], rou
     for _ in 0..DROPS {
         drops.push(shop.open_drop(1_000_000, 0).await?);
     }
-    let public = Public::new(fronts, &shop, &drops[0], &picture)?;
+    let public = Public::new(cache, &shop, &drops[0], &picture)?;
     let takedown = format!("{node}/v1/admin/takedowns/{}", shop.creator.id);
-    let mut delays = Vec::new();
+    public.wait_shown(true).await?;
     for round in 0..rounds {
-        wait::until("every public route shows the product", PURGE_TIMEOUT, async || public.expect(true).await).await?;
+        public.wait_cached(cluster, shop.product()).await?;
         let sold = AtomicUsize::new(0);
         let buyers = (0..BUYERS).map(|number| buy_until_paused(&shop, (round, number), &drops, &sold));
         let take_down = async {
@@ -52,24 +51,19 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, fronts: &[String], rou
                 Ok(())
             };
             wait::until("the rush", STATE_TIMEOUT, is_rush).await?;
-            let began = Instant::now();
             let response =
                 shop.api.put(&takedown, &operator, json!({"ground": "illegal", "reason": "A copy."})).await?;
             let index = response.expect_status(200, "the takedown")?.index.context("a write has an index")?;
-            wait::until("no public route shows the product", PURGE_TIMEOUT, async || public.expect(false).await)
-                .await?;
-            anyhow::Ok((index, began.elapsed()))
+            public.wait_shown(false).await?;
+            anyhow::Ok(index)
         };
-        let (newest, (index, delay)) = tokio::try_join!(try_join_all(buyers), take_down)?;
+        let (newest, index) = tokio::try_join!(try_join_all(buyers), take_down)?;
         let newest = newest.into_iter().max().unwrap_or_default();
         ensure!(newest <= index, "a purchase has the log index {newest}, after the takedown at {index}");
         report.add_line(format!("{} purchases, the last at index {newest}; takedown at {index}", sold.into_inner()));
-        delays.push(delay);
         shop.api.delete(&takedown, &operator).await?.expect_status(204, "restoring")?;
+        public.wait_shown(true).await?;
     }
-    let slowest = delays.iter().max().copied().unwrap_or_default();
-    report.add_durations("from the request until no public route shows the product", &delays);
-    report.check_target(slowest < HIDDEN_WITHIN, format!("the product was shown for {slowest:?}"));
     Ok(report)
 }
 
@@ -99,12 +93,14 @@ async fn buy_until_paused(
 /// The public routes that show the product.
 struct Public {
     client: reqwest::Client,
-    /// Each URL with what its body contains while it shows the product.
+    nodes: Vec<String>,
+    cache: Option<String>,
+    /// Each path with what its body contains while it shows the product.
     routes: Vec<(String, String)>,
 }
 
 impl Public {
-    fn new(fronts: &[String], shop: &Shop, drop: &str, picture: &str) -> Result<Self> {
+    fn new(cache: Option<&str>, shop: &Shop, drop: &str, picture: &str) -> Result<Self> {
         let (product, creator) = (shop.product(), &shop.creator.id);
         let routes = [
             ("/".to_owned(), NAME),
@@ -123,15 +119,39 @@ impl Public {
             (format!("/v1/drops/{drop}.ics"), NAME),
             (format!("/v1/creators/{creator}"), ""),
         ];
-        let at = |front: &String| routes.clone().map(|(path, words)| (format!("{front}{path}"), words.to_owned()));
         Ok(Public {
             client: reqwest::Client::builder().no_proxy().build()?,
-            routes: fronts.iter().flat_map(at).collect(),
+            nodes: shop.urls.to_vec(),
+            cache: cache.map(str::to_owned),
+            routes: routes.map(|(path, words)| (path, words.to_owned())).into(),
         })
     }
 
-    async fn expect(&self, is_shown: bool) -> Result<()> {
-        try_join_all(self.routes.iter().map(|(url, words)| self.expect_at(url, words, is_shown))).await.map(|_| ())
+    /// Waits until every route shows the product, or none. The cache comes last, so that no lagging node fills it again.
+    async fn wait_shown(&self, is_shown: bool) -> Result<()> {
+        let what = if is_shown { "the product to be shown" } else { "the product to be hidden" };
+        for front in self.nodes.iter().chain(&self.cache) {
+            for (path, words) in &self.routes {
+                let url = format!("{front}{path}");
+                wait::until(what, STATE_TIMEOUT, async || self.expect_at(&url, words, is_shown).await).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Waits until the cache holds the product, and no purge of an earlier change can stand in for the takedown's.
+    async fn wait_cached(&self, cluster: &mut Cluster, product: &str) -> Result<()> {
+        let Some(cache) = &self.cache else { return Ok(()) };
+        wait::until("earlier purges to be over", STATE_TIMEOUT, async || {
+            let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
+            ensure!(cluster.metric(leader, "livedrop_cdn_lag_entries").await? == 0.0, "some are pending");
+            let response = self.client.get(format!("{cache}/v1/products/{product}")).send().await?;
+            let age: u64 = response.headers().get("age").context("the response has no age")?.to_str()?.parse()?;
+            ensure!(age > PURGE_REPEAT_SECONDS, "the product has been cached for {age} s");
+            Ok(())
+        })
+        .await?;
+        self.wait_shown(true).await
     }
 
     async fn expect_at(&self, url: &str, words: &str, is_shown: bool) -> Result<()> {

@@ -29,6 +29,8 @@ pub struct Parameters {
     pub waiting_buyers: usize,
     /// Purchases per second by others.
     pub rate: usize,
+    /// How long before the first hold expires they begin.
+    pub lead_seconds: u64,
     /// Long enough for all to join before the first hold expires.
     pub hold_seconds: u64,
     /// Whether the leader is killed when the holds expire.
@@ -37,7 +39,7 @@ pub struct Parameters {
 
 /// Sells a drop out, fills the waitlist, and lets the holds expire under load.
 pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> Result<Report> {
-    let Parameters { units, waiting_buyers: line, rate, hold_seconds, kill_leader: kill } = size;
+    let Parameters { units, waiting_buyers: line, rate, lead_seconds, hold_seconds, kill_leader: kill } = size;
     let how = if kill { ", the leader killed" } else { "" };
     let mut report = Report::new(&format!("{units} holds expire, {line} wait, {rate} others a second{how}"));
     // The waitlist begins with the first buyer; the last buyers are not on it.
@@ -52,6 +54,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> R
         let place = shop.join_waitlist(&drop_id, buyer).await?;
         ensure!(place["position"] == position, "number {position} has the wrong position: {place}");
     }
+    tokio::time::sleep_until((sold_out + Duration::from_secs(hold_seconds - lead_seconds)).into()).await;
     let storm = SteadyLoad::start(&shop, &drop_id, "storm", line, rate);
     let killed = if kill { Some(kill_leader_at_expiry(cluster, sold_out, hold_seconds).await?) } else { None };
     wait_for_offers(&shop, &drop_id, units, hold_seconds).await?;

@@ -9,6 +9,9 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// The interval for polls that start a program, which would slow down what they wait for.
 pub const PROGRAM_INTERVAL: Duration = Duration::from_millis(200);
 
+/// The longest interval of [`backoff`].
+const BACKOFF_MAX: Duration = Duration::from_millis(250);
+
 /// An error that ends the wait, because the condition can never become true.
 #[derive(Debug)]
 pub struct GiveUp(pub String);
@@ -36,6 +39,7 @@ pub async fn until_every<T>(
 ) -> Result<T> {
     let began = Instant::now();
     loop {
+        let polled_at = Instant::now();
         let reason = match poll().await {
             Ok(answer) => return Ok(answer),
             Err(reason) => reason,
@@ -43,8 +47,14 @@ pub async fn until_every<T>(
         if began.elapsed() >= stretched(deadline) || reason.is::<GiveUp>() {
             bail!("waited {:.1} s for {what}: {reason:#}", began.elapsed().as_secs_f32());
         }
-        delay(interval).await;
+        delay(interval.max(backoff(polled_at.elapsed(), began.elapsed()))).await;
     }
+}
+
+/// On a shared machine, costly polls become rarer as the wait goes on, which makes it at most a fifth longer. Cheap polls
+/// keep their interval, because they time faults, and so do measurements.
+fn backoff(poll_took: Duration, waited: Duration) -> Duration {
+    if is_machine_shared() { (50 * poll_took).min(waited / 5).min(BACKOFF_MAX) } else { Duration::ZERO }
 }
 
 /// The delay between requests or retries. Not for waiting for a condition.

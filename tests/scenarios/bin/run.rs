@@ -63,8 +63,9 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::CatchUp => {
             let options = options.with_a_short_log();
-            reports
-                .push(Cluster::with(options, async |cluster: &mut Cluster| catch_up::run(cluster, seed).await).await?);
+            reports.push(
+                Cluster::with(options, async |cluster: &mut Cluster| catch_up::run(cluster, seed, 2_000).await).await?,
+            );
         }
         Scenario::WipedNode => {
             reports.push(
@@ -112,8 +113,9 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             reports.push(Cluster::with(options, run).await?);
         }
         Scenario::LargeStudio { products, drops, orders, rounds } => {
-            reports
-                .push(large_studio::run(options, large_studio::Parameters { products, drops, orders, rounds }).await?);
+            reports.push(
+                large_studio::measure(options, large_studio::Parameters { products, drops, orders, rounds }).await?,
+            );
         }
         Scenario::RestoreMidSale { units } => {
             let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
@@ -164,7 +166,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         Scenario::Push { devices, rounds } => {
             let service = PushService::start()?;
             let size = push::Parameters { devices, lead: PUSH_LEAD, rounds, round: Duration::from_secs(8) };
-            let run = async |cluster: &mut Cluster| push::run(cluster, &service, seed, size).await;
+            let run = async |cluster: &mut Cluster| push::measure(cluster, &service, seed, size).await;
             reports.push(Cluster::with(push::options(options), run).await?);
         }
         Scenario::Reach { followers } => {
@@ -190,7 +192,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         Scenario::LoadBalancer { times } => {
             reports.push(
                 Cluster::with(options, async |cluster: &mut Cluster| {
-                    load_balancer::run(cluster, seed, Balancer::Haproxy, times).await
+                    load_balancer::run(cluster, seed, Balancer::Haproxy, 16, times).await
                 })
                 .await?,
             );
@@ -210,7 +212,12 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             );
         }
         Scenario::MemoryPlateau { readers, seconds, csv } => {
-            let size = memory_plateau::Parameters { readers, duration: Duration::from_secs(seconds), csv };
+            let size = memory_plateau::Parameters {
+                readers,
+                duration: Duration::from_secs(seconds),
+                browse_interval: Duration::from_millis(5),
+                csv,
+            };
             let run = async |cluster: &mut Cluster| memory_plateau::run(cluster, seed, size).await;
             reports.push(Cluster::with(memory_plateau::options(options), run).await?);
         }
@@ -235,7 +242,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         Scenario::ComeBack { people, rounds } => {
             let (people, rounds, within) = (people as usize, rounds as usize, Duration::from_secs(10));
             let size = come_back::Parameters { people, rounds, within };
-            let run = async |cluster: &mut Cluster| come_back::run(cluster, seed, size).await;
+            let run = async |cluster: &mut Cluster| come_back::measure(cluster, seed, size).await;
             reports.push(Cluster::with(come_back::options(options), run).await?);
         }
         Scenario::Opening { visitors, units, seconds, kill_leader } => {
@@ -251,15 +258,16 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::Search { products, rate, seconds, rounds } => {
             let round = Duration::from_secs(5);
-            let beside = search_load::Parameters { rate, rounds, round, refused_max: 0.0 };
+            let beside = search_load::Parameters { rate, rounds, round };
             let size = search::Parameters { products, rate, seconds, load: beside };
             reports.push(
-                Cluster::with(options, async |cluster: &mut Cluster| search::run(cluster, seed, size).await).await?,
+                Cluster::with(options, async |cluster: &mut Cluster| search::measure(cluster, seed, size).await)
+                    .await?,
             );
         }
         Scenario::Pictures { pictures, reads, rounds } => {
             let size = pictures::Parameters { pictures, reads, rounds, round: Duration::from_secs(5) };
-            let run = async |cluster: &mut Cluster| pictures::run(cluster, seed, size).await;
+            let run = async |cluster: &mut Cluster| pictures::measure(cluster, seed, size).await;
             reports.push(Cluster::with(pictures::options(options), run).await?);
         }
         Scenario::Draw { entrants, rounds } => {
@@ -268,7 +276,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             reports.push(Cluster::with(draw::options(options.clone(), &beacon), run).await?);
             let beacon = Beacon::start().await?;
             let size = draw_load::Parameters { entrants, rounds };
-            let run = async |cluster: &mut Cluster| draw_load::run(cluster, &beacon, seed, size).await;
+            let run = async |cluster: &mut Cluster| draw_load::measure(cluster, &beacon, seed, size).await;
             reports.push(Cluster::with(draw_load::options(options, &beacon), run).await?);
         }
         Scenario::Reseller { units, buyers, accounts } => {
@@ -284,7 +292,14 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::Waitlist { units, waiting_buyers, rate } => {
             for kill in [false, true] {
-                let size = waitlist::Parameters { units, waiting_buyers, rate, hold_seconds: 15, kill_leader: kill };
+                let size = waitlist::Parameters {
+                    units,
+                    waiting_buyers,
+                    rate,
+                    lead_seconds: 15,
+                    hold_seconds: 15,
+                    kill_leader: kill,
+                };
                 let run = async |cluster: &mut Cluster| waitlist::run(cluster, seed, size).await;
                 reports.push(Cluster::with(options.clone(), run).await?);
             }

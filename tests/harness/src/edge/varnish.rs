@@ -17,6 +17,9 @@ const MODULE_PATHS: [&str; 4] =
 /// The limit in the configuration file.
 const STREAMS: usize = 5_000;
 
+/// Appended to the configuration. What is cached for longer than a drop outlasts every timeout, so only a purge removes it.
+const NO_EXPIRY: &str = "sub vcl_backend_response { if (beresp.ttl > 2s) { set beresp.ttl = 1d; } }\n";
+
 /// A Varnish for one run, stopped when dropped.
 pub struct Varnish {
     program: PathBuf,
@@ -57,7 +60,10 @@ impl Varnish {
     /// As [`Varnish::start`], with another limit of streams.
     pub async fn start_with_max_streams(&mut self, streams: usize, urls: &[String]) -> Result<()> {
         let file = self.folder.path().join("varnish.vcl");
-        std::fs::write(&file, with_ports(include_str!("../../../../cluster-config/edge/varnish.vcl"), urls))?;
+        std::fs::write(
+            &file,
+            with_ports(include_str!("../../../../cluster-config/edge/varnish.vcl"), urls) + NO_EXPIRY,
+        )?;
         let mut command = Command::new(&self.program);
         command.arg("-F").arg("-n").arg(self.folder.path().join("work")).arg("-f").arg(file);
         command.args(["-j", "none", "-s", "malloc,64m", "-a", &format!("127.0.0.1:{}", self.ports.port(0))]);

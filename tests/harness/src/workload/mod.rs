@@ -2,6 +2,7 @@
 
 pub mod authenticator;
 pub mod background_activity;
+pub mod background_purchases;
 pub mod bulk_accounts;
 pub mod buyer;
 pub mod delivery;

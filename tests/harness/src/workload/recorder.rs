@@ -61,16 +61,15 @@ impl Recorder {
         *self.inner.acknowledged.borrow()
     }
 
-    /// Waits for `count` acknowledgements.
+    /// Waits for `count` acknowledgements. It does not poll, so that a fault can follow before a short sale is over.
     pub async fn wait_acknowledged(&self, count: u64, deadline: Duration) -> Result<()> {
-        wait::until(&format!("{count} acknowledged purchases"), deadline, async || {
-            let so_far = self.acknowledged();
-            if so_far < count {
-                bail!("there are {so_far}");
-            }
-            Ok(())
-        })
-        .await
+        let mut acknowledged = self.inner.acknowledged.subscribe();
+        let enough = acknowledged.wait_for(|so_far| *so_far >= count);
+        let timeout = wait::stretched(deadline);
+        if tokio::time::timeout(timeout, enough).await.is_err() {
+            bail!("waited {timeout:?} for {count} acknowledged purchases: there are {}", self.acknowledged());
+        }
+        Ok(())
     }
 
     /// Runs a function on the current history.
