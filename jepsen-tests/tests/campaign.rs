@@ -9,7 +9,7 @@ const NEMESES: &str = "kill-leader,leader-with-minority,loss,power-all";
 fn all_checkers_pass_under_faults() {
     let (folder, seed) = (tempfile::tempdir().unwrap(), std::env::var("LIVEDROP_SEED"));
     let mut command = Command::new(env!("CARGO_BIN_EXE_jepsen"));
-    command.args(["--nemesis", NEMESES, "--seconds", "8", "--rate", "200", "--folder"]).arg(folder.path());
+    command.args(["--nemesis", NEMESES, "--seconds", "12", "--rate", "200", "--folder"]).arg(folder.path());
     if let Ok(seed) = seed {
         command.args(["--seed", &seed]);
     }
