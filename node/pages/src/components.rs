@@ -1,7 +1,9 @@
 //! What the macros in `templates/components.html` need from Rust.
 
 use std::fmt::Display;
+use std::slice;
 
+use askama::Template;
 use askama::filters::{Html, Safe, escape};
 
 /// The default of an optional text. A template cannot infer the type of a plain `None`.
@@ -9,6 +11,23 @@ pub const NONE: Option<&str> = None;
 
 /// The default of a list of attributes.
 pub const NO_ATTRIBUTES: &[(&str, &str)] = &[];
+
+/// A list of attributes. As a macro, its loop would be compiled again for every form and button.
+#[derive(Template)]
+#[template(
+    ext = "html",
+    source = r#"{% for (name, value) in list %} {{ name }}
+        {%- if !value.is_empty() %}="{{ value }}"{% endif %}
+    {%- endfor %}"#
+)]
+pub struct Attributes<'a> {
+    list: &'a [(&'a str, &'a str)],
+}
+
+/// Takes an iterator, since templates hold arrays and slices behind any number of references.
+pub fn attributes<'a>(list: slice::Iter<'a, (&'a str, &'a str)>) -> Safe<Attributes<'a>> {
+    Safe(Attributes { list: list.as_slice() })
+}
 
 /// The attributes that name a field's control, and connect it to its label, hint and error for screen readers.
 pub fn control_attributes(name: impl Display, id: impl Display, has_hint: bool, has_error: bool) -> Safe<String> {

@@ -1,9 +1,11 @@
 //! The layout that all pages share, and responses made from templates.
 
+mod parts;
+
 use std::ops::Deref;
 
-use askama::Template;
 use askama::filters::Safe;
+use askama::{FastWritable, NO_VALUES, Template};
 use axum::response::{IntoResponse, Response};
 use http::header::{CONTENT_TYPE, LOCATION};
 use http::{HeaderValue, StatusCode};
@@ -112,8 +114,13 @@ impl Page {
     }
 
     pub fn render_with_status(status: StatusCode, template: &impl Template) -> Result<Self, PageError> {
+        Page::render_dyn(status, template)
+    }
+
+    /// Not generic, so that it is compiled once.
+    fn render_dyn(status: StatusCode, template: &dyn FastWritable) -> Result<Self, PageError> {
         let mut html = String::with_capacity(TYPICAL_BYTES);
-        template.render_into(&mut html).map_err(|error| PageError::Internal(error.to_string()))?;
+        template.write_into(&mut html, NO_VALUES).map_err(|error| PageError::Internal(error.to_string()))?;
         let mut response = (status, html).into_response();
         response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static("text/html; charset=utf-8"));
         Ok(Page(response))

@@ -50,6 +50,7 @@ mod product_lookup;
 mod public_page;
 mod qr_code;
 mod request_context;
+mod routing;
 mod sale_terms;
 mod sealed;
 mod seller;
@@ -64,7 +65,6 @@ use std::sync::Arc;
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::middleware::from_fn_with_state;
-use axum::routing::{get, post};
 use jiff::Timestamp;
 
 use api::ApiHandle;
@@ -78,6 +78,7 @@ pub use livedrop_texts::{t, text};
 pub use page_cache::{CacheStats, PageCache};
 pub use placeholder_images::draw_products;
 pub use request_context::{OffersGuests, StoresPhoneNumbers};
+use routing::{Routes, get, post};
 
 /// Settings from the node that serves the pages.
 #[derive(Debug, Clone, Copy)]
@@ -156,7 +157,7 @@ impl Pages {
 
 /// The routes that depend on the visitor.
 fn routes() -> Router<Pages> {
-    Router::new()
+    Routes::new()
         .route("/", get(shop::home::show))
         .route("/sign-in", get(shop::sign_in::show).post(shop::sign_in::submit))
         .route("/sign-in/done", get(sign_in_queue::done))
@@ -320,13 +321,14 @@ fn routes() -> Router<Pages> {
         .route("/ops/requests", get(ops::trace::show))
         .route("/ops/nodes/{id}/{what}", post(ops::change))
         .route("/live", get(live::follow))
+        .into_router()
         .method_not_allowed_fallback(error_page::page_of_form)
         .fallback(error_page::not_found)
 }
 
 /// The routes that are the same for everybody and need no session.
 fn static_routes() -> Router<Pages> {
-    Router::new()
+    Routes::new()
         .route("/static/{hash}/{*name}", get(assets::serve))
         .route("/art/{motif}/{id}", get(placeholder_images::serve))
         .route("/art/preview/{id}", get(placeholder_images::serve_preview))
@@ -339,4 +341,5 @@ fn static_routes() -> Router<Pages> {
         .route("/sw.js", get(assets::service_worker))
         .route("/app.webmanifest", get(branding::manifest))
         .route("/robots.txt", get(assets::robots))
+        .into_router()
 }

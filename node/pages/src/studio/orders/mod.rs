@@ -16,13 +16,10 @@ mod status;
 mod timeline;
 mod unpaid;
 
-use axum::Router;
-use axum::routing::{get, post};
+use crate::routing::{Routes, get, post};
 
-use crate::Pages;
-
-pub fn routes() -> Router<Pages> {
-    Router::new()
+pub fn routes() -> Routes {
+    Routes::new()
         .route("/studio/orders", get(list::show))
         .route("/studio/orders/export", get(export::filtered))
         .route("/studio/orders/{id}", get(show::show))

@@ -9,13 +9,10 @@ mod shared_addresses;
 pub mod shipment;
 mod slips;
 
-use axum::Router;
-use axum::routing::{get, post};
+use crate::routing::{Routes, get, post};
 
-use crate::Pages;
-
-pub fn routes() -> Router<Pages> {
-    Router::new()
+pub fn routes() -> Routes {
+    Routes::new()
         .route("/studio/shipping", get(list::show))
         .route("/studio/shipping/ship", get(bulk::show).post(bulk::submit))
         .route("/studio/shipping/slips", get(slips::show))

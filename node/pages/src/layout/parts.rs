@@ -1,0 +1,87 @@
+//! The parts of the layout. `extends` and `include` copy a template's code into every page, whereas these are compiled
+//! once. They write straight into the page's buffer.
+
+use askama::Template;
+use askama::filters::Safe;
+
+use super::Frame;
+
+#[derive(Template)]
+#[template(path = "layout/icons.html")]
+pub struct Icons<'a> {
+    frame: &'a Frame,
+}
+
+#[derive(Template)]
+#[template(path = "layout/scripts.html")]
+pub struct Scripts<'a> {
+    frame: &'a Frame,
+}
+
+#[derive(Template)]
+#[template(path = "layout/brand.html")]
+pub struct Brand<'a> {
+    frame: &'a Frame,
+}
+
+#[derive(Template)]
+#[template(path = "layout/search_form.html")]
+pub struct SearchForm;
+
+#[derive(Template)]
+#[template(path = "layout/account_links.html")]
+pub struct AccountLinks<'a> {
+    frame: &'a Frame,
+}
+
+#[derive(Template)]
+#[template(path = "layout/footer.html")]
+pub struct Footer<'a> {
+    frame: &'a Frame,
+}
+
+#[derive(Template)]
+#[template(path = "layout/studio_sections.html")]
+pub struct StudioSections<'a> {
+    frame: &'a Frame,
+}
+
+#[derive(Template)]
+#[template(path = "layout/studio_settings.html")]
+pub struct StudioSettings<'a> {
+    frame: &'a Frame,
+}
+
+impl Frame {
+    pub fn icons(&self) -> Safe<Icons<'_>> {
+        Safe(Icons { frame: self })
+    }
+
+    pub fn scripts(&self) -> Safe<Scripts<'_>> {
+        Safe(Scripts { frame: self })
+    }
+
+    pub fn brand(&self) -> Safe<Brand<'_>> {
+        Safe(Brand { frame: self })
+    }
+
+    pub fn search_form(&self) -> Safe<SearchForm> {
+        Safe(SearchForm)
+    }
+
+    pub fn account_links(&self) -> Safe<AccountLinks<'_>> {
+        Safe(AccountLinks { frame: self })
+    }
+
+    pub fn footer(&self) -> Safe<Footer<'_>> {
+        Safe(Footer { frame: self })
+    }
+
+    pub fn studio_sections(&self) -> Safe<StudioSections<'_>> {
+        Safe(StudioSections { frame: self })
+    }
+
+    pub fn studio_settings(&self) -> Safe<StudioSettings<'_>> {
+        Safe(StudioSettings { frame: self })
+    }
+}
