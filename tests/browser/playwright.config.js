@@ -6,10 +6,12 @@ import { launchOptions, nodes, scaled, TIMEOUT_MS } from "./support/environment.
 
 export default defineConfig({
   outputDir: join(tmpdir(), "livedrop-playwright"),
-  reporter: "list",
+  reporter: [["list", { printFailuresInline: true }]],
   // Tests change the cluster that they run on, and a failure that a retry would hide is a bug.
   workers: 1,
   retries: 0,
+  // Most failures take a whole timeout, so a fault that breaks every test would otherwise take hours.
+  maxFailures: 5,
   forbidOnly: true,
   reportSlowTests: null,
   timeout: scaled(600_000),

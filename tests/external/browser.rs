@@ -1,58 +1,26 @@
-//! Runs the Playwright tests of `tests/browser`. Each one in `demo` gets a new demo cluster of three nodes here. Those
-//! in `cluster` are run by the Rust tests that prepare their clusters.
+//! Runs the Playwright tests of `tests/browser`. Those in `demo` share one run of Playwright and its browser, and each
+//! gets a new demo cluster of three nodes. Those in `cluster` are run by the Rust tests that prepare their clusters.
 
-use std::fs;
+use std::net::Ipv4Addr;
 use std::path::Path;
 use std::process::Command;
+use std::{env, fs};
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use livedrop_harness::api::PASSWORD;
 use livedrop_harness::cluster::{Demo, Ports};
 use livedrop_harness::external::{Trial, external_test, is_installed, tools};
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::TcpListener;
 
-const SPECS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/browser");
 const PLAYWRIGHT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../scripts/playwright");
-/// In Playwright's report if the browser ended before the test could use it.
-const LAUNCH_FAILED: &str = "Error: browserType.launch: Target page, context or browser has been closed";
 
 /// A page of the operator's, which every other page links to.
 const TERMS: &str = "# Terms\n\nA sale is **final** once it is paid.\n\n- Parcels leave within a week.\n- Questions are \
                      answered [here](https://example.com/help).\n";
 
 pub fn tests() -> Vec<Trial> {
-    let missing = missing_requirement();
-    let trial = |title: String| {
-        external_test(&format!("browser::{}", identifier(&title)), missing.clone(), || async move {
-            run_with_demo(&title).await.unwrap();
-        })
-    };
-    demo_titles().into_iter().map(trial).collect()
-}
-
-/// The titles of the tests in `demo`. They are read from the files, so that listing them needs no Playwright.
-fn demo_titles() -> Vec<String> {
-    let mut titles = Vec::new();
-    for entry in fs::read_dir(Path::new(SPECS).join("demo")).unwrap() {
-        let path = entry.unwrap().path();
-        if !path.to_string_lossy().ends_with(".spec.js") {
-            continue;
-        }
-        for line in fs::read_to_string(&path).unwrap().lines() {
-            let Some(arguments) = line.trim_start().strip_prefix("test(") else { continue };
-            let (title, _) = arguments
-                .strip_prefix('"')
-                .and_then(|rest| rest.split_once('"'))
-                .unwrap_or_else(|| panic!("{}: a title must be a plain string after `test(`: {line}", path.display()));
-            titles.push(title.to_owned());
-        }
-    }
-    titles.sort();
-    titles
-}
-
-fn identifier(title: &str) -> String {
-    let words = title.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty());
-    words.collect::<Vec<_>>().join("_").to_lowercase()
+    vec![external_test("browser::demo", missing_requirement(), || async { run_demo_specs().await.unwrap() })]
 }
 
 pub fn missing_requirement() -> Option<String> {
@@ -65,55 +33,84 @@ pub fn missing_requirement() -> Option<String> {
     (!is_complete).then(|| "Playwright Test is not installed; `scripts/set-up browser` does it".to_owned())
 }
 
-async fn run_with_demo(title: &str) -> Result<()> {
+/// `BROWSER_TEST` selects tests by a regular expression for their file or title.
+async fn run_demo_specs() -> Result<()> {
     let folder = tempfile::Builder::new().prefix("livedrop-browser-").tempdir()?;
+    let data = folder.path().join("shop");
     let pages = folder.path().join("pages");
     fs::create_dir(&pages)?;
     fs::write(pages.join("10-terms.md"), TERMS)?;
 
     let ports = Ports::reserve(Demo::PORTS)?;
-    let data = folder.path().join("shop");
-    let mut command = Demo::command(&data, Some(&ports))?;
-    command.env("LIVEDROP_SHOP__PAGES", &pages);
+    let urls: Vec<String> = (0..3).map(|index| format!("http://127.0.0.1:{}", ports.port(index))).collect();
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
+    let mut command = playwright("demo", &urls);
+    command.env("DEMO", &data).env("DEMO_STARTER_PORT", listener.local_addr()?.port().to_string());
+    if let Some(pattern) = env::var_os("BROWSER_TEST") {
+        command.arg("--grep").arg(pattern);
+    }
+    tokio::select! {
+        result = run_playwright(command) => {
+            result.context("to repeat one test: BROWSER_TEST='its title' cargo nextest run browser::demo")
+        }
+        result = serve_demos(&listener, &ports, &data, &pages) => result,
+    }
+}
+
+/// Runs a new demo for as long as each connection is open, so it also stops if a worker of Playwright crashes. The next
+/// one starts only after that, and can have the same ports. The client is the fixture `demo` in `support/fixtures.js`.
+async fn serve_demos(listener: &TcpListener, ports: &Ports, data: &Path, pages: &Path) -> Result<()> {
+    loop {
+        let (mut test, _) = listener.accept().await?;
+        let demo = start_demo(ports, data, pages);
+        let status = match &demo {
+            Ok(_) => "ready\n".to_owned(),
+            Err(error) => format!("{error:#}").replace('\n', " ") + "\n",
+        };
+        if test.write_all(status.as_bytes()).await.is_ok() {
+            // An error also means that the test has ended.
+            let _ = test.read_to_end(&mut Vec::new()).await;
+        }
+        drop(demo);
+    }
+}
+
+fn start_demo(ports: &Ports, data: &Path, pages: &Path) -> Result<Demo> {
+    if data.exists() {
+        fs::remove_dir_all(data)?;
+    }
+    let mut command = Demo::command(data, Some(ports))?;
+    command.env("LIVEDROP_SHOP__PAGES", pages);
     let mut demo = Demo::run(command)?;
     demo.wait_line("ready")?;
-
-    let urls: Vec<String> = (0..3).map(|index| format!("http://127.0.0.1:{}", ports.port(index))).collect();
-    run_spec("demo", title, &urls, |command| {
-        command.env("DEMO", &data);
-    })
-    .await
+    Ok(demo)
 }
 
 /// Runs the test of `tests/browser/cluster` with this title against the nodes at `urls`. `set_variables` adds what the
 /// test reads from its environment, besides the common password.
 pub async fn run(title: &str, urls: &[String], set_variables: impl FnOnce(&mut Command)) -> Result<()> {
-    run_spec("cluster", title, urls, |command| set_variables(command.env("PASSWORD", PASSWORD))).await
+    let mut command = playwright("cluster", urls);
+    command.arg("--grep").arg(title_pattern(title));
+    set_variables(command.env("PASSWORD", PASSWORD));
+    run_playwright(command).await.with_context(|| format!("\"{title}\" failed in the browser"))
 }
 
-/// Playwright also fails if no test has the title.
-async fn run_spec(folder: &str, title: &str, urls: &[String], set_variables: impl FnOnce(&mut Command)) -> Result<()> {
+/// The command that runs the specs in a folder of `tests/browser`.
+fn playwright(folder: &str, urls: &[String]) -> Command {
+    let mut command = Command::new(PLAYWRIGHT);
+    command.arg(format!("browser/{folder}/")).env("NODES", urls.join(" "));
+    command
+}
+
+/// Playwright also fails if no test is selected. Its report is not buffered here, so a run that is killed has one too.
+async fn run_playwright(mut command: Command) -> Result<()> {
     // Playwright empties its output folder, so concurrent runs cannot share one.
     let mut artifacts = tempfile::Builder::new().prefix("livedrop-playwright-").tempdir()?;
-    let mut command = Command::new(PLAYWRIGHT);
-    command.arg(format!("browser/{folder}/")).arg("--grep").arg(title_pattern(title));
     command.arg("--output").arg(artifacts.path());
-    set_variables(command.env("NODES", urls.join(" ")));
-    let mut command = tokio::process::Command::from(command);
-    let mut output = command.kill_on_drop(true).output().await?;
-    // Chromium now and then crashes while it starts. The test has then not sent anything to the nodes.
-    if !output.status.success() && String::from_utf8_lossy(&output.stdout).contains(LAUNCH_FAILED) {
-        eprintln!("the browser did not start, and is started once more");
-        output = command.output().await?;
-    }
+    let status = tokio::process::Command::from(command).kill_on_drop(true).status().await?;
     // The report of a failure names screenshots in this folder.
-    artifacts.disable_cleanup(!output.status.success());
-    ensure!(
-        output.status.success(),
-        "\"{title}\" failed in the browser\n{}{}",
-        String::from_utf8_lossy(&output.stdout),
-        String::from_utf8_lossy(&output.stderr)
-    );
+    artifacts.disable_cleanup(!status.success());
+    ensure!(status.success(), "Playwright failed ({status}); its report is in the standard output");
     Ok(())
 }
 

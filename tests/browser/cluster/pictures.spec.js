@@ -1,11 +1,9 @@
 // From a photo on a phone to a live drop. tests/external/pictures.rs runs these tests.
-import { TIMEOUT_MS } from "../support/environment.js";
 import { expect, test } from "../support/fixtures.js";
+import { CONVERSION, expectPhoto, expectPlannerAfterUpload } from "../support/photos.js";
 import { idInUrl, publishDrop, signIn } from "../support/steps.js";
 
 const { CREATOR, PASSWORD, PHOTO, BUCKET } = process.env;
-/** Nodes convert photos at a low priority, which takes long on a busy machine. */
-const CONVERSION = { timeout: 5 * TIMEOUT_MS };
 
 test.use({ viewport: { width: 390, height: 844 }, deviceScaleFactor: 3, hasTouch: true, isMobile: true });
 
@@ -18,10 +16,11 @@ async function sellPhoto(page) {
   await page.getByLabel("Name", { exact: true }).fill("Bottle Lamp");
   await page.getByLabel("Price").fill("24.50");
   await page.getByRole("button", { name: "Continue to drop" }).click(CONVERSION);
-  await publishDrop(page, { quantity: 12 }, CONVERSION);
+  await expectPlannerAfterUpload(page);
+  await publishDrop(page, { quantity: 12 });
 
   await page.goto(`/drops/${idInUrl(page)}`, CONVERSION);
-  await expect(page.locator("main img[src*='/pictures/']").first()).toBeVisible();
+  await expectPhoto(page);
 }
 
 test("a photo goes live", async ({ page }) => {

@@ -8,8 +8,11 @@ import { signInAs, waitForHtmx } from "../support/steps.js";
 
 const KIB = 1024;
 const BYTE_BUDGETS = { document: 30 * KIB, stylesheet: 15 * KIB, script: 60 * KIB };
-/** The dark styles differ only by `light-dark()`, which sets colors. */
-const RULES = { light: undefined, dark: ["color-contrast", "link-in-text-block"] };
+/** The dark styles differ only by `light-dark()`, which sets colors, so two audits cover both layouts and palettes. */
+const SCREENS = [
+  { colorScheme: "dark", width: 360 },
+  { colorScheme: "light", width: 1280 },
+];
 
 /** Opens a page and compares what it loads with the budgets. */
 async function loadWithinBudgets(page, path) {
@@ -44,13 +47,11 @@ test("every page is accessible, small and self-contained", async ({ newVisitor, 
     }
     for (const path of paths) {
       await loadWithinBudgets(page, path);
-      for (const [colorScheme, rules] of Object.entries(RULES)) {
+      for (const { colorScheme, width } of SCREENS) {
         await page.emulateMedia({ colorScheme });
-        for (const width of [360, 1280]) {
-          await page.setViewportSize({ width, height: 900 });
-          const findings = [...(await accessibilityViolations(page, rules)), ...(await horizontalScroll(page))];
-          expect.soft(findings, `${path} (${role}, ${colorScheme}, ${width} px)`).toEqual([]);
-        }
+        await page.setViewportSize({ width, height: 900 });
+        const findings = [...(await accessibilityViolations(page)), ...(await horizontalScroll(page))];
+        expect.soft(findings, `${path} (${role}, ${colorScheme}, ${width} px)`).toEqual([]);
       }
     }
     await page.context().close();

@@ -1,13 +1,11 @@
 // From sign-up to a shared link, and the rerun of that drop.
 import { accessibilityViolations, overflow } from "../support/audits.js";
-import { TIMEOUT_MS } from "../support/environment.js";
 import { expect, test } from "../support/fixtures.js";
+import { CONVERSION, expectPhoto, expectPlannerAfterUpload } from "../support/photos.js";
 import { idInUrl, signInAs } from "../support/steps.js";
 
 const DESK = { viewport: { width: 1360, height: 900 } };
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-/** Nodes convert photos at a low priority, which takes long on a busy machine. */
-const CONVERSION = { timeout: 5 * TIMEOUT_MS };
 const CREATED = /studio\/drops\/drp_\w+\?created/;
 
 /** Acts on a page, and counts the screens that it shows, the fields that are set and the other presses. */
@@ -48,7 +46,7 @@ async function sellAndRerun(newVisitor, device) {
   await field("Price").fill("32");
   await press(button("Continue to drop"), CONVERSION);
 
-  await page.waitForURL(/drops\/new\?product=/, CONVERSION);
+  await expectPlannerAfterUpload(page);
   await expect(page.getByRole("radio", { name: /^(Yes|No), /, checked: true })).toHaveCount(0);
   await field(/has sizes/).check();
   await field("Quantity 1").fill("40");
@@ -71,7 +69,7 @@ async function sellAndRerun(newVisitor, device) {
   const stranger = await newVisitor(device);
   await stranger.goto(new URL(link).pathname, CONVERSION);
   await expect(stranger.getByRole("heading", { level: 1 })).toHaveText("Heron Tee");
-  await expect(stranger.locator("main img[src*='/pictures/']").first()).toBeVisible();
+  await expectPhoto(stranger);
   await expect(stranger.locator("main")).toContainText("4.90");
 
   counts.presses = 0;

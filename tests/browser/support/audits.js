@@ -3,11 +3,11 @@ import { readFileSync } from "node:fs";
 
 const AXE = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 
-/** What axe finds, by the named rules or by all. */
-export async function accessibilityViolations(page, rules) {
+/** What axe finds. */
+export async function accessibilityViolations(page) {
   // The content security policy forbids a script tag.
   if (await page.evaluate(() => !window.axe)) await page.evaluate(AXE);
-  const options = { resultTypes: ["violations"], runOnly: rules && { type: "rule", values: rules } };
+  const options = { resultTypes: ["violations"] };
   const violations = await page.evaluate(async (options) => (await axe.run(document, options)).violations, options);
   return violations.map(({ id, nodes }) => {
     const examples = nodes.slice(0, 3).map((node) => node.html.slice(0, 160));

@@ -130,8 +130,8 @@ export async function recordAppearance(page, selector) {
 }
 
 /** Publishes an unprotected drop that opens now and is not shipped, from the planner that the page shows. */
-export async function publishDrop(page, { quantity, limit = 1 }, options = {}) {
-  await page.getByLabel("Quantity", { exact: true }).fill(String(quantity), options);
+export async function publishDrop(page, { quantity, limit = 1 }) {
+  await page.getByLabel("Quantity", { exact: true }).fill(String(quantity));
   await page.getByLabel("Limit per customer").fill(String(limit));
   await page.getByRole("radio", { name: /^No, / }).check();
   const protection = page.locator("details", { hasText: "Reseller protection" });
