@@ -54,8 +54,8 @@ pub struct CheckLiveness {
 #[into_params(parameter_in = Query)]
 #[non_exhaustive]
 pub struct CheckReadiness {
-    /// Lists the checks; as JSON if the value is `json`.
+    /// Lists the checks; `verbose=json` as JSON.
     pub verbose: Option<String>,
-    /// The name of a check to ignore.
+    /// Name of a check to ignore. Can be repeated.
     pub exclude: Option<String>,
 }

@@ -1,7 +1,5 @@
 //! Strict JSON parsing, with a JSON pointer to the invalid field.
 
-use axum::extract::FromRequest;
-use axum::extract::Request;
 use axum::extract::rejection::QueryRejection;
 use axum::extract::{FromRequestParts, Query};
 use http::header::{ACCEPT_LANGUAGE, CONTENT_TYPE};
@@ -10,10 +8,10 @@ use http::{HeaderMap, HeaderValue, Uri};
 use livedrop_proto::input::file::{EncodingHint, EntryLocation, ImportFile};
 use livedrop_texts::{Text, text};
 use serde::de::value::{MapDeserializer, SeqDeserializer};
-use serde::de::{DeserializeOwned, IntoDeserializer, Unexpected, Visitor};
+use serde::de::{DeserializeOwned, IntoDeserializer, MapAccess, Unexpected, Visitor};
 use serde::{Deserialize, Deserializer, forward_to_deserialize_any};
-use serde_json::Value;
 use serde_json::error::Category;
+use serde_json::{Map, Value};
 use serde_path_to_error::{Path, Segment};
 
 use super::context::Context;
@@ -23,41 +21,63 @@ use super::problem::{Problem, input_detail};
 /// A request body of type `T`.
 pub struct Json<T>(pub T);
 
-impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
+impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Json<T> {
     type Rejection = Problem;
 
-    async fn from_request(request: Request, _: &S) -> Result<Self, Problem> {
-        let context = request.extensions().get::<Context>().expect("HttpService adds the context");
-        parse(request.headers(), &context.body).map(Json)
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        let context = parts.extensions.get::<Context>().expect("HttpService adds the context");
+        parse(&parts.headers, &context.body).map(Json)
     }
 }
 
 /// Parses a body, which `T` may borrow from. Rejects another media type than JSON, malformed JSON, and the first field
 /// that is missing, unknown or invalid.
 pub fn parse<'a, T: Deserialize<'a>>(headers: &HeaderMap, body: &'a [u8]) -> Result<T, Problem> {
-    if headers.get(CONTENT_TYPE).is_some_and(|media_type| !is_json(media_type)) {
-        return Err(Problem::new(&error_codes::UNSUPPORTED_MEDIA_TYPE, text("detail-send-json")));
-    }
-    let read = serde_json::from_slice(body).map_err(|error| match error.classify() {
-        // Parsed again only to locate the invalid field.
-        Category::Data => locate_error::<T>(body),
-        Category::Eof if body.is_empty() => Problem::new(&error_codes::BAD_REQUEST, text("detail-needs-json")),
-        Category::Syntax | Category::Eof | Category::Io => {
-            Problem::new(&error_codes::BAD_REQUEST, text("detail-not-json").with("why", error.to_string()))
-        }
-    })?;
+    ensure_json(headers)?;
+    let mut reader = serde_json::Deserializer::from_slice(body);
+    let read = serde_path_to_error::deserialize(&mut reader).map_err(|error| unreadable(body, &error))?;
+    reader.end().map_err(|error| malformed(&error))?;
     if body.contains(&b'[') {
         ensure_objects::<T>(body)?;
     }
     Ok(read)
 }
 
+/// As [`parse`], but a valid body is read without tracking the path, which allocates for each field. Only for the most
+/// frequent requests, because it compiles another deserializer of `T`.
+pub fn parse_fast<'a, T: Deserialize<'a>>(headers: &HeaderMap, body: &'a [u8]) -> Result<T, Problem> {
+    ensure_json(headers)?;
+    match serde_json::from_slice(body) {
+        Ok(read) if !body.contains(&b'[') => Ok(read),
+        _ => parse(headers, body),
+    }
+}
+
+fn ensure_json(headers: &HeaderMap) -> Result<(), Problem> {
+    if headers.get(CONTENT_TYPE).is_some_and(|media_type| !is_json(media_type)) {
+        return Err(Problem::new(&error_codes::UNSUPPORTED_MEDIA_TYPE, text("detail-send-json")));
+    }
+    Ok(())
+}
+
+type LocatedError = serde_path_to_error::Error<serde_json::Error>;
+
+fn unreadable(body: &[u8], error: &LocatedError) -> Problem {
+    match error.inner().classify() {
+        Category::Data => invalid_field(error),
+        Category::Eof if body.is_empty() => Problem::new(&error_codes::BAD_REQUEST, text("detail-needs-json")),
+        Category::Syntax | Category::Eof | Category::Io => malformed(error.inner()),
+    }
+}
+
+fn malformed(error: &serde_json::Error) -> Problem {
+    Problem::new(&error_codes::BAD_REQUEST, text("detail-not-json").with("why", error.to_string()))
+}
+
 /// Rejects arrays in place of objects: serde would accept them as the fields in order.
 fn ensure_objects<'a, T: Deserialize<'a>>(body: &[u8]) -> Result<(), Problem> {
     let Ok(value) = serde_json::from_slice(body) else { return Ok(()) };
-    serde_path_to_error::deserialize::<_, T>(StrictValue(value))
-        .map(drop)
-        .map_err(|error| Problem::field(pointer(error.path()), field_detail(&error_detail(error.inner()))))
+    serde_path_to_error::deserialize::<_, T>(StrictValue(value)).map(drop).map_err(|error| invalid_field(&error))
 }
 
 /// A JSON value that deserializes into a struct only if it is an object.
@@ -69,11 +89,12 @@ impl<'de> Deserializer<'de> for StrictValue {
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Self::Error> {
         match self.0 {
             Value::Array(items) => visitor.visit_seq(SeqDeserializer::new(items.into_iter().map(StrictValue))),
-            Value::Object(fields) => {
-                let fields = fields.into_iter().map(|(name, value)| (name, StrictValue(value)));
-                visitor.visit_map(MapDeserializer::new(fields))
-            }
-            other => other.deserialize_any(visitor),
+            Value::Object(fields) => visitor.visit_map(strict_fields(fields)),
+            // Leaving these to `Value` would compile each visitor for its arrays and objects too.
+            Value::String(text) => visitor.visit_string(text),
+            Value::Number(number) => number.deserialize_any(visitor),
+            Value::Bool(value) => visitor.visit_bool(value),
+            Value::Null => visitor.visit_unit(),
         }
     }
 
@@ -84,8 +105,9 @@ impl<'de> Deserializer<'de> for StrictValue {
         visitor: V,
     ) -> Result<V::Value, Self::Error> {
         match self.0 {
-            Value::Array(_) => Err(serde::de::Error::invalid_type(Unexpected::Seq, &"an object")),
-            _ => self.deserialize_any(visitor),
+            Value::Object(fields) => visitor.visit_map(strict_fields(fields)),
+            // The body was read as this type before, so it can only be an array.
+            _ => Err(serde::de::Error::invalid_type(Unexpected::Seq, &"an object")),
         }
     }
 
@@ -113,6 +135,10 @@ impl<'de> Deserializer<'de> for StrictValue {
         bool i8 i16 i32 i64 i128 u8 u16 u32 u64 u128 f32 f64 char str string bytes byte_buf unit unit_struct seq tuple
         tuple_struct map identifier ignored_any
     }
+}
+
+fn strict_fields<'de>(fields: Map<String, Value>) -> impl MapAccess<'de, Error = serde_json::Error> {
+    MapDeserializer::new(fields.into_iter().map(|(name, value)| (name, StrictValue(value))))
 }
 
 impl IntoDeserializer<'_, serde_json::Error> for StrictValue {
@@ -168,12 +194,9 @@ pub fn place(location: EntryLocation) -> String {
     text(place).with("number", number.to_string()).to_string()
 }
 
-fn locate_error<'a, T: Deserialize<'a>>(body: &'a [u8]) -> Problem {
-    let mut reader = serde_json::Deserializer::from_slice(body);
-    let Err(error) = serde_path_to_error::deserialize::<_, T>(&mut reader) else {
-        return Problem::new(&error_codes::BAD_REQUEST, "Not JSON.");
-    };
-    let (mut pointer, detail) = (pointer(error.path()), error_detail(error.inner()));
+fn invalid_field(error: &LocatedError) -> Problem {
+    let mut pointer = pointer(error.path());
+    let detail = error_detail(error.inner());
     // Serde names missing and unknown fields only in its message.
     if let Some(name) = detail.strip_prefix("missing field `").and_then(|rest| rest.split('`').next())
         && !pointer.ends_with(&format!("/{name}"))
@@ -263,6 +286,8 @@ mod tests {
 
     fn wrong(body: &str) -> (u16, String, String) {
         let problem = parse::<NewDrop>(&HeaderMap::new(), body.as_bytes()).expect_err("the body is invalid");
+        let fast = parse_fast::<NewDrop>(&HeaderMap::new(), body.as_bytes()).expect_err("the body is invalid");
+        assert_eq!(fast.shape("request"), problem.shape("request"));
         let status = problem.code().status;
         let errors = problem.errors();
         let [InvalidField { pointer, detail }] = errors else { return (status, String::new(), String::new()) };

@@ -11,6 +11,7 @@ use quick_cache::sync::{Cache, DefaultLifecycle};
 use quick_cache::{DefaultHashBuilder, Lifecycle, Weighter};
 use serde::Serialize;
 
+use super::response::Rendered;
 use livedrop_consensus::exposition::Exposition;
 
 /// Estimated overhead per entry.
@@ -46,16 +47,16 @@ impl BodyCache {
     }
 
     /// Returns the cached JSON, or renders `shape`.
-    pub fn get_or_render<T: Serialize>(&self, id: u128, etag: &HeaderValue, shape: impl FnOnce() -> T) -> Bytes {
+    pub fn get_or_render<T: Serialize>(&self, id: u128, etag: &HeaderValue, shape: impl FnOnce() -> T) -> Rendered<T> {
         let key = (id, etag.clone());
         if let Some(body) = self.bodies.get(&key) {
             self.hits.increment(1);
-            return body;
+            return Rendered::new(body);
         }
         self.misses.increment(1);
         let body = Bytes::from(serde_json::to_vec(&shape()).expect("API types serialize to JSON"));
         self.bodies.insert(key, body.clone());
-        body
+        Rendered::new(body)
     }
 
     /// Adds the gauges of the cache.
@@ -95,10 +96,10 @@ mod tests {
     #[test]
     fn a_body_is_rendered_once_per_version() {
         let cache = BodyCache::new(1 << 20);
-        assert_eq!(cache.get_or_render(7, &etag(1), || "first"), "\"first\"");
-        assert_eq!(cache.get_or_render(7, &etag(1), || "not rendered"), "\"first\"");
-        assert_eq!(cache.get_or_render(7, &etag(2), || "second"), "\"second\"");
-        assert_eq!(cache.get_or_render(8, &etag(1), || "other"), "\"other\"");
+        assert_eq!(cache.get_or_render(7, &etag(1), || "first").bytes, "\"first\"");
+        assert_eq!(cache.get_or_render(7, &etag(1), || "not rendered").bytes, "\"first\"");
+        assert_eq!(cache.get_or_render(7, &etag(2), || "second").bytes, "\"second\"");
+        assert_eq!(cache.get_or_render(8, &etag(1), || "other").bytes, "\"other\"");
     }
 
     #[test]

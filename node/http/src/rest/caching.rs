@@ -1,8 +1,6 @@
 //! HTTP caching of public responses: ETags, cache policies and purge tags.
 
-use axum::body::Body;
-use axum::response::IntoResponse;
-use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use http::{HeaderMap, HeaderName, HeaderValue, header};
 
 use livedrop_domain::AccountId;
 use livedrop_proto::rest::{Consistency, MIN_INDEX_HEADER};
@@ -50,31 +48,31 @@ impl Tags {
         Tags { cache_tag: joined(","), surrogate_key: joined(" ") }
     }
 
-    pub fn attach(&self, response: ApiResponse) -> ApiResponse {
+    pub fn attach<T>(&self, response: ApiResponse<T>) -> ApiResponse<T> {
         response.with(CACHE_TAG, self.cache_tag.clone()).with(SURROGATE_KEY, self.surrogate_key.clone())
     }
 }
 
 /// Makes a response cacheable, or replaces it by 304 if the client's copy is current.
-pub fn cacheable(
+pub fn cacheable<T>(
     headers: &HeaderMap,
     etag: HeaderValue,
     policy: &'static str,
     tags: &Tags,
-    response: impl FnOnce() -> ApiResponse,
-) -> ApiResponse {
-    let response = if is_known(headers, &etag) { not_modified() } else { response() };
+    response: impl FnOnce() -> ApiResponse<T>,
+) -> ApiResponse<T> {
+    let response = if is_known(headers, &etag) { ApiResponse::not_modified() } else { response() };
     with_cache_headers(response.with(header::ETAG, etag), policy, tags)
 }
 
 /// Makes a list cacheable for a second, unless a linearizable read was requested. `what` is the kind of resource;
 /// `whose` is the creator if all entries have the same one.
-pub fn cacheable_list(
-    response: ApiResponse,
+pub fn cacheable_list<T>(
+    response: ApiResponse<T>,
     requested: Option<Consistency>,
     what: &str,
     whose: Option<AccountId>,
-) -> ApiResponse {
+) -> ApiResponse<T> {
     if requested == Some(Consistency::Linearizable) {
         return response;
     }
@@ -95,7 +93,7 @@ fn cdn_policy(policy: &str) -> Option<HeaderValue> {
 }
 
 /// `Vary` on the minimum index, because a cached response may be older than what the client has seen.
-fn with_cache_headers(response: ApiResponse, policy: &'static str, tags: &Tags) -> ApiResponse {
+fn with_cache_headers<T>(response: ApiResponse<T>, policy: &'static str, tags: &Tags) -> ApiResponse<T> {
     let response = match cdn_policy(policy) {
         Some(policy) => response.with(CDN_CACHE_CONTROL, policy),
         None => response,
@@ -108,12 +106,6 @@ fn with_cache_headers(response: ApiResponse, policy: &'static str, tags: &Tags) 
 /// Whether the client has the version with this ETag.
 pub fn is_known(headers: &HeaderMap, etag: &HeaderValue) -> bool {
     headers.get_all(header::IF_NONE_MATCH).iter().any(|header| contains_etag(header, etag))
-}
-
-pub fn not_modified() -> ApiResponse {
-    let mut response = Body::empty().into_response();
-    *response.status_mut() = StatusCode::NOT_MODIFIED;
-    ApiResponse::from(response)
 }
 
 /// Whether a list of ETags contains this one, by weak comparison (RFC 9110, section 8.8.3.2).

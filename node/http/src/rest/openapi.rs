@@ -1,6 +1,7 @@
-//! The OpenAPI document, generated from the routes, and completed with what their attributes cannot express.
+//! The OpenAPI document, generated from the routes, and completed with what the derived schemas cannot express.
 
-use std::collections::BTreeMap;
+mod header;
+mod operation;
 
 use axum::Router;
 use axum::extract::Path;
@@ -9,24 +10,24 @@ use http::{Method, StatusCode};
 use livedrop_domain::messaging::{Channel, Kind};
 use livedrop_domain::notifications;
 use livedrop_proto::rest;
+use livedrop_proto::rest::operations::Signature;
 use livedrop_texts::t;
 use serde::Serialize;
-use utoipa::openapi::path::{Operation, Parameter};
+use serde_json::Value;
+use utoipa::openapi::path::{HttpMethod, Parameter};
 use utoipa::openapi::schema::{ArrayItems, SchemaType};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
-use utoipa::openapi::{
-    Array, Components, ContentBuilder, Object, OpenApi as Document, Ref, RefOr, Response, ResponseBuilder, Schema,
-    Server, Type,
-};
-use utoipa::{IntoResponses, Modify, OpenApi, ToSchema};
-use utoipa_axum::router::OpenApiRouter;
+use utoipa::openapi::{Array, Components, Object, OpenApi as Document, RefOr, Schema, Server, Type};
+use utoipa::{Modify, OpenApi, ToSchema};
 use utoipa_swagger_ui::{Config, SwaggerUi};
+
+pub use header::Header;
+pub use operation::RouteDocs;
 
 use super::handlers::inbox;
 use super::handlers::messaging::optional_kinds;
-use super::middleware::rights;
 use super::problem::Problem;
-use super::response::ApiResponse;
+use super::response::{ApiResponse, Rendered};
 use super::routes::ROUTES;
 use super::{AppState, error_codes};
 use livedrop_schema::event_schema;
@@ -59,11 +60,6 @@ use livedrop_schema::event_schema;
 )]
 struct Api;
 
-/// Operations with a suffix after a path parameter. The router cannot match these, so another handler calls them.
-#[derive(OpenApi)]
-#[openapi(paths(super::handlers::drops::calendar::read))]
-struct Unrouted;
-
 struct BearerScheme;
 
 impl Modify for BearerScheme {
@@ -75,23 +71,14 @@ impl Modify for BearerScheme {
     }
 }
 
-/// An empty router with the general part of the document.
-pub fn router() -> OpenApiRouter<AppState> {
-    OpenApiRouter::with_openapi(Api::openapi())
-}
-
 /// Adds Swagger UI at `/docs`.
 pub fn with_swagger_ui(router: Router<AppState>) -> Router<AppState> {
     router.merge(SwaggerUi::new("/docs").config(Config::new(["/openapi.json"])))
 }
 
 /// Read the OpenAPI document.
-#[utoipa::path(get, path = "/openapi.json", tag = "operations", responses(
-    (status = 200, description = "The OpenAPI document of this API.", content_type = "application/json"),
-    Problems,
-))]
-pub async fn document() -> ApiResponse {
-    ApiResponse::from_bytes(StatusCode::OK, "application/json", ROUTES.openapi_json.clone())
+pub async fn document() -> ApiResponse<Value> {
+    ApiResponse::rendered(StatusCode::OK, Rendered::new(ROUTES.openapi_json.clone()))
 }
 
 /// Documentation of an error code.
@@ -105,35 +92,10 @@ pub struct ProblemDocs {
 }
 
 /// Read the documentation of an error code.
-///
-/// The `type` of a problem links here.
-#[utoipa::path(get, path = "/problems/{code}", tag = "operations", params(("code" = String, Path, description = "The `code` of a problem.")), responses(
-    (status = 200, description = "The documentation of the code.", body = ProblemDocs),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn problem(Path(name): Path<String>) -> Result<ApiResponse, Problem> {
+pub async fn problem(Path(name): Path<String>) -> Result<ApiResponse<Value>, Problem> {
     let code = error_codes::ALL.iter().find(|code| code.name == name).ok_or_else(|| Problem::not_found("problem"))?;
-    Ok(ApiResponse::ok(&ProblemDocs {
-        code: code.name,
-        status: code.status,
-        title: t(code.title),
-        about: code.description,
-    }))
-}
-
-/// The problem response that every route may return.
-pub struct Problems;
-
-impl IntoResponses for Problems {
-    fn responses() -> BTreeMap<String, RefOr<Response>> {
-        let content = ContentBuilder::new().schema(Some(Ref::from_schema_name("Problem"))).build();
-        let response = ResponseBuilder::new()
-            .description("A problem (RFC 9457).")
-            .content(rest::problem::MEDIA_TYPE, content)
-            .build();
-        BTreeMap::from([("default".to_owned(), RefOr::T(response))])
-    }
+    let docs = ProblemDocs { code: code.name, status: code.status, title: t(code.title), about: code.description };
+    Ok(ApiResponse::ok(&docs).declared_as())
 }
 
 /// Prefixes of ids.
@@ -143,8 +105,6 @@ const ID_PREFIXES: [&str; 12] =
 const ULID_PATTERN: &str = "[0-9A-HJKMNP-TV-Za-hjkmnp-tv-z]{26}";
 /// Text without control characters.
 const SINGLE_LINE_PATTERN: &str = r"^[^\u0000-\u001f\u007f-\u009f\u2028\u2029]*$";
-/// Prefix of list schemas, such as `List_Drop`.
-const LIST: &str = "List_";
 /// Request fields without control characters, by schema and field.
 const SINGLE_LINE_FIELDS: &[(&str, &str)] = &[
     ("CreateAccount", "display_name"),
@@ -176,31 +136,41 @@ const SINGLE_LINE_FIELDS: &[(&str, &str)] = &[
     ("ShippingAddress", "region"),
 ];
 
-pub fn to_json(mut document: Document) -> Bytes {
-    complete(&mut document);
+/// The document with these operations.
+pub fn to_json(routes: &[(&Signature, RouteDocs)]) -> Bytes {
+    let mut document = Api::openapi();
+    document.servers = Some(vec![Server::new("/")]);
+    let mut schemas = Vec::new();
+    for (signature, docs) in routes {
+        let mut operation = operation::describe(signature, docs, &mut schemas);
+        for parameter in operation.parameters.iter_mut().flatten() {
+            if let RefOr::T(Parameter { schema: Some(schema), description, .. }) = parameter {
+                set_id_pattern(schema, description.as_deref());
+            }
+        }
+        let definition = &signature.definition;
+        document.paths.add_path_operation(definition.path, vec![http_method(&definition.method)], operation);
+    }
+    let components = document.components.get_or_insert_default();
+    components.schemas.extend(schemas);
+    complete_schemas(components);
     document.to_pretty_json().expect("the document serializes to JSON").into()
 }
 
-fn complete(document: &mut Document) {
-    document.merge(Unrouted::openapi());
-    document.servers = Some(vec![Server::new("/")]);
-    for (path, item) in &mut document.paths.paths {
-        for (method, operation) in [
-            (Method::GET, &mut item.get),
-            (Method::PUT, &mut item.put),
-            (Method::POST, &mut item.post),
-            (Method::DELETE, &mut item.delete),
-            (Method::PATCH, &mut item.patch),
-        ] {
-            if let Some(operation) = operation {
-                complete_operation(&method, path, operation);
-            }
-        }
+fn http_method(method: &Method) -> HttpMethod {
+    match *method {
+        Method::GET => HttpMethod::Get,
+        Method::PUT => HttpMethod::Put,
+        Method::POST => HttpMethod::Post,
+        Method::PATCH => HttpMethod::Patch,
+        Method::DELETE => HttpMethod::Delete,
+        _ => unreachable!("no operation has the method {method}"),
     }
-    let Some(components) = &mut document.components else { return };
+}
+
+fn complete_schemas(components: &mut Components) {
     components.schemas.values_mut().for_each(|schema| set_id_pattern(schema, None));
     components.schemas.values_mut().for_each(remove_defaults);
-    name_entries_of_lists(components);
     for (schema, field) in SINGLE_LINE_FIELDS {
         if let Some(text) = string_schema(components, schema, field) {
             text.pattern = Some(SINGLE_LINE_PATTERN.to_owned());
@@ -229,44 +199,6 @@ fn remove_defaults(schema: &mut RefOr<Schema>) {
     for field in object.properties.values_mut() {
         if let RefOr::T(Schema::Object(field)) = field {
             field.default = None;
-        }
-    }
-}
-
-/// References the named schema of list entries instead of a copy, so that generated clients have one type for both. For
-/// generic types such as `List<Drop>`, utoipa inlines the schema.
-fn name_entries_of_lists(components: &mut Components) {
-    let lists: Vec<String> = components.schemas.keys().filter(|name| name.starts_with(LIST)).cloned().collect();
-    for list in lists {
-        let entry = &list[LIST.len()..];
-        if !components.schemas.contains_key(entry) {
-            continue;
-        }
-        let Some(RefOr::T(Schema::Object(object))) = components.schemas.get_mut(&list) else { continue };
-        if let Some(RefOr::T(Schema::Array(items))) = object.properties.get_mut("items") {
-            items.items = ArrayItems::RefOrSchema(Box::new(RefOr::Ref(Ref::from_schema_name(entry))));
-        }
-    }
-}
-
-fn complete_operation(method: &Method, template: &str, operation: &mut Operation) {
-    // An empty list says that no token is needed; without it, that would be undefined.
-    if !operation.security.get_or_insert_default().is_empty() {
-        let keys = match rights::needed(method, template) {
-            Some(right) => format!("An API key needs the scope `{}`.", right.name()),
-            None => "Not with an API key.".to_owned(),
-        };
-        let about = operation.description.take().unwrap_or_default();
-        operation.description = Some(format!("{about}\n\n{keys}").trim_start().to_owned());
-    }
-    let responses = &mut operation.responses.responses;
-    if !responses.keys().any(|status| status.starts_with('4')) {
-        let problem = responses.get("default").cloned();
-        responses.extend(problem.map(|problem| ("400".to_owned(), problem)));
-    }
-    for parameter in operation.parameters.iter_mut().flatten() {
-        if let RefOr::T(Parameter { schema: Some(schema), description, .. }) = parameter {
-            set_id_pattern(schema, description.as_deref());
         }
     }
 }

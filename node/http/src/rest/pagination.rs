@@ -111,7 +111,7 @@ impl<P: Cursor> PageRequest<P> {
     }
 
     /// Builds the page from the entries found, given with their positions.
-    pub fn respond<T: Serialize>(&self, uri: &Uri, mut found: Vec<(P, T)>) -> ApiResponse {
+    pub fn respond<T: Serialize>(&self, uri: &Uri, mut found: Vec<(P, T)>) -> ApiResponse<List<T>> {
         let has_more = found.len() > self.limit;
         found.truncate(self.limit);
         let next = found.last().filter(|_| has_more).map(|(place, _)| place.to_bytes());
@@ -124,7 +124,7 @@ impl<P: Cursor> PageRequest<P> {
     }
 
     /// Builds a page from selected items. `next` is the last position scanned, if there may be more.
-    pub fn respond_until<T: Serialize>(&self, uri: &Uri, items: Vec<T>, next: Option<P>) -> ApiResponse {
+    pub fn respond_until<T: Serialize>(&self, uri: &Uri, items: Vec<T>, next: Option<P>) -> ApiResponse<List<T>> {
         page_response(uri, items, next.map(|place| (P::KIND, place.to_bytes())))
     }
 }
@@ -168,17 +168,17 @@ impl<P: Cursor> Paged<P> {
     }
 
     /// Builds the page from the entries found, given with their positions.
-    pub fn respond<T: Serialize>(&self, found: Vec<(P, T)>) -> ApiResponse {
+    pub fn respond<T: Serialize>(&self, found: Vec<(P, T)>) -> ApiResponse<List<T>> {
         self.request.respond(&self.uri, found)
     }
 
     /// Builds a page from selected items. `next` is the last position scanned, if there may be more.
-    pub fn respond_until<T: Serialize>(&self, items: Vec<T>, next: Option<P>) -> ApiResponse {
+    pub fn respond_until<T: Serialize>(&self, items: Vec<T>, next: Option<P>) -> ApiResponse<List<T>> {
         self.request.respond_until(&self.uri, items, next)
     }
 }
 
-fn page_response<T: Serialize>(uri: &Uri, items: Vec<T>, next: Option<(u8, Vec<u8>)>) -> ApiResponse {
+fn page_response<T: Serialize>(uri: &Uri, items: Vec<T>, next: Option<(u8, Vec<u8>)>) -> ApiResponse<List<T>> {
     let next_cursor = next.map(|(kind, place)| encode_cursor(kind, &place));
     let link = next_cursor.as_deref().map(|cursor| next_link(uri, cursor));
     let response = ApiResponse::ok(&List { items, has_more: next_cursor.is_some(), next_cursor });

@@ -1,6 +1,7 @@
 //! Successful responses.
 
 use std::io;
+use std::marker::PhantomData;
 
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
@@ -8,6 +9,7 @@ use bytes::Bytes;
 use futures_util::stream;
 use http::{HeaderName, HeaderValue, StatusCode, header};
 use livedrop_proto::rest;
+use livedrop_proto::rest::operations::Raw;
 use serde::Serialize;
 
 use super::problem::Problem;
@@ -33,34 +35,61 @@ pub struct CommitInfo {
     pub replayed: bool,
 }
 
+impl CommitInfo {
+    fn add_to(self, response: &mut Response) {
+        response.headers_mut().insert(INDEX, self.index.into());
+        if self.replayed {
+            response.headers_mut().insert(REPLAYED, HeaderValue::from_static("true"));
+        }
+    }
+}
+
 impl From<u64> for CommitInfo {
     fn from(index: u64) -> Self {
         CommitInfo { index, replayed: false }
     }
 }
 
-/// A response of a handler. Not cacheable unless a handler makes it so.
-pub struct ApiResponse(Response);
+/// The JSON of a `T`, from a cache or from a writer that is faster than serde.
+pub struct Rendered<T> {
+    pub bytes: Bytes,
+    of: PhantomData<fn() -> T>,
+}
 
-impl ApiResponse {
-    pub fn json(status: StatusCode, body: &impl Serialize) -> Self {
+impl<T> Rendered<T> {
+    pub fn new(bytes: Bytes) -> Self {
+        Rendered { bytes, of: PhantomData }
+    }
+}
+
+/// A response of a handler, whose body is a `T`: a JSON type, `()` or [`Raw`]. Not cacheable unless a handler makes it
+/// so.
+pub struct ApiResponse<T>(Response, PhantomData<fn() -> T>);
+
+impl<T: Serialize> ApiResponse<T> {
+    pub fn json(status: StatusCode, body: &T) -> Self {
         let mut bytes = Vec::with_capacity(TYPICAL_BYTES);
         serde_json::to_writer(&mut bytes, body).expect("API types serialize to JSON");
-        ApiResponse::from_bytes(status, JSON, bytes)
+        ApiResponse::from_bytes(status, JSON, bytes).declared_as()
     }
 
-    pub fn ok(body: &impl Serialize) -> Self {
-        ApiResponse::json(StatusCode::OK, body)
+    pub fn ok(body: &T) -> Self {
+        Self::json(StatusCode::OK, body)
     }
 
-    /// A response with a rendered body.
+    pub fn rendered(status: StatusCode, body: Rendered<T>) -> Self {
+        ApiResponse::from_bytes(status, JSON, body.bytes).declared_as()
+    }
+}
+
+impl ApiResponse<Raw> {
     pub fn from_bytes(status: StatusCode, media_type: &'static str, body: impl Into<Bytes>) -> Self {
         let mut response = Response::new(Body::from(body.into()));
         *response.status_mut() = status;
         response.headers_mut().reserve(10);
         response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(media_type));
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
-        ApiResponse(response)
+        ApiResponse(response, PhantomData)
     }
 
     /// A file that is read and sent in chunks. `next` returns a chunk and, unless it is the last, the state for the one
@@ -83,12 +112,14 @@ impl ApiResponse {
                 Ok::<_, io::Error>(Some((Bytes::from(text), state)))
             }
         });
-        ApiResponse(Body::from_stream(chunks).into_response())
+        Self::from(Body::from_stream(chunks).into_response())
             .with(header::CONTENT_TYPE, HeaderValue::from_static(media_type))
             .with(header::CACHE_CONTROL, HeaderValue::from_static("no-store"))
             .with_text(header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))
     }
+}
 
+impl ApiResponse<()> {
     pub fn no_content() -> Self {
         ApiResponse::empty(StatusCode::NO_CONTENT)
     }
@@ -102,17 +133,26 @@ impl ApiResponse {
         let mut response = Response::new(Body::empty());
         *response.status_mut() = status;
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
-        ApiResponse(response)
+        ApiResponse(response, PhantomData)
+    }
+}
+
+impl<T> ApiResponse<T> {
+    /// For a client whose copy of the `T` is current.
+    pub fn not_modified() -> Self {
+        ApiResponse(StatusCode::NOT_MODIFIED.into_response(), PhantomData)
+    }
+
+    /// Changes the type unchecked: for JSON that is put together from rendered parts, and for another format that the
+    /// client has asked for, such as CSV.
+    pub fn declared_as<U>(self) -> ApiResponse<U> {
+        ApiResponse(self.0, PhantomData)
     }
 
     /// Sets the log index that the response reflects, and marks replayed responses.
-    pub fn at(self, commit: impl Into<CommitInfo>) -> Self {
-        let CommitInfo { index, replayed } = commit.into();
-        let response = self.with(INDEX, index.into());
-        match replayed {
-            true => response.with(REPLAYED, HeaderValue::from_static("true")),
-            false => response,
-        }
+    pub fn at(mut self, commit: impl Into<CommitInfo>) -> Self {
+        commit.into().add_to(&mut self.0);
+        self
     }
 
     pub fn with(mut self, name: HeaderName, value: HeaderValue) -> Self {
@@ -127,14 +167,14 @@ impl ApiResponse {
     }
 }
 
-impl IntoResponse for ApiResponse {
+impl<T> IntoResponse for ApiResponse<T> {
     fn into_response(self) -> Response {
         self.0
     }
 }
 
-impl From<Response> for ApiResponse {
+impl From<Response> for ApiResponse<Raw> {
     fn from(response: Response) -> Self {
-        ApiResponse(response)
+        ApiResponse(response, PhantomData)
     }
 }

@@ -59,7 +59,7 @@ pub async fn ensure_insider(
 }
 
 /// Keeps a response with something hidden out of caches.
-pub fn private(response: ApiResponse) -> ApiResponse {
+pub fn private<T>(response: ApiResponse<T>) -> ApiResponse<T> {
     response.with(header::CACHE_CONTROL, HeaderValue::from_static(NO_STORE))
 }
 

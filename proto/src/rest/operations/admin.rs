@@ -7,215 +7,349 @@ operations! {
     /// Read the status of this node.
     ReadNodeStatus {
         GET "/v1/admin/status",
+        tag: "operations",
+        released_id: "status",
         response: admin::NodeStatus,
+        200: "The node.",
     }
 
     /// Read the state hash at a log index.
+    ///
+    /// It is the same on every node.
     ReadStateHash {
         GET "/v1/admin/hash",
+        tag: "operations",
+        released_id: "hash",
         query: admin::ReadHash,
         response: admin::StateHash,
+        200: "The hash.",
     }
 
     /// Drain this node.
+    ///
+    /// `/readyz` reports it as not ready, and it hands over leadership. It still serves requests. A restart ends the drain.
     BeginDrain {
         PUT "/v1/admin/drain",
+        tag: "operations",
+        released_id: "begin",
         response: (),
+        204: "The node reports that it is not ready.",
     }
 
     /// End the drain of this node.
     EndDrain {
         DELETE "/v1/admin/drain",
+        tag: "operations",
+        released_id: "end",
         response: (),
+        204: "The node is ready again.",
     }
 
     /// Trace a request.
-    TraceRequest(request_id) {
+    ///
+    /// Collects what all nodes have recorded of a request that failed, was slow or is traced. Each node keeps the last few
+    /// thousand records, and none after a restart.
+    TraceRequest(request_id: "The `X-Request-Id` header of a response, or the `request_id` of a problem.") {
         GET "/v1/admin/errors/{request_id}",
+        tag: "operations",
         response: admin::Happened,
+        200: "The records of the request.",
     }
 
     /// Create an account with any role.
     CreateAnyAccount {
         POST "/v1/admin/accounts",
+        tag: "operations",
         body: admin::AdminCreateAccount,
         response: accounts::Account,
+        201: "The account.",
     }
 
     /// List all accounts, oldest first.
     ListAccounts {
         GET "/v1/admin/accounts",
+        tag: "operations",
+        released_id: "list",
         query: Page,
         extra_query: crate::rest::sellers::WithEmail,
         response: List<admin::AdminAccount>,
+        200: "A page.",
     }
 
     /// Read an account.
-    ReadAnyAccount(id) {
+    ReadAnyAccount(id: "`usr_…`") {
         GET "/v1/admin/accounts/{id}",
+        tag: "operations",
+        released_id: "read",
         response: admin::AdminAccount,
+        200: "The account.",
     }
 
     /// Change the role of an account.
-    SetRole(id) {
+    ///
+    /// Closes its sessions, unless it has the role already. A creator who loses the role is taken down until it gets it back.
+    SetRole(id: "`usr_…`") {
         PUT "/v1/admin/accounts/{id}/role",
+        tag: "operations",
         body: admin::SetRole,
         response: admin::AdminAccount,
+        200: "The changed account.",
     }
 
     /// Set a new password and close all sessions of an account.
-    SetPassword(id) {
+    SetPassword(id: "`usr_…`") {
         PUT "/v1/admin/accounts/{id}/password",
+        tag: "operations",
         body: admin::SetPassword,
         response: (),
+        204: "Changed.",
     }
 
-    /// Turn off two-factor authentication of an account.
-    RemoveAnySecondFactor(id) {
+    /// Turn off two-factor authentication for an account.
+    ///
+    /// For owners who have lost their second factor. The authenticator app is removed, and passkeys stay. The owner is
+    /// notified by email.
+    RemoveAnySecondFactor(id: "`usr_…`") {
         DELETE "/v1/admin/accounts/{id}/second_factor",
+        tag: "operations",
         response: (),
+        204: "A password signs in.",
     }
 
     /// Close all sessions of an account.
-    SignOutAccount(id) {
+    SignOutAccount(id: "`usr_…`") {
         DELETE "/v1/admin/accounts/{id}/sessions",
+        tag: "operations",
+        released_id: "sign_out",
         response: (),
+        204: "Signed out everywhere.",
     }
 
     /// Disable an account.
-    DisableAccount(id) {
+    ///
+    /// It can no longer sign in or do anything. Its unpaid orders are cancelled; paid ones stay. A creator is taken down
+    /// until it is enabled again.
+    DisableAccount(id: "`usr_…`") {
         POST "/v1/admin/accounts/{id}/disable",
+        tag: "operations",
+        released_id: "disable",
         response: admin::AdminAccount,
+        200: "The changed account.",
     }
 
     /// Enable a disabled account.
-    EnableAccount(id) {
+    EnableAccount(id: "`usr_…`") {
         POST "/v1/admin/accounts/{id}/enable",
+        tag: "operations",
+        released_id: "enable",
         response: admin::AdminAccount,
+        200: "The changed account.",
     }
 
-    /// Close an account, as its owner can.
-    CloseAnyAccount(id) {
+    /// Close an account on its owner's behalf.
+    ///
+    /// The account stays in the list, without personal data, because orders refer to it.
+    CloseAnyAccount(id: "`usr_…`") {
         DELETE "/v1/admin/accounts/{id}",
+        tag: "operations",
         response: (),
+        204: "The account is closed.",
     }
 
     /// List the audit trail, oldest record first.
+    ///
+    /// Orders are not included; each order has its buyer and time.
     ListAuditRecords {
         GET "/v1/admin/audit",
+        tag: "operations",
         query: audit::ReadAudit,
         response: List<audit::AuditRecord>,
+        200: "A page.",
     }
 
     /// Import accounts.
+    ///
+    /// Accounts whose id or email address exists are skipped, so an import can be repeated.
     ImportAccounts {
         POST "/v1/admin/accounts/import",
+        tag: "operations",
+        released_id: "accounts",
         query: admin::ImportedFrom,
         body: admin::ImportAccounts,
         response: admin::ImportedAccounts,
+        200: "The number of imported and skipped entries.",
     }
 
     /// Import followers of a creator.
+    ///
+    /// Existing followers are skipped, so an import can be repeated.
     ImportFollowers {
         POST "/v1/admin/followers",
+        tag: "operations",
+        released_id: "followers",
         body: follows::ImportFollowers,
         response: follows::ImportedFollowers,
+        200: "The number of imported and skipped entries.",
     }
 
     /// List the valid signing keys.
     ListSigningKeys {
         GET "/v1/admin/keys",
+        tag: "operations",
         response: admin::SigningKeys,
+        200: "The keys, without private parts.",
     }
 
     /// Rotate the signing key.
+    ///
+    /// The previous key stays valid until its last token has expired.
     RotateSigningKey {
         POST "/v1/admin/keys",
+        tag: "operations",
+        released_id: "rotate",
         response: admin::SigningKey,
+        201: "The new signing key.",
     }
 
     /// Revoke a signing key.
-    RevokeSigningKey(id) {
+    ///
+    /// All tokens signed with it are rejected on every node from now on. Clients have to refresh them.
+    RevokeSigningKey(id: "The `kid`.") {
         DELETE "/v1/admin/keys/{id}",
+        tag: "operations",
+        released_id: "revoke",
         response: (),
+        204: "The key was revoked. If it was the signing key, it was replaced.",
     }
 
-    /// List the mails to single people, newest first.
+    /// List emails to individual recipients, newest first.
+    ///
+    /// They are kept for thirty days, without their content. Emails to all followers of a creator are only counted.
     ListMail {
         GET "/v1/admin/mail",
+        tag: "operations",
         query: messaging::ListMail,
         response: List<messaging::AdminMail>,
+        200: "A page.",
     }
 
-    /// Send a mail again.
-    ResendMail(id) {
+    /// Resend an email.
+    ///
+    /// It keeps its id, so that an email client can recognize a duplicate.
+    ResendMail(id: "`msg_…`") {
         POST "/v1/admin/mail/{id}/resend",
+        tag: "operations",
         response: messaging::AdminMail,
+        202: "The email, which will be sent in a moment.",
     }
 
     /// Report bounces and spam complaints.
+    ///
+    /// Hosted relays report these after they have accepted an email. Nobody is invited at these email addresses again.
+    /// After a bounce an account gets only the emails that it asks for, and after a complaint no openings and reminders.
+    /// Too many stop the invitations of the creator who caused them. The request can be repeated.
     ReportBounces {
         POST "/v1/admin/mail/bounces",
+        tag: "operations",
         body: crate::rest::bounces::ReportBounces,
         response: crate::rest::bounces::BouncesReported,
+        200: "What the report has changed.",
     }
 
     /// Resume the invitations of a creator.
-    ResumeInvitations(id) {
+    ///
+    /// Bounces and complaints are counted anew. People whose invitation was not sent can be invited again.
+    ResumeInvitations(id: "`usr_…`") {
         DELETE "/v1/admin/creators/{id}/invitation_stop",
+        tag: "operations",
         response: (),
+        204: "The creator can invite people again.",
     }
 
-    /// Send a test mail.
+    /// Send a test email.
+    ///
+    /// Waits for the relay's response. The email is not listed.
     TestMail {
         POST "/v1/admin/mail/test",
+        tag: "operations",
         body: messaging::TestMail,
         response: messaging::MailTested,
+        200: "The relay's response.",
     }
 
     /// List the members of the cluster.
+    ///
+    /// Their state is from the last poll, about a second old.
     ListNodes {
         GET "/v1/admin/nodes",
+        tag: "operations",
         response: admin::Nodes,
+        200: "The members.",
     }
 
     /// Transfer leadership to a node.
-    TransferLeadership(id) {
+    ///
+    /// It must be a voter and up to date. Has no effect if it leads already.
+    TransferLeadership(id: "The node's id." like "2") {
         POST "/v1/admin/nodes/{id}/lead",
+        tag: "operations",
+        released_id: "lead",
         response: admin::Changed,
+        200: "It leads.",
     }
 
     /// Promote a learner to a voter.
-    PromoteNode(id) {
+    ///
+    /// Has no effect if it votes already.
+    PromoteNode(id: "The node's id." like "4") {
         POST "/v1/admin/nodes/{id}/promote",
+        tag: "operations",
+        released_id: "promote",
         response: admin::Changed,
+        200: "It votes.",
     }
 
     /// List all public events, oldest first.
+    ///
+    /// As far as this node has applied them.
     ListEvents {
         GET "/v1/admin/events",
+        tag: "operations",
         query: events::ListEvents,
         response: events::Events,
+        200: "A page.",
     }
 
     /// List all payments, oldest order first.
+    ///
+    /// Payments of the sandbox gateway include the sums in its ledger.
     ListPayments {
         GET "/v1/admin/payments",
+        tag: "operations",
         query: Page,
         response: List<payments::PaymentLine>,
+        200: "A page.",
     }
 
     /// List the ledger of the sandbox gateway, oldest entry first.
     ListSandboxLedger {
         GET "/v1/admin/payments/ledger",
+        tag: "operations",
+        released_id: "ledger",
         query: Page,
         response: List<payments::Movement>,
+        200: "A page.",
     }
 
     /// List the charges at Stripe, newest first, each compared with the shop's payments.
+    ///
+    /// Each page is one request to Stripe, and leaves out the payments that were not charged. So a page can be short or empty
+    /// although more follow.
     ListGatewayCharges {
         GET "/v1/admin/payments/charges",
+        tag: "operations",
         query: payments::ListCharges,
         response: List<payments::GatewayCharge>,
+        200: "A page.",
     }
 }

@@ -7,110 +7,170 @@ operations! {
     /// List the sites on which the caller sells.
     ReadSites {
         GET "/v1/me/sites",
+        tag: "creators",
         response: api_keys::Sites,
+        200: "Their origins.",
     }
 
     /// Set the sites on which the caller sells.
+    ///
+    /// Pages there may show the caller's drops, and place orders with the API key that a visitor has allowed. The list
+    /// replaces the previous one.
     SetSites {
         PUT "/v1/me/sites",
+        tag: "creators",
         body: api_keys::Sites,
         response: api_keys::Sites,
+        200: "The origins, as browsers write them.",
     }
 
     /// Read a creator.
-    ReadCreator(id) {
+    ReadCreator(id: "`usr_…`") {
         GET "/v1/creators/{id}",
+        tag: "creators",
         response: creators::Creator,
+        200: "The creator.",
+        304: "Not modified since the ETag in `If-None-Match`.",
     }
 
     /// List the followers of a creator, in no particular order.
-    ListFollowers(id) {
+    ///
+    /// In a shop with private followers, only the creator and operators can; others get 403.
+    ListFollowers(id: "`usr_…`") {
         GET "/v1/creators/{id}/followers",
+        tag: "creators",
         query: Page,
         response: List<follows::Followed>,
+        200: "A page.",
     }
 
     /// List the creators that the caller follows, by id.
     ListFollowing {
         GET "/v1/me/following",
+        tag: "creators",
+        released_id: "following",
         query: Page,
         response: List<follows::Followed>,
+        200: "A page.",
     }
 
     /// Check whether the caller follows a creator.
-    CheckFollowing(creator_id) {
+    CheckFollowing(creator_id: "`usr_…`") {
         GET "/v1/me/following/{creator_id}",
+        tag: "creators",
+        released_id: "follows",
         query: follows::ReadFollowing,
         response: (),
+        204: "Yes.",
     }
 
     /// Follow a creator.
-    Follow(creator_id) {
+    ///
+    /// Has no effect if the caller follows the creator already.
+    Follow(creator_id: "`usr_…`") {
         PUT "/v1/me/following/{creator_id}",
+        tag: "creators",
         response: (),
+        204: "The caller follows the creator.",
     }
 
     /// Unfollow a creator.
-    Unfollow(creator_id) {
+    ///
+    /// Has no effect if the caller does not follow the creator.
+    Unfollow(creator_id: "`usr_…`") {
         DELETE "/v1/me/following/{creator_id}",
+        tag: "creators",
         response: (),
+        204: "The caller does not follow the creator.",
     }
 
     /// Count the caller's invitations.
     CountInvitations {
         GET "/v1/me/invitations",
+        tag: "creators",
         response: messaging::InvitationCounts,
+        200: "How many people were invited, and their responses.",
     }
 
     /// Invite people to follow the caller.
+    ///
+    /// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`, as email tools and shops export it.
+    /// Each person is asked once by email, and decides. Those who have unsubscribed there are not asked. The request can be
+    /// repeated.
     InvitePeople {
         POST "/v1/me/invitations",
+        tag: "creators",
         body: messaging::InvitePeople,
         response: messaging::PeopleInvited,
+        200: "The result of the import.",
     }
 
     /// Read how many of the caller's invitations were delivered.
     ReadInvitationDelivery {
         GET "/v1/me/invitations/delivery",
+        tag: "creators",
         response: crate::rest::bounces::InvitationDelivery,
+        200: "How many were sent, bounced and were marked as spam.",
     }
 
-    /// Read an invitation, by the link in its mail.
-    ReadInvitation(id) {
+    /// Read an invitation, by the link in its email.
+    ReadInvitation(id: "`inv_…`") {
         GET "/v1/invitations/{id}",
+        tag: "creators",
         response: messaging::Invitation,
+        200: "Who asks whom.",
     }
 
-    /// Answer an invitation, by the link in its mail.
-    AnswerInvitation(id) {
+    /// Accept or decline an invitation, with the link in its email.
+    ///
+    /// Accepting follows the creator, and creates an account if the email address has none. That account has no password:
+    /// its owner signs in with a code, or sets one with `POST /v1/password_resets`. An account with an unconfirmed email
+    /// address gets a confirmation email. After declining, the recipient is not invited by any creator again. The request
+    /// can be repeated.
+    AnswerInvitation(id: "`inv_…`") {
         PUT "/v1/invitations/{id}",
+        tag: "creators",
         body: messaging::AnswerInvitation,
         response: (),
+        204: "The response was recorded.",
     }
 
-    /// Read what the page of the caller says.
+    /// Read the caller's public profile.
     ReadProfile {
         GET "/v1/me/profile",
+        tag: "creators",
         response: pictures::Profile,
+        200: "The profile; empty before it is set.",
     }
 
-    /// Set what the page of the caller says.
+    /// Replace the caller's public profile.
+    ///
+    /// Omitted fields are cleared.
     SetProfile {
         PUT "/v1/me/profile",
+        tag: "creators",
         body: pictures::Profile,
         response: pictures::Profile,
+        200: "The new profile.",
     }
 
     /// Read the caller's seller details.
     ReadSellerDetails {
         GET "/v1/me/seller_details",
+        tag: "creators",
         response: seller_details::SellerDetails,
+        200: "The seller details.",
     }
 
     /// Set the caller's seller details.
+    ///
+    /// Drops copy them when they are scheduled, and when they are edited before they open. Drops that have opened keep
+    /// their copy, but buyers' replies go to the new email address.
     SetSellerDetails {
         PUT "/v1/me/seller_details",
+        tag: "creators",
         body: seller_details::NewSellerDetails,
         response: seller_details::SellerDetails,
+        200: "The new seller details.",
     }
 }

@@ -1,26 +1,26 @@
 //! The macro that defines operations.
 
-use utoipa::IntoParams;
-use utoipa::openapi::path::Parameter;
-
-use super::Definition;
-
 /// Defines the operations of one file. Each becomes a struct that implements [`Operation`](super::Operation).
 ///
 /// ```text
 /// /// Pay a reserved order.
-/// PayOrder(id) {
+/// PayOrder(id: "`ord_…`") {
 ///     POST "/v1/orders/{id}/pay",
+///     tag: "orders",
 ///     query: orders::HowToPay,
 ///     body: orders::PayOrder,
 ///     response: models::Order,
+///     202: "The payment was started.",
 /// }
 /// ```
 ///
-/// The names in parentheses are the path parameters. The lines between path and response are optional, in this order:
+/// The doc comment and the descriptions go into the OpenAPI document. The path parameters are in parentheses, and
+/// `like "2"` adds an example to one. A response that is not JSON is `Raw as "media/type"`. The last lines are the
+/// statuses that are not problems. The lines between tag and response are optional, in this order:
 ///
 /// | Line | Meaning | Set by |
 /// |---|---|---|
+/// | `released_id: "pay"` | an `operationId` that is not the name in snake case | |
 /// | `query: T` | query parameters that are all optional | `with_query` |
 /// | `extra_query: T` | further ones, since a released `query` type cannot gain fields | `with_extra_query` |
 /// | `required_query: T` | instead of `query`, if a parameter is required | `new` |
@@ -28,18 +28,21 @@ use super::Definition;
 /// | `body: Bytes as "media/type"` | any other body | `new` |
 macro_rules! operations {
     ($(
-        $(#[$attribute:meta])*
-        $name:ident $(($($parameter:ident),+))? {
+        $(#[doc = $doc:literal])+
+        $name:ident $(($($parameter:ident: $about:literal $(like $example:literal)?),+))? {
             $method:ident $path:literal,
+            tag: $tag:literal,
+            $(released_id: $released_id:literal,)?
             $(query: $query:ty,)?
             $(extra_query: $extra_query:ty,)?
             $(required_query: $required_query:ty,)?
             $(body: $body:ty $(as $media_type:literal)?,)?
-            response: $response:ty,
+            response: $response:ty $(as $response_media_type:literal)?,
+            $($status:literal: $meaning:literal,)+
         }
     )+) => {
         $(
-            $(#[$attribute])*
+            $(#[doc = $doc])+
             ///
             #[doc = concat!("`", stringify!($method), " ", $path, "`")]
             #[must_use]
@@ -99,22 +102,38 @@ macro_rules! operations {
                         $(.with_body(encode_body!(self.body, $body $(, $media_type)?)))?
                 }
             }
+
+            impl super::signature::Described for $name {
+                const SIGNATURE: &'static super::Signature = &super::Signature {
+                    definition: <Self as super::Operation>::DEFINITION,
+                    doc_comment: concat!($($doc, "\n"),+),
+                    tag: $tag,
+                    released_id: optional!($($released_id)?),
+                    path_parameters: &[$($(stringify!($parameter)),+)?],
+                    path_docs: &[$($(
+                        super::signature::ParameterDocs { description: $about, example: optional!($($example)?) }
+                    ),+)?],
+                    queries: &[
+                        $(super::signature::parameters::<$query>,)?
+                        $(super::signature::parameters::<$extra_query>,)?
+                        $(super::signature::parameters::<$required_query>,)?
+                    ],
+                    body: optional!($(stringify!($body))?),
+                    media_type: optional!($($($media_type)?)?),
+                    body_content: content!($($body $(, $media_type)?)?),
+                    response: stringify!($response),
+                    response_content: content!($response $(, $response_media_type)?),
+                    statuses: &[$(($status, $meaning)),+],
+                };
+            }
+
+            $(impl super::signature::HasQuery<$query> for $name {})?
+            $(impl super::signature::HasQuery<$extra_query> for $name {})?
+            $(impl super::signature::HasQuery<$required_query> for $name {})?
+            $(impl super::signature::HasBody<$body> for $name {})?
         )+
 
-        pub(super) const SIGNATURES: &[super::Signature] = &[$(
-            super::Signature {
-                definition: <$name as super::Operation>::DEFINITION,
-                path_parameters: &[$($(stringify!($parameter)),+)?],
-                queries: &[
-                    $(super::define::parameters::<$query>,)?
-                    $(super::define::parameters::<$extra_query>,)?
-                    $(super::define::parameters::<$required_query>,)?
-                ],
-                body: optional!($(stringify!($body))?),
-                media_type: optional!($($($media_type)?)?),
-                response: stringify!($response),
-            },
-        )+];
+        pub(super) const SIGNATURES: &[&super::Signature] = &[$(<$name as super::signature::Described>::SIGNATURE),+];
     };
 }
 
@@ -143,22 +162,16 @@ macro_rules! encode_body {
     };
 }
 
-/// An operation as it is written in its definition.
-#[derive(Debug)]
-#[non_exhaustive]
-pub struct Signature {
-    pub definition: Definition,
-    pub path_parameters: &'static [&'static str],
-    /// Returns the parameters of each query type.
-    pub queries: &'static [fn() -> Vec<Parameter>],
-    /// The name of the body's type.
-    pub body: Option<&'static str>,
-    /// The media type of a body that is not JSON.
-    pub media_type: Option<&'static str>,
-    /// The name of the response's type.
-    pub response: &'static str,
-}
-
-pub(super) fn parameters<T: IntoParams>() -> Vec<Parameter> {
-    T::into_params(|| None)
+macro_rules! content {
+    () => {
+        super::signature::Content::Empty
+    };
+    ($type:ty) => {{
+        #[allow(unused_imports, reason = "some types have an inherent constant")]
+        use super::signature::NamedSchema;
+        super::signature::ContentOf::<$type>::CONTENT
+    }};
+    ($type:ty, $media_type:literal) => {
+        super::signature::Content::Raw($media_type)
+    };
 }

@@ -6,189 +6,311 @@ use crate::rest::{List, checks, delivery, draws, drops, models, waitlist};
 
 operations! {
     /// Enter the draw of a drop.
-    EnterDraw(id) {
+    ///
+    /// Each account has one entry, or each mailbox if the drop has that check, and all have the same chance. Until entries
+    /// close, the request can be repeated to change the variant or the quantity.
+    EnterDraw(id: "`drp_…`") {
         PUT "/v1/drops/{id}/entry",
+        tag: "drops",
         body: draws::EnterDraw,
         response: draws::DrawEntry,
+        200: "The entry, with a statement that proves it.",
     }
 
     /// Read the caller's entry in the draw of a drop.
-    ReadDrawEntry(id) {
+    ///
+    /// After the draw it has the number with which the caller was drawn.
+    ReadDrawEntry(id: "`drp_…`") {
         GET "/v1/drops/{id}/entry",
+        tag: "drops",
         query: drops::ReadDrop,
         response: draws::DrawEntry,
+        200: "The entry, with a statement that proves it.",
     }
 
     /// Leave the draw of a drop, before entries close.
-    LeaveDraw(id) {
+    ///
+    /// Has no effect if the caller has not entered.
+    LeaveDraw(id: "`drp_…`") {
         DELETE "/v1/drops/{id}/entry",
+        tag: "drops",
         response: (),
+        204: "The account has no entry.",
     }
 
-    /// Read the list of entrants of a draw, with everything that is needed to repeat it.
-    ReadDraw(id) {
+    /// Read the list of entrants of a draw, with everything that is needed to verify it.
+    ///
+    /// The list never changes. `livedropctl draw verify` checks the file, and so does the page of the draw.
+    ReadDraw(id: "`drp_…`") {
         GET "/v1/drops/{id}/draw",
+        tag: "drops",
         response: checks::DrawFile,
+        200: "The file.",
     }
 
-    /// Hand in the beacon that decides a draw.
-    HandInBeacon(id) {
+    /// Submit the beacon value that decides a draw.
+    ///
+    /// The nodes normally fetch it. If they cannot, anybody may submit it: a round has only one valid signature, so the
+    /// sender cannot influence the result. If it arrives while entries are open, the shop's clock is behind, and the draw
+    /// fails.
+    HandInBeacon(id: "`drp_…`") {
         POST "/v1/drops/{id}/beacon",
+        tag: "drops",
         body: draws::HandIn,
         response: (),
+        204: "The beacon was accepted, and the draw proceeds.",
     }
 
     /// Read a drop with its stock.
-    ReadDrop(id) {
+    ReadDrop(id: "`drp_…`") {
         GET "/v1/drops/{id}",
+        tag: "drops",
         query: drops::ReadDrop,
         response: models::Drop,
+        200: "The drop.",
+        304: "Not modified since the ETag in `If-None-Match`.",
     }
 
     /// List drops, newest first.
     ListDrops {
         GET "/v1/drops",
+        tag: "drops",
         query: drops::ListDrops,
         extra_query: drops::OfProduct,
         response: List<models::Drop>,
+        200: "A page.",
     }
 
     /// Download the start of a drop as a calendar file.
-    ReadDropCalendar(id) {
+    ReadDropCalendar(id: "`drp_…`") {
         GET "/v1/drops/{id}.ics",
+        tag: "drops",
         query: drops::ReadCalendar,
-        response: Raw,
+        response: Raw as "text/calendar",
+        200: "The calendar file (RFC 5545).",
     }
 
-    /// Read where each unit of a drop went.
-    ReadLedger(id) {
+    /// Read the stock ledger of a drop.
+    ///
+    /// Every change of the stock has a line, with the time and an alias for the account. The units that the creator took off
+    /// sale are there, too. Units that move from early access are `set_aside` there and `restocked` in the main drop.
+    /// `livedropctl draw verify` checks the file.
+    ReadLedger(id: "`drp_…`") {
         GET "/v1/drops/{id}/ledger",
+        tag: "drops",
         response: checks::LedgerFile,
+        200: "The file.",
     }
 
     /// List the orders of a drop, newest first.
-    ListDropOrders(id) {
+    ///
+    /// For its creator and for operators. It includes the orders of the drop's early access. With `Accept: text/csv`, the
+    /// response is the same as for `GET /v1/drops/{id}/orders.csv`.
+    ListDropOrders(id: "`drp_…`") {
         GET "/v1/drops/{id}/orders",
+        tag: "drops",
         query: Page,
         response: List<models::Order>,
+        200: "A page.",
     }
 
     /// Download all orders of a drop as CSV, newest first.
-    ExportDropOrders(id) {
+    ///
+    /// For its creator and for operators.
+    ExportDropOrders(id: "`drp_…`") {
         GET "/v1/drops/{id}/orders.csv",
-        response: Raw,
+        tag: "drops",
+        response: Raw as "text/csv",
+        200: "A header row, and a row for each order.",
     }
 
-    /// List the shipments of a drop that are to be sent, newest order first.
-    ListParcels(id) {
+    /// List the unshipped orders of a drop, newest first.
+    ///
+    /// These are paid, and neither shipped nor refunded. The drop must be the caller's own. A page may have fewer than
+    /// `limit` entries although there is a next one. Unlike other lists it is linearizable, unless `consistency` is
+    /// `local`. With `Accept: text/csv`, the response is the same as for `GET /v1/drops/{id}/shipments.csv`.
+    ListParcels(id: "`drp_…`") {
         GET "/v1/drops/{id}/shipments",
+        tag: "drops",
         query: Page,
         response: List<models::Parcel>,
+        200: "A page.",
     }
 
-    /// Download all shipments of a drop that are to be sent as CSV.
-    ExportParcels(id) {
+    /// Download the unshipped orders of a drop as CSV.
+    ///
+    /// The drop must be the caller's own. With carriers filled in, the table is the body for `POST /v1/drops/{id}/shipments`.
+    ExportParcels(id: "`drp_…`") {
         GET "/v1/drops/{id}/shipments.csv",
-        response: Raw,
+        tag: "drops",
+        response: Raw as "text/csv",
+        200: "A header row, and a row for each unshipped order.",
     }
 
-    /// Record shipments that were sent.
-    ShipParcels(id) {
+    /// Record shipments.
+    ///
+    /// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`: the export of unshipped orders, with
+    /// carriers filled in. Columns may be in any order; `order_id` and `carrier` are needed, `tracking_number` and
+    /// `tracking_link` are optional. The same shipment is recorded once, so the request can be repeated; a new link
+    /// replaces the recorded one. The orders must be of drops of the caller. If a table is not in Unicode, the media type
+    /// should name its encoding (`charset`).
+    ShipParcels(id: "`drp_…`") {
         POST "/v1/drops/{id}/shipments",
+        tag: "drops",
         body: delivery::ShipParcels,
         response: delivery::ParcelsShipped,
+        200: "The result of the import.",
     }
 
     /// Schedule a drop of one of the caller's products.
+    ///
+    /// It is live at once unless it has a later start, and it publishes a product that is a draft. With `mode` `draw`,
+    /// people enter until `draw_at`, and a public random value, published ten minutes later, decides in which order they
+    /// may buy.
     CreateDrop {
         POST "/v1/drops",
+        tag: "drops",
         body: models::NewDrop,
         response: models::Drop,
+        201: "The drop. `Location` has its URL.",
     }
 
     /// Edit a drop.
-    EditDrop(id) {
+    ///
+    /// While it sells, `ends_at`, `hold_seconds`, `offer_seconds` and `low_stock_threshold` can change, and
+    /// `per_customer_limit` can be raised. Units that are held already stay held as long as before.
+    EditDrop(id: "`drp_…`") {
         PATCH "/v1/drops/{id}",
+        tag: "drops",
+        released_id: "edit",
         body: models::ChangeDrop,
         response: models::Drop,
+        200: "The changed drop.",
     }
 
     /// Read the sales statistics of a drop.
-    ReadDropStats(id) {
+    ///
+    /// Units sold, revenue, and the share of holds that were paid. For its creator and for operators.
+    ReadDropStats(id: "`drp_…`") {
         GET "/v1/drops/{id}/stats",
+        tag: "drops",
         query: drops::ReadDrop,
         response: drops::DropStats,
+        200: "The statistics.",
     }
 
     /// Add units of a variant.
-    RestockDrop(id) {
+    RestockDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/restock",
+        tag: "drops",
+        released_id: "restock",
         body: drops::Restock,
         response: models::Drop,
+        200: "The changed drop.",
     }
 
     /// Take available units of a variant off sale.
-    WithdrawUnits(id) {
+    WithdrawUnits(id: "`drp_…`") {
         POST "/v1/drops/{id}/withdraw",
+        tag: "drops",
         body: drops::Withdraw,
         response: models::Drop,
+        200: "The changed drop.",
     }
 
-    /// Promise a later day by which everything is sent.
-    DelayDrop(id) {
+    /// Postpone the ship-by date.
+    ///
+    /// The buyers of all unshipped orders are notified, with the reason.
+    DelayDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/delay",
+        tag: "drops",
         body: drops::DelayDrop,
         response: models::Drop,
+        200: "The changed drop.",
     }
 
     /// Pause sales.
-    PauseDrop(id) {
+    ///
+    /// Operators can pause, resume, end and cancel any drop. Its creator can resume it, unless it is taken down.
+    PauseDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/pause",
+        tag: "drops",
+        released_id: "pause",
         response: models::Drop,
+        200: "The changed drop.",
     }
 
     /// Resume sales.
-    ResumeDrop(id) {
+    ResumeDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/resume",
+        tag: "drops",
+        released_id: "resume",
         response: models::Drop,
+        200: "The changed drop.",
     }
 
     /// End sales permanently.
-    EndDrop(id) {
+    EndDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/end",
+        tag: "drops",
         response: models::Drop,
+        200: "The changed drop.",
     }
 
     /// Cancel a drop.
-    CancelDrop(id) {
+    ///
+    /// Held units are released, payments in progress are cancelled, and confirmed orders are refunded one after the other.
+    /// Each order shows its progress. Operators can also cancel a drop that has ended.
+    CancelDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/cancel",
+        tag: "drops",
+        released_id: "cancel",
         response: models::Drop,
+        200: "The changed drop.",
     }
 
-    /// Open a drop for the caller by its code.
-    UnlockDrop(id) {
+    /// Unlock a drop for the caller with its access code.
+    ///
+    /// It stays unlocked for the account. Repeating the request has no effect. Wrong codes are throttled like wrong
+    /// passwords.
+    UnlockDrop(id: "`drp_…`") {
         PUT "/v1/drops/{id}/access",
+        tag: "drops",
         body: draws::Unlock,
         response: (),
+        204: "The account may order.",
     }
 
     /// Join the waitlist of a sold-out drop.
-    JoinWaitlist(id) {
+    ///
+    /// Units that become available are offered in the order of joining, as orders that are held for at least ten minutes;
+    /// other buyers cannot buy them. Repeating the request keeps the position, and returns an open offer of the variant.
+    JoinWaitlist(id: "`drp_…`") {
         PUT "/v1/drops/{id}/waitlist",
+        tag: "drops",
+        released_id: "join",
         body: waitlist::JoinWaitlist,
         response: waitlist::WaitlistPlace,
+        200: "The position or the open offer.",
     }
 
     /// Read the caller's position on the waitlist, or the open offer.
-    ReadWaitlistPlace(id) {
+    ReadWaitlistPlace(id: "`drp_…`") {
         GET "/v1/drops/{id}/waitlist",
+        tag: "drops",
         query: drops::ReadDrop,
         response: waitlist::WaitlistPlace,
+        200: "The position or the open offer.",
     }
 
     /// Leave the waitlist.
-    LeaveWaitlist(id) {
+    ///
+    /// Has no effect if the caller is not on it. An open offer stays, and is cancelled like any order.
+    LeaveWaitlist(id: "`drp_…`") {
         DELETE "/v1/drops/{id}/waitlist",
+        tag: "drops",
+        released_id: "leave",
         response: (),
+        204: "The account is not on the waitlist.",
     }
 }

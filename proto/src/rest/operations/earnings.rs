@@ -6,72 +6,108 @@ use crate::rest::{List, earnings};
 
 operations! {
     /// Read the caller's earnings of a month, and what the operator owes.
+    ///
+    /// With `Accept: text/csv`, the response is the same as for `GET /v1/me/earnings.csv`.
     ReadOwnEarnings {
         GET "/v1/me/earnings",
+        tag: "earnings",
         query: earnings::OfMonth,
         response: earnings::Earnings,
+        200: "The earnings.",
     }
 
     /// Download the caller's earnings of a month as CSV.
     ExportOwnEarnings {
         GET "/v1/me/earnings.csv",
+        tag: "earnings",
         query: earnings::OfMonth,
-        response: Raw,
+        response: Raw as "text/csv",
+        200: "A header row, and a row for each entry of `totals`, with decimal amounts.",
     }
 
     /// List the payouts to the caller, newest first.
+    ///
+    /// Linearizable, unless `consistency` is `local`.
     ListOwnPayouts {
         GET "/v1/me/payouts",
+        tag: "earnings",
         query: Page,
         response: List<earnings::Payout>,
+        200: "A page.",
     }
 
     /// List the earnings of all creators in a quarter.
+    ///
+    /// One entry for each account that has ever had a drop, oldest account first. Linearizable, unless `consistency` is
+    /// `local`. With `Accept: text/csv`, the response is the same as for `GET /v1/admin/earnings.csv`.
     ListEarnings {
         GET "/v1/admin/earnings",
+        tag: "earnings",
         query: Page,
         extra_query: earnings::OfQuarter,
         response: List<earnings::Earnings>,
+        200: "A page.",
     }
 
     /// Download the earnings of all creators in a quarter as CSV.
     ExportEarnings {
         GET "/v1/admin/earnings.csv",
+        tag: "earnings",
         query: earnings::OfQuarter,
-        response: Raw,
+        response: Raw as "text/csv",
+        200: "A header row, and a row for each entry of each creator's `totals`, with decimal amounts.",
     }
 
     /// Read a creator's earnings of a month, and what the operator owes.
-    ReadCreatorEarnings(id) {
+    ///
+    /// Also for closed accounts and former creators. With `Accept: text/csv`, the response is CSV.
+    ReadCreatorEarnings(id: "`usr_…`") {
         GET "/v1/admin/creators/{id}/earnings",
+        tag: "earnings",
         query: earnings::OfMonth,
         response: earnings::Earnings,
+        200: "The earnings.",
     }
 
     /// Download a creator's earnings of a month as CSV.
-    ExportCreatorEarnings(id) {
+    ExportCreatorEarnings(id: "`usr_…`") {
         GET "/v1/admin/creators/{id}/earnings.csv",
+        tag: "earnings",
         query: earnings::OfMonth,
-        response: Raw,
+        response: Raw as "text/csv",
+        200: "A header row, and a row for each entry of `totals`, with decimal amounts.",
     }
 
     /// List the payouts to a creator, newest first.
-    ListCreatorPayouts(id) {
+    ///
+    /// Linearizable, unless `consistency` is `local`.
+    ListCreatorPayouts(id: "`usr_…`") {
         GET "/v1/admin/creators/{id}/payouts",
+        tag: "earnings",
         query: Page,
         response: List<earnings::Payout>,
+        200: "A page.",
     }
 
     /// Record a payout to a creator.
-    RecordPayout(id) {
+    ///
+    /// This moves no money: it records a transfer that the operator has made, and reduces what is owed. Of two operators who
+    /// record a payout for the same balance, only the first succeeds.
+    RecordPayout(id: "`usr_…`") {
         POST "/v1/admin/creators/{id}/payouts",
+        tag: "earnings",
         body: earnings::NewPayout,
         response: earnings::Payout,
+        201: "The payout.",
     }
 
     /// Void a payout that was recorded by mistake.
-    VoidPayout(id, number) {
+    ///
+    /// It stays listed, and its amount is owed again. Voiding it again changes nothing.
+    VoidPayout(id: "`usr_…`", number: "The `number` of the payout.") {
         POST "/v1/admin/creators/{id}/payouts/{number}/void",
+        tag: "earnings",
         response: earnings::Payout,
+        200: "The payout.",
     }
 }

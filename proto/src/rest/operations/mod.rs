@@ -11,7 +11,7 @@
 //! assert_eq!(request.path_and_query(), "/v1/drops/drp_1/orders?limit=10");
 //! ```
 //!
-//! A test in `livedrop-http` compares the definitions with the OpenAPI document, which describes headers and errors too.
+//! The server builds its router and its OpenAPI document from these definitions. The document adds headers and errors.
 
 #[macro_use]
 mod define;
@@ -35,6 +35,8 @@ mod sales;
 mod sellers;
 mod sessions;
 mod shared_addresses;
+#[doc(hidden)]
+pub mod signature;
 mod studio;
 mod webhooks;
 
@@ -43,8 +45,6 @@ pub use admin::*;
 pub use cluster::*;
 pub use connect::*;
 pub use creators::*;
-#[doc(hidden)]
-pub use define::Signature;
 pub use drops::*;
 pub use earnings::*;
 pub use events::*;
@@ -59,6 +59,8 @@ pub use sales::*;
 pub use sellers::*;
 pub use sessions::*;
 pub use shared_addresses::*;
+#[doc(hidden)]
+pub use signature::Signature;
 pub use studio::*;
 pub use webhooks::*;
 
@@ -94,7 +96,7 @@ pub struct Definition {
 #[non_exhaustive]
 pub enum Raw {}
 
-/// The signatures of all operations, for the comparison with the OpenAPI document.
+/// The signatures of all operations, for the test that each has a route.
 #[doc(hidden)]
 #[inline] // So that only the test compiles it.
 pub fn signatures() -> impl Iterator<Item = &'static Signature> {
@@ -120,5 +122,5 @@ pub fn signatures() -> impl Iterator<Item = &'static Signature> {
         studio::SIGNATURES,
         webhooks::SIGNATURES,
     ];
-    areas.into_iter().flatten()
+    areas.into_iter().flatten().copied()
 }

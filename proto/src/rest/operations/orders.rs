@@ -5,119 +5,201 @@ use crate::rest::{List, accounts, delivery, draws, models, orders};
 
 operations! {
     /// Set the shipping address of an order.
-    SetOrderAddress(id) {
+    ///
+    /// An order that ships needs it before payment, and it determines the shipping cost. It can be replaced until the first
+    /// shipment; once the payment has started, only within the same country. Only the buyer, operators and, once the order
+    /// is paid, the creator of the drop can read it. It is deleted when the shop's retention period after shipping ends.
+    SetOrderAddress(id: "`ord_…`") {
         PUT "/v1/orders/{id}/address",
+        tag: "orders",
         body: models::ShippingAddress,
         response: models::Order,
+        200: "The changed order.",
     }
 
     /// Read the shipping address of an order.
-    ReadOrderAddress(id) {
+    ///
+    /// Only for the buyer, operators and, once the order is paid, the creator of the drop.
+    ReadOrderAddress(id: "`ord_…`") {
         GET "/v1/orders/{id}/address",
+        tag: "orders",
         query: delivery::ReadAddress,
         response: models::ShippingAddress,
+        200: "The address.",
     }
 
-    /// Read the shipping address that the caller has given last, for the next order.
+    /// Read the caller's most recent shipping address, to prefill the next order.
     ReadLatestAddress {
         GET "/v1/me/address",
+        tag: "orders",
         query: delivery::ReadAddress,
         response: models::ShippingAddress,
+        200: "The address.",
     }
 
-    /// Record a shipment that was sent.
-    ShipOrder(id) {
+    /// Record a shipment.
+    ///
+    /// The same carrier and tracking number are recorded once, so the request can be repeated; a new link replaces the
+    /// recorded one. An order can have several shipments.
+    ShipOrder(id: "`ord_…`") {
         POST "/v1/orders/{id}/shipments",
+        tag: "orders",
         body: delivery::NewShipment,
         response: List<delivery::Shipment>,
+        200: "All shipments of the order.",
     }
 
-    /// List the shipments of an order, in the order in which they were sent.
-    ListShipments(id) {
+    /// List the shipments of an order, oldest first.
+    ///
+    /// Only for the buyer, the creator of the drop and operators.
+    ListShipments(id: "`ord_…`") {
         GET "/v1/orders/{id}/shipments",
+        tag: "orders",
         response: List<delivery::Shipment>,
+        200: "All parcels.",
     }
 
     /// Read the receipt of an order.
-    ReadReceipt(id) {
+    ///
+    /// Only for the buyer, the creator of the drop and operators. The address is not part of it.
+    ReadReceipt(id: "`ord_…`") {
         GET "/v1/orders/{id}/receipt",
+        tag: "orders",
         response: delivery::Receipt,
+        200: "The receipt.",
     }
 
     /// Place an order.
+    ///
+    /// Holds units of a drop for the caller and, with a `payment_method`, starts the payment. Free orders are `confirmed`
+    /// at once. An order of a drop that ships needs an address first, and is placed without a `payment_method`.
     PlaceOrder {
         POST "/v1/orders",
+        tag: "orders",
+        released_id: "place",
         body: orders::PlaceOrder,
         response: models::Order,
+        201: "The order. `Location` has its URL. With `Idempotent-Replayed: true`, the first response to this key.",
     }
 
     /// Read the names that product and seller had when orders were placed.
+    ///
+    /// Later renames do not change them. Orders that the caller may not read, or that this node does not have yet, are left
+    /// out.
     ReadOrderNames {
         GET "/v1/order_names",
+        tag: "orders",
         required_query: delivery::ReadOrderNames,
         response: List<delivery::OrderNames>,
+        200: "The names, in the order of `ids`.",
     }
 
     /// Pay a reserved order.
-    PayOrder(id) {
+    ///
+    /// The payment continues in the background; `GET /v1/orders/{id}?wait=10s` returns its result.
+    PayOrder(id: "`ord_…`") {
         POST "/v1/orders/{id}/pay",
+        tag: "orders",
+        released_id: "pay",
         query: orders::HowToPay,
         extra_query: orders::ExpectedAmount,
         body: orders::PayOrder,
         response: models::Order,
+        202: "The payment was started. The response is the changed order.",
     }
 
     /// Cancel an order before it is confirmed.
-    CancelOrder(id) {
+    ///
+    /// For its buyer, the creator of the drop and operators. A creator's API key also needs the scope `sell`.
+    ///
+    /// If a payment has started, it is cancelled first: the order stays `paying` until the gateway has responded, and
+    /// becomes `confirmed` if it was charged already.
+    CancelOrder(id: "`ord_…`") {
         POST "/v1/orders/{id}/cancel",
+        tag: "orders",
         response: models::Order,
+        200: "The changed order.",
     }
 
     /// Refund a confirmed order, in full or in part.
-    RefundOrder(id) {
+    ///
+    /// Only for the creator of the drop and for operators. Units are refunded at the unit price; the last units refund
+    /// everything that is left, including shipping.
+    RefundOrder(id: "`ord_…`") {
         POST "/v1/orders/{id}/refund",
+        tag: "orders",
+        released_id: "refund",
         body: orders::RefundRequest,
         response: models::Order,
+        202: "The refund was started. The response is the changed order.",
     }
 
     /// Read an order.
-    ReadOrder(id) {
+    ///
+    /// Only for the buyer, the creator of the drop and operators. The creator sees it as in the list of the drop's orders.
+    /// With `wait`, the response is delayed until the order changes or the time is over. With the ETag of the last response
+    /// in `If-None-Match`, no change between two requests is missed.
+    ReadOrder(id: "`ord_…`") {
         GET "/v1/orders/{id}",
+        tag: "orders",
         query: orders::ReadOrder,
         response: models::Order,
+        200: "The order.",
+        304: "Not modified since the ETag in `If-None-Match`.",
     }
 
     /// Find the result of an idempotency key.
+    ///
+    /// Returns the order as it is now, or the problem that the request was rejected with.
     FindOrder {
         GET "/v1/orders",
+        tag: "orders",
+        released_id: "find",
         required_query: orders::FindOrder,
         response: models::Order,
+        200: "The order.",
     }
 
     /// List the caller's orders, newest first.
+    ///
+    /// Only orders with refunds have their `payment`.
     ListOwnOrders {
         GET "/v1/me/orders",
+        tag: "orders",
+        released_id: "mine",
         query: Page,
         response: List<models::Order>,
+        200: "A page.",
     }
 
     /// Ask for a signed statement that a purchase came too late.
+    ///
+    /// Send the purchase again, with the same body and the same `Idempotency-Key`, within a day. Nothing is bought.
     SignSoldOut {
         POST "/v1/statements",
+        tag: "orders",
         body: orders::PlaceOrder,
         response: draws::Signed,
+        200: "The statement.",
     }
 
     /// Read the public key of statements.
+    ///
+    /// It never changes.
     ReadStatementKey {
         GET "/v1/statement_key",
+        tag: "orders",
         response: accounts::Jwk,
+        200: "The key.",
     }
 
     /// Read who bought last before a purchase that came too late, and what came back afterwards.
-    ReadLatePurchase(id) {
+    ReadLatePurchase(id: "`drp_…`") {
         GET "/v1/drops/{id}/line",
+        tag: "drops",
+        released_id: "read_line",
         required_query: draws::ReadLatePurchase,
         response: draws::LatePurchase,
+        200: "Who came before, and what came back afterwards.",
     }
 }

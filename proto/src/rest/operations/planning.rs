@@ -4,29 +4,45 @@ use crate::rest::{List, models, planning};
 
 operations! {
     /// List or search the caller's products, drafts included.
+    ///
+    /// Newest first; with `q`, by the matching word and then newest first. A page of a search can be short or empty although
+    /// `has_more` is true.
     ListOwnProducts {
         GET "/v1/me/products",
+        tag: "products",
         query: planning::ListOwnProducts,
         response: List<models::Product>,
+        200: "A page.",
     }
 
     /// Read the terms that the caller's new drops start from.
     ReadDropDefaults {
         GET "/v1/me/drop_defaults",
+        tag: "drops",
         response: planning::DropDefaults,
+        200: "The defaults; empty if none were set.",
     }
 
     /// Set the terms that the caller's new drops start from.
+    ///
+    /// The studio fills them in, and `POST /v1/drops` applies them with `use_defaults`. Existing drops do not change.
     SetDropDefaults {
         PUT "/v1/me/drop_defaults",
+        tag: "drops",
         body: planning::NewDropDefaults,
         response: planning::DropDefaults,
+        200: "The new defaults.",
     }
 
     /// Schedule a new drop with the product, stock and terms of an existing one.
-    DuplicateDrop(id) {
+    ///
+    /// It has the product's current price. Limits, shipping, tax, protection and who may buy are copied; dates are not. Early
+    /// access is not copied either: its units go into the new drop, to which `main_drop_id` can link a new one.
+    DuplicateDrop(id: "`drp_…`, in any status.") {
         POST "/v1/drops/{id}/duplicate",
+        tag: "drops",
         body: planning::DuplicateDrop,
         response: models::Drop,
+        201: "The new drop. `Location` has its URL.",
     }
 }

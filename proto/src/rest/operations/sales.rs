@@ -6,91 +6,148 @@ use crate::rest::{List, delivery, models, refunds, sales};
 
 operations! {
     /// List or search the paid orders of all the caller's drops, newest first.
+    ///
+    /// Free orders are included, unpaid ones are not. A page of a search may have fewer than `limit` entries although there
+    /// is a next one.
     ListSales {
         GET "/v1/me/sales",
+        tag: "orders",
         query: Page,
         extra_query: sales::SalesQuery,
         response: List<sales::Sale>,
+        200: "A page.",
     }
 
     /// Download paid orders of the caller's drops as CSV, newest first.
+    ///
+    /// Amounts are decimal. A row has all refunds of its order, whenever they were made; the earnings count each on its own
+    /// day. An API key needs the scope `fulfil` for email and shipping addresses.
     ExportSales {
         GET "/v1/me/sales.csv",
+        tag: "orders",
         query: sales::SalesQuery,
-        response: Raw,
+        response: Raw as "text/csv",
+        200: "A header row, and a row for each order.",
     }
 
     /// List the paid orders of the caller's drops that have changed since a cursor.
+    ///
+    /// Without a cursor, all of them. An order is listed again, as it is then, after every change of it, its payment, its
+    /// shipments, its address, or its buyer's name or email address. The cursor works on every node.
     ListSaleChanges {
         GET "/v1/me/sales/changes",
+        tag: "orders",
         query: Page,
         response: sales::SaleChanges,
+        200: "The changed orders.",
     }
 
     /// Read the caller's order counts, and the revenue of a period.
+    ///
+    /// For all drops or for one. The sums are those of the earnings.
     ReadSalesSummary {
         GET "/v1/me/sales/summary",
+        tag: "earnings",
         query: sales::SummaryQuery,
         response: sales::SalesSummary,
+        200: "The counts and sums.",
     }
 
     /// Read a paid order of one of the caller's drops.
-    ReadSale(id) {
+    ReadSale(id: "`ord_…`") {
         GET "/v1/me/sales/{id}",
+        tag: "orders",
         response: sales::Sale,
+        200: "The order.",
     }
 
     /// Correct the shipping address of an order, as its seller.
-    CorrectAddress(id) {
+    ///
+    /// Until it is shipped. The buyer is told, and the same address again changes nothing. The country cannot change, since
+    /// shipping cost and tax were charged for it: refund the order, and have the buyer order again.
+    CorrectAddress(id: "`ord_…`") {
         PUT "/v1/me/sales/{id}/address",
+        tag: "orders",
         body: models::ShippingAddress,
         response: sales::Sale,
+        200: "The order.",
     }
 
     /// Correct the carrier, tracking number or link of a shipment.
-    CorrectShipment(id, shipment) {
+    ///
+    /// The buyer is told. The same values again change nothing. An order can have ten corrections, including undone
+    /// shipments and corrected addresses.
+    CorrectShipment(id: "`ord_…`", shipment: "The `id` of one of its `shipments`.") {
         PUT "/v1/me/sales/{id}/shipments/{shipment}",
+        tag: "orders",
         body: delivery::NewShipment,
         response: sales::Sale,
+        200: "The order.",
     }
 
     /// Undo a shipment that was recorded by mistake.
-    UndoShipment(id, shipment) {
+    ///
+    /// The buyer is told. Without another shipment, the order is to be shipped again. Undoing it again changes nothing.
+    UndoShipment(id: "`ord_…`", shipment: "The `id` of one of its `shipments`.") {
         DELETE "/v1/me/sales/{id}/shipments/{shipment}",
+        tag: "orders",
         response: sales::Sale,
+        200: "The order.",
     }
 
     /// Record shipments of orders of any of the caller's drops.
+    ///
+    /// The body is a list or a table, as for `POST /v1/drops/{id}/shipments`. The same shipment is recorded once, so the
+    /// request can be repeated.
     ShipOrders {
         POST "/v1/me/shipments",
+        tag: "orders",
         body: delivery::ShipParcels,
         response: delivery::ParcelsShipped,
+        200: "The result of each shipment.",
     }
 
     /// Download the orders of all the caller's drops that are to be shipped as CSV.
+    ///
+    /// With carriers filled in, the table is the body for `POST /v1/me/shipments`.
     ExportOrdersToShip {
         GET "/v1/me/shipments.csv",
-        response: Raw,
+        tag: "orders",
+        response: Raw as "text/csv",
+        200: "A header row, and a row for each order.",
     }
 
     /// Compute a refund without making it.
-    QuoteRefund(id) {
+    ///
+    /// Only for the creator of the drop and for operators.
+    QuoteRefund(id: "`ord_…`") {
         GET "/v1/orders/{id}/refund_quote",
+        tag: "orders",
         query: refunds::QuoteRefund,
         response: refunds::RefundQuote,
+        200: "What the refund would be.",
     }
 
     /// Refund units, the shipping cost or any amount.
-    CreateRefund(id) {
+    ///
+    /// Only for the creator of the drop and for operators. `GET /v1/orders/{id}/refund_quote` computes the sum first. The
+    /// last units return all that is left of their price, so an earlier refund by amount is not paid twice.
+    CreateRefund(id: "`ord_…`") {
         POST "/v1/orders/{id}/refunds",
+        tag: "orders",
         body: refunds::NewRefund,
         response: models::Order,
+        202: "The refund was started. The response is the changed order.",
     }
 
-    /// Find the orders with a reference, as an operator.
+    /// Find the orders with a reference.
+    ///
+    /// Paid orders are found, and those whose payment is stuck. Others are in the list of their buyer.
     FindOrdersByReference {
         GET "/v1/admin/orders",
+        tag: "operations",
         required_query: sales::ByReference,
         response: List<models::Order>,
+        200: "The orders; rarely more than one.",
     }
 }

@@ -5,16 +5,29 @@ use crate::rest::{List, shared_addresses};
 
 operations! {
     /// List the addresses to which several orders of a drop go.
-    ListSharedAddresses(id) {
+    ///
+    /// Paid orders are grouped by country, postal code, street and house number, however these are spelled. Names and
+    /// apartments are ignored, so families and neighbours are grouped too. The largest group comes first; groups whose orders
+    /// were all shipped are left out. The drop must be the caller's own. Linearizable, unless `consistency` is `local`.
+    ListSharedAddresses(id: "`drp_…`") {
         GET "/v1/drops/{id}/shared_addresses",
+        tag: "drops",
         query: Page,
         response: List<shared_addresses::SharedAddress>,
+        200: "A page.",
     }
 
     /// Refund and restock several orders of a drop.
-    RefundOrders(id) {
+    ///
+    /// Each order is refunded in full, and its units go back into stock when the refund is completed. Send it with `dry_run`
+    /// first to learn the amount, then with that amount as `max_amount`. Orders that are shipped, disputed, unpaid or already
+    /// refunded are skipped, so the request can be repeated. The drop must be the caller's own.
+    RefundOrders(id: "`drp_…`") {
         POST "/v1/drops/{id}/refunds",
+        tag: "drops",
         body: shared_addresses::BulkRefundRequest,
         response: shared_addresses::BulkRefund,
+        200: "A dry run: what would be refunded.",
+        202: "The refunds that were requested.",
     }
 }

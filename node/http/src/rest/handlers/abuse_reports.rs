@@ -11,9 +11,8 @@ use livedrop_domain::claims::canonical_mailbox;
 use livedrop_domain::reports::{self, RETENTION_DAYS, Submit};
 use livedrop_domain::sellers::Subject;
 use livedrop_domain::shipping::SealedAddress;
-use livedrop_domain::{AccountId, Feature, ReportId};
+use livedrop_domain::{AccountId, ReportId};
 use livedrop_proto::input::{self, trim_invisible};
-use livedrop_proto::rest;
 use livedrop_proto::rest::abuse_reports::{self as api, EXPLANATION_MAX, NAME_MAX, URL_MAX};
 use livedrop_schema::format;
 use livedrop_texts::{Language, text};
@@ -22,7 +21,6 @@ use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::{OptionalIdempotencyKey, fingerprint};
 use crate::rest::middleware::rate_limit::address_key;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, requested_language};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -32,24 +30,13 @@ use crate::rest::{AppState, error_codes, ids};
 const RETRY_AFTER_S: u64 = 3_600;
 
 /// Report content that is illegal or breaks the shop's terms.
-///
-/// No account is needed. If the shop sends email, the reporter gets a confirmation and later the decision, in the
-/// language of `Accept-Language`. Only operators can read the report. It removes nothing until one of them decides.
-#[utoipa::path(post, path = "/v1/abuse_reports", operation_id = "create_abuse_report", tag = "reports",
-    params(OptionalIdempotencyKey), request_body = api::NewAbuseReport, responses(
-    (status = 201, description = "The report was received.", body = api::AbuseReportReceipt),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: the network or the email address has sent too many reports today, or too many are open.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn create(
     State(state): State<AppState>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<api::NewAbuseReport>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::AbuseReports)?;
+) -> Result<ApiResponse<api::AbuseReportReceipt>, Problem> {
     let mut details = checked(body, requested_language(&headers))?;
     if details.subject_id.is_none() {
         details.subject_id = read_state(&*state.backend, |view| super::links::subject_at(view, &details.url))?.value;

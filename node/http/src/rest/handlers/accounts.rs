@@ -18,7 +18,6 @@ use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::{OptionalIdempotencyKey, fingerprint};
 use crate::rest::middleware::identity::Caller;
 use crate::rest::middleware::login_throttle::LoginAttempt;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, language_of};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -27,12 +26,6 @@ use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 
 /// Create an account.
-#[utoipa::path(post, path = "/v1/accounts", tag = "accounts", params(OptionalIdempotencyKey, WaitLimit), request_body = api::CreateAccount, responses(
-    (status = 201, description = "The account.", body = api::Account),
-    (status = 409, description = "`email_taken`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`, `weak_password`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn create(
     State(state): State<AppState>,
     idempotency: OptionalIdempotencyKey,
@@ -40,7 +33,7 @@ pub async fn create(
     context: Context,
     headers: HeaderMap,
     Json(body): Json<api::CreateAccount>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Account>, Problem> {
     // The first mail follows at once.
     let language = headers.get(header::ACCEPT_LANGUAGE).map(language_of);
     let role = match body.role {
@@ -54,11 +47,11 @@ pub async fn create(
 }
 
 /// Read the caller's account.
-#[utoipa::path(get, path = "/v1/me", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "The account.", body = api::Account),
-    Problems,
-))]
-pub async fn me(State(state): State<AppState>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
+pub async fn me(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse<api::Account>, Problem> {
     let id = caller.account_id();
     let read = consistency::read(&state, &headers, None, Consistency::Local, |view| accounts::get(view, id)).await?;
     let account = match read.value {
@@ -86,7 +79,7 @@ pub async fn register(
     by: Option<OperatorIdentity>,
     idempotency: OptionalIdempotencyKey,
     NewAccount { email, password, display_name, role, language }: NewAccount,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Account>, Problem> {
     // There is no account to scope the idempotency key to, so the e-mail address takes its place.
     let scope = AccountId::from_bytes(fingerprint(&[b"to be opened", email.as_bytes()]));
     let idempotency =
@@ -211,22 +204,12 @@ pub async fn ensure_no_legacy_spelling(state: &AppState, email: &str) -> Result<
 }
 
 /// Change the password.
-///
-/// Needs the current password. An account without a password sends an empty string, within an hour of signing in. All
-/// other sessions of the account are closed.
-#[utoipa::path(put, path = "/v1/me/password", operation_id = "change", tag = "accounts", security(("bearer" = [])), request_body = api::ChangePassword, responses(
-    (status = 204, description = "The password was changed. This session stays open."),
-    (status = 401, description = "`bad_credentials`: the current password is wrong.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`, `weak_password`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many wrong passwords.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn change_password(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::ChangePassword>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let mut validator = Validator::default();
     validator.length(&body.new_password, PASSWORD_LENGTH, "/new_password");
     validator.finish()?;
@@ -266,20 +249,11 @@ async fn first_password_owner(state: &AppState, caller: &Caller) -> Result<Accou
 }
 
 /// Remove the password.
-///
-/// For accounts that sign in with a passkey or with emailed codes. All other sessions of the account are closed.
-#[utoipa::path(delete, path = "/v1/me/password", operation_id = "remove_password", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 204, description = "The password was removed. This session stays open."),
-    (status = 403, description = "`sign_in_again`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: there is no other way to sign in.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn remove_password(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Passkeys)?;
+) -> Result<ApiResponse<()>, Problem> {
     caller.ensure_recent(&state).await?;
     state.backend.linearizable().await?;
     let (account, methods) = load_methods(&state, caller.account_id()).await?;

@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_domain::accounts::{
     self, AddApiKey, ApiKey, KEY_NAME_MAX, ORIGIN_MAX, RevokeApiKey, Right, SITES_MAX, SetSites,
 };
-use livedrop_domain::{AccountId, ApiKeyId, DAY_MS, Feature, Timestamp, View};
+use livedrop_domain::{AccountId, ApiKeyId, DAY_MS, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::api_keys as api;
@@ -17,7 +17,6 @@ use crate::limits::Policy;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::{Caller, Seller};
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, from_to, list_of};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -36,11 +35,11 @@ const RIGHTS: [(Right, api::Right); 4] = [
 ];
 
 /// List the caller's API keys, oldest first.
-#[utoipa::path(get, path = "/v1/me/api_keys", operation_id = "list_api_keys", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "All keys, without their secrets.", body = rest::List<api::ApiKey>),
-    Problems,
-))]
-pub async fn list(State(state): State<AppState>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
+pub async fn list(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse<rest::List<api::ApiKey>>, Problem> {
     let get = |view: &dyn View| accounts::api_keys(view, caller.account_id());
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let items: Vec<_> = read.value.iter().map(key_shape).collect();
@@ -48,23 +47,12 @@ pub async fn list(State(state): State<AppState>, caller: Caller, headers: Header
 }
 
 /// Create an API key.
-///
-/// Clients send it as `Authorization: Bearer ldk_…`. Its scopes (`rights`) limit what it can do. It is shown only once.
-/// Needs a sign-in within the last hour, except for a key with a `site`, which can only place orders.
-#[utoipa::path(post, path = "/v1/me/api_keys", operation_id = "create_api_key", tag = "accounts", security(("bearer" = [])), request_body = api::NewApiKey, responses(
-    (status = 201, description = "The key, with its secret.", body = api::ApiKey),
-    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`too_many_keys`, `wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn create(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::NewApiKey>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::ApiKeys)?;
+) -> Result<ApiResponse<api::ApiKey>, Problem> {
     if body.site.is_none() {
         caller.ensure_recent(&state).await?;
     }
@@ -77,21 +65,12 @@ pub async fn create(
 }
 
 /// Revoke an API key.
-///
-/// It is rejected on every node from now on.
-#[utoipa::path(delete, path = "/v1/me/api_keys/{id}", operation_id = "revoke_api_key", tag = "accounts", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`key_…`")), responses(
-    (status = 204, description = "The key was revoked."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn revoke(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::ApiKeys)?;
+) -> Result<ApiResponse<()>, Problem> {
     let key_id: ApiKeyId = id.parse().map_err(|_| Problem::not_found("key"))?;
     let command = RevokeApiKey { account_id: caller.account_id(), key_id };
     let (_, index) = state.propose(&context.request_id, command).await?;
@@ -100,15 +79,11 @@ pub async fn revoke(
 }
 
 /// List the sites on which the caller sells.
-#[utoipa::path(get, path = "/v1/me/sites", operation_id = "read_sites", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "Their origins.", body = api::Sites),
-    Problems,
-))]
 pub async fn sites(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Sites>, Problem> {
     let get = |view: &dyn View| accounts::get(view, creator_id);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let origins = read.value.and_then(|account| account.sites).unwrap_or_default();
@@ -116,21 +91,12 @@ pub async fn sites(
 }
 
 /// Set the sites on which the caller sells.
-///
-/// Pages there may show the caller's drops, and place orders with the API key that a visitor has allowed. The list
-/// replaces the previous one.
-#[utoipa::path(put, path = "/v1/me/sites", operation_id = "set_sites", tag = "creators", security(("bearer" = [])), request_body = api::Sites, responses(
-    (status = 200, description = "The origins, as browsers write them.", body = api::Sites),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set_sites(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
     Json(body): Json<api::Sites>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::ApiKeys)?;
+) -> Result<ApiResponse<api::Sites>, Problem> {
     let (mut validator, mut origins) = (Validator::default(), Vec::<String>::new());
     validator.ensure(body.origins.len() <= SITES_MAX, "/origins", list_of(SITES_MAX));
     for (place, typed) in body.origins.iter().enumerate().take(SITES_MAX) {

@@ -10,7 +10,6 @@ use livedrop_proto::rest::{self, Consistency, models};
 use super::products::product_shape;
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{Cursor, PageRequest};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -19,20 +18,13 @@ use crate::rest::visibility::private;
 use crate::rest::{AppState, consistency};
 
 /// List or search the caller's products, drafts included.
-///
-/// Newest first; with `q`, by the matching word and then newest first. A page of a search can be short or empty although
-/// `has_more` is true.
-#[utoipa::path(get, path = "/v1/me/products", operation_id = "list_own_products", tag = "products", security(("bearer" = [])), params(ListOwnProducts), responses(
-    (status = 200, description = "A page.", body = rest::List<models::Product>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     Seller(creator): Seller,
     Params(query): Params<ListOwnProducts>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<models::Product>>, Problem> {
     let page = PageRequest::<CatalogPosition>::new(query.limit, query.cursor.as_deref())?;
     let text = query.q.as_deref().unwrap_or_default();
     let mut validator = Validator::default();

@@ -5,18 +5,16 @@ use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::connect::{self, Account, FEE_BASIS_POINTS_MAX, Mode, Rejection, SellerTerms, SetFee, Status};
 use livedrop_domain::{AccountId, Country, FatalError, Feature, Money, View, payments, sandbox};
+use livedrop_payments::connect::{ConnectError, NewAccount, status};
+use livedrop_payments::gateway::GatewayError;
 use livedrop_proto::rest;
 use livedrop_proto::rest::connect as api;
-use livedrop_proto::rest::list::Page;
 use livedrop_schema::format;
 use livedrop_texts::text;
-use livedrop_workers::payments::connect::{ConnectError, NewAccount, status};
-use livedrop_workers::payments::gateway::GatewayError;
 
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::{Caller, Operator, Seller};
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{Cursor, Paged};
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::ApiResponse;
@@ -26,28 +24,20 @@ use crate::rest::{AppState, consistency, error_codes};
 const REFUNDING_MAX: usize = 100;
 
 /// Read how the caller's drops are paid.
-#[utoipa::path(get, path = "/v1/me/seller/payments", operation_id = "read_seller_payments", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "The fee, and the account with its last known status.", body = api::SellerPayments),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: http::HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::SellerPayments>, Problem> {
     consistency::wait_until_fresh(&state, &headers, None, rest::Consistency::Local).await?;
     respond(&state, creator_id)
 }
 
 /// Read the status of the caller's account at Stripe again.
-///
-/// Call it when the creator returns from onboarding: returning does not mean that it was completed.
-#[utoipa::path(post, path = "/v1/me/seller/payments/refresh", operation_id = "refresh_seller_payments", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "The fee, and the account with its current status.", body = api::SellerPayments),
-    (status = 503, description = "`no_quorum`, `gateway_unavailable`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn refresh(State(state): State<AppState>, Seller(creator_id): Seller) -> Result<ApiResponse, Problem> {
+pub async fn refresh(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+) -> Result<ApiResponse<api::SellerPayments>, Problem> {
     if let Some(account) = current_account(&state, creator_id).await? {
         state.connect.refresh(&account.id).await?;
     }
@@ -55,23 +45,12 @@ pub async fn refresh(State(state): State<AppState>, Seller(creator_id): Seller) 
 }
 
 /// Start or continue the onboarding at Stripe.
-///
-/// The first request creates the caller's Stripe account; each returns a new link for it. The caller must have signed in
-/// within the last hour, since the link can change where money is paid out.
-#[utoipa::path(post, path = "/v1/me/seller/onboarding", operation_id = "start_onboarding", tag = "creators", security(("bearer" = [])), request_body = api::StartOnboarding, responses(
-    (status = 200, description = "The link.", body = api::OnboardingLink),
-    (status = 403, description = "`sign_in_again`, `forbidden`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the shop does not use Stripe Connect, or Stripe has rejected the request.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 503, description = "`no_quorum`, `gateway_unavailable`: repeat the request; it creates no second account.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn onboard(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     caller: Caller,
     Json(body): Json<api::StartOnboarding>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::OnboardingLink>, Problem> {
     let not_used = || Problem::new(&error_codes::WRONG_STATUS, text("connect-detail-not-used"));
     let mode = state.connect.terms.direct.ok_or_else(not_used)?;
     state.require(Feature::Connect)?;
@@ -92,19 +71,12 @@ pub async fn onboard(
 }
 
 /// Set the status of the caller's sandbox account.
-///
-/// It simulates Stripe's review, and exists only with the sandbox gateway.
-#[utoipa::path(put, path = "/v1/me/seller/sandbox_account", operation_id = "review_sandbox_account", tag = "creators", security(("bearer" = [])), request_body = api::SandboxReview, responses(
-    (status = 200, description = "The fee, and the account with its new status.", body = api::SellerPayments),
-    (status = 404, description = "`not_found`: the caller has no sandbox account.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn review_sandbox_account(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
     Json(body): Json<api::SandboxReview>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::SellerPayments>, Problem> {
     let account = current_account(&state, creator_id).await?.filter(|account| account.mode == Mode::Sandbox);
     let account = account.ok_or_else(|| Problem::missing("connect-detail-no-sandbox"))?;
     let status = match body.status {
@@ -121,17 +93,11 @@ pub async fn review_sandbox_account(
 }
 
 /// Read how a creator's drops are paid.
-#[utoipa::path(get, path = "/v1/admin/creators/{id}/payments", operation_id = "read_creator_payments", tag = "operations", security(("bearer" = [])),
-    params(("id" = String, Path, description = "The creator's account id.")), responses(
-    (status = 200, description = "The fee, and the account with its last known status.", body = api::SellerPayments),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read_of_creator(
     State(state): State<AppState>,
     _: Operator,
     Path(id): Path<String>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::SellerPayments>, Problem> {
     let creator_id = id.parse().map_err(|_| Problem::not_found("creator"))?;
     state.backend.linearizable().await?;
     let creator = read_state(&*state.backend, |view| accounts::get(view, creator_id))?.value;
@@ -140,23 +106,13 @@ pub async fn read_of_creator(
 }
 
 /// Set a creator's fee rate.
-///
-/// It applies to drops that are scheduled afterwards, and is recorded in the audit trail.
-#[utoipa::path(put, path = "/v1/admin/creators/{id}/fee", operation_id = "set_creator_fee", tag = "operations", security(("bearer" = [])),
-    params(("id" = String, Path, description = "The creator's account id.")), request_body = api::CreatorFee, responses(
-    (status = 200, description = "The new fee, and the account.", body = api::SellerPayments),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set_fee(
     State(state): State<AppState>,
     Operator(operator): Operator,
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<api::CreatorFee>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Connect)?;
+) -> Result<ApiResponse<api::SellerPayments>, Problem> {
     let creator_id = id.parse().map_err(|_| Problem::not_found("creator"))?;
     if body.fee_basis_points.is_some_and(|rate| rate > FEE_BASIS_POINTS_MAX) {
         return Err(Problem::field("/fee_basis_points", from_to(0, u64::from(FEE_BASIS_POINTS_MAX))));
@@ -182,17 +138,11 @@ impl Cursor for AccountCursor {
 }
 
 /// List creators' accounts at the gateway.
-///
-/// They are ordered by id, and include those that were replaced.
-#[utoipa::path(get, path = "/v1/admin/payments/accounts", operation_id = "list_connected_accounts", tag = "operations", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::ConnectedAccount>),
-    Problems,
-))]
 pub async fn list_accounts(
     State(state): State<AppState>,
     _: Operator,
     paged: Paged<AccountCursor>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::ConnectedAccount>>, Problem> {
     let get = |view: &dyn View| {
         let after = paged.request.after.as_ref().map(|AccountCursor(id)| id.as_str());
         let found = connect::accounts(view, after, paged.request.fetch_limit())?;
@@ -236,12 +186,15 @@ fn countries(state: &AppState) -> Vec<String> {
     state.connect.countries.iter().map(Country::to_string).collect()
 }
 
-async fn respond_after_change(state: &AppState, creator_id: AccountId) -> Result<ApiResponse, Problem> {
+async fn respond_after_change(
+    state: &AppState,
+    creator_id: AccountId,
+) -> Result<ApiResponse<api::SellerPayments>, Problem> {
     state.backend.linearizable().await.map_err(|error| Problem::from(error).after_change())?;
     respond(state, creator_id)
 }
 
-fn respond(state: &AppState, creator_id: AccountId) -> Result<ApiResponse, Problem> {
+fn respond(state: &AppState, creator_id: AccountId) -> Result<ApiResponse<api::SellerPayments>, Problem> {
     let terms = &state.connect.terms;
     let read = read_state(&*state.backend, |view| {
         let seller = connect::seller(view, creator_id)?;

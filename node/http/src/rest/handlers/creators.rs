@@ -10,24 +10,17 @@ use livedrop_proto::rest::creators::Creator;
 use crate::rest::AppState;
 use crate::rest::caching::{CACHE_MINUTE, Tags, cacheable, weak_etag};
 use crate::rest::consistency;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
-use crate::rest::response::{ApiResponse, JSON};
+use crate::rest::response::ApiResponse;
 use crate::rest::visibility::{ensure_insider, private};
 use livedrop_schema::format;
 
 /// Read a creator.
-#[utoipa::path(get, path = "/v1/creators/{id}", operation_id = "read_creator", tag = "creators", params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 200, description = "The creator.", body = Creator),
-    (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
-    (status = 404, description = "`not_found`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Creator>, Problem> {
     let id: AccountId = id.parse().map_err(|_| Problem::not_found("creator"))?;
     let read = consistency::read(&state, &headers, None, Consistency::Local, |view| {
         let account = accounts::get(view, id)?.filter(|account| account.role == Role::Creator);
@@ -58,9 +51,8 @@ pub async fn read(
     }
     let etag = weak_etag(account.version.max(profile.version), &follower_count.to_be_bytes());
     let response = cacheable(&headers, etag.clone(), CACHE_MINUTE, &Tags::new(&[format!("creator-{id}")]), || {
-        ApiResponse::from_bytes(
+        ApiResponse::rendered(
             StatusCode::OK,
-            JSON,
             state.body_cache.get_or_render(u128::from_be_bytes(id.bytes()), &etag, shape),
         )
     });

@@ -9,7 +9,6 @@ use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::shipping::{self, NewParcel, Ship, ShipResult, TRACKING_MAX};
 use livedrop_domain::{AccountId, FatalError, Feature, OrderId, View, drops, payments};
 use livedrop_proto::input::trim_invisible;
-use livedrop_proto::rest;
 use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_texts::{Text, text};
@@ -20,7 +19,6 @@ use crate::rest::body::Json;
 use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::{Caller, Seller};
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -29,25 +27,13 @@ use livedrop_schema::format;
 use livedrop_schema::order_json::{receipt_shape, tracking_link};
 
 /// Record a shipment.
-///
-/// The same carrier and tracking number are recorded once, so the request can be repeated; a new link replaces the
-/// recorded one. An order can have several shipments.
-#[utoipa::path(post, path = "/v1/orders/{id}/shipments", operation_id = "ship_order", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), request_body = api::NewShipment, responses(
-    (status = 200, description = "All shipments of the order.", body = List<api::Shipment>),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the order is not paid, was refunded or needs no shipping.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn ship(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<api::NewShipment>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Shipping)?;
+) -> Result<ApiResponse<List<api::Shipment>>, Problem> {
     let order_id = parse_id(&id)?;
     let api::NewShipment { carrier, number, link } = body;
     let parcel = checked_parcel(api::NewParcel { order_id: id, carrier, number, link })?;
@@ -65,41 +51,24 @@ pub async fn ship(
 }
 
 /// List the shipments of an order, oldest first.
-///
-/// Only for the buyer, the creator of the drop and operators.
-#[utoipa::path(get, path = "/v1/orders/{id}/shipments", operation_id = "list_shipments", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 200, description = "All parcels.", body = List<api::Shipment>),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn shipments(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<List<api::Shipment>>, Problem> {
     let get = |view: &dyn View, order: &Order| shipping::shipments(view, order.id);
     let (_, sent, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
     Ok(shipments_response(sent).at(index))
 }
 
 /// Read the receipt of an order.
-///
-/// Only for the buyer, the creator of the drop and operators. The address is not part of it.
-#[utoipa::path(get, path = "/v1/orders/{id}/receipt", operation_id = "read_receipt", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 200, description = "The receipt.", body = api::Receipt),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: it is not paid.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn receipt(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Receipt>, Problem> {
     let get = |view: &dyn View, order: &Order| match payments::get(view, order.id)? {
         Some(payment) if is_paid(order) => receipt_shape(view, order, &payment).map(Some),
         _ => Ok(None),
@@ -189,7 +158,7 @@ pub fn refused_parcel(detail: &'static str, result: ShipResult) -> Text {
     text(detail).with("why", why).with("most", shipping::SHIPMENTS_MAX)
 }
 
-fn shipments_response(sent: Vec<shipping::Shipment>) -> ApiResponse {
+fn shipments_response(sent: Vec<shipping::Shipment>) -> ApiResponse<List<api::Shipment>> {
     let shipment = |sent: shipping::Shipment| api::Shipment {
         link: tracking_link(&sent),
         carrier: sent.carrier,

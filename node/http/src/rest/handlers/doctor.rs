@@ -8,35 +8,25 @@ use crate::rest::body::Params;
 use crate::rest::context::Context;
 use crate::rest::middleware::client_address::TrustedProxies;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, error_codes};
 
 /// Check the setup of this node.
-///
-/// The node asks Stripe, connects to the mail relay, fetches the public URL, and looks at its certificates, clock, disk,
-/// legal pages and the last backup. It changes nothing. Concurrent requests share one run.
-#[utoipa::path(get, path = "/v1/admin/doctor", operation_id = "read_doctor_report", tag = "operations", security(("bearer" = [])), params(api::DoctorQuery), responses(
-    (status = 200, description = "The findings.", body = api::DoctorReport),
-    Problems,
-))]
 pub async fn report(
     State(state): State<AppState>,
     _: Operator,
     Params(query): Params<api::DoctorQuery>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::DoctorReport>, Problem> {
     Ok(ApiResponse::ok(&state.doctor.as_ref().ok_or_else(disabled)?.report(&query).await))
 }
 
 /// Show how a request arrives.
-///
-/// Names the cluster, the node, and the IP address that it takes for the client's. Use it to test a proxy.
-#[utoipa::path(get, path = "/v1/cluster/echo", operation_id = "read_echo", tag = "operations", responses(
-    (status = 200, description = "How the request arrived.", body = api::Echo),
-    Problems,
-))]
-pub async fn echo(State(state): State<AppState>, headers: HeaderMap, context: Context) -> Result<ApiResponse, Problem> {
+pub async fn echo(
+    State(state): State<AppState>,
+    headers: HeaderMap,
+    context: Context,
+) -> Result<ApiResponse<api::Echo>, Problem> {
     let config = state.doctor.as_ref().ok_or_else(disabled)?.config();
     let proxies = TrustedProxies::new(config.http.trusted_proxies.clone(), config.http.client_address_header);
     let echo = api::Echo::builder()

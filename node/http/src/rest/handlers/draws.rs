@@ -11,14 +11,12 @@ use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, Stage};
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::orders::{self, Status};
 use livedrop_domain::waitlist::QUANTITY_MAX;
-use livedrop_domain::{AccountId, AliasId, DropId, FatalError, Feature, View, accounts};
+use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View, accounts};
 use livedrop_pages::engine::Entry;
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
-use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::DrawFile;
 use livedrop_proto::rest::draws as api;
-use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_texts::text;
 
 use super::drops::{checks, parse_id};
@@ -29,7 +27,6 @@ use crate::rest::context::Context;
 use crate::rest::error_codes;
 use crate::rest::ids;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::ApiResponse;
 use livedrop_consensus::backend::{Versioned, read_state};
@@ -42,18 +39,6 @@ const ENTRANTS_PER_READ: usize = 1_000;
 const ORDERS_SEARCHED: usize = 20;
 
 /// Enter the draw of a drop.
-///
-/// Each account has one entry, or each mailbox if the drop has that check, and all have the same chance. Until entries
-/// close, the request can be repeated to change the variant or the quantity.
-#[utoipa::path(put, path = "/v1/drops/{id}/entry", operation_id = "enter_draw", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), request_body = api::EnterDraw, responses(
-    (status = 200, description = "The entry, with a statement that proves it.", body = api::DrawEntry),
-    (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`draw_closed`, `drop_paused`, `drop_ended`, `limit_reached`, `mailbox_limit_reached`, `email_not_verified`, `access_needed`, `line_full`; `wrong_status`: nothing is drawn in this drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 425, description = "`drop_not_open`, with `opens_at`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn enter(
     State(state): State<AppState>,
     caller: Caller,
@@ -61,8 +46,7 @@ pub async fn enter(
     headers: HeaderMap,
     context: Context,
     Json(body): Json<api::EnterDraw>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Draws)?;
+) -> Result<ApiResponse<api::DrawEntry>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let quantity = body.quantity.unwrap_or(1);
     if !(1..=QUANTITY_MAX).contains(&quantity) {
@@ -80,21 +64,13 @@ pub async fn enter(
 }
 
 /// Read the caller's entry in the draw of a drop.
-///
-/// After the draw it has the number with which the caller was drawn.
-#[utoipa::path(get, path = "/v1/drops/{id}/entry", operation_id = "read_draw_entry", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), ReadDrop), responses(
-    (status = 200, description = "The entry, with a statement that proves it.", body = api::DrawEntry),
-    (status = 404, description = "`not_found`: the caller has not entered.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     uri: Uri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::DrawEntry>, Problem> {
     let drop_id = parse_id(&id)?;
     let alias = state.statement_key()?.alias(drop_id, caller.account_id());
     let get = |view: &dyn View| load_entry(view, drop_id, alias);
@@ -104,22 +80,12 @@ pub async fn read(
 }
 
 /// Leave the draw of a drop, before entries close.
-///
-/// Has no effect if the caller has not entered.
-#[utoipa::path(delete, path = "/v1/drops/{id}/entry", operation_id = "leave_draw", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 204, description = "The account has no entry."),
-    (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`draw_closed`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn leave(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Draws)?;
+) -> Result<ApiResponse<()>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let alias = state.statement_key()?.alias(drop_id, account_id);
     let command = draws::Leave { drop_id, alias, account_id };
@@ -128,20 +94,11 @@ pub async fn leave(
 }
 
 /// Read the list of entrants of a draw, with everything that is needed to verify it.
-///
-/// The list never changes. `livedropctl draw verify` checks the file, and so does the page of the draw.
-#[utoipa::path(get, path = "/v1/drops/{id}/draw", operation_id = "read_draw", tag = "drops",
-    params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "The file.", body = DrawFile),
-    (status = 404, description = "`not_found`: nothing is drawn there.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the list is not fixed yet.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn proof(
     State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<DrawFile>, Problem> {
     let no_draw = || Problem::not_found("draw");
     let id: DropId = id.parse().map_err(|_| no_draw())?;
     let get = |view: &dyn View| {
@@ -211,26 +168,13 @@ fn read_entries(
 }
 
 /// Submit the beacon value that decides a draw.
-///
-/// The nodes normally fetch it. If they cannot, anybody may submit it: a round has only one valid signature, so the
-/// sender cannot influence the result. If it arrives while entries are open, the shop's clock is behind, and the draw
-/// fails.
-#[utoipa::path(post, path = "/v1/drops/{id}/beacon", operation_id = "hand_in_beacon", tag = "drops",
-    params(("id" = String, Path, description = "`drp_…`")), request_body = api::HandIn, responses(
-    (status = 204, description = "The beacon was accepted, and the draw proceeds."),
-    (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: no draw waits for it.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`: the signature is not for the deciding round.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn hand_in(
     State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
     Json(body): Json<api::HandIn>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Draws)?;
+) -> Result<ApiResponse<()>, Problem> {
     let drop_id = parse_id(&id)?;
     let get = |view: &dyn View| Ok((drops::get(view, drop_id)?, draws::get(view, drop_id)?));
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
@@ -290,7 +234,7 @@ async fn entry_response(
     drop_id: DropId,
     alias: AliasId,
     read: Versioned<Option<FoundEntry>>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::DrawEntry>, Problem> {
     let found = read.value.ok_or_else(|| Problem::missing("detail-no-draw-entry").at(read.index))?;
     let place = found.place(state, drop_id, alias).await?;
     let FoundEntry { entrant, sku, .. } = found;

@@ -7,6 +7,7 @@ pub mod defaults;
 pub mod duplicate;
 mod early;
 pub mod ledger;
+mod options;
 pub mod orders;
 pub mod own;
 pub mod parcels;
@@ -23,7 +24,6 @@ use livedrop_domain::draws::{self, Draw};
 use livedrop_domain::drops::{self, Drop, Filter, Item, Stage, Stock};
 use livedrop_domain::products::{self, Product};
 use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View, codec};
-use livedrop_proto::input::{format_day, format_percent};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::DropChecks;
@@ -36,7 +36,6 @@ use crate::rest::AppState;
 use crate::rest::body::{Params, split_params};
 use crate::rest::caching::{CACHE_SECOND, NO_STORE, cacheable_list, weak_etag};
 use crate::rest::consistency;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::PageRequest;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -57,22 +56,15 @@ struct DropDetails {
 }
 
 /// Read a drop with its stock.
-#[utoipa::path(get, path = "/v1/drops/{id}", operation_id = "read_drop", tag = "drops",
-    params(("id" = String, Path, description = "`drp_…`"), api::ReadDrop), responses(
-    (status = 200, description = "The drop.", body = models::Drop),
-    (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Path(id): Path<String>,
     uri: Uri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Drop>, Problem> {
     // The router cannot match a suffix.
     match id.strip_suffix(".ics") {
-        Some(id) => calendar::read(&state, id, &uri).await,
+        Some(id) => calendar::read(&state, id, &uri).await.map(ApiResponse::declared_as),
         None => read_unrouted(&state, &id, &uri, &headers).await,
     }
 }
@@ -84,7 +76,12 @@ pub fn id_in_path(path: &str) -> Option<&str> {
 }
 
 /// Reads a drop without the router.
-pub async fn read_unrouted(state: &AppState, id: &str, uri: &Uri, headers: &HeaderMap) -> Result<ApiResponse, Problem> {
+pub async fn read_unrouted(
+    state: &AppState,
+    id: &str,
+    uri: &Uri,
+    headers: &HeaderMap,
+) -> Result<ApiResponse<models::Drop>, Problem> {
     let Params(query) = Params::<api::ReadDrop>::from_uri(uri)?;
     let id = parse_id(id)?;
     consistency::wait_until_fresh(state, headers, query.consistency, Consistency::Linearizable).await?;
@@ -111,21 +108,22 @@ pub async fn read_unrouted(state: &AppState, id: &str, uri: &Uri, headers: &Head
 }
 
 /// List drops, newest first.
-#[utoipa::path(get, path = "/v1/drops", operation_id = "list_drops", tag = "drops", params(api::ListDrops, api::OfProduct), responses(
-    (status = 200, description = "A page.", body = rest::List<models::Drop>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<models::Drop>>, Problem> {
     let viewer = Viewer::of(&state, &headers).await?;
     list_for(state, uri, headers, viewer).await
 }
 
 /// Hidden drops are only in lists of a creator or a product, and only for those who may see them.
-pub async fn list_for(state: AppState, uri: Uri, headers: HeaderMap, viewer: Viewer) -> Result<ApiResponse, Problem> {
+pub async fn list_for(
+    state: AppState,
+    uri: Uri,
+    headers: HeaderMap,
+    viewer: Viewer,
+) -> Result<ApiResponse<rest::List<models::Drop>>, Problem> {
     let (query, api::OfProduct { product_id, .. }): (api::ListDrops, _) = split_params(&uri, "product_id")?;
     let page_request = PageRequest::<DropId>::new(query.limit, query.cursor.as_deref())?;
     let creator: Option<AccountId> = match &query.creator_id {
@@ -198,7 +196,7 @@ impl DropDetails {
     fn shape_at(&self, server_time: String) -> models::Drop {
         let DropDetails { drop, stock, product, draw, checks } = self;
         let terms = drop.terms.as_deref();
-        models::Drop::builder()
+        let response = models::Drop::builder()
             .id(drop.id.to_string())
             .product(api::DropProduct {
                 id: product.id.to_string(),
@@ -213,20 +211,13 @@ impl DropDetails {
             .maybe_ends_at(Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time))
             .items(stock.0.iter().map(item_shape).collect())
             .per_customer_limit(drop.per_customer_limit)
-            .hold_seconds(u32::try_from(drop.hold_ms / 1_000).unwrap_or(u32::MAX))
+            .hold_seconds(options::seconds(drop.hold_ms))
             .low_stock_threshold(drop.low_stock_threshold)
             .maybe_time_zone(drop.time_zone.clone())
             .maybe_stripe_account(drop.stripe_account().map(str::to_owned))
             .created_at(format::time(drop.created_at))
-            .ships_to(terms.map(|terms| terms::destination_shapes(terms, drop.unit_price)).unwrap_or_default())
-            .maybe_ships_by(terms.and_then(|terms| terms.ships_by).map(format_day))
             .maybe_delay_reason(terms.and_then(|terms| terms.delay_reason.clone()))
-            .maybe_tax_percent(terms.and_then(|terms| terms.tax_rate).map(format_percent))
-            .maybe_seller(terms.and_then(|terms| terms.seller.clone()))
             .maybe_seller_details(drop.seller_details.as_deref().map(super::seller_details::shape))
-            .maybe_offer_seconds(drop.offer_ms.map(|ms| u32::try_from(ms / 1_000).unwrap_or(u32::MAX)))
-            .maybe_verified_email(drop.needs_verified_email().then_some(true))
-            .maybe_protected(drop.limits_cards().then_some(true))
             .maybe_checks(*checks)
             .maybe_draw(draw_shape(drop, draw.as_ref()))
             .maybe_set_aside(drop.set_aside)
@@ -236,7 +227,8 @@ impl DropDetails {
             .maybe_access(terms.and_then(terms::access_shape))
             .taken_down(drop.takedown.is_some())
             .server_time(server_time)
-            .build()
+            .build();
+        options::add_to_response(drop, response)
     }
 }
 

@@ -14,13 +14,13 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::earnings as api;
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations::Raw;
 use livedrop_texts::text;
 
 use super::drops::orders::wants_csv;
 use crate::rest::body::{Params, split_params};
 use crate::rest::long_reads::STEP_ORDERS;
 use crate::rest::middleware::identity::{Operator, Seller};
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::PageRequest;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -28,91 +28,62 @@ use crate::rest::{AppState, consistency, error_codes};
 use period::Period;
 
 /// Read the caller's earnings of a month, and what the operator owes.
-///
-/// With `Accept: text/csv`, the response is the same as for `GET /v1/me/earnings.csv`.
-#[utoipa::path(get, path = "/v1/me/earnings", operation_id = "read_own_earnings", tag = "earnings", security(("bearer" = [])), params(api::OfMonth), responses(
-    (status = 200, description = "The earnings.", body = api::Earnings),
-    Problems,
-))]
 pub async fn read_own(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Params(query): Params<api::OfMonth>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    respond_with_month(&state, &headers, creator_id, query, wants_csv(&headers)).await
+) -> Result<ApiResponse<api::Earnings>, Problem> {
+    respond_with_month(&state, &headers, creator_id, query).await
 }
 
 /// Download the caller's earnings of a month as CSV.
-#[utoipa::path(get, path = "/v1/me/earnings.csv", operation_id = "export_own_earnings", tag = "earnings", security(("bearer" = [])), params(api::OfMonth), responses(
-    (status = 200, description = "A header row, and a row for each entry of `totals`, with decimal amounts.", body = String, content_type = "text/csv"),
-    Problems,
-))]
 pub async fn export_own(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Params(query): Params<api::OfMonth>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    respond_with_month(&state, &headers, creator_id, query, true).await
+) -> Result<ApiResponse<Raw>, Problem> {
+    let (earnings, index) = read_month(&state, &headers, creator_id, query).await?;
+    Ok(csv::of_creator(&earnings).at(index))
 }
 
 /// Read a creator's earnings of a month, and what the operator owes.
-///
-/// Also for closed accounts and former creators. With `Accept: text/csv`, the response is CSV.
-#[utoipa::path(get, path = "/v1/admin/creators/{id}/earnings", operation_id = "read_creator_earnings", tag = "earnings", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`usr_…`"), api::OfMonth), responses(
-    (status = 200, description = "The earnings.", body = api::Earnings),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     _: Operator,
     Path(id): Path<String>,
     Params(query): Params<api::OfMonth>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    respond_with_month(&state, &headers, find_creator(&state, &id).await?, query, wants_csv(&headers)).await
+) -> Result<ApiResponse<api::Earnings>, Problem> {
+    respond_with_month(&state, &headers, find_creator(&state, &id).await?, query).await
 }
 
 /// Download a creator's earnings of a month as CSV.
-#[utoipa::path(get, path = "/v1/admin/creators/{id}/earnings.csv", operation_id = "export_creator_earnings", tag = "earnings", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`usr_…`"), api::OfMonth), responses(
-    (status = 200, description = "A header row, and a row for each entry of `totals`, with decimal amounts.", body = String, content_type = "text/csv"),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn export(
     State(state): State<AppState>,
     _: Operator,
     Path(id): Path<String>,
     Params(query): Params<api::OfMonth>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    respond_with_month(&state, &headers, find_creator(&state, &id).await?, query, true).await
+) -> Result<ApiResponse<Raw>, Problem> {
+    let (earnings, index) = read_month(&state, &headers, find_creator(&state, &id).await?, query).await?;
+    Ok(csv::of_creator(&earnings).at(index))
 }
 
 /// List the earnings of all creators in a quarter.
-///
-/// One entry for each account that has ever had a drop, oldest account first. Linearizable, unless `consistency` is
-/// `local`. With `Accept: text/csv`, the response is the same as for `GET /v1/admin/earnings.csv`.
-#[utoipa::path(get, path = "/v1/admin/earnings", operation_id = "list_earnings", tag = "earnings", security(("bearer" = [])), params(Page, api::OfQuarter), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Earnings>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     _: Operator,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::Earnings>>, Problem> {
     let (page, query): (Page, api::OfQuarter) = split_params(&uri, "quarter")?;
     let request = PageRequest::<AccountId>::new(page.limit, page.cursor.as_deref())?;
     let quarter = Period::quarter(query.quarter.as_deref(), state.now())?;
     let index = catch_up(&state, &headers, page.consistency).await?;
     if wants_csv(&headers) {
-        return Ok(csv::of_all_creators(&state, quarter).at(index));
+        return Ok(csv::of_all_creators(&state, quarter).declared_as().at(index));
     }
     let find = |view: &dyn View| earnings::creators_with_drops(view, request.after, request.fetch_limit());
     let creators = read_state(&*state.backend, find)?.value;
@@ -125,16 +96,12 @@ pub async fn list(
 }
 
 /// Download the earnings of all creators in a quarter as CSV.
-#[utoipa::path(get, path = "/v1/admin/earnings.csv", operation_id = "export_earnings", tag = "earnings", security(("bearer" = [])), params(api::OfQuarter), responses(
-    (status = 200, description = "A header row, and a row for each entry of each creator's `totals`, with decimal amounts.", body = String, content_type = "text/csv"),
-    Problems,
-))]
 pub async fn export_all(
     State(state): State<AppState>,
     _: Operator,
     Params(query): Params<api::OfQuarter>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Raw>, Problem> {
     let quarter = Period::quarter(query.quarter.as_deref(), state.now())?;
     let index = catch_up(&state, &headers, None).await?;
     Ok(csv::of_all_creators(&state, quarter).at(index))
@@ -186,12 +153,23 @@ async fn respond_with_month(
     headers: &HeaderMap,
     creator_id: AccountId,
     query: api::OfMonth,
-    as_csv: bool,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Earnings>, Problem> {
+    let (earnings, index) = read_month(state, headers, creator_id, query).await?;
+    let response =
+        if wants_csv(headers) { csv::of_creator(&earnings).declared_as() } else { ApiResponse::ok(&earnings) };
+    Ok(response.at(index))
+}
+
+/// The earnings of a month, and the log index that they reflect.
+async fn read_month(
+    state: &AppState,
+    headers: &HeaderMap,
+    creator_id: AccountId,
+    query: api::OfMonth,
+) -> Result<(api::Earnings, u64), Problem> {
     let month = Period::month(query.month.as_deref(), state.now())?;
     let index = catch_up(state, headers, None).await?;
-    let earnings = earnings_of(state, creator_id, month).await?;
-    Ok(if as_csv { csv::of_creator(&earnings) } else { ApiResponse::ok(&earnings) }.at(index))
+    Ok((earnings_of(state, creator_id, month).await?, index))
 }
 
 /// From the sums of each day. While those are still being made after an upgrade, from all orders.

@@ -3,23 +3,21 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::messaging::{self, Channel, Kind};
-use livedrop_domain::{Feature, View, accounts};
+use livedrop_domain::{View, accounts};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::messaging::EmailStatus;
 
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency};
 
 /// Read whether the caller gets receipts by email.
-#[utoipa::path(get, path = "/v1/me/email_status", operation_id = "read_email_status", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "The status.", body = EmailStatus),
-    Problems,
-))]
-pub async fn read(State(state): State<AppState>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Mail)?;
+pub async fn read(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse<EmailStatus>, Problem> {
     let id = caller.account_id();
     let get = |view: &dyn View| {
         let is_undeliverable = accounts::get(view, id)?.is_some_and(|account| account.email_refused_at.is_some());

@@ -10,8 +10,8 @@ use axum::extract::{Path, State};
 use axum::response::Response;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use livedrop_domain::drops;
-use livedrop_proto::rest;
 use livedrop_proto::rest::events as api;
+use livedrop_proto::rest::operations::Raw;
 use livedrop_texts::text;
 use tokio::time::Instant;
 
@@ -25,7 +25,6 @@ use crate::rest::error_codes;
 use crate::rest::ids;
 use crate::rest::middleware::client_address::subnet;
 use crate::rest::middleware::identity::{Caller, is_session_valid};
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::server::{Connection, Streaming};
@@ -39,22 +38,6 @@ const ACCEL_BUFFERING: HeaderName = HeaderName::from_static("x-accel-buffering")
 const RETRY_S: u64 = 5;
 
 /// Follow the events of a drop.
-///
-/// Includes samples of its stock (`event: stock`), at most five per second.
-///
-/// Event ids are the same on every node. With `Last-Event-ID`, the stream resumes after that event, on any node,
-/// without gaps or duplicates. Without it, the stream starts with its current position (`event: begin`). If the id is
-/// too old, it starts with `event: reset`. A stream that is closed ends with `event: bye`; browsers get
-/// the same, with `retry`, instead of a 429 or 503 response.
-#[utoipa::path(get, path = "/v1/drops/{id}/events", tag = "events",
-    params(("id" = String, Path, description = "`drp_…`"), api::FollowEvents,
-        ("Last-Event-ID" = Option<String>, Header, description = "The id of the last event received. Without it, the stream has only new events.")),
-    responses(
-    (status = 200, description = "The stream.", body = String, content_type = "text/event-stream"),
-    (status = 400, description = "`bad_request`: the event id is invalid.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn of_drop(
     State(state): State<AppState>,
     Path(id): Path<String>,
@@ -62,7 +45,7 @@ pub async fn of_drop(
     Extension(connection): Extension<Connection>,
     context: Context,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Raw>, Problem> {
     let drop = parse_id(&id)?;
     let after = resume_position(&state, &headers, &query).await?;
     let is_hidden = |view: &dyn livedrop_domain::View| {
@@ -83,24 +66,13 @@ pub async fn of_drop(
 }
 
 /// Follow the events of the caller's account.
-///
-/// Includes the caller's orders, and the drops of creators that the caller follows. Ends with the access token or the
-/// session; with an API key, within 15 minutes. Otherwise it works as `/v1/drops/{id}/events`.
-#[utoipa::path(get, path = "/v1/events", tag = "events", security(("bearer" = [])),
-    params(api::FollowEvents,
-        ("Last-Event-ID" = Option<String>, Header, description = "The id of the last event received. Without it, the stream has only new events.")),
-    responses(
-    (status = 200, description = "The stream.", body = String, content_type = "text/event-stream"),
-    (status = 400, description = "`bad_request`: the event id is invalid.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn own(
     State(state): State<AppState>,
     caller: Caller,
     Params(query): Params<api::FollowEvents>,
     Extension(connection): Extension<Connection>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Raw>, Problem> {
     let Caller(identity) = caller;
     let after = resume_position(&state, &headers, &query).await?;
     let origin = Origin { session: Some(identity.session_id), address: None };
@@ -125,7 +97,7 @@ fn open_stream(
     request: SubscribeRequest,
     ends_at: Option<Instant>,
     headers: &HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Raw>, Problem> {
     let subscription = state.event_hub.subscribe(request)?;
     let index = subscription.start_index;
     let mut response =

@@ -8,7 +8,6 @@ use livedrop_domain::{AccountId, FatalError, View, sellers};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::follows as api;
-use livedrop_proto::rest::list::Page;
 
 use crate::rest::AppState;
 use crate::rest::body::Params;
@@ -16,7 +15,6 @@ use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::error_codes;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -24,19 +22,11 @@ use crate::rest::visibility::Viewer;
 use livedrop_schema::format;
 
 /// List the followers of a creator, in no particular order.
-///
-/// In a shop with private followers, only the creator and operators can; others get 403.
-#[utoipa::path(get, path = "/v1/creators/{id}/followers", operation_id = "list_followers", tag = "creators",
-    params(("id" = String, Path, description = "`usr_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Followed>),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn followers(
     State(state): State<AppState>,
     Path(id): Path<String>,
     paged: Paged<AccountId>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::Followed>>, Problem> {
     let creator = parse_creator_id(&id)?;
     let is_insider = Viewer::of(&state, &paged.headers).await?.is_insider(creator);
     if state.sellers.hides_followers && !is_insider {
@@ -58,15 +48,11 @@ pub async fn followers(
 }
 
 /// List the creators that the caller follows, by id.
-#[utoipa::path(get, path = "/v1/me/following", tag = "creators", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Followed>),
-    Problems,
-))]
 pub async fn following(
     State(state): State<AppState>,
     caller: Caller,
     paged: Paged<AccountId>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::Followed>>, Problem> {
     let follower = caller.account_id();
     let get = |view: &dyn View| {
         let found = follows::following(view, follower, paged.request.after, paged.request.fetch_limit())?;
@@ -84,19 +70,13 @@ pub async fn following(
 }
 
 /// Check whether the caller follows a creator.
-#[utoipa::path(get, path = "/v1/me/following/{creator_id}", tag = "creators", security(("bearer" = [])),
-    params(("creator_id" = String, Path, description = "`usr_…`"), api::ReadFollowing), responses(
-    (status = 204, description = "Yes."),
-    (status = 404, description = "`not_found`: no.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn follows(
     State(state): State<AppState>,
     caller: Caller,
     Path(creator_id): Path<String>,
     Params(query): Params<api::ReadFollowing>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let creator = parse_creator_id(&creator_id)?;
     let get = |view: &dyn View| {
         Ok(follows::edge(view, caller.account_id(), creator)?.is_some() && accounts::is_open(view, creator)?)
@@ -109,42 +89,24 @@ pub async fn follows(
 }
 
 /// Follow a creator.
-///
-/// Has no effect if the caller follows the creator already.
-#[utoipa::path(put, path = "/v1/me/following/{creator_id}", tag = "creators", security(("bearer" = [])),
-    params(("creator_id" = String, Path, description = "`usr_…`")), responses(
-    (status = 204, description = "The caller follows the creator."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`too_many_followed`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`: an account cannot follow itself.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn follow(
     State(state): State<AppState>,
     caller: Caller,
     Path(creator_id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let follow = Follow { follower_id: caller.account_id(), creator_id: parse_creator_id(&creator_id)? };
     let (_, index) = state.propose(&context.request_id, follow).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
 /// Unfollow a creator.
-///
-/// Has no effect if the caller does not follow the creator.
-#[utoipa::path(delete, path = "/v1/me/following/{creator_id}", tag = "creators", security(("bearer" = [])),
-    params(("creator_id" = String, Path, description = "`usr_…`")), responses(
-    (status = 204, description = "The caller does not follow the creator."),
-    (status = 404, description = "`not_found`: the id is invalid.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn unfollow(
     State(state): State<AppState>,
     caller: Caller,
     Path(creator_id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let unfollow = Unfollow { follower_id: caller.account_id(), creator_id: parse_creator_id(&creator_id)? };
     let (_, index) = state.propose(&context.request_id, unfollow).await?;
     Ok(ApiResponse::no_content().at(index))

@@ -2,9 +2,7 @@
 
 use axum::extract::State;
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::Feature;
 use livedrop_domain::accounts::{self, CorrectEmail, RegisterGuest, SignIn};
-use livedrop_proto::rest;
 use livedrop_proto::rest::accounts as api;
 use livedrop_proto::rest::guests::NewGuest;
 use livedrop_texts::text;
@@ -16,7 +14,6 @@ use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::KeyDigest;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, language_of};
 use crate::rest::response::{ApiResponse, IDEMPOTENCY_KEY};
 use crate::rest::validation::Validator;
@@ -27,28 +24,12 @@ use livedrop_consensus::backend::read_state;
 const SECRET_KEY_MIN: usize = 20;
 
 /// Create an account from an email address alone, and sign it in.
-///
-/// No email is sent: the first receipt has the link that confirms the address. Until then the guest cannot enter draws
-/// or order from drops that are free or need a confirmed address, and is closed after a week if it has bought nothing.
-///
-/// The first sign-in by an emailed code makes it an ordinary account and ends this session, which may be a stranger's.
-/// Before that, API keys, passkeys, two-factor authentication and selling are refused with `sign_in_again`.
-#[utoipa::path(post, path = "/v1/guests", operation_id = "create_guest", tag = "accounts",
-    params(("Idempotency-Key" = Option<String>, Header, min_length = 20, max_length = 255, description = "Random, and as secret as a password: for up to an hour, the same key and address return the same session.")),
-    request_body = NewGuest, responses(
-    (status = 201, description = "The session.", body = api::Session),
-    (status = 409, description = "`email_taken`: sign in with an emailed code instead. `wrong_status`: the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many guests from this IP address.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn create(
     State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<NewGuest>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Guests)?;
+) -> Result<ApiResponse<api::Session>, Problem> {
     // Without mail, a guest could never sign in again, and the owner of the address could never take it back.
     state.ensure_mail()?;
     let email = checked_email(&body.email)?;
@@ -88,25 +69,12 @@ pub fn repeatable_token(state: &AppState, headers: &HeaderMap, subject: &str) ->
 }
 
 /// Correct the caller's email address, which is not confirmed yet.
-///
-/// The new address counts at once, and the old one is free again. The receipts of the ten newest orders are sent again,
-/// and the caller's other sessions end. An address can be corrected five times.
-#[utoipa::path(put, path = "/v1/me/unconfirmed_email", operation_id = "correct_email", tag = "accounts", security(("bearer" = [])), request_body = api::NewEmail, responses(
-    (status = 200, description = "The account.", body = api::Account),
-    (status = 403, description = "`sign_in_again`, except for guests.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`email_taken`: orders cannot be moved to another account. `wrong_status`: the \
-                                  address is confirmed or was corrected too often, or the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many emails were requested.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn correct_email(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::NewEmail>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Guests)?;
+) -> Result<ApiResponse<api::Account>, Problem> {
     state.ensure_mail()?;
     let (account_id, email) = (caller.account_id(), checked_email(&body.email)?);
     // A guest with a mistyped address has no way to sign in again.

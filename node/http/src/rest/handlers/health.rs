@@ -7,9 +7,9 @@ use axum::extract::{RawQuery, State};
 use http::{HeaderValue, StatusCode, header};
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::health::ClusterHealth;
+use livedrop_proto::rest::operations::Raw;
 use serde::Serialize;
 
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, error_codes};
@@ -20,27 +20,12 @@ const TEXT: &str = "text/plain; charset=utf-8";
 const METRICS: &str = "text/plain; version=0.0.4; charset=utf-8";
 
 /// Check whether the process is alive.
-///
-/// Supervisors should restart it if this fails.
-#[utoipa::path(get, path = "/livez", tag = "operations", params(("verbose" = Option<String>, Query, description = "Lists the checks.")), responses(
-    (status = 200, description = "The process is alive.", body = String, content_type = "text/plain"),
-    Problems,
-))]
-pub async fn livez(RawQuery(query): RawQuery) -> ApiResponse {
+pub async fn livez(RawQuery(query): RawQuery) -> ApiResponse<Raw> {
     report(query.as_deref().unwrap_or_default(), vec![Check { name: "process", problem: None }])
 }
 
 /// Check whether the node is ready for requests.
-///
-/// Responds with 503 and the failing checks otherwise.
-#[utoipa::path(get, path = "/readyz", tag = "operations", params(
-    ("verbose" = Option<String>, Query, description = "Lists the checks; `verbose=json` as JSON."),
-    ("exclude" = Option<String>, Query, description = "Name of a check to ignore. Can be repeated.")), responses(
-    (status = 200, description = "The node is ready.", body = String, content_type = "text/plain"),
-    (status = 503, description = "The node is not ready.", body = String, content_type = "text/plain"),
-    Problems,
-))]
-pub async fn readyz(State(state): State<AppState>, RawQuery(query): RawQuery) -> ApiResponse {
+pub async fn readyz(State(state): State<AppState>, RawQuery(query): RawQuery) -> ApiResponse<Raw> {
     let mut checks = state.backend.checks();
     checks.push(not_draining(&state));
     report(query.as_deref().unwrap_or_default(), checks)
@@ -53,11 +38,7 @@ pub fn not_draining(state: &AppState) -> Check {
 }
 
 /// Read the metrics of this node, in the Prometheus text format.
-#[utoipa::path(get, path = "/metrics", tag = "operations", responses(
-    (status = 200, description = "The metrics in the Prometheus text format.", body = String, content_type = "text/plain"),
-    Problems,
-))]
-pub async fn metrics(State(state): State<AppState>) -> Result<ApiResponse, Problem> {
+pub async fn metrics(State(state): State<AppState>) -> Result<ApiResponse<Raw>, Problem> {
     let text = state
         .exposition()
         .ok_or_else(|| Problem::new(&error_codes::NOT_FOUND, "Metrics are disabled on this node."))?;
@@ -65,7 +46,7 @@ pub async fn metrics(State(state): State<AppState>) -> Result<ApiResponse, Probl
 }
 
 /// `ok`, or one line per check if requested or if a check fails.
-fn report(query: &str, checks: Vec<Check>) -> ApiResponse {
+fn report(query: &str, checks: Vec<Check>) -> ApiResponse<Raw> {
     let parameters = || query.split('&').map(|pair| pair.split_once('=').unwrap_or((pair, "")));
     let verbose = parameters().any(|(name, _)| name == "verbose");
     let excluded = |check: &Check| parameters().any(|(name, value)| name == "exclude" && value == check.name);
@@ -118,22 +99,12 @@ struct CheckStatus {
 }
 
 /// Read the state of the cluster, as seen by this node.
-#[utoipa::path(get, path = "/v1/cluster", operation_id = "read_cluster", tag = "operations", responses(
-    (status = 200, description = "The cluster.", body = Cluster),
-    Problems,
-))]
-pub async fn cluster(State(state): State<AppState>) -> ApiResponse {
+pub async fn cluster(State(state): State<AppState>) -> ApiResponse<Cluster> {
     ApiResponse::ok(&state.backend.cluster())
 }
 
 /// Read the health of all nodes, as seen by this node.
-///
-/// Names the nodes that take no entries, and those whose shared options differ. It shows no values of options.
-#[utoipa::path(get, path = "/v1/cluster/health", operation_id = "read_cluster_health", tag = "operations", responses(
-    (status = 200, description = "The health of the nodes.", body = ClusterHealth),
-    Problems,
-))]
-pub async fn cluster_health(State(state): State<AppState>) -> ApiResponse {
+pub async fn cluster_health(State(state): State<AppState>) -> ApiResponse<ClusterHealth> {
     ApiResponse::ok(&state.backend.health())
 }
 

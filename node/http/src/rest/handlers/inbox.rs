@@ -6,7 +6,6 @@ use livedrop_domain::notifications::{self, Inbox, InboxQuery, KINDS, Kind, MUTED
 use livedrop_domain::{AccountId, Event, View, drops, orders, waitlist};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::notifications as api;
 use livedrop_texts::text;
 
@@ -15,7 +14,6 @@ use crate::rest::body::Json;
 use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{Cursor, Paged};
 use crate::rest::problem::{Problem, list_of};
 use crate::rest::response::ApiResponse;
@@ -25,19 +23,11 @@ use livedrop_schema::event_schema;
 use livedrop_schema::format;
 
 /// List the caller's notifications, newest first.
-///
-/// They are about the caller's orders, about drops with the caller's unshipped orders, and about drops of followed
-/// creators since the caller follows them. Types that begin with `seller.` are about the caller's own drops. A page may
-/// have fewer than `limit` entries although there is a next one.
-#[utoipa::path(get, path = "/v1/me/notifications", operation_id = "list_notifications", tag = "notifications", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Notification>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     caller: Caller,
     paged: Paged<InboxCursor>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::Notification>>, Problem> {
     let before = paged.request.after.as_ref().map(|InboxCursor(position)| *position);
     let begin = |view: &dyn View| InboxQuery::new(view, caller.account_id(), before, paged.request.limit);
     let mut read = paged.read(&state, begin).await?;
@@ -66,17 +56,12 @@ pub async fn is_newest_unread(state: &AppState, mut query: InboxQuery) -> Result
 }
 
 /// Mark a notification and all older ones as read.
-#[utoipa::path(post, path = "/v1/me/notifications/read", tag = "notifications", security(("bearer" = [])), request_body = api::MarkRead, responses(
-    (status = 204, description = "The notifications are marked as read."),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn mark_read(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::MarkRead>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let through = event_schema::parse_id(&body.through)
         .ok_or_else(|| Problem::field("/through", text("field-notification-id")))?;
     let command = notifications::MarkRead { account_id: caller.account_id(), through };
@@ -85,35 +70,23 @@ pub async fn mark_read(
 }
 
 /// Read the notification preferences.
-#[utoipa::path(get, path = "/v1/me/notifications/preferences", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "The preferences.", body = api::Preferences),
-    Problems,
-))]
 pub async fn preferences(
     State(state): State<AppState>,
     caller: Caller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Preferences>, Problem> {
     let get = |view: &dyn View| notifications::inbox(view, caller.account_id());
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&preferences_of(&read.value)).at(read.index))
 }
 
 /// Replace the notification preferences.
-///
-/// Everything that is not listed is enabled.
-#[utoipa::path(put, path = "/v1/me/notifications/preferences", tag = "notifications", security(("bearer" = [])), request_body = api::Preferences, responses(
-    (status = 200, description = "The new preferences.", body = api::Preferences),
-    (status = 409, description = "`wrong_status`: not every node knows one of the types yet.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set_preferences(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::Preferences>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Preferences>, Problem> {
     let mut validator = Validator::default();
     let fits = body.muted_creators.len() <= MUTED_MAX;
     validator.ensure(fits, "/muted_creators", list_of(MUTED_MAX));

@@ -27,7 +27,6 @@ use crate::rest::body::{self, Json, is_csv};
 use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, input_detail, language_of, list_of, requested_language};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::{ERRORS_MAX, Validator};
@@ -43,16 +42,11 @@ const COMMAND_PEOPLE: usize = 100;
 const KEEP_DAYS: u32 = 14;
 
 /// Count the caller's invitations.
-#[utoipa::path(get, path = "/v1/me/invitations", operation_id = "count_invitations", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "How many people were invited, and their responses.", body = api::InvitationCounts),
-    Problems,
-))]
 pub async fn counts(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Invitations)?;
+) -> Result<ApiResponse<api::InvitationCounts>, Problem> {
     let get = |view: &dyn View| messaging::invitation_counts(view, creator_id);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let messaging::InvitationCounts { asked, accepted, declined } = read.value;
@@ -60,15 +54,11 @@ pub async fn counts(
 }
 
 /// Read how many of the caller's invitations were delivered.
-#[utoipa::path(get, path = "/v1/me/invitations/delivery", operation_id = "read_invitation_delivery", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "How many were sent, bounced and were marked as spam.", body = rest::bounces::InvitationDelivery),
-    Problems,
-))]
 pub async fn delivery(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::bounces::InvitationDelivery>, Problem> {
     let get = |view: &dyn View| messaging::invitation_delivery(view, creator_id);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let messaging::InvitationDelivery { sent, bounced, complaints, is_stopped } = read.value;
@@ -77,24 +67,12 @@ pub async fn delivery(
 }
 
 /// Invite people to follow the caller.
-///
-/// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`, as email tools and shops export it.
-/// Each person is asked once by email, and decides. Those who have unsubscribed there are not asked. The request can be
-/// repeated.
-#[utoipa::path(post, path = "/v1/me/invitations", operation_id = "invite_people", tag = "creators", security(("bearer" = [])),
-    request_body(content((api::InvitePeople = "application/json"), (String = "text/csv"))), responses(
-    (status = 200, description = "The result of the import.", body = api::PeopleInvited),
-    (status = 409, description = "`email_not_verified`; `wrong_status`: the shop sends no email, or too many invitations bounced.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`: the body cannot be read, or has too many people.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn invite(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Invitations)?;
+) -> Result<ApiResponse<api::PeopleInvited>, Problem> {
     state.ensure_mail()?;
     let (mut summary, addresses) = requested_language(&headers).within(|| read_people(&headers, &context))?;
     let strangers = find_strangers(&state, creator_id, &addresses).await?;
@@ -113,13 +91,10 @@ pub async fn invite(
 }
 
 /// Read an invitation, by the link in its email.
-#[utoipa::path(get, path = "/v1/invitations/{id}", operation_id = "read_invitation", tag = "creators",
-    params(("id" = String, Path, description = "`inv_…`")), responses(
-    (status = 200, description = "Who asks whom.", body = api::Invitation),
-    (status = 404, description = "`not_found`: it was already accepted or declined, or has expired.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn read(State(state): State<AppState>, Path(id): Path<String>) -> Result<ApiResponse, Problem> {
+pub async fn read(
+    State(state): State<AppState>,
+    Path(id): Path<String>,
+) -> Result<ApiResponse<api::Invitation>, Problem> {
     let (id, invitation) = load(&state, &id).await?;
     let email = address_of(&state, id, &invitation).await?;
     let get = |view: &dyn View| Ok((accounts::get(view, invitation.creator_id)?, find_account(view, &email)?));
@@ -136,26 +111,13 @@ pub async fn read(State(state): State<AppState>, Path(id): Path<String>) -> Resu
 }
 
 /// Accept or decline an invitation, with the link in its email.
-///
-/// Accepting follows the creator, and creates an account if the email address has none. That account has no password:
-/// its owner signs in with a code, or sets one with `POST /v1/password_resets`. An account with an unconfirmed email
-/// address gets a confirmation email. After declining, the recipient is not invited by any creator again. The request
-/// can be repeated.
-#[utoipa::path(put, path = "/v1/invitations/{id}", operation_id = "answer_invitation", tag = "creators",
-    params(("id" = String, Path, description = "`inv_…`")), request_body = api::AnswerInvitation, responses(
-    (status = 204, description = "The response was recorded."),
-    (status = 404, description = "`not_found`: it has ended.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: it already has the opposite response; `too_many_followed`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn answer(
     State(state): State<AppState>,
     Path(id): Path<String>,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<api::AnswerInvitation>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let (id, invitation) = load(&state, &id).await?;
     let accept = match body.accept {
         true => {

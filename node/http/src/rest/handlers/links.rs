@@ -7,10 +7,10 @@ use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::drops::{self, Phase};
 use livedrop_domain::handles::{self, HANDLE_MAX, HANDLE_MIN, HANDLES_MAX, Handles, Rejection, Set};
 use livedrop_domain::sellers::{self, Subject};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, ProductId, View, products};
+use livedrop_domain::{AccountId, DropId, FatalError, ProductId, View, products};
 use livedrop_proto::input;
+use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::links::{self as api, IDS_MAX, Link};
-use livedrop_proto::rest::{self, Consistency};
 use livedrop_texts::text;
 use livedrop_workers::name_keys::look_alike;
 use livedrop_workers::search::current_drop;
@@ -19,22 +19,17 @@ use crate::rest::body::{Json, Params};
 use crate::rest::caching::CACHE_SECOND;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::visibility::{Viewer, ensure_insider, private};
 use crate::rest::{AppState, consistency};
 
 /// List the canonical links of creators, products and drops.
-#[utoipa::path(get, path = "/v1/links", operation_id = "list_links", tag = "creators", params(api::ListLinks), responses(
-    (status = 200, description = "The links.", body = api::Links),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     Params(query): Params<api::ListLinks>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Links>, Problem> {
     let subjects: Option<Vec<Subject>> = query.ids.split(',').take(IDS_MAX + 1).map(|id| id.parse().ok()).collect();
     let subjects = subjects.filter(|subjects| subjects.len() <= IDS_MAX);
     let subjects = subjects.ok_or_else(|| Problem::field("ids", text("field-link-ids").with("most", IDS_MAX)))?;
@@ -53,32 +48,22 @@ pub async fn list(
 }
 
 /// Find a creator by a current or former handle.
-#[utoipa::path(get, path = "/v1/links/{handle}", operation_id = "find_creator_link", tag = "creators", params(("handle" = String, Path, description = "Without `@`.")), responses(
-    (status = 200, description = "The creator's link.", body = Link),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn find_creator(
     State(state): State<AppState>,
     Path(handle): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Link>, Problem> {
     let get = |view: &dyn View| handles::creator_with(view, &handle)?.map_or(Ok(None), |id| of_creator(view, id));
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     respond(&state, &headers, read.value, "creator", read.index).await
 }
 
 /// Find a product by current or former handle and slug.
-#[utoipa::path(get, path = "/v1/links/{handle}/{slug}", operation_id = "find_product_link", tag = "products", params(("handle" = String, Path, description = "Without `@`."), ("slug" = String, Path, description = "As in `heron-tee`.")), responses(
-    (status = 200, description = "The product's link.", body = Link),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn find_product(
     State(state): State<AppState>,
     Path((handle, slug)): Path<(String, String)>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Link>, Problem> {
     let get = |view: &dyn View| {
         let Some(creator) = handles::creator_with(view, &handle)? else { return Ok(None) };
         handles::product_with(view, creator, &slug)?.map_or(Ok(None), |id| of_product(view, id))
@@ -93,7 +78,7 @@ async fn respond(
     found: Option<Found>,
     what: &str,
     index: u64,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Link>, Problem> {
     let found = found.ok_or_else(|| Problem::not_found(what).at(index))?;
     let response = ApiResponse::ok(&found.link).at(index);
     if found.is_hidden {
@@ -173,36 +158,23 @@ fn of_drop(view: &dyn View, id: DropId) -> Result<Option<Found>, FatalError> {
 }
 
 /// Read the caller's handle.
-#[utoipa::path(get, path = "/v1/me/handle", operation_id = "read_handle", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "The handle.", body = api::Handle),
-    Problems,
-))]
 pub async fn read_handle(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Handle>, Problem> {
     let get = |view: &dyn View| handles::handles(view, creator_id);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&shape(read.value)).at(read.index))
 }
 
 /// Change the caller's handle.
-///
-/// Links with former handles keep working, and nobody else can ever take them. So a creator can have five handles in
-/// all, and return to any of them.
-#[utoipa::path(put, path = "/v1/me/handle", operation_id = "set_handle", tag = "creators", security(("bearer" = [])), request_body = api::NewHandle, responses(
-    (status = 200, description = "The new handle.", body = api::Handle),
-    (status = 422, description = "`invalid_request`, also if the handle is taken or no changes are left", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set_handle(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
     Json(body): Json<api::NewHandle>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Handles)?;
+) -> Result<ApiResponse<api::Handle>, Problem> {
     let handle = input::trim_invisible(&body.handle).trim_start_matches('@').to_ascii_lowercase();
     if !handles::is_handle(&handle) {
         // Changes are few, so none is spent on a spelling that the creator has not seen.

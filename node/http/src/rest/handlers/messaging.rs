@@ -33,7 +33,6 @@ use crate::rest::body::Json;
 use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::{Caller, Seller, bearer, identify};
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -45,54 +44,30 @@ use livedrop_workers::push;
 use livedrop_workers::webhooks::address::Address;
 
 /// Request a confirmation email for the caller's email address.
-#[utoipa::path(post, path = "/v1/me/email/verify", operation_id = "request_email_verification", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 202, description = "An email is sent, unless the address is confirmed already or one was sent a moment ago."),
-    (status = 409, description = "`wrong_status`: the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn request_verification(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Mail)?;
+) -> Result<ApiResponse<()>, Problem> {
     state.ensure_mail()?;
     propose_mail(&state, &context, caller.account_id(), Kind::VerifyEmail, None).await
 }
 
 /// Read which account a confirmation link belongs to.
-///
-/// Somebody else may have created the account with this email address.
-#[utoipa::path(get, path = "/v1/email_verifications/{token}", operation_id = "read_email_verification", tag = "accounts",
-    params(("token" = String, Path, description = "The last part of the link.")), responses(
-    (status = 200, description = "The account.", body = rest::accounts::Account),
-    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read_verification(
     State(state): State<AppState>,
     Path(token): Path<String>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::accounts::Account>, Problem> {
     let account = open_link(&state, Purpose::VerifyEmail, &token).await?;
     Ok(ApiResponse::ok(&account_shape(&account)))
 }
 
 /// Report that somebody else created the account, with the link in an email.
-///
-/// For the owner of the email address. All sessions, API keys and passkeys of the account are revoked, and its password
-/// and two-factor authentication are removed. After that, signing in is only possible by email. A guest account loses
-/// the email address instead, and keeps its session and orders, because its buyer may just have mistyped.
-#[utoipa::path(delete, path = "/v1/email_verifications/{token}", operation_id = "disown_account", tag = "accounts",
-    params(("token" = String, Path, description = "The last part of the link.")), responses(
-    (status = 204, description = "The other person has lost access. The email address is not confirmed."),
-    (status = 404, description = "`not_found`: the link has expired, or the address was confirmed.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn disown(
     State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let account = open_link(&state, Purpose::VerifyEmail, &token).await?;
     // An old backup can make this link, so it must not lock out an owner who is known.
     if account.email_verified_at.is_some() {
@@ -117,56 +92,32 @@ pub async fn disown(
 }
 
 /// Confirm an email address with the link in an email.
-#[utoipa::path(put, path = "/v1/email_verifications/{token}", operation_id = "verify_email", tag = "accounts",
-    params(("token" = String, Path, description = "The last part of the link.")), responses(
-    (status = 204, description = "The address is confirmed."),
-    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn verify_email(
     State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let owner = open_link(&state, Purpose::VerifyEmail, &token).await?;
     let index = confirm_email(&state, &context, owner).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
 /// Request a password reset email.
-///
-/// The response is the same whether or not the email address has an account.
-#[utoipa::path(post, path = "/v1/password_resets", operation_id = "request_password_reset", tag = "accounts", request_body = api::MailRequest, responses(
-    (status = 202, description = "If there is an account, it gets an email."),
-    (status = 409, description = "`wrong_status`: the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many emails were requested.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn request_password_reset(
     State(state): State<AppState>,
     context: Context,
     Json(body): Json<api::MailRequest>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     request_mail(&state, &context, &body.email, Kind::ResetPassword).await
 }
 
 /// Set a new password with the link in an email.
-///
-/// Closes all sessions of the account, and invalidates the link. Passkeys and API keys from before the email address
-/// was first confirmed are revoked too, because somebody else may have created the account.
-#[utoipa::path(put, path = "/v1/password_resets/{token}", operation_id = "reset_password", tag = "accounts",
-    params(("token" = String, Path, description = "The last part of the link.")), request_body = api::NewPassword, responses(
-    (status = 204, description = "The password was changed. Sign in with it."),
-    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`, `weak_password`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn reset_password(
     State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
     Json(body): Json<api::NewPassword>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let mut validator = Validator::default();
     validator.length(&body.new_password, PASSWORD_LENGTH, "/new_password");
     validator.finish()?;
@@ -192,46 +143,21 @@ pub async fn reset_password(
 }
 
 /// Request a sign-in code by email.
-///
-/// The response is the same whether or not the email address has an account.
-#[utoipa::path(post, path = "/v1/sign_in_codes", operation_id = "request_sign_in_code", tag = "sessions", request_body = api::MailRequest, responses(
-    (status = 202, description = "If there is an account, it gets an email."),
-    (status = 409, description = "`wrong_status`: the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many emails were requested.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn request_sign_in_code(
     State(state): State<AppState>,
     context: Context,
     Json(body): Json<api::MailRequest>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     request_mail(&state, &context, &body.email, Kind::SignInCode).await
 }
 
 /// Sign in with an emailed code.
-///
-/// A code is valid once, for ten minutes, and is invalidated after several wrong attempts. With two-factor
-/// authentication, the problem `second_factor_required` has a `ticket` for the next request.
-///
-/// If this is the first confirmation of the email address, all earlier credentials are revoked, because they may belong
-/// to somebody else: password, other sessions, API keys, passkeys and two-factor authentication. `POST
-/// /v1/password_resets` sets a new password. Nothing is revoked if the request has an access token of that account.
-#[utoipa::path(post, path = "/v1/sessions/by_code", operation_id = "sign_in_by_code", tag = "sessions",
-    params(("Idempotency-Key" = Option<String>, Header, min_length = 1, max_length = 255, description = "With a random key of at least 20 characters, the request can be repeated and returns the same session.")),
-    request_body = api::SignInByCode, responses(
-    (status = 201, description = "The session.", body = Session),
-    (status = 401, description = "`bad_credentials`: the code is wrong or has expired. `second_factor_required`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 403, description = "`account_disabled`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many wrong codes or passwords.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn sign_in_by_code(
     State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<api::SignInByCode>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Mail)?;
+) -> Result<ApiResponse<Session>, Problem> {
     let code = parse_code(&body.code).ok_or_else(|| Problem::field("/code", text("field-mailed-code")))?;
     let mut attempt = state.begin_login_attempt(&body.email, context.client).await?;
     attempt.check_begins();
@@ -252,36 +178,23 @@ pub async fn sign_in_by_code(
 }
 
 /// Read which notifications the caller gets on each channel.
-#[utoipa::path(get, path = "/v1/me/channels", operation_id = "read_channels", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "What is sent.", body = api::Channels),
-    Problems,
-))]
 pub async fn channels(
     State(state): State<AppState>,
     caller: Caller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Mail)?;
+) -> Result<ApiResponse<api::Channels>, Problem> {
     let get = |view: &dyn View| messaging::channels(view, caller.account_id());
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&channels_shape(&read.value)).at(read.index))
 }
 
 /// Set which notifications the caller gets on each channel.
-///
-/// Types that are not listed are no longer sent.
-#[utoipa::path(put, path = "/v1/me/channels", operation_id = "set_channels", tag = "notifications", security(("bearer" = [])), request_body = api::Channels, responses(
-    (status = 200, description = "What is sent from now on.", body = api::Channels),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set_channels(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::Channels>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Mail)?;
+) -> Result<ApiResponse<api::Channels>, Problem> {
     let mut validator = Validator::default();
     let mail_off = switched_off(&mut validator, Channel::Mail, &body.mail, "/mail");
     let push_off = switched_off(&mut validator, Channel::Push, &body.push, "/push");
@@ -292,19 +205,11 @@ pub async fn set_channels(
 }
 
 /// Unsubscribe from emails about openings and draws, with the link in one of them.
-///
-/// The body is ignored: email clients send their own form (RFC 8058).
-#[utoipa::path(post, path = "/v1/unsubscribe/{token}", operation_id = "unsubscribe", tag = "notifications",
-    params(("token" = String, Path, description = "The last part of the link.")), responses(
-    (status = 204, description = "The account gets no more emails about openings, reminders and draws."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn unsubscribe(
     State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let account_id = open_link(&state, Purpose::Unsubscribe, &token).await?.id;
     let channels = read_state(&*state.backend, |view| messaging::channels(view, account_id))?.value;
     let mail_off = channels.mail_off | bit(Kind::Opening) | bit(Kind::Reminder) | bit(Kind::Draw);
@@ -314,34 +219,19 @@ pub async fn unsubscribe(
 }
 
 /// Read the public key for push subscriptions.
-///
-/// It never changes.
-#[utoipa::path(get, path = "/v1/push_key", operation_id = "read_push_key", tag = "notifications", responses(
-    (status = 200, description = "The key.", body = api::PushKey),
-    (status = 404, description = "`not_found`: there is none yet.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn push_key(State(state): State<AppState>) -> Result<ApiResponse, Problem> {
+pub async fn push_key(State(state): State<AppState>) -> Result<ApiResponse<api::PushKey>, Problem> {
     let keys = read_state(&*state.backend, messaging::keys)?;
     let key = keys.value.as_ref().map(push::public_key).ok_or_else(|| Problem::not_found("key").at(keys.index))?;
     Ok(ApiResponse::ok(&api::PushKey { key }).at(keys.index))
 }
 
 /// Subscribe a browser of the caller to push notifications.
-///
-/// The same browser is added once. An account has at most ten; another one replaces the oldest.
-#[utoipa::path(put, path = "/v1/me/push_subscriptions", operation_id = "add_push_subscription", tag = "notifications", security(("bearer" = [])), request_body = api::PushSubscription, responses(
-    (status = 204, description = "The browser is subscribed."),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn add_device(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::PushSubscription>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Push)?;
+) -> Result<ApiResponse<()>, Problem> {
     let api::PushSubscription { endpoint, keys, .. } = body;
     let mut validator = Validator::default();
     let is_short = endpoint.len() <= ENDPOINT_MAX;
@@ -361,17 +251,11 @@ pub async fn add_device(
 }
 
 /// List the caller's push subscriptions.
-///
-/// Another browser may have deleted all of them.
-#[utoipa::path(get, path = "/v1/me/push_subscriptions", operation_id = "list_push_subscriptions", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "The browsers, oldest first.", body = List<api::PushDevice>),
-    Problems,
-))]
 pub async fn devices(
     State(state): State<AppState>,
     caller: Caller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<List<api::PushDevice>>, Problem> {
     let get = |view: &dyn View| Ok(messaging::channels(view, caller.account_id())?.devices);
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let shown = |messaging::Device { endpoint, added_at, .. }| {
@@ -383,32 +267,22 @@ pub async fn devices(
 }
 
 /// Delete all push subscriptions of the caller.
-#[utoipa::path(delete, path = "/v1/me/push_subscriptions", operation_id = "remove_push_subscriptions", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 204, description = "No browser is subscribed."),
-    Problems,
-))]
 pub async fn remove_devices(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Push)?;
+) -> Result<ApiResponse<()>, Problem> {
     let command = RemoveDevices { account_id: caller.account_id() };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
 /// Send a test push notification to all browsers of the caller.
-#[utoipa::path(post, path = "/v1/me/push_subscriptions/test", operation_id = "test_push_subscriptions", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "The result for each browser.", body = List<api::PushTest>),
-    Problems,
-))]
 pub async fn test_devices(
     State(state): State<AppState>,
     caller: Caller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Push)?;
+) -> Result<ApiResponse<List<api::PushTest>>, Problem> {
     let get = |view: &dyn View| Ok((messaging::keys(view)?, messaging::channels(view, caller.account_id())?.devices));
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let items = match (&state.push, read.value) {
@@ -419,20 +293,12 @@ pub async fn test_devices(
 }
 
 /// Count the notifications sent about a drop.
-///
-/// The drop must be the caller's own.
-#[utoipa::path(get, path = "/v1/drops/{id}/alerts", operation_id = "read_drop_alerts", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "How many followers were notified, for each type and channel.", body = List<api::AlertCounts>),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn alerts(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<List<api::AlertCounts>>, Problem> {
     let id = parse_id(&id)?;
     let get = |view: &dyn View| {
         let mut counts = Vec::new();
@@ -461,14 +327,7 @@ pub async fn alerts(
 }
 
 /// List the emails of a demo, newest first.
-///
-/// A demo sends no email; anybody can read its emails here.
-#[utoipa::path(get, path = "/v1/outbox", operation_id = "read_outbox", tag = "operations", responses(
-    (status = 200, description = "At most the newest hundred.", body = List<api::OutboxMail>),
-    (status = 404, description = "`not_found`: this is not a demo.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn outbox(State(state): State<AppState>) -> Result<ApiResponse, Problem> {
+pub async fn outbox(State(state): State<AppState>) -> Result<ApiResponse<List<api::OutboxMail>>, Problem> {
     let mailer = state.mailer.as_ref().filter(|mailer| mailer.has_outbox());
     let items = mailer.ok_or_else(|| Problem::not_found("outbox"))?.outbox().await;
     let items = items.map_err(|error| FatalError::new("reading the outbox", error))?;
@@ -476,7 +335,12 @@ pub async fn outbox(State(state): State<AppState>) -> Result<ApiResponse, Proble
 }
 
 /// Sends a mail to the account with this address, if there is one.
-async fn request_mail(state: &AppState, context: &Context, email: &str, kind: Kind) -> Result<ApiResponse, Problem> {
+async fn request_mail(
+    state: &AppState,
+    context: &Context,
+    email: &str,
+    kind: Kind,
+) -> Result<ApiResponse<()>, Problem> {
     state.require(Feature::Mail)?;
     state.ensure_mail()?;
     state.count_mail_request(context.client).await?;
@@ -493,7 +357,7 @@ pub async fn propose_mail(
     account_id: AccountId,
     kind: Kind,
     email: Option<String>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let (mail_id, secret) = (ids::mail(state.now()), ids::mail_secret());
     let command = RequestMail { mail_id, account_id, kind, secret, email };
     let (_, index) = state.propose(&context.request_id, command).await?;
@@ -539,7 +403,7 @@ async fn create_session(
     headers: &HeaderMap,
     email: &str,
     code: u32,
-) -> Result<Option<ApiResponse>, Problem> {
+) -> Result<Option<ApiResponse<Session>>, Problem> {
     state.backend.linearizable().await?;
     let account = read_state(&*state.backend, |view| find_account(view, email))?.value;
     let has_guests = state.is_active(Feature::Guests);

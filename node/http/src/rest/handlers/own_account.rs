@@ -8,8 +8,7 @@ use http::HeaderMap;
 use livedrop_domain::accounts::{self, ChangeEmail, Close, Edit, RestoreEmail, Session, SignOut};
 use livedrop_domain::drops::{self, Filter, Stage};
 use livedrop_domain::messaging::{self, Kind};
-use livedrop_domain::{AccountId, Feature, OperatorIdentity, Rejection, SessionId, Timestamp, View, products};
-use livedrop_proto::rest;
+use livedrop_domain::{AccountId, OperatorIdentity, Rejection, SessionId, Timestamp, View, products};
 use livedrop_proto::rest::accounts as api;
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_texts::{Language, text};
@@ -20,7 +19,6 @@ use super::messaging::{link_ended, open_link, propose_mail};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -35,18 +33,12 @@ const SESSIONS_MAX: usize = 100;
 const DROPS_PER_READ: usize = 100;
 
 /// Change the caller's name or language.
-#[utoipa::path(patch, path = "/v1/me", operation_id = "edit_me", tag = "accounts", security(("bearer" = [])), request_body = api::EditAccount, responses(
-    (status = 200, description = "The changed account.", body = api::Account),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn edit(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::EditAccount>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::AccountManagement)?;
+) -> Result<ApiResponse<api::Account>, Problem> {
     let api::EditAccount { display_name, language } = body;
     let mut validator = Validator::default();
     if let Some(name) = &display_name {
@@ -74,25 +66,12 @@ pub async fn edit(
 }
 
 /// Change the caller's email address.
-///
-/// The new address gets a confirmation link, and takes effect when that is opened. The response does not reveal whether
-/// another account has it. A shop without email changes it at once. The former address works for another week.
-#[utoipa::path(put, path = "/v1/me/email", operation_id = "change_email", tag = "accounts", security(("bearer" = [])), request_body = api::NewEmail, responses(
-    (status = 202, description = "The new address gets an email with a link, unless one was sent a moment ago."),
-    (status = 204, description = "The address was changed, in a shop without email."),
-    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`email_taken`, in a shop without email. `wrong_status`: it was changed less than a week ago.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many emails were requested.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn change_email(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::NewEmail>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::AccountManagement)?;
+) -> Result<ApiResponse<()>, Problem> {
     caller.ensure_recent(&state).await?;
     let mut validator = Validator::default();
     let email = validate_email(&mut validator, &body.email, "/email");
@@ -110,19 +89,11 @@ pub async fn change_email(
 }
 
 /// Confirm a new email address with the link that was sent to it.
-#[utoipa::path(put, path = "/v1/email_changes/{token}", operation_id = "confirm_email_change", tag = "accounts",
-    params(("token" = String, Path, description = "The last part of the link.")), responses(
-    (status = 204, description = "It is the address of the account now."),
-    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`email_taken`. `wrong_status`: the address was changed less than a week ago.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn confirm_email(
     State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::AccountManagement)?;
+) -> Result<ApiResponse<()>, Problem> {
     state.backend.linearizable().await?;
     let now = state.now();
     // Both are of one state: the link proves only the address that it was sent to, and the next request names another.
@@ -137,20 +108,11 @@ pub async fn confirm_email(
 }
 
 /// Restore the former email address with the link that was sent to it.
-///
-/// For owners who did not make the change. All sessions and API keys are revoked, and the password is removed: a new
-/// one is set by email.
-#[utoipa::path(delete, path = "/v1/email_changes/{token}", operation_id = "undo_email_change", tag = "accounts",
-    params(("token" = String, Path, description = "The last part of the link.")), responses(
-    (status = 204, description = "The account has its former address, and is signed in nowhere."),
-    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn undo_email(
     State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let account = open_link(&state, Purpose::FormerEmail, &token).await?;
     let former = account.former_email.ok_or_else(link_ended)?;
     let command = RestoreEmail { account_id: account.id, secret: former.secret };
@@ -162,18 +124,11 @@ pub async fn undo_email(
 }
 
 /// List where the caller is signed in, newest first.
-///
-/// At most 100. Sessions from before this list appear when they are used.
-#[utoipa::path(get, path = "/v1/sessions", operation_id = "list_sessions", tag = "sessions", security(("bearer" = [])), responses(
-    (status = 200, description = "The open sessions.", body = List<api::OpenSession>),
-    Problems,
-))]
 pub async fn sessions(
     State(state): State<AppState>,
     caller: Caller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SessionList)?;
+) -> Result<ApiResponse<List<api::OpenSession>>, Problem> {
     let get = |view: &dyn View| accounts::sessions_of(view, caller.account_id(), SESSIONS_MAX);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let open = |session: Session| api::OpenSession {
@@ -188,21 +143,12 @@ pub async fn sessions(
 }
 
 /// End a session of the caller.
-///
-/// Its tokens are rejected on every node from now on.
-#[utoipa::path(delete, path = "/v1/sessions/{id}", operation_id = "end_session", tag = "sessions", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ses_…`")), responses(
-    (status = 204, description = "The session has ended."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn end_session(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SessionList)?;
+) -> Result<ApiResponse<()>, Problem> {
     let missing = || Problem::not_found("session");
     let session_id: SessionId = id.parse().map_err(|_| missing())?;
     let found = consistency::read_existing(&state, |view| accounts::active_session(view, session_id)).await?;
@@ -215,18 +161,11 @@ pub async fn end_session(
 }
 
 /// Close the caller's account permanently.
-///
-/// All its sessions and API keys are revoked, and its email address can be used again. Its follows, notifications,
-/// followers and webhook endpoints are deleted within minutes. Orders and receipts are kept for accounting, without
-/// personal data. Paid orders are still shipped.
-#[utoipa::path(delete, path = "/v1/me", operation_id = "close_account", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 204, description = "The account is closed."),
-    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: it has drops that have not ended, orders to ship, or a balance of real money that is not settled.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn close(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    state.require(Feature::AccountManagement)?;
+pub async fn close(
+    State(state): State<AppState>,
+    caller: Caller,
+    context: Context,
+) -> Result<ApiResponse<()>, Problem> {
     caller.ensure_recent(&state).await?;
     close_account(&state, &context, None, caller.account_id()).await
 }
@@ -240,7 +179,7 @@ pub async fn close_account(
     context: &Context,
     by: Option<OperatorIdentity>,
     account_id: AccountId,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     ensure_no_open_business(state, account_id, by.is_some()).await?;
     let command = Close { account_id };
     let (_, index) = state.propose_as(&context.request_id, by, command).await?;

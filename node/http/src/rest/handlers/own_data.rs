@@ -5,13 +5,13 @@
 
 use axum::body::to_bytes;
 use axum::extract::{FromRequestParts, State};
-use axum::response::IntoResponse;
+use axum::response::{IntoResponse, Response};
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use http::{HeaderMap, Request, Uri};
 use livedrop_domain::accounts::Role;
 use livedrop_domain::orders::{self, Order};
-use livedrop_domain::{FatalError, Feature, OrderId, View, payments, shipping, withdrawals};
+use livedrop_domain::{FatalError, OrderId, View, payments, shipping, withdrawals};
 use livedrop_proto::rest;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::delivery as api;
@@ -27,7 +27,6 @@ use super::{
 use crate::auth::Identity;
 use crate::rest::AppState;
 use crate::rest::middleware::identity::{Caller, Seller};
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{Cursor, Paged};
 use crate::rest::problem::Problem;
 use crate::rest::response::{ApiResponse, JSON};
@@ -36,62 +35,61 @@ use livedrop_schema::format;
 use livedrop_schema::order_json::embedded_order;
 
 /// Reads a part of the document, or a page of it.
-type Read = fn(InternalCall) -> BoxFuture<'static, Result<ApiResponse, Problem>>;
+type Read = fn(InternalCall) -> BoxFuture<'static, Result<Response, Problem>>;
+
+fn untyped<T>(
+    read: impl Future<Output = Result<ApiResponse<T>, Problem>> + Send + 'static,
+) -> BoxFuture<'static, Result<Response, Problem>> {
+    async move { Ok(read.await?.into_response()) }.boxed()
+}
 
 /// The parts of the document by their names.
 static PARTS: [(&str, Read); 22] = [
-    ("account", |call| accounts::me(call.state(), call.caller(), HeaderMap::new()).boxed()),
-    ("sessions", |call| own_account::sessions(call.state(), call.caller(), HeaderMap::new()).boxed()),
-    ("api_keys", |call| api_keys::list(call.state(), call.caller(), HeaderMap::new()).boxed()),
-    ("sign_in_methods", |call| second_factor::methods(call.state(), call.caller(), HeaderMap::new()).boxed()),
-    ("channels", |call| messaging::channels(call.state(), call.caller(), HeaderMap::new()).boxed()),
-    ("push_subscriptions", |call| messaging::devices(call.state(), call.caller(), HeaderMap::new()).boxed()),
-    ("notification_preferences", |call| inbox::preferences(call.state(), call.caller(), HeaderMap::new()).boxed()),
+    ("account", |call| untyped(accounts::me(call.state(), call.caller(), HeaderMap::new()))),
+    ("sessions", |call| untyped(own_account::sessions(call.state(), call.caller(), HeaderMap::new()))),
+    ("api_keys", |call| untyped(api_keys::list(call.state(), call.caller(), HeaderMap::new()))),
+    ("sign_in_methods", |call| untyped(second_factor::methods(call.state(), call.caller(), HeaderMap::new()))),
+    ("channels", |call| untyped(messaging::channels(call.state(), call.caller(), HeaderMap::new()))),
+    ("push_subscriptions", |call| untyped(messaging::devices(call.state(), call.caller(), HeaderMap::new()))),
+    ("notification_preferences", |call| untyped(inbox::preferences(call.state(), call.caller(), HeaderMap::new()))),
     ("following", |call| {
-        async move { follows::following(call.state(), call.caller(), call.page().await?).await }.boxed()
+        untyped(async move { follows::following(call.state(), call.caller(), call.page().await?).await })
     }),
-    ("notifications", |call| async move { inbox::list(call.state(), call.caller(), call.page().await?).await }.boxed()),
-    ("orders", |call| own_orders(call).boxed()),
-    ("sites", |call| api_keys::sites(call.state(), call.seller(), HeaderMap::new()).boxed()),
-    ("profile", |call| profiles::read(call.state(), call.seller(), HeaderMap::new()).boxed()),
-    ("handle", |call| super::links::read_handle(call.state(), call.seller(), HeaderMap::new()).boxed()),
-    ("seller_details", |call| seller_details::read_or_null(call.state, call.identity.account_id).boxed()),
-    ("drop_defaults", |call| drops::defaults::read(call.state(), call.seller(), HeaderMap::new()).boxed()),
-    ("payments", |call| super::connect::read(call.state(), call.seller(), HeaderMap::new()).boxed()),
+    ("notifications", |call| {
+        untyped(async move { inbox::list(call.state(), call.caller(), call.page().await?).await })
+    }),
+    ("orders", |call| untyped(own_orders(call))),
+    ("sites", |call| untyped(api_keys::sites(call.state(), call.seller(), HeaderMap::new()))),
+    ("profile", |call| untyped(profiles::read(call.state(), call.seller(), HeaderMap::new()))),
+    ("handle", |call| untyped(super::links::read_handle(call.state(), call.seller(), HeaderMap::new()))),
+    ("seller_details", |call| untyped(seller_details::read_or_null(call.state, call.identity.account_id))),
+    ("drop_defaults", |call| untyped(drops::defaults::read(call.state(), call.seller(), HeaderMap::new()))),
+    ("payments", |call| untyped(super::connect::read(call.state(), call.seller(), HeaderMap::new()))),
     ("products", |call| {
-        async move { products::list_with_retired(&call.state, call.identity.account_id, call.page().await?).await }
-            .boxed()
+        untyped(
+            async move { products::list_with_retired(&call.state, call.identity.account_id, call.page().await?).await },
+        )
     }),
     ("drops", |call| {
         let uri = call.uri_of_creator();
-        drops::list_for(call.state, uri, HeaderMap::new(), Viewer::Account(call.identity.account_id)).boxed()
+        untyped(drops::list_for(call.state, uri, HeaderMap::new(), Viewer::Account(call.identity.account_id)))
     }),
     ("payouts", |call| {
-        async move { super::earnings::payouts::list_own(call.state(), call.seller(), call.page().await?).await }.boxed()
+        untyped(
+            async move { super::earnings::payouts::list_own(call.state(), call.seller(), call.page().await?).await },
+        )
     }),
-    ("seller_application", |call| super::sellers::own(call.state(), call.caller(), HeaderMap::new()).boxed()),
+    ("seller_application", |call| untyped(super::sellers::own(call.state(), call.caller(), HeaderMap::new()))),
     ("takedowns", |call| {
-        async move { super::takedowns::own(call.state(), call.caller(), call.page().await?).await }.boxed()
+        untyped(async move { super::takedowns::own(call.state(), call.caller(), call.page().await?).await })
     }),
-    ("webhook_endpoints", |call| webhooks::list(call.state(), call.seller(), call.caller(), HeaderMap::new()).boxed()),
+    ("webhook_endpoints", |call| untyped(webhooks::list(call.state(), call.seller(), call.caller(), HeaderMap::new()))),
 ];
 /// The number of parts that every account has. The others are those of creators.
 const PARTS_OF_ALL: usize = 10;
 
 /// Download the caller's data.
-///
-/// One object: `account`, `sessions`, `api_keys`, `sign_in_methods`, `channels`, `push_subscriptions`,
-/// `notification_preferences`, `following`, `notifications` and `orders`, each with its address and its shipments; for
-/// creators also `sites`, `profile`, `seller_details`, `drop_defaults`, `payments`, `products`, `drops`, `payouts`,
-/// `seller_application`, `takedowns` and `webhook_endpoints`. All have the fields that they have elsewhere in this API.
-/// Waitlist and draw entries are not included: `GET /v1/drops/{id}/waitlist` and `GET /v1/drops/{id}/entry` have them.
-#[utoipa::path(get, path = "/v1/me/data", operation_id = "read_own_data", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "The data, as an attachment `livedrop-data.json`.", content_type = "application/json"),
-    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn read(State(state): State<AppState>, caller: Caller) -> Result<ApiResponse, Problem> {
-    state.require(Feature::AccountManagement)?;
+pub async fn read(State(state): State<AppState>, caller: Caller) -> Result<ApiResponse<serde_json::Value>, Problem> {
     caller.ensure_recent(&state).await?;
     // All parts are read from the state of this node.
     let index = state.backend.linearizable().await?;
@@ -101,7 +99,7 @@ pub async fn read(State(state): State<AppState>, caller: Caller) -> Result<ApiRe
         Role::Buyer | Role::Operator => &PARTS[..PARTS_OF_ALL],
     };
     let next = move |position| read_chunk(state.clone(), identity, parts, position);
-    Ok(ApiResponse::file(JSON, "livedrop-data.json", Position::default(), next).at(index))
+    Ok(ApiResponse::file(JSON, "livedrop-data.json", Position::default(), next).declared_as().at(index))
 }
 
 /// Where the document continues.
@@ -124,7 +122,7 @@ async fn read_chunk(
     let (name, read) = parts[part];
     let after = cursor.as_ref().map(|cursor| format!("&cursor={cursor}")).unwrap_or_default();
     let uri = format!("/?limit={LIMIT_MAX}{after}").parse().expect("cursors need no escapes");
-    let answer = read(InternalCall { state, identity, uri }).await?.into_response().into_body();
+    let answer = read(InternalCall { state, identity, uri }).await?.into_body();
     let answer = to_bytes(answer, usize::MAX).await.expect("the body is in memory");
     let mut text = String::with_capacity(answer.len());
     if cursor.is_none() {
@@ -205,7 +203,7 @@ struct OwnOrder {
 }
 
 /// A page of the caller's orders.
-async fn own_orders(call: InternalCall) -> Result<ApiResponse, Problem> {
+async fn own_orders(call: InternalCall) -> Result<ApiResponse<List<OwnOrder>>, Problem> {
     let (buyer, paged) = (call.identity.account_id, call.page::<OrderId>().await?);
     let get = |view: &dyn View| {
         let found = orders::of_buyer(view, buyer, paged.request.after, paged.request.fetch_limit())?.into_iter();

@@ -6,14 +6,12 @@ use livedrop_domain::follows::{self, FollowerDay};
 use livedrop_domain::{AccountId, Timestamp, View, accounts};
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::follows::Followed;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::studio::{self as api, HISTORY_DAYS_MAX};
 use livedrop_proto::rest::{self, Consistency};
 use livedrop_schema::format;
 
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{Cursor, Paged};
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::ApiResponse;
@@ -39,17 +37,11 @@ impl Cursor for FollowerCursor {
 }
 
 /// List the caller's followers, newest first.
-///
-/// While the cluster is being upgraded to state version 4, they are in no particular order.
-#[utoipa::path(get, path = "/v1/me/followers", operation_id = "list_own_followers", tag = "creators", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<Followed>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     Seller(creator): Seller,
     paged: Paged<FollowerCursor>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<Followed>>, Problem> {
     let (after, limit) = (paged.request.after.map(|FollowerCursor(at, id)| (at, id)), paged.request.limit);
     let get = |view: &dyn View| {
         let found = follows::newest_followers(view, creator, after, limit + 1)?;
@@ -70,16 +62,12 @@ pub async fn list(
 }
 
 /// Read the number of the caller's followers by day.
-#[utoipa::path(get, path = "/v1/me/followers/history", operation_id = "read_follower_history", tag = "creators", security(("bearer" = [])), params(api::LastDays), responses(
-    (status = 200, description = "The history.", body = api::FollowerHistory),
-    Problems,
-))]
 pub async fn history(
     State(state): State<AppState>,
     Seller(creator): Seller,
     Params(query): Params<api::LastDays>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::FollowerHistory>, Problem> {
     let length = query.days.unwrap_or(HISTORY_DAYS_DEFAULT);
     if !(1..=HISTORY_DAYS_MAX).contains(&length) {
         return Err(Problem::field("days", from_to(1, HISTORY_DAYS_MAX)));

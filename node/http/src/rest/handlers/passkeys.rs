@@ -15,8 +15,7 @@ use livedrop_domain::accounts::{
     self, Account, AddPasskey, CREDENTIAL_ID_MAX, KEY_NAME_MAX, PASSKEYS_MAX, PUBLIC_KEY_MAX, Passkey, Proof,
     RemovePasskey, SignInByProof, SignInMethods,
 };
-use livedrop_domain::{AccountId, FatalError, Feature, Timestamp, View};
-use livedrop_proto::rest;
+use livedrop_domain::{AccountId, FatalError, Timestamp, View};
 use livedrop_proto::rest::accounts::Session;
 use livedrop_proto::rest::passkeys as api;
 use livedrop_texts::text;
@@ -27,7 +26,6 @@ use crate::auth::{KeyRing, Purpose, RelyingParty};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -36,37 +34,22 @@ use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 
 /// Start a passkey sign-in.
-///
-/// The browser signs the challenge: `navigator.credentials.get`.
-#[utoipa::path(post, path = "/v1/passkey_challenges", operation_id = "create_passkey_challenge", tag = "sessions", responses(
-    (status = 200, description = "The challenge.", body = api::PasskeyChallenge),
-    (status = 409, description = "`wrong_status`: the shop's URL does not support passkeys.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn challenge(State(state): State<AppState>, context: Context) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Passkeys)?;
+pub async fn challenge(
+    State(state): State<AppState>,
+    context: Context,
+) -> Result<ApiResponse<api::PasskeyChallenge>, Problem> {
     let rp_id = state.ensure_relying_party()?.id.clone();
     let challenge = new_challenge(&state, &context, Purpose::SignIn, None).await?;
     Ok(ApiResponse::ok(&api::PasskeyChallenge { challenge, rp_id }))
 }
 
 /// Sign in with a passkey.
-///
-/// The device must have verified its user, so no second factor is needed. An assertion is valid once.
-#[utoipa::path(post, path = "/v1/sessions/by_passkey", operation_id = "sign_in_by_passkey", tag = "sessions", request_body = api::PasskeyAnswer, responses(
-    (status = 201, description = "The session.", body = Session),
-    (status = 401, description = "`bad_credentials`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 403, description = "`account_disabled`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the shop's URL does not support passkeys.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn sign_in(
     State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<api::PasskeyAnswer>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Passkeys)?;
+) -> Result<ApiResponse<Session>, Problem> {
     let opened = match create_session(&state, &context, &headers, &body).await {
         // All its sessions were closed, and this node did not know it yet.
         Err(problem) if *problem.code() == error_codes::ACCOUNT_CHANGED => {
@@ -84,7 +67,7 @@ async fn create_session(
     context: &Context,
     headers: &HeaderMap,
     answer: &api::PasskeyAnswer,
-) -> Result<Option<ApiResponse>, Problem> {
+) -> Result<Option<ApiResponse<Session>>, Problem> {
     let party = state.ensure_relying_party()?;
     let user = answer.response.user_handle.as_deref().and_then(decode).and_then(|id| id.try_into().ok());
     let (Some(user), Some(answer)) = (user.map(AccountId::from_bytes), Answer::decode(answer)) else { return Ok(None) };
@@ -110,7 +93,7 @@ pub async fn open_by_proof(
     headers: &HeaderMap,
     account: &Account,
     proof: Proof,
-) -> Result<Option<ApiResponse>, Problem> {
+) -> Result<Option<ApiResponse<Session>>, Problem> {
     let refusals = [&error_codes::BAD_CREDENTIALS, &error_codes::NOT_FOUND, &error_codes::UNAUTHENTICATED];
     let command = |sign_in| SignInByProof { sign_in, proof };
     match open_session(state, context, headers, account, command).await {
@@ -121,16 +104,11 @@ pub async fn open_by_proof(
 }
 
 /// Start registering a passkey.
-///
-/// The browser creates a key for the challenge: `navigator.credentials.create`.
-#[utoipa::path(post, path = "/v1/me/passkeys/challenge", operation_id = "create_new_passkey_challenge", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "The challenge.", body = api::NewPasskeyChallenge),
-    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`too_many_keys`. `wrong_status`: the shop's URL does not support passkeys.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn begin(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Passkeys)?;
+pub async fn begin(
+    State(state): State<AppState>,
+    caller: Caller,
+    context: Context,
+) -> Result<ApiResponse<api::NewPasskeyChallenge>, Problem> {
     caller.ensure_recent(&state).await?;
     let rp_id = state.ensure_relying_party()?.id.clone();
     let (account, methods) = load_methods(&state, caller.account_id()).await?;
@@ -149,22 +127,12 @@ pub async fn begin(State(state): State<AppState>, caller: Caller, context: Conte
 }
 
 /// Add a passkey.
-///
-/// The owner is notified by email.
-#[utoipa::path(post, path = "/v1/me/passkeys", operation_id = "add_passkey", tag = "accounts", security(("bearer" = [])), request_body = api::NewPasskey, responses(
-    (status = 201, description = "The passkey. It signs in from now on.", body = api::Passkey),
-    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`too_many_keys`. `wrong_status`: the shop's URL does not support passkeys.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn add(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::NewPasskey>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Passkeys)?;
+) -> Result<ApiResponse<api::Passkey>, Problem> {
     caller.ensure_recent(&state).await?;
     let api::NewPasskey { name, credential } = body;
     let mut validator = Validator::default();
@@ -214,23 +182,12 @@ async fn register(
 }
 
 /// Remove a passkey.
-///
-/// The owner is notified by email. If no passkey or authenticator app is left, two-factor authentication is turned off.
-#[utoipa::path(delete, path = "/v1/me/passkeys/{id}", operation_id = "remove_passkey", tag = "accounts", security(("bearer" = [])),
-    params(("id" = String, Path, description = "The id of the passkey, base64url.")), responses(
-    (status = 204, description = "It does not sign in any more."),
-    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: there is no other way to sign in.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn remove(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Passkeys)?;
+) -> Result<ApiResponse<()>, Problem> {
     caller.ensure_recent(&state).await?;
     let id = decode(&id).ok_or_else(missing)?;
     state.backend.linearizable().await?;

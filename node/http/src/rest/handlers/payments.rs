@@ -6,32 +6,28 @@ use livedrop_domain::payments::{self, Payment, Stage};
 use livedrop_domain::sandbox::{self, IntentId, Kind};
 use livedrop_domain::{FatalError, Money, OrderId, View, connect};
 use livedrop_proto::rest;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::payments as api;
 use livedrop_texts::text;
 
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{Cursor, PageRequest, Paged};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::read_state;
+use livedrop_payments::audit::{self, ListedCharge};
+use livedrop_payments::gateway::GatewayError;
+use livedrop_payments::worker::waits_since;
 use livedrop_schema::format;
-use livedrop_workers::payments::audit::{self, ListedCharge};
-use livedrop_workers::payments::gateway::GatewayError;
-use livedrop_workers::payments::worker::waits_since;
 
 /// List all payments, oldest order first.
-///
-/// Payments of the sandbox gateway include the sums in its ledger.
-#[utoipa::path(get, path = "/v1/admin/payments", operation_id = "list_payments", tag = "operations", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::PaymentLine>),
-    Problems,
-))]
-pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<OrderId>) -> Result<ApiResponse, Problem> {
+pub async fn list(
+    State(state): State<AppState>,
+    _: Operator,
+    paged: Paged<OrderId>,
+) -> Result<ApiResponse<rest::List<api::PaymentLine>>, Problem> {
     let get = |view: &dyn View| {
         let found = payments::list(view, paged.request.after, paged.request.fetch_limit())?;
         found
@@ -44,13 +40,11 @@ pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<Order
 }
 
 /// List the payments that wait for the gateway, oldest order first.
-///
-/// They include open refunds and disputes. `waits_since` tells which ones are stuck.
-#[utoipa::path(get, path = "/v1/admin/payments/open", operation_id = "list_open_payments", tag = "operations", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::PaymentLine>),
-    Problems,
-))]
-pub async fn open(State(state): State<AppState>, _: Operator, paged: Paged<OrderId>) -> Result<ApiResponse, Problem> {
+pub async fn open(
+    State(state): State<AppState>,
+    _: Operator,
+    paged: Paged<OrderId>,
+) -> Result<ApiResponse<rest::List<api::PaymentLine>>, Problem> {
     let get = |view: &dyn View| {
         let mut lines = Vec::new();
         for payment in payments::open(view, paged.request.after, paged.request.fetch_limit())? {
@@ -65,15 +59,11 @@ pub async fn open(State(state): State<AppState>, _: Operator, paged: Paged<Order
 }
 
 /// List the ledger of the sandbox gateway, oldest entry first.
-#[utoipa::path(get, path = "/v1/admin/payments/ledger", tag = "operations", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Movement>),
-    Problems,
-))]
 pub async fn ledger(
     State(state): State<AppState>,
     _: Operator,
     paged: Paged<sandbox::Position>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::Movement>>, Problem> {
     let get = |view: &dyn View| sandbox::ledger(view, paged.request.after, paged.request.fetch_limit());
     let read = paged.read(&state, get).await?;
     let movement = |movement: &sandbox::LedgerEntry| api::Movement {
@@ -107,22 +97,12 @@ impl Cursor for IntentCursor {
 }
 
 /// List the charges at Stripe, newest first, each compared with the shop's payments.
-///
-/// Each page is one request to Stripe, and leaves out the payments that were not charged. So a page can be short or empty
-/// although more follow.
-#[utoipa::path(get, path = "/v1/admin/payments/charges", operation_id = "list_gateway_charges", tag = "operations", security(("bearer" = [])), params(api::ListCharges), responses(
-    (status = 200, description = "A page.", body = rest::List<api::GatewayCharge>),
-    (status = 404, description = "`not_found`: this node has no key for Stripe.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`seller_account_inactive`: Stripe denies access to the account.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 503, description = "`no_quorum`, `gateway_unavailable`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn charges(
     State(state): State<AppState>,
     _: Operator,
     Params(query): Params<api::ListCharges>,
     OriginalUri(uri): OriginalUri,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::GatewayCharge>>, Problem> {
     let request = PageRequest::<IntentCursor>::new(query.limit, query.cursor.as_deref())?;
     let mut validator = Validator::default();
     let since = validator.time(query.since.as_deref(), "since").unwrap_or_default();

@@ -12,9 +12,9 @@ use axum::extract::{Path, State};
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use livedrop_domain::pictures::{self, Add, Confirm, Picture, PictureFile, PictureState};
-use livedrop_domain::{AccountId, FatalError, Feature, PictureId, View};
-use livedrop_proto::rest;
+use livedrop_domain::{AccountId, FatalError, PictureId, View};
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::pictures as api;
 use livedrop_proto::rest::pictures::{UPLOAD_MAX, WIDTHS};
 use livedrop_texts::text;
@@ -23,7 +23,6 @@ use crate::rest::body::Json;
 use crate::rest::caching::Tags;
 use crate::rest::context::{Context, RequestId};
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -40,23 +39,11 @@ const UPLOAD_URL_MS: u64 = 900_000;
 const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 
 /// Upload a picture.
-///
-/// JPEG, PNG or WebP, whatever the media type says. It is re-encoded: upright, and without camera metadata such as the
-/// location. An unused picture is removed after a day.
-#[utoipa::path(post, path = "/v1/pictures", operation_id = "upload_picture", tag = "pictures", security(("bearer" = [])),
-    request_body(content = String, content_type = "application/octet-stream", description = "The file, at most 15 MiB."), responses(
-    (status = 201, description = "The picture.", body = api::Picture),
-    (status = 409, description = "`pictures_full`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 413, description = "`body_too_large`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`: `detail` says what is wrong with the file.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn upload(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Pictures)?;
+) -> Result<ApiResponse<api::Picture>, Problem> {
     let Context { request_id, body, .. } = context;
     if body.len() > UPLOAD_MAX {
         return Err(too_large());
@@ -68,22 +55,12 @@ pub async fn upload(
 }
 
 /// Begin an upload into the bucket of the shop.
-///
-/// The file goes to `url` by `PUT`, with exactly the announced number of bytes. Afterwards, report it by `PUT
-/// /v1/picture_uploads/{id}`. Shops without a bucket return `wrong_status`.
-#[utoipa::path(post, path = "/v1/picture_uploads", operation_id = "begin_picture_upload", tag = "pictures", security(("bearer" = [])), request_body = api::NewPictureUpload, responses(
-    (status = 201, description = "Where the file goes, within 15 minutes.", body = api::PictureUpload),
-    (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn begin_upload(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
     Json(body): Json<api::NewPictureUpload>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Pictures)?;
+) -> Result<ApiResponse<api::PictureUpload>, Problem> {
     let mut validator = Validator::default();
     let fits = (1..=UPLOAD_MAX as u64).contains(&body.bytes);
     validator.ensure(fits, "/bytes", from_to(1, UPLOAD_MAX));
@@ -98,23 +75,13 @@ pub async fn begin_upload(
 }
 
 /// Complete an upload into the bucket.
-///
-/// Returns the picture, like `POST /v1/pictures`. The request can be repeated.
-#[utoipa::path(put, path = "/v1/picture_uploads/{id}", operation_id = "complete_picture_upload", tag = "pictures", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`pic_…`")), responses(
-    (status = 200, description = "The picture.", body = api::Picture),
-    (status = 404, description = "`not_found`: no such upload, or nothing was uploaded.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`pictures_full`, `wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`: `detail` says what is wrong with the file.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn complete_upload(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Picture>, Problem> {
     let id = parse_id(&id)?;
     // An earlier attempt may have been made on another node.
     let get = |view: &dyn View| pictures::get(view, id);
@@ -143,22 +110,11 @@ pub async fn complete_upload(
 }
 
 /// Read a picture.
-///
-/// Smaller originals are not enlarged.
-#[utoipa::path(get, path = "/pictures/{id}/{size}", operation_id = "read_picture", tag = "pictures",
-    params(
-        ("id" = String, Path, description = "`pic_…`"),
-        ("size" = String, Path, description = "The width in pixels, `160`, `480`, `960` or `1600`; or `preview`, with 1,200 × 630 pixels.")
-    ), responses(
-    (status = 200, description = "The picture.", content_type = "image/jpeg"),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Path((id, size)): Path<(String, String)>,
     headers: http::HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Raw>, Problem> {
     let id = parse_id(&id)?;
     let size = Size::parse(&size).ok_or_else(|| Problem::not_found("picture"))?;
     let get = |view: &dyn livedrop_domain::View| {
@@ -229,7 +185,7 @@ async fn confirm(
     request_id: &RequestId,
     id: PictureId,
     status: StatusCode,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Picture>, Problem> {
     let (file, index) = state.propose(request_id, Confirm { id }).await?;
     Ok(ApiResponse::json(status, &picture_shape(state, id, &file)).at(index))
 }

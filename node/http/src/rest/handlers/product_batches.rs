@@ -5,7 +5,6 @@ use futures_util::{StreamExt, stream};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::{AccountId, ProductId, products};
-use livedrop_proto::rest;
 use livedrop_proto::rest::product_batches::{BATCH_MAX, BatchItem, FailedItem, ProductBatch, ProductBatchResult};
 use livedrop_texts::text;
 
@@ -14,7 +13,6 @@ use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, list_of, requested_language};
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, error_codes, ids};
@@ -23,14 +21,6 @@ use crate::rest::{AppState, error_codes, ids};
 const CONCURRENCY: usize = 50;
 
 /// Create and change many products.
-///
-/// The body has at most 500 items and 1 MiB. Each item is carried out or refused on its own. After an error of the whole
-/// request, some may have been carried out: repeat it with the same `Idempotency-Key`.
-#[utoipa::path(post, path = "/v1/me/product_batches", operation_id = "apply_product_batch", tag = "products", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = ProductBatch, responses(
-    (status = 200, description = "The result of the batch.", body = ProductBatchResult),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn apply(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -38,7 +28,7 @@ pub async fn apply(
     context: Context,
     headers: HeaderMap,
     Json(ProductBatch { items, .. }): Json<ProductBatch>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<ProductBatchResult>, Problem> {
     if items.len() > BATCH_MAX {
         return Err(Problem::field("/items", list_of(BATCH_MAX)));
     }

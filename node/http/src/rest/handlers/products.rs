@@ -23,27 +23,22 @@ use crate::rest::error_codes;
 use crate::rest::ids;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{PageRequest, Paged};
 use crate::rest::problem::{Problem, input_detail, list_of};
-use crate::rest::response::{ApiResponse, JSON};
+use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::visibility::{Listing, Viewer, VisiblePage, ensure_insider, private, visible_page};
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 
 /// Create a product.
-#[utoipa::path(post, path = "/v1/products", operation_id = "create_product", tag = "products", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = models::NewProduct, responses(
-    (status = 201, description = "The product. `Location` has its URL.", body = models::Product),
-    Problems,
-))]
 pub async fn create(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<models::NewProduct>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Product>, Problem> {
     let command = checked_create(&state, creator_id, ids::product(state.now()), body)?;
     let (product, index) = idempotency.propose(&state, &context, creator_id, command).await?;
     let response = ApiResponse::json(StatusCode::CREATED, &product_shape(&product)).at(index);
@@ -52,19 +47,11 @@ pub async fn create(
 }
 
 /// Read a product, retired or not.
-///
-/// A draft is not found, except by its creator and operators.
-#[utoipa::path(get, path = "/v1/products/{id}", operation_id = "read_product", tag = "products", params(("id" = String, Path, description = "`prd_…`")), responses(
-    (status = 200, description = "The product.", body = models::Product),
-    (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Product>, Problem> {
     let id = parse_id(&id)?;
     let get = |view: &dyn View| {
         let Some(product) = products::get(view, id)? else { return Ok(None) };
@@ -83,22 +70,18 @@ pub async fn read(
         let body = state
             .body_cache
             .get_or_render(u128::from_be_bytes(id.bytes()), &etag(product.version), || product_shape(&product));
-        ApiResponse::from_bytes(StatusCode::OK, JSON, body)
+        ApiResponse::rendered(StatusCode::OK, body)
     });
     Ok(response.at(read.index))
 }
 
 /// List the published products, newest first.
-#[utoipa::path(get, path = "/v1/products", operation_id = "list_products", tag = "products", params(api::ListProducts), responses(
-    (status = 200, description = "A page.", body = rest::List<models::Product>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     Params(query): Params<api::ListProducts>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<models::Product>>, Problem> {
     let page_request = PageRequest::<ProductId>::new(query.limit, query.cursor.as_deref())?;
     let creator: Option<AccountId> = match &query.creator_id {
         Some(id) => Some(id.parse().map_err(|_| Problem::field("creator_id", text("field-account-id")))?),
@@ -128,16 +111,6 @@ pub async fn list(
 }
 
 /// Edit a product.
-///
-/// `If-Match` must have its current ETag.
-#[utoipa::path(patch, path = "/v1/products/{id}", operation_id = "edit_product", tag = "products", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`prd_…`"), ("If-Match" = String, Header, description = "The `ETag` of the version that was read.")),
-    request_body = models::ChangeProduct, responses(
-    (status = 200, description = "The changed product.", body = models::Product),
-    (status = 412, description = "`changed_since`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 428, description = "`if_match_required`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn edit(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -145,7 +118,7 @@ pub async fn edit(
     context: Context,
     headers: HeaderMap,
     Json(body): Json<models::ChangeProduct>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Product>, Problem> {
     let product_id = parse_id(&id)?;
     let expected_version = match if_match(&headers)? {
         Some(condition) => condition.version(current_version(&state, &headers, product_id)).await?,
@@ -159,20 +132,12 @@ pub async fn edit(
 }
 
 /// Retire a product.
-///
-/// It can no longer be changed or sold. Its drops and orders stay as they are, with the first of its pictures; the others
-/// are removed after a day.
-#[utoipa::path(delete, path = "/v1/products/{id}", tag = "products", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`prd_…`")), responses(
-    (status = 204, description = "Retired."),
-    Problems,
-))]
 pub async fn retire(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let command = Retire { product_id: parse_id(&id)?, creator_id };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
@@ -183,7 +148,7 @@ pub async fn list_with_retired(
     state: &AppState,
     creator: AccountId,
     paged: Paged<ProductId>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<models::Product>>, Problem> {
     const STEP: usize = 500;
     let (mut found, mut after) = (Vec::new(), paged.request.after);
     loop {

@@ -2,51 +2,38 @@
 
 use axum::extract::State;
 use http::HeaderMap;
+use livedrop_domain::View;
 use livedrop_domain::profiles::{self, LINK_MAX, LINKS_MAX, Profile, Set, TEXT_MAX};
-use livedrop_domain::{Feature, View};
+use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::pictures as api;
-use livedrop_proto::{input, rest};
 
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, input_detail, list_of};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency};
 
 /// Read the caller's public profile.
-#[utoipa::path(get, path = "/v1/me/profile", operation_id = "read_profile", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "The profile; empty before it is set.", body = api::Profile),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Profile>, Problem> {
     let get = |view: &dyn View| profiles::get(view, creator_id);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&profile_shape(read.value)).at(read.index))
 }
 
 /// Replace the caller's public profile.
-///
-/// Omitted fields are cleared.
-#[utoipa::path(put, path = "/v1/me/profile", operation_id = "set_profile", tag = "creators", security(("bearer" = [])), request_body = api::Profile, responses(
-    (status = 200, description = "The new profile.", body = api::Profile),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
     Json(body): Json<api::Profile>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Profiles)?;
+) -> Result<ApiResponse<api::Profile>, Problem> {
     let mut validator = Validator::default();
     let text = input::trim_invisible(&body.text).to_owned();
     validator.length(&text, 0..=TEXT_MAX, "/text");

@@ -23,7 +23,6 @@ pub use selection::SAME_REFERENCE_MAX;
 use super::orders::buyer_email;
 use crate::rest::body::parse_pairs;
 use crate::rest::middleware::identity::{Caller, Seller};
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{Cursor, PageRequest, Paged};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -73,23 +72,13 @@ impl Reader {
 }
 
 /// List or search the paid orders of all the caller's drops, newest first.
-///
-/// Free orders are included, unpaid ones are not. A page of a search may have fewer than `limit` entries although there
-/// is a next one.
-#[utoipa::path(get, path = "/v1/me/sales", operation_id = "list_sales", tag = "orders", security(("bearer" = [])),
-    params(Page, api::SalesQuery), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Sale>),
-    (status = 404, description = "`not_found`: the caller has no such drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     seller: Seller,
     caller: Caller,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::Sale>>, Problem> {
     let is_of_page = |pair: &&str| matches!(pair.split('=').next(), Some("limit" | "cursor" | "consistency"));
     let (page, query): (Vec<&str>, Vec<&str>) = uri.query().unwrap_or_default().split('&').partition(is_of_page);
     let (page, query): (Page, api::SalesQuery) = (parse_pairs(&page)?, parse_pairs(&query)?);
@@ -106,20 +95,12 @@ pub async fn list(
 }
 
 /// List the paid orders of the caller's drops that have changed since a cursor.
-///
-/// Without a cursor, all of them. An order is listed again, as it is then, after every change of it, its payment, its
-/// shipments, its address, or its buyer's name or email address. The cursor works on every node.
-#[utoipa::path(get, path = "/v1/me/sales/changes", operation_id = "list_sale_changes", tag = "orders", security(("bearer" = [])),
-    params(Page), responses(
-    (status = 200, description = "The changed orders.", body = api::SaleChanges),
-    Problems,
-))]
 pub async fn changes(
     State(state): State<AppState>,
     seller: Seller,
     caller: Caller,
     paged: Paged<ChangePosition>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::SaleChanges>, Problem> {
     let (reader, request) = (Reader::new(seller, &caller), &paged.request);
     let after = request.after.unwrap_or((0, NO_ORDER));
     let read = |view: &dyn View| {
@@ -138,19 +119,13 @@ pub async fn changes(
 }
 
 /// Read a paid order of one of the caller's drops.
-#[utoipa::path(get, path = "/v1/me/sales/{id}", operation_id = "read_sale", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 200, description = "The order.", body = api::Sale),
-    (status = 404, description = "`not_found`, also if it is not paid.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     seller: Seller,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Sale>, Problem> {
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     Ok(ApiResponse::ok(&read_one(&state, Reader::new(seller, &caller), parse_id(&id)?).await?).at(index))
 }

@@ -17,7 +17,6 @@ use crate::rest::AppState;
 use crate::rest::body::{Params, split_params};
 use crate::rest::consistency;
 use crate::rest::error_codes;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{PageRequest, next_link};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -36,18 +35,11 @@ const SUGGESTIONS: usize = 10;
 const SUGGESTED_FROM: usize = 20;
 
 /// Search products.
-///
-/// Results include the current or next drop of each product.
-#[utoipa::path(get, path = "/v1/search", operation_id = "search_products", tag = "products", params(api::SearchProducts, api::SearchAlso), responses(
-    (status = 200, description = "A page.", body = api::SearchPage),
-    (status = 503, description = "`search_rebuilding`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn find(
     State(state): State<AppState>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::SearchPage>, Problem> {
     let (query, also): (api::SearchProducts, api::SearchAlso) = split_params(&uri, "currency")?;
     let search = search_index(&state)?;
     let page_request = PageRequest::<SearchCursor>::new(query.limit, query.cursor.as_deref())?;
@@ -99,16 +91,11 @@ pub async fn find(
 }
 
 /// Suggest product names for a prefix.
-#[utoipa::path(get, path = "/v1/search/suggest", tag = "products", params(api::SuggestNames), responses(
-    (status = 200, description = "At most 10 names, best match first.", body = api::Suggestions),
-    (status = 503, description = "`search_rebuilding`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn suggest(
     State(state): State<AppState>,
     Params(query): Params<api::SuggestNames>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Suggestions>, Problem> {
     let search = search_index(&state)?;
     wait_indexed(&state, search, &headers, None).await?;
     let (found, indexed) = search.suggest(query.q, SUGGESTED_FROM).await?;

@@ -13,8 +13,7 @@ use data_encoding::BASE32_NOPAD;
 use http::HeaderMap;
 use livedrop_domain::accounts::{self, Account, MAIL_RESET_PAUSE_MS, Proof, SetSecondFactor, SignInMethods, Totp};
 use livedrop_domain::messaging::Kind;
-use livedrop_domain::{AccountId, Feature, Timestamp, View};
-use livedrop_proto::rest;
+use livedrop_domain::{AccountId, Timestamp, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::accounts::Session;
 use livedrop_proto::rest::passkeys as api;
@@ -26,23 +25,17 @@ use crate::auth::{KeyRing, Purpose, subject_of, totp};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, day};
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency, error_codes};
 use livedrop_workers::mail::links;
 
 /// Read how the caller can sign in.
-#[utoipa::path(get, path = "/v1/me/sign_in_methods", operation_id = "read_sign_in_methods", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "Passkeys, and whether there is a password, an authenticator app and two-factor authentication.", body = api::SignInMethods),
-    Problems,
-))]
 pub async fn methods(
     State(state): State<AppState>,
     caller: Caller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SecondFactor)?;
+) -> Result<ApiResponse<api::SignInMethods>, Problem> {
     consistency::wait_until_fresh(&state, &headers, None, Consistency::Local).await?;
     let (account, SignInMethods { passkeys, totp }) = load_methods(&state, caller.account_id()).await?;
     Ok(ApiResponse::ok(&api::SignInMethods {
@@ -54,15 +47,7 @@ pub async fn methods(
 }
 
 /// Start setting up an authenticator app.
-///
-/// Nothing is stored until `PUT` sends the secret back with the app's current code.
-#[utoipa::path(post, path = "/v1/me/authenticator_app", operation_id = "create_app_secret", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 200, description = "A secret for the app.", body = api::AppSecret),
-    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn new_app(State(state): State<AppState>, caller: Caller) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SecondFactor)?;
+pub async fn new_app(State(state): State<AppState>, caller: Caller) -> Result<ApiResponse<api::AppSecret>, Problem> {
     caller.ensure_recent(&state).await?;
     let (account, _) = load_methods(&state, caller.account_id()).await?;
     let secret = totp::new_secret();
@@ -71,21 +56,12 @@ pub async fn new_app(State(state): State<AppState>, caller: Caller) -> Result<Ap
 }
 
 /// Finish setting up an authenticator app.
-///
-/// It replaces the previous one. From now on, a password or an emailed code alone is not enough to sign in.
-#[utoipa::path(put, path = "/v1/me/authenticator_app", operation_id = "confirm_app", tag = "accounts", security(("bearer" = [])), request_body = api::ConfirmApp, responses(
-    (status = 204, description = "Two-factor authentication is on."),
-    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn confirm_app(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::ConfirmApp>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SecondFactor)?;
+) -> Result<ApiResponse<()>, Problem> {
     caller.ensure_recent(&state).await?;
     let secret = BASE32_NOPAD.decode(body.secret.as_bytes()).ok().and_then(|secret| secret.try_into().ok());
     let secret: [u8; 20] = secret.ok_or_else(|| Problem::field("/secret", text("field-app-secret")))?;
@@ -96,16 +72,11 @@ pub async fn confirm_app(
 }
 
 /// Turn on two-factor authentication.
-///
-/// From now on, signing in with a password or an emailed code also needs a passkey or an authenticator app.
-#[utoipa::path(put, path = "/v1/me/second_factor", operation_id = "require_second_factor", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 204, description = "Two-factor authentication is on."),
-    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: there is neither a passkey nor an app.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn require(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SecondFactor)?;
+pub async fn require(
+    State(state): State<AppState>,
+    caller: Caller,
+    context: Context,
+) -> Result<ApiResponse<()>, Problem> {
     caller.ensure_recent(&state).await?;
     let index = set(&state, &context, caller.account_id(), true, None).await.map_err(|problem| {
         let is_missing = *problem.code() == error_codes::NOT_FOUND;
@@ -115,38 +86,23 @@ pub async fn require(State(state): State<AppState>, caller: Caller, context: Con
 }
 
 /// Turn off two-factor authentication.
-///
-/// The authenticator app is removed. Passkeys stay.
-#[utoipa::path(delete, path = "/v1/me/second_factor", operation_id = "remove_second_factor", tag = "accounts", security(("bearer" = [])), responses(
-    (status = 204, description = "A password signs in."),
-    (status = 403, description = "`sign_in_again`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn remove(State(state): State<AppState>, caller: Caller, context: Context) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SecondFactor)?;
+pub async fn remove(
+    State(state): State<AppState>,
+    caller: Caller,
+    context: Context,
+) -> Result<ApiResponse<()>, Problem> {
     caller.ensure_recent(&state).await?;
     let index = set(&state, &context, caller.account_id(), false, None).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
 /// Complete a sign-in with the second factor.
-///
-/// Needs the ticket from the problem `second_factor_required`. Each code and each passkey assertion is valid once.
-#[utoipa::path(post, path = "/v1/sessions/by_second_factor", operation_id = "sign_in_by_second_factor", tag = "sessions", request_body = api::SecondFactor, responses(
-    (status = 201, description = "The session.", body = Session),
-    (status = 401, description = "`bad_credentials`: try again. `unauthenticated`: the ticket has expired, so sign in again.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 403, description = "`account_disabled`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many wrong codes.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn sign_in(
     State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<api::SecondFactor>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SecondFactor)?;
+) -> Result<ApiResponse<Session>, Problem> {
     let opened = match (body.code, body.passkey) {
         (Some(code), None) => {
             let code = parse_code(&code).ok_or_else(|| Problem::field("/code", text("field-app-code")))?;
@@ -179,7 +135,7 @@ async fn create_session_by_code(
     headers: &HeaderMap,
     Ticket { account, methods, .. }: Ticket,
     code: u32,
-) -> Result<Option<ApiResponse>, Problem> {
+) -> Result<Option<ApiResponse<Session>>, Problem> {
     let mut attempt = state.begin_second_step(account.id, context.client).await?;
     attempt.check_begins();
     let opened = match methods.totp.and_then(|app| totp::step_of(&app.secret, code, state.now())) {
@@ -211,7 +167,7 @@ async fn create_session_by_passkey(
     Ticket { account, methods, at, .. }: Ticket,
     ticket: &str,
     answer: &api::PasskeyAnswer,
-) -> Result<Option<ApiResponse>, Problem> {
+) -> Result<Option<ApiResponse<Session>>, Problem> {
     let party = state.ensure_relying_party()?;
     let answer = Answer::decode(answer).filter(|answer| answer.challenge == ticket);
     let proof = answer.and_then(|answer| answer.verify(party, &answer.passkey(methods)?, at, false));
@@ -222,22 +178,11 @@ async fn create_session_by_passkey(
 }
 
 /// Request an email that turns off two-factor authentication.
-///
-/// For owners who have lost their second factor: they need the password and the mailbox. A password that was reset by
-/// email is not accepted for three days.
-#[utoipa::path(post, path = "/v1/second_factor_resets", operation_id = "request_second_factor_reset", tag = "accounts", request_body = api::Ticket, responses(
-    (status = 202, description = "The account gets an email with a link, unless one was sent a moment ago."),
-    (status = 401, description = "`unauthenticated`: the ticket has expired.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the shop sends no email, or the password was not given or was just reset by email.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many emails were requested.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn request_reset(
     State(state): State<AppState>,
     context: Context,
     Json(body): Json<api::Ticket>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SecondFactor)?;
+) -> Result<ApiResponse<()>, Problem> {
     state.ensure_mail()?;
     let Ticket { account, first, .. } = Ticket::open(&state, &body.ticket).await?;
     if first == FirstStep::MailedCode {
@@ -254,19 +199,11 @@ pub async fn request_reset(
 }
 
 /// Turn off two-factor authentication with the link in an email.
-///
-/// The authenticator app is removed. Passkeys stay.
-#[utoipa::path(delete, path = "/v1/second_factor_resets/{token}", operation_id = "reset_second_factor", tag = "accounts",
-    params(("token" = String, Path, description = "The last part of the link.")), responses(
-    (status = 204, description = "A password signs in."),
-    (status = 404, description = "`not_found`: the link has expired.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn reset(
     State(state): State<AppState>,
     Path(token): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let account = open_link(&state, links::Purpose::LostFactor, &token).await?;
     let index = set(&state, &context, account.id, false, None).await?;
     Ok(ApiResponse::no_content().at(index))

@@ -2,52 +2,38 @@
 
 use axum::extract::State;
 use http::HeaderMap;
+use livedrop_domain::View;
 use livedrop_domain::messaging::{self, Channel, Channels, Kind, SetCreatorChannels};
-use livedrop_domain::{Feature, View};
+use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::studio::SellerAlerts;
-use livedrop_proto::rest::{self, Consistency};
 use livedrop_texts::text;
 
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency};
 
 /// Read which notifications about their own drops the caller gets.
-#[utoipa::path(get, path = "/v1/me/seller/alerts", operation_id = "read_seller_alerts", tag = "notifications", security(("bearer" = [])), responses(
-    (status = 200, description = "The enabled notifications; by default, all.", body = SellerAlerts),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Seller(creator): Seller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<SellerAlerts>, Problem> {
     let get = |view: &dyn View| messaging::channels(view, creator);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&shape(&read.value)).at(read.index))
 }
 
 /// Choose which notifications about their own drops the caller gets.
-///
-/// What is not listed is switched off. `PUT /v1/me/channels` does not change these.
-#[utoipa::path(put, path = "/v1/me/seller/alerts", operation_id = "set_seller_alerts", tag = "notifications", security(("bearer" = [])), request_body = SellerAlerts, responses(
-    (status = 200, description = "The enabled notifications.", body = SellerAlerts),
-    (status = 409, description = "`wrong_status`: the cluster is not at state version 4 yet.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set(
     State(state): State<AppState>,
     Seller(account_id): Seller,
     context: Context,
     Json(body): Json<SellerAlerts>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::CreatorAlerts)?;
+) -> Result<ApiResponse<SellerAlerts>, Problem> {
     let mut validator = Validator::default();
     let mail_off = switched_off(&mut validator, &body.mail, "/mail");
     let push_off = switched_off(&mut validator, &body.push, "/push");

@@ -3,40 +3,37 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::seller_details::{self, ADDRESS_MAX, NAME_MAX, PHONE_MAX, REGISTRATION_MAX, SellerDetails, Set};
-use livedrop_domain::{AccountId, Feature, View};
+use livedrop_domain::{AccountId, View};
+use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::seller_details as api;
-use livedrop_proto::{input, rest};
 use livedrop_texts::text;
 
 use super::accounts::validate_email;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency};
 
 /// Read the caller's seller details.
-#[utoipa::path(get, path = "/v1/me/seller_details", operation_id = "read_seller_details", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "The seller details.", body = api::SellerDetails),
-    (status = 404, description = "`not_found`: none were set.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::SellerDetails>, Problem> {
     let (details, index) = load(&state, &headers, creator_id).await?;
     let details = details.ok_or_else(|| Problem::missing("detail-no-seller-details").at(index))?;
     Ok(ApiResponse::ok(&details).at(index))
 }
 
 /// The details for the download of an account's data: null if there are none.
-pub async fn read_or_null(state: AppState, creator_id: AccountId) -> Result<ApiResponse, Problem> {
+pub async fn read_or_null(
+    state: AppState,
+    creator_id: AccountId,
+) -> Result<ApiResponse<Option<api::SellerDetails>>, Problem> {
     Ok(ApiResponse::ok(&load(&state, &HeaderMap::new(), creator_id).await?.0))
 }
 
@@ -51,21 +48,12 @@ async fn load(
 }
 
 /// Set the caller's seller details.
-///
-/// Drops copy them when they are scheduled, and when they are edited before they open. Drops that have opened keep
-/// their copy, but buyers' replies go to the new email address.
-#[utoipa::path(put, path = "/v1/me/seller_details", operation_id = "set_seller_details", tag = "creators", security(("bearer" = [])), request_body = api::NewSellerDetails, responses(
-    (status = 200, description = "The new seller details.", body = api::SellerDetails),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
     Json(body): Json<api::NewSellerDetails>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SellerDetails)?;
+) -> Result<ApiResponse<api::SellerDetails>, Problem> {
     let command = Set { creator_id, details: validate(&body)? };
     let (details, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::ok(&shape(&details)).at(index))

@@ -8,7 +8,6 @@ use livedrop_domain::sellers::{
     Position, REASON_MAX, Rejection,
 };
 use livedrop_domain::{AccountId, FatalError, Feature, View};
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::{Consistency, sellers as api};
 use livedrop_proto::{input, rest};
 use livedrop_texts::text;
@@ -17,7 +16,6 @@ use super::accounts::{load_account, validate_display_name};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::{Caller, Operator};
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{Cursor, Paged};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -45,11 +43,11 @@ impl From<&livedrop_config::Sellers> for SellerPolicy {
 }
 
 /// Read the caller's application to sell.
-#[utoipa::path(get, path = "/v1/me/seller_application", operation_id = "read_own_application", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "The application, or that there is none.", body = api::Application),
-    Problems,
-))]
-pub async fn own(State(state): State<AppState>, caller: Caller, headers: HeaderMap) -> Result<ApiResponse, Problem> {
+pub async fn own(
+    State(state): State<AppState>,
+    caller: Caller,
+    headers: HeaderMap,
+) -> Result<ApiResponse<api::Application>, Problem> {
     let account = load_account(&state, caller.account_id()).await?;
     let get = |view: &dyn View| sellers::seller(view, account.id);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
@@ -57,23 +55,12 @@ pub async fn own(State(state): State<AppState>, caller: Caller, headers: HeaderM
 }
 
 /// Apply to sell.
-///
-/// A buyer becomes a creator and keeps its orders. That ends its other sessions and its access token: refresh the
-/// session to get a token with the new role. In a shop that requires approval the application is then `pending`.
-///
-/// A pending application can be changed, and a declined one sent again. For an approved creator nothing changes.
-#[utoipa::path(put, path = "/v1/me/seller_application", operation_id = "apply_to_sell", tag = "creators", security(("bearer" = [])), request_body = api::NewApplication, responses(
-    (status = 200, description = "The application.", body = api::Application),
-    (status = 422, description = "`invalid_request`, also for the name of another creator or of the shop", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn apply(
     State(state): State<AppState>,
     caller: Caller,
     context: Context,
     Json(body): Json<api::NewApplication>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SellerApproval)?;
+) -> Result<ApiResponse<api::Application>, Problem> {
     let account_id = caller.account_id();
     let display_name = match body.display_name {
         Some(name) => name,
@@ -91,11 +78,11 @@ pub async fn apply(
 }
 
 /// List the applications that wait for a decision, oldest first.
-#[utoipa::path(get, path = "/v1/admin/seller_applications", operation_id = "list_applications", tag = "operations", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Application>),
-    Problems,
-))]
-pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<Position>) -> Result<ApiResponse, Problem> {
+pub async fn list(
+    State(state): State<AppState>,
+    _: Operator,
+    paged: Paged<Position>,
+) -> Result<ApiResponse<rest::List<api::Application>>, Problem> {
     let get = |view: &dyn View| {
         let mut found = Vec::new();
         for (id, application) in
@@ -112,34 +99,18 @@ pub async fn list(State(state): State<AppState>, _: Operator, paged: Paged<Posit
 }
 
 /// Read the application of any account.
-#[utoipa::path(get, path = "/v1/admin/seller_applications/{id}", operation_id = "read_application", tag = "operations", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 200, description = "The application, or that there is none.", body = api::Application),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     _: Operator,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Application>, Problem> {
     let (account, application) =
         load_applicant(&state, &headers, &id).await?.ok_or_else(|| Problem::not_found("account"))?;
     Ok(ApiResponse::ok(&application_shape(&state, &account, application)))
 }
 
 /// Approve or decline an application.
-///
-/// The applicant is told by email and in the studio. A declined application can still be approved. To stop an approved
-/// creator, take it down.
-#[utoipa::path(put, path = "/v1/admin/seller_applications/{id}/decision", operation_id = "decide_application", tag = "operations", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`usr_…`")), request_body = api::ApplicationDecision, responses(
-    (status = 200, description = "The application.", body = api::Application),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the creator is approved already, or another one has its name.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn decide(
     State(state): State<AppState>,
     Operator(by): Operator,
@@ -147,8 +118,7 @@ pub async fn decide(
     context: Context,
     headers: HeaderMap,
     Json(body): Json<api::ApplicationDecision>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SellerApproval)?;
+) -> Result<ApiResponse<api::Application>, Problem> {
     let (mut validator, shortest) = (Validator::default(), usize::from(!body.approved));
     let reason = checked_text(&mut validator, &body.reason.unwrap_or_default(), shortest..=REASON_MAX, "/reason");
     validator.finish()?;

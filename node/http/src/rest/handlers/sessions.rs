@@ -21,29 +21,19 @@ use crate::rest::body::Json;
 use crate::rest::context::{Context, RequestId};
 use crate::rest::middleware::idempotency::{self, IdempotencyKey, KeyDigest, propose_idempotent};
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::{ApiResponse, CommitInfo, IDEMPOTENCY_KEY};
 use crate::rest::{AppState, consistency, error_codes, ids};
 use livedrop_consensus::backend::read_state;
 
 /// Sign in.
-///
-/// With two-factor authentication, the problem `second_factor_required` has a `ticket` for the next request.
-#[utoipa::path(post, path = "/v1/sessions", tag = "sessions", params(WaitLimit), request_body = api::SignIn, responses(
-    (status = 201, description = "The session.", body = api::Session),
-    (status = 401, description = "`bad_credentials`, `second_factor_required`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    (status = 403, description = "`account_disabled`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many wrong passwords.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn sign_in(
     State(state): State<AppState>,
     wait_limit: WaitLimit,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<api::SignIn>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Session>, Problem> {
     match create_session(&state, &context, &headers, wait_limit, &body).await {
         // The password was changed, or all sessions were closed, during the check. Check again with the current state.
         Err(problem) if *problem.code() == error_codes::ACCOUNT_CHANGED => {
@@ -59,7 +49,7 @@ async fn create_session(
     headers: &HeaderMap,
     wait_limit: WaitLimit,
     body: &api::SignIn,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Session>, Problem> {
     let account = check_credentials(state, context, wait_limit, &body.email, body.password.clone()).await?;
     match open_session(state, context, headers, &account, |sign_in| sign_in).await {
         Ok(response) => Ok(response),
@@ -74,7 +64,7 @@ pub async fn open_session<C: TypedCommand<Reply = Session>>(
     headers: &HeaderMap,
     account: &Account,
     command: impl FnOnce(SignIn) -> C,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Session>, Problem> {
     let token = RefreshToken::generate(ids::session(state.now()));
     let ticket = state.auth.ticket(account.id, token.session_id);
     let command = command(SignIn {
@@ -124,13 +114,11 @@ pub fn device_name(headers: &HeaderMap) -> String {
 }
 
 /// Sign out.
-///
-/// The tokens of the session are rejected on every node from now on.
-#[utoipa::path(delete, path = "/v1/sessions/current", operation_id = "end_current_session", tag = "sessions", security(("bearer" = [])), responses(
-    (status = 204, description = "Signed out."),
-    Problems,
-))]
-pub async fn sign_out(State(state): State<AppState>, context: Context, caller: Caller) -> Result<ApiResponse, Problem> {
+pub async fn sign_out(
+    State(state): State<AppState>,
+    context: Context,
+    caller: Caller,
+) -> Result<ApiResponse<()>, Problem> {
     let session_id: SessionId = caller.0.session_id;
     let (_, index) = state.propose(&context.request_id, SignOut { session_id }).await?;
     state.auth.invalidate_session(session_id);
@@ -138,17 +126,11 @@ pub async fn sign_out(State(state): State<AppState>, context: Context, caller: C
 }
 
 /// Sign out everywhere.
-///
-/// The tokens of all sessions of the account are rejected on every node from now on.
-#[utoipa::path(delete, path = "/v1/sessions", tag = "sessions", security(("bearer" = [])), responses(
-    (status = 204, description = "Signed out everywhere."),
-    Problems,
-))]
 pub async fn sign_out_everywhere(
     State(state): State<AppState>,
     context: Context,
     caller: Caller,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let account_id = caller.account_id();
     let command = SignOutEverywhere { account_id, except: None };
     let (_, index) = state.propose(&context.request_id, command).await?;
@@ -157,11 +139,7 @@ pub async fn sign_out_everywhere(
 }
 
 /// Read the public keys of access tokens.
-#[utoipa::path(get, path = "/.well-known/jwks.json", tag = "sessions", responses(
-    (status = 200, description = "The keys.", body = api::Jwks),
-    Problems,
-))]
-pub async fn jwks(State(state): State<AppState>, context: Context) -> Result<ApiResponse, Problem> {
+pub async fn jwks(State(state): State<AppState>, context: Context) -> Result<ApiResponse<api::Jwks>, Problem> {
     let keys = signing_keys(&state, &context.request_id).await?.public().into_iter().map(jwk).collect();
     Ok(ApiResponse::ok(&api::Jwks { keys })
         .with(http::header::CACHE_CONTROL, http::HeaderValue::from_static("public, max-age=60")))
@@ -213,23 +191,12 @@ pub fn jwk(PublicKey { id, x }: PublicKey) -> api::Jwk {
 const REPLAY_WINDOW_MS: u64 = 60_000;
 
 /// Exchange a refresh token for a new pair of tokens.
-///
-/// A token that was used before closes its session. With an `Idempotency-Key`, the exchange can be repeated for a
-/// minute and returns the same refresh token.
-#[utoipa::path(post, path = "/v1/sessions/refresh", tag = "sessions",
-    params(("Idempotency-Key" = Option<String>, Header, min_length = 1, max_length = 255, description = "Generated by the client, and the same for every attempt of this exchange.")),
-    request_body = api::Refresh, responses(
-    (status = 200, description = "The new tokens.", body = api::Session),
-    (status = 401, description = "`unauthenticated`: the session has ended.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`idempotency_key_reused`: the key was used with another token.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn refresh(
     State(state): State<AppState>,
     context: Context,
     headers: HeaderMap,
     Json(body): Json<api::Refresh>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Session>, Problem> {
     let Some(presented) = RefreshToken::parse(&body.refresh_token) else {
         return Err(Problem::unauthenticated(text("detail-bad-refresh-token")));
     };

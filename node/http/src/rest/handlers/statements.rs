@@ -15,7 +15,6 @@ use livedrop_domain::messaging::{self, Keys};
 use livedrop_domain::{
     AccountId, AliasId, DropId, FatalError, Rejection, View, drops, event_log, idempotency_record, orders,
 };
-use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::accounts::Jwk;
 use livedrop_proto::rest::draws::{LatePurchase, Moment, ReadLatePurchase, Signed, Statement, StatementKind};
@@ -32,7 +31,6 @@ use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::required_key;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::{ApiResponse, JSON};
 use livedrop_consensus::backend::read_state;
@@ -104,12 +102,12 @@ impl AppState {
 
     /// A file for everybody, in JSON: see [`ApiResponse::file`]. A slow reader takes the place of none, since a part is
     /// made before it is sent.
-    pub(in crate::rest) fn public_file<S, F>(
+    pub(in crate::rest) fn public_file<T, S, F>(
         &self,
         name: &str,
         first: S,
         next: impl Fn(S) -> F + Send + Sync + 'static,
-    ) -> ApiResponse
+    ) -> ApiResponse<T>
     where
         S: Send + 'static,
         F: Future<Output = Result<(String, Option<S>), Problem>> + Send + 'static,
@@ -123,26 +121,17 @@ impl AppState {
             }
         };
         let policy = HeaderValue::from_static("public, max-age=10");
-        ApiResponse::file(JSON, name, first, next).with(header::CACHE_CONTROL, policy)
+        ApiResponse::file(JSON, name, first, next).declared_as().with(header::CACHE_CONTROL, policy)
     }
 }
 
 /// Ask for a signed statement that a purchase came too late.
-///
-/// Send the purchase again, with the same body and the same `Idempotency-Key`, within a day. Nothing is bought.
-#[utoipa::path(post, path = "/v1/statements", operation_id = "sign_sold_out", tag = "orders", security(("bearer" = [])),
-    params(("Idempotency-Key" = String, Header, min_length = 1, max_length = 255, description = "The key of the purchase.")),
-    request_body = PlaceOrder, responses(
-    (status = 200, description = "The statement.", body = Signed),
-    (status = 404, description = "`not_found`: no such purchase was refused as `sold_out`.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn sold_out(
     State(state): State<AppState>,
     caller: Caller,
     headers: HeaderMap,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Signed>, Problem> {
     let account_id = caller.account_id();
     let key = required_key(&headers, account_id, "POST", ORDERS_PATH, &context.body)?.into_domain(&state)?;
     let purchase: PlaceOrder = body::parse(&headers, &context.body)?;
@@ -177,30 +166,17 @@ pub async fn sold_out(
 }
 
 /// Read the public key of statements.
-///
-/// It never changes.
-#[utoipa::path(get, path = "/v1/statement_key", operation_id = "read_statement_key", tag = "orders", responses(
-    (status = 200, description = "The key.", body = Jwk),
-    Problems,
-))]
-pub async fn public_key(State(state): State<AppState>) -> Result<ApiResponse, Problem> {
+pub async fn public_key(State(state): State<AppState>) -> Result<ApiResponse<Jwk>, Problem> {
     let key = state.statement_key()?.public();
     Ok(ApiResponse::ok(&key).with(header::CACHE_CONTROL, HeaderValue::from_static("public, max-age=60")))
 }
 
 /// Read who bought last before a purchase that came too late, and what came back afterwards.
-#[utoipa::path(get, path = "/v1/drops/{id}/line", operation_id = "read_line", tag = "drops",
-    params(("id" = String, Path, description = "`drp_…`"), ReadLatePurchase), responses(
-    (status = 200, description = "Who came before, and what came back afterwards.", body = LatePurchase),
-    (status = 404, description = "`not_found`: no such drop, or one from before ledgers were kept.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`: the statement is not about a late purchase of this drop.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn late_purchase(
     State(state): State<AppState>,
     Path(id): Path<String>,
     Params(query): Params<ReadLatePurchase>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<LatePurchase>, Problem> {
     let drop_id = parse_id(&id)?;
     let statement = state.statement_key()?.open(&query.statement);
     let is_theirs = |claims: &Statement| claims.kind == StatementKind::SoldOut && claims.drop_id == drop_id.to_string();

@@ -4,36 +4,29 @@ use axum::extract::State;
 use http::{HeaderMap, HeaderName};
 use livedrop_domain::payments::{self, Command, Payment, Rejection as PaymentRejection, Stage};
 use livedrop_domain::{Feature, OrderId, Rejection, Request, connect};
-use livedrop_proto::rest;
 use livedrop_proto::rest::payments as api;
 use livedrop_texts::text;
 
 use crate::rest::context::Context;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::read_state;
+use livedrop_payments::gateway::{Gateway, GatewayError, IntentState};
+use livedrop_payments::signature::{SignatureError, StripeEvent};
+use livedrop_payments::{is_supported, steps};
 use livedrop_workers::doctor::WebhookKind;
-use livedrop_workers::payments::gateway::{Gateway, GatewayError, IntentState};
-use livedrop_workers::payments::signature::{SignatureError, StripeEvent};
-use livedrop_workers::payments::{is_supported, steps};
 
 const SIGNATURE: HeaderName = HeaderName::from_static("stripe-signature");
 /// How often a payment is read for one event, if it changes meanwhile.
 const REFRESHES_MAX: usize = 3;
 
 /// Receive a Stripe event.
-///
-/// It must be signed. Events about payments of this shop trigger a refresh of the payment. The response is sent
-/// afterwards, so that Stripe retries events that could not be handled.
-#[utoipa::path(post, path = "/v1/webhooks/stripe", tag = "webhooks", request_body = String, responses(
-    (status = 200, description = "The event was handled.", body = api::WebhookTaken),
-    (status = 400, description = "`bad_signature`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 503, description = "`no_quorum`, `gateway_unavailable`: Stripe should retry.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn take(State(state): State<AppState>, headers: HeaderMap, context: Context) -> Result<ApiResponse, Problem> {
+pub async fn take(
+    State(state): State<AppState>,
+    headers: HeaderMap,
+    context: Context,
+) -> Result<ApiResponse<api::WebhookTaken>, Problem> {
     let Some(stripe) = &state.stripe else {
         return Err(Problem::missing("detail-no-stripe"));
     };
@@ -47,20 +40,11 @@ pub async fn take(State(state): State<AppState>, headers: HeaderMap, context: Co
 }
 
 /// Receive a Stripe event of a creator's account.
-///
-/// It must be signed with a secret of the Connect endpoint. The account or its payment is then read at Stripe. Events of
-/// another mode, of unknown accounts, and about orders that are paid on another account are ignored.
-#[utoipa::path(post, path = "/v1/webhooks/stripe/connect", operation_id = "receive_connect_event", tag = "webhooks", request_body = String, responses(
-    (status = 200, description = "The event was handled.", body = api::WebhookTaken),
-    (status = 400, description = "`bad_signature`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 503, description = "`no_quorum`, `gateway_unavailable`: Stripe should retry.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn take_connect(
     State(state): State<AppState>,
     headers: HeaderMap,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::WebhookTaken>, Problem> {
     if !state.connect.takes_webhooks() {
         return Err(Problem::missing("detail-no-stripe"));
     }

@@ -5,9 +5,7 @@ use http::{HeaderMap, Uri};
 use livedrop_domain::orders::Order;
 use livedrop_domain::waitlist::{self, Join, Leave, Position, QUANTITY_MAX, WaitlistStatus};
 use livedrop_domain::{AccountId, DropId, FatalError, View, drops};
-use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_proto::rest::waitlist as api;
 
 use super::drops::parse_id;
@@ -17,31 +15,18 @@ use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::ids;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::ApiResponse;
 use livedrop_schema::format;
 
 /// Join the waitlist of a sold-out drop.
-///
-/// Units that become available are offered in the order of joining, as orders that are held for at least ten minutes;
-/// other buyers cannot buy them. Repeating the request keeps the position, and returns an open offer of the variant.
-#[utoipa::path(put, path = "/v1/drops/{id}/waitlist", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), request_body = api::JoinWaitlist, responses(
-    (status = 200, description = "The position or the open offer.", body = api::WaitlistPlace),
-    (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`units_available`, `already_waiting`, `limit_reached`, `mailbox_limit_reached`, `too_many_unpaid_holds`, `line_full`, `drop_ended`, `email_not_verified`, `draw_only`, `access_needed`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 425, description = "`drop_not_open`, with `opens_at`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn join(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<api::JoinWaitlist>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::WaitlistPlace>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let quantity = body.quantity.unwrap_or(1);
     if !(1..=QUANTITY_MAX).contains(&quantity) {
@@ -57,19 +42,13 @@ pub async fn join(
 }
 
 /// Read the caller's position on the waitlist, or the open offer.
-#[utoipa::path(get, path = "/v1/drops/{id}/waitlist", operation_id = "read_waitlist_place", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), ReadDrop), responses(
-    (status = 200, description = "The position or the open offer.", body = api::WaitlistPlace),
-    (status = 404, description = "`not_found`: not on the waitlist.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     uri: Uri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::WaitlistPlace>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let get = |view: &dyn View| read_place(view, drop_id, account_id);
     let read =
@@ -79,20 +58,12 @@ pub async fn read(
 }
 
 /// Leave the waitlist.
-///
-/// Has no effect if the caller is not on it. An open offer stays, and is cancelled like any order.
-#[utoipa::path(delete, path = "/v1/drops/{id}/waitlist", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 204, description = "The account is not on the waitlist."),
-    (status = 404, description = "`not_found`: the id is invalid.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn leave(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let command = Leave { drop_id: parse_id(&id)?, account_id: caller.account_id() };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))

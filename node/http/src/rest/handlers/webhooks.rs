@@ -21,7 +21,6 @@ use crate::rest::ids;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::{Caller, Seller};
 use crate::rest::middleware::rights;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, list_of};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -35,21 +34,13 @@ const KEEP_OLD_SECONDS_MAX: u64 = 604_800;
 const KEEP_OLD_SECONDS: u64 = 86_400;
 
 /// Create a webhook endpoint.
-///
-/// The response contains the signing secret, which is shown only once.
-#[utoipa::path(post, path = "/v1/webhook_endpoints", operation_id = "create_webhook_endpoint", tag = "webhooks", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::NewWebhookEndpoint, responses(
-    (status = 201, description = "The endpoint, with its secret.", body = api::WebhookEndpoint),
-    (status = 409, description = "`too_many_endpoints`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn create(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<api::NewWebhookEndpoint>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::WebhookEndpoint>, Problem> {
     let api::NewWebhookEndpoint { url, events, format } = body;
     let url = with_ascii_host(&url).into_owned();
     validate(&state, Some(&url), Some(&events))?;
@@ -69,16 +60,12 @@ pub async fn create(
 }
 
 /// List the caller's webhook endpoints, oldest first.
-#[utoipa::path(get, path = "/v1/webhook_endpoints", operation_id = "list_webhook_endpoints", tag = "webhooks", security(("bearer" = [])), responses(
-    (status = 200, description = "All endpoints.", body = rest::List<api::WebhookEndpoint>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     caller: Caller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::WebhookEndpoint>>, Problem> {
     let get = |view: &dyn View| webhooks::endpoints(view, creator_id);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let items: Vec<_> = read.value.iter().map(|endpoint| endpoint_shape_for(&caller, endpoint)).collect();
@@ -86,19 +73,13 @@ pub async fn list(
 }
 
 /// Read a webhook endpoint.
-#[utoipa::path(get, path = "/v1/webhook_endpoints/{id}", operation_id = "read_webhook_endpoint", tag = "webhooks", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`whk_…`")), responses(
-    (status = 200, description = "The endpoint.", body = api::WebhookEndpoint),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::WebhookEndpoint>, Problem> {
     let id = parse(&id)?;
     let get = |view: &dyn View| webhooks::endpoint(view, creator_id, id);
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
@@ -107,20 +88,13 @@ pub async fn read(
 }
 
 /// Edit, enable or disable a webhook endpoint.
-#[utoipa::path(patch, path = "/v1/webhook_endpoints/{id}", operation_id = "edit_webhook_endpoint", tag = "webhooks", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`whk_…`")), request_body = api::EditWebhookEndpoint, responses(
-    (status = 200, description = "The changed endpoint.", body = api::WebhookEndpoint),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn edit(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<api::EditWebhookEndpoint>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::WebhookEndpoint>, Problem> {
     let endpoint_id = parse(&id)?;
     let api::EditWebhookEndpoint { url, events, enabled } = body;
     let url = url.map(|url| with_ascii_host(&url).into_owned());
@@ -131,32 +105,18 @@ pub async fn edit(
 }
 
 /// Delete a webhook endpoint and its pending deliveries.
-#[utoipa::path(delete, path = "/v1/webhook_endpoints/{id}", tag = "webhooks", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`whk_…`")), responses(
-    (status = 204, description = "The endpoint was deleted."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn delete(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let command = webhooks::Delete { endpoint_id: parse(&id)?, creator_id };
     let (_, index) = state.propose(&context.request_id, command).await?;
     Ok(ApiResponse::no_content().at(index))
 }
 
 /// Rotate the signing secret.
-///
-/// For a while, deliveries are signed with both secrets, so that none is rejected during the change.
-#[utoipa::path(post, path = "/v1/webhook_endpoints/{id}/rotate", operation_id = "rotate_webhook_secret", tag = "webhooks", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`whk_…`"), OptionalIdempotencyKey), request_body = api::RotateWebhookSecret, responses(
-    (status = 200, description = "The endpoint, with its new secret.", body = api::WebhookEndpoint),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn rotate(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -164,7 +124,7 @@ pub async fn rotate(
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<api::RotateWebhookSecret>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::WebhookEndpoint>, Problem> {
     let (endpoint_id, secret) = (parse(&id)?, SecretBytes(ids::secret()));
     let seconds = body.keep_old_seconds.unwrap_or(KEEP_OLD_SECONDS);
     let mut validator = Validator::default();

@@ -7,9 +7,8 @@ use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders::{self, Order};
 use livedrop_domain::withdrawals::{self, Notice, RETENTION_DAYS, Revoke, Submit};
-use livedrop_domain::{Feature, OrderId, Timestamp, View, accounts, sales};
+use livedrop_domain::{OrderId, Timestamp, View, accounts, sales};
 use livedrop_proto::input::trim_invisible;
-use livedrop_proto::rest;
 use livedrop_proto::rest::order_reference::{order_reference, parse_reference};
 use livedrop_proto::rest::withdrawals::{self as api, NAME_MAX};
 use livedrop_schema::format;
@@ -20,30 +19,17 @@ use super::delivery::read_order;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, error_codes};
 
 /// Withdraw from the contract of an order.
-///
-/// No account is needed, and the response is the same whether or not the order exists. If it was bought, it gets a
-/// `withdrawn_at`, the buyer's account gets an acknowledgement by email, and the creator is notified and refunds. No
-/// notice is refused as late. While an order has a notice, further ones change nothing.
-#[utoipa::path(post, path = "/v1/withdrawal_notices", operation_id = "create_withdrawal_notice", tag = "orders",
-    request_body = api::NewWithdrawalNotice, responses(
-    (status = 202, description = "What was received, and when.", body = api::WithdrawalNotice),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn create(
     State(state): State<AppState>,
     context: Context,
     Json(body): Json<api::NewWithdrawalNotice>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::WithdrawalNotices)?;
+) -> Result<ApiResponse<api::WithdrawalNotice>, Problem> {
     let mut validator = Validator::default();
     let name = trim_invisible(&body.name);
     validator.line(name, 1..=NAME_MAX, "/name");
@@ -104,20 +90,12 @@ async fn find_order(state: &AppState, reference: u64, email: &str) -> Result<Ord
 }
 
 /// Read the withdrawal notice of an order.
-///
-/// Only for the buyer, the creator of the drop and operators.
-#[utoipa::path(get, path = "/v1/orders/{id}/withdrawal_notice", operation_id = "read_withdrawal_notice", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 200, description = "The notice.", body = api::WithdrawalNotice),
-    (status = 404, description = "`not_found`: there is no such order, or it has no notice.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::WithdrawalNotice>, Problem> {
     let get = |view: &dyn View, order: &Order| withdrawals::get(view, order.id);
     let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
     let notice = decrypt(&state, &order, stored).await?;
@@ -125,23 +103,12 @@ pub async fn read(
 }
 
 /// Revoke the withdrawal notice of an order.
-///
-/// Only for the buyer, who may not have sent it. The creator is notified.
-#[utoipa::path(delete, path = "/v1/orders/{id}/withdrawal_notice", operation_id = "revoke_withdrawal_notice", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 204, description = "The order has no notice."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the order is being refunded, was refunded, or its payment failed.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn revoke(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::WithdrawalNotices)?;
+) -> Result<ApiResponse<()>, Problem> {
     let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
     state.count_mail_request(context.client).await?;
     let command = Revoke { order_id, buyer_id: caller.account_id(), creator_mail_id: state.new_mail_id() };

@@ -6,7 +6,7 @@
 //!  everything else ───────────────► none
 //! ```
 //!
-//! A route declares that its reads are public with [`Policy::cors_any_origin`].
+//! A route declares that its reads are public with `cors_any_origin`.
 //!
 //! No answer ever allows cookies, so passwords and sessions work on the shop's own pages only.
 
@@ -71,7 +71,7 @@ impl CrossOrigin {
 }
 
 /// The answer to a browser that asks what a page of another site may send.
-pub fn preflight(state: &AppState, headers: &HeaderMap) -> ApiResponse {
+pub fn preflight(state: &AppState, headers: &HeaderMap) -> ApiResponse<()> {
     let answer = ApiResponse::no_content().with(VARY, BY_ORIGIN);
     match headers.get(ORIGIN).filter(|origin| is_site(state, origin)) {
         None => answer,

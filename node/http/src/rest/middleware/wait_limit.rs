@@ -6,7 +6,6 @@ use std::time::Duration;
 use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{HeaderMap, HeaderName};
-use utoipa::IntoParams;
 use utoipa::openapi::Required;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::openapi::schema::{ObjectBuilder, Type};
@@ -47,15 +46,14 @@ fn preferred_wait(headers: &HeaderMap) -> Option<u64> {
     Some(seconds.min(WAIT_MAX_S))
 }
 
-impl IntoParams for WaitLimit {
-    fn into_params(_: impl Fn() -> Option<ParameterIn>) -> Vec<Parameter> {
-        let about = "`wait=60` waits up to a minute while many others sign in, instead of a few seconds. Beyond that, \
-                     or if too many are waiting, the response is 503 `overloaded`, and `Retry-After` estimates the \
-                     wait.";
-        let schema = ObjectBuilder::new().schema_type(Type::String);
-        let prefer = ParameterBuilder::new().name("Prefer").parameter_in(ParameterIn::Header);
-        vec![prefer.required(Required::False).description(Some(about)).schema(Some(schema)).build()]
-    }
+/// The header of [`WaitLimit`] in the OpenAPI document.
+pub fn parameter() -> Parameter {
+    let about = "`wait=60` waits up to a minute while many others sign in, instead of a few seconds. Beyond that, \
+                 or if too many are waiting, the response is 503 `overloaded`, and `Retry-After` estimates the \
+                 wait.";
+    let schema = ObjectBuilder::new().schema_type(Type::String);
+    let prefer = ParameterBuilder::new().name("Prefer").parameter_in(ParameterIn::Header);
+    prefer.required(Required::False).description(Some(about)).schema(Some(schema)).build()
 }
 
 #[cfg(test)]

@@ -20,52 +20,6 @@ pub struct Policy {
     pub skips_host_check: bool,
 }
 
-impl Policy {
-    /// Opens the route to API keys with this scope.
-    pub fn scope(&mut self, scope: Right) -> &mut Self {
-        self.scope = Some(scope);
-        self
-    }
-
-    /// Accepts larger bodies than the configured limit.
-    pub fn body_limit(&mut self, limit: BodyLimit) -> &mut Self {
-        self.body_limit = limit;
-        self
-    }
-
-    /// Lets pages of every origin read the responses to `GET` requests without a token, including a 401, and the
-    /// responses that shared caches may store.
-    pub fn cors_any_origin(&mut self) -> &mut Self {
-        self.allows_any_origin = true;
-        self
-    }
-
-    /// Declares what requests may wait for, so that they are not logged as slow.
-    pub fn wait(&mut self, wait: Wait) -> &mut Self {
-        self.wait = wait;
-        self
-    }
-
-    /// Declares server-sent events. A browser that is refused temporarily gets a stream that tells it when to retry.
-    pub fn event_stream(&mut self) -> &mut Self {
-        self.is_event_stream = true;
-        self
-    }
-
-    /// Counts requests towards no rate limit.
-    pub fn no_rate_limit(&mut self) -> &mut Self {
-        self.skips_rate_limit = true;
-        self
-    }
-
-    /// Declares that load balancers and monitoring poll the route. It has no rate limit, and needs no `Host` header,
-    /// which the health checks of some load balancers omit.
-    pub fn probe(&mut self) -> &mut Self {
-        self.skips_host_check = true;
-        self.no_rate_limit()
-    }
-}
-
 /// What a body may contain, which decides its maximum size.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum BodyLimit {

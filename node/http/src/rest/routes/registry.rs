@@ -1,78 +1,88 @@
 //! Collects the routes into the router, the OpenAPI document and the table of policies.
 
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use axum::Router;
+use axum::routing::{MethodFilter, on};
 use bytes::Bytes;
 use http::Method;
-use utoipa::openapi::path::Paths;
-use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouter};
+use livedrop_proto::rest::operations::signature::{Described, Signature};
 
-use super::{Policy, RouteTable};
+use super::RouteTable;
+use super::arguments::Requirement;
+use super::declaration::Declaration;
+use super::handler::{Arguments, Endpoint, ErasedHandler, Handler, Responds, erase};
 use crate::rest::{AppState, openapi};
 
 /// The routes with what is generated from them.
 pub struct Routes {
     pub router: Router<AppState>,
     pub table: RouteTable,
-    /// Rendered when it is first read.
+    /// Built when it is first read.
     pub openapi_json: LazyLock<Bytes, Box<dyn FnOnce() -> Bytes + Send>>,
 }
 
 /// The routes that are registered so far.
+#[derive(Default)]
 pub struct Registry {
-    router: OpenApiRouter<AppState>,
-    table: RouteTable,
+    routes: Vec<(Target, Declaration)>,
+}
+
+enum Target {
+    Operation(&'static Signature, ErasedHandler),
+    Unrouted(&'static Signature),
+    Page(Method, &'static str),
 }
 
 impl Registry {
-    pub fn new() -> Self {
-        Registry { router: openapi::router(), table: RouteTable::default() }
+    /// Registers the handler of an operation, as in `add::<op::ReadDrop, _>(drops::read)`. Its response, and the body
+    /// and query that it extracts, must be those of the operation.
+    pub fn add<O: Described, A: Arguments<O>>(
+        &mut self,
+        handler: impl Handler<A, Output: Responds<O::Response>>,
+    ) -> &mut Declaration {
+        self.push(Target::Operation(O::SIGNATURE, erase(handler)), A::REQUIREMENTS)
     }
 
-    /// Registers `routes!(handler)` with the default policy, and returns the policy for changes.
-    ///
-    /// # Panics
-    ///
-    /// If `route` has several handlers or methods: each needs a policy of its own.
-    pub fn add(&mut self, route: UtoipaMethodRouter<AppState>) -> &mut Policy {
-        let (_, paths, _) = &route;
-        let (method, template) = only_operation(paths);
-        self.router = std::mem::take(&mut self.router).routes(route);
-        self.table.add_operation(method, &template)
+    /// Only documents an operation. The router cannot match a suffix after a path parameter, so the route without the
+    /// suffix serves it, with that route's policy.
+    pub fn unrouted<O: Described>(&mut self) -> &mut Declaration {
+        self.push(Target::Unrouted(O::SIGNATURE), &[])
     }
 
-    /// Returns the policy of a page for changes.
-    pub fn page(&mut self, method: Method, template: &str) -> &mut Policy {
-        self.table.add_page(method, template)
+    /// Only sets the policy of a page.
+    pub fn page(&mut self, method: Method, template: &'static str) -> &mut Declaration {
+        self.push(Target::Page(method, template), &[])
+    }
+
+    fn push(&mut self, target: Target, requirements: &[Requirement]) -> &mut Declaration {
+        self.routes.push((target, Declaration::new(requirements)));
+        &mut self.routes.last_mut().expect("it was just added").1
     }
 
     pub fn finish(self) -> Routes {
-        let (router, document) = self.router.split_for_parts();
-        Routes {
-            router: openapi::with_swagger_ui(router),
-            table: self.table,
-            openapi_json: LazyLock::new(Box::new(|| openapi::to_json(document))),
-        }
-    }
-}
-
-/// The method and path template of the one operation in `paths`.
-fn only_operation(paths: &Paths) -> (Method, String) {
-    let mut operations = Vec::new();
-    for (template, item) in &paths.paths {
-        for (method, operation) in [
-            (Method::GET, &item.get),
-            (Method::POST, &item.post),
-            (Method::PUT, &item.put),
-            (Method::PATCH, &item.patch),
-            (Method::DELETE, &item.delete),
-        ] {
-            if operation.is_some() {
-                operations.push((method, template.clone()));
+        let mut router = Router::new();
+        let mut table = RouteTable::default();
+        let mut documented = Vec::new();
+        for (target, Declaration { policy, feature, docs }) in self.routes {
+            assert!(feature.is_none() || matches!(target, Target::Operation(..)), "`needs` requires a handler");
+            match target {
+                Target::Operation(signature, handler) => {
+                    let definition = &signature.definition;
+                    let method = MethodFilter::try_from(definition.method.clone()).expect("a standard method");
+                    let endpoint = Endpoint { handler: Arc::new(handler), feature };
+                    router = router.route(definition.path, on(method, endpoint));
+                    table.add_operation(definition.method.clone(), definition.path, policy);
+                    documented.push((signature, docs));
+                }
+                Target::Unrouted(signature) => documented.push((signature, docs)),
+                Target::Page(method, template) => table.add_page(method, template, policy),
             }
         }
+        Routes {
+            router: openapi::with_swagger_ui(router),
+            table,
+            openapi_json: LazyLock::new(Box::new(move || openapi::to_json(&documented))),
+        }
     }
-    assert_eq!(operations.len(), 1, "register one operation at a time: {operations:?}");
-    operations.remove(0)
 }

@@ -28,15 +28,15 @@ pub struct Route {
 }
 
 impl RouteTable {
-    pub(super) fn add_operation(&mut self, method: Method, template: &str) -> &mut Policy {
-        self.add(method, template, false)
+    pub(super) fn add_operation(&mut self, method: Method, template: &str, policy: Policy) {
+        self.add(method, template, false, policy);
     }
 
-    pub(super) fn add_page(&mut self, method: Method, template: &str) -> &mut Policy {
-        self.add(method, template, true)
+    pub(super) fn add_page(&mut self, method: Method, template: &str, policy: Policy) {
+        self.add(method, template, true, policy);
     }
 
-    fn add(&mut self, method: Method, template: &str, is_page: bool) -> &mut Policy {
+    fn add(&mut self, method: Method, template: &str, is_page: bool, policy: Policy) {
         let index = self.index_of(template).unwrap_or_else(|| {
             self.matcher.insert(template, self.paths.len()).expect("the path conflicts with no other");
             self.paths.push(PathPolicies { template: template.to_owned(), is_page, by_method: Vec::new() });
@@ -44,8 +44,7 @@ impl RouteTable {
         });
         let by_method = &mut self.paths[index].by_method;
         assert!(by_method.iter().all(|(known, _)| *known != method), "{method} {template} is registered twice");
-        by_method.push((method, Policy::default()));
-        &mut by_method.last_mut().expect("it was just added").1
+        by_method.push((method, policy));
     }
 
     /// The route of a request. An unknown path or method has the default policy.
@@ -92,11 +91,12 @@ mod tests {
     use super::*;
 
     fn table() -> RouteTable {
+        let with_scope = |scope| Policy { scope: Some(scope), ..Policy::default() };
         let mut table = RouteTable::default();
-        table.add_operation(Method::GET, "/things/{id}").scope(Right::Read);
-        table.add_operation(Method::PATCH, "/things/{id}").scope(Right::Sell);
-        table.add_operation(Method::DELETE, "/things/{id}");
-        table.add_page(Method::GET, "/live").event_stream();
+        table.add_operation(Method::GET, "/things/{id}", with_scope(Right::Read));
+        table.add_operation(Method::PATCH, "/things/{id}", with_scope(Right::Sell));
+        table.add_operation(Method::DELETE, "/things/{id}", Policy::default());
+        table.add_page(Method::GET, "/live", Policy::default());
         table
     }
 

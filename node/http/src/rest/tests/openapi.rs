@@ -82,7 +82,7 @@ async fn client_generators_accept_the_document() {
 #[tokio::test]
 async fn creating_operations_accept_an_idempotency_key() {
     /// Operations that are idempotent by themselves, or whose repetition does no harm.
-    const HARMLESS: [&str; 37] = [
+    const HARMLESS: &[&str] = &[
         "/v1/admin/mail/bounces",
         "/v1/admin/creators/{id}/payouts/{number}/void",
         "/v1/drops/{id}/refunds",

@@ -14,8 +14,8 @@ use crate::auth::ApiKeyToken;
 use crate::rest::middleware::rights;
 use livedrop_consensus::raft::OperatorAuth;
 
-/// Routes that need a token and that no key may use, besides those of operators.
-const CLOSED: [&str; 51] = [
+/// Routes that must never get a scope, besides those of operators. A new route is closed without being listed.
+const CLOSED: &[&str] = &[
     "PATCH /v1/me",
     "DELETE /v1/me",
     "GET /v1/me/data",
@@ -106,14 +106,12 @@ fn needed(route: &str) -> Option<Right> {
 }
 
 #[tokio::test]
-async fn every_route_needs_a_right_or_is_closed_to_keys() {
-    for route in guarded_routes(&Node::new()).await {
-        let is_closed = CLOSED.contains(&&route[..]) || route.contains(" /v1/admin/");
-        assert_ne!(
-            needed(&route).is_some(),
-            is_closed,
-            "{route}: give it a scope in rest/routes.rs, or add it to the list above"
-        );
+async fn routes_for_people_stay_closed_to_keys() {
+    let routes = guarded_routes(&Node::new()).await;
+    let of_operators = routes.iter().map(String::as_str).filter(|route| route.contains(" /v1/admin/"));
+    for route in of_operators.chain(CLOSED.iter().copied()) {
+        assert!(routes.iter().any(|guarded| guarded == route), "{route} needs a token");
+        assert_eq!(needed(route), None, "{route}");
     }
 }
 

@@ -18,7 +18,6 @@ use crate::rest::context::Context;
 use crate::rest::handlers::abuse_reports::{checked_paragraphs, seal};
 use crate::rest::handlers::takedowns::ground_of;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::PageRequest;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -26,20 +25,13 @@ use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency};
 
 /// List abuse reports, newest first.
-///
-/// Only open ones, unless `include_decided` is true.
-#[utoipa::path(get, path = "/v1/admin/abuse_reports", operation_id = "list_abuse_reports", tag = "reports", security(("bearer" = [])),
-    params(api::ListAbuseReports), responses(
-    (status = 200, description = "A page.", body = rest::List<api::AbuseReport>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     _: Operator,
     Params(query): Params<api::ListAbuseReports>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::AbuseReport>>, Problem> {
     let page = PageRequest::<ReportId>::new(query.limit, query.cursor.as_deref())?;
     let list = if query.include_decided == Some(true) { reports::list } else { reports::list_open };
     let get = |view: &dyn View| list(view, page.after, page.fetch_limit());
@@ -52,35 +44,17 @@ pub async fn list(
 }
 
 /// Read an abuse report.
-#[utoipa::path(get, path = "/v1/admin/abuse_reports/{id}", operation_id = "read_abuse_report", tag = "reports", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`rpt_…`")), responses(
-    (status = 200, description = "The report.", body = api::AbuseReport),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     _: Operator,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::AbuseReport>, Problem> {
     let (report, index) = load(&state, &headers, &id).await?;
     Ok(ApiResponse::ok(&report_shape(&state, &report).await?).at(index))
 }
 
 /// Decide an abuse report.
-///
-/// `take_down` takes a drop, product or creator down in the same step; one that is down already keeps its reason. The
-/// reporter gets the decision, its reason and the means of redress by email. Repeating an action changes nothing. A
-/// dismissed report can still lead to a takedown.
-#[utoipa::path(put, path = "/v1/admin/abuse_reports/{id}/decision", operation_id = "decide_abuse_report", tag = "reports", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`rpt_…`")), request_body = api::ReportDecision, responses(
-    (status = 200, description = "The decided report.", body = api::AbuseReport),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: it led to a takedown, and cannot be dismissed.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn decide(
     State(state): State<AppState>,
     Operator(by): Operator,
@@ -88,7 +62,7 @@ pub async fn decide(
     context: Context,
     headers: HeaderMap,
     Json(body): Json<api::ReportDecision>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::AbuseReport>, Problem> {
     let (report, _) = load(&state, &headers, &id).await?;
     let mut details = decrypt(&state, &report).await?;
     let mut validator = Validator::default();

@@ -5,7 +5,7 @@ use http::HeaderMap;
 use livedrop_domain::accounts::{
     self, Account, ChangePassword, Disable, Enable, Role, SetRole, SetSecondFactor, SignOutEverywhere,
 };
-use livedrop_domain::{AccountId, Feature, OrderId, TypedCommand, View};
+use livedrop_domain::{AccountId, OrderId, TypedCommand, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts as accounts_shape;
 use livedrop_proto::rest::admin as api;
@@ -21,7 +21,6 @@ use crate::rest::handlers::accounts::{NewAccount, hash_password, register};
 use crate::rest::handlers::own_account::close_account;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{PageRequest, Paged};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -30,34 +29,25 @@ use livedrop_schema::format;
 use livedrop_schema::order_json::embedded_order;
 
 /// Create an account with any role.
-#[utoipa::path(post, path = "/v1/admin/accounts", operation_id = "create_any_account", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = api::AdminCreateAccount, responses(
-    (status = 201, description = "The account.", body = accounts_shape::Account),
-    (status = 409, description = "`email_taken`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn create(
     State(state): State<AppState>,
     Operator(by): Operator,
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<api::AdminCreateAccount>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<accounts_shape::Account>, Problem> {
     let api::AdminCreateAccount { email, password, display_name, role } = body;
     let new = NewAccount { email, password, display_name, role: role_of(role), language: None };
     register(&state, &context, context.wait_limit(), Some(by), idempotency, new).await
 }
 
 /// List all accounts, oldest first.
-#[utoipa::path(get, path = "/v1/admin/accounts", tag = "operations", security(("bearer" = [])), params(Page, WithEmail), responses(
-    (status = 200, description = "A page.", body = rest::List<api::AdminAccount>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     _: Operator,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::AdminAccount>>, Problem> {
     let (page, WithEmail { email, .. }): (Page, _) = split_params(&uri, "email")?;
     let request = PageRequest::<AccountId>::new(page.limit, page.cursor.as_deref())?;
     let get = |view: &dyn View| match &email {
@@ -70,70 +60,50 @@ pub async fn list(
 }
 
 /// List the orders of any account, newest first.
-#[utoipa::path(get, path = "/v1/admin/accounts/{id}/orders", operation_id = "list_account_orders", tag = "operations", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`usr_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<rest::models::Order>),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn orders(
     State(state): State<AppState>,
     _: Operator,
     Path(id): Path<String>,
     paged: Paged<OrderId>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<rest::models::Order>>, Problem> {
     let buyer = find_account(&state, &id).await?.id;
     let (after, limit) = (paged.request.after, paged.request.fetch_limit());
     let read = paged.read(&state, |view| livedrop_domain::orders::of_buyer(view, buyer, after, limit)).await?;
     let found = read.value.iter().map(|order| (order.id, embedded_order(order, None))).collect();
-    Ok(paged.respond(found).at(read.index))
+    Ok(paged.respond(found).declared_as().at(read.index))
 }
 
 /// Read an account.
-#[utoipa::path(get, path = "/v1/admin/accounts/{id}", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 200, description = "The account.", body = api::AdminAccount),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn read(State(state): State<AppState>, _: Operator, Path(id): Path<String>) -> Result<ApiResponse, Problem> {
+pub async fn read(
+    State(state): State<AppState>,
+    _: Operator,
+    Path(id): Path<String>,
+) -> Result<ApiResponse<api::AdminAccount>, Problem> {
     state.backend.linearizable().await?;
     let account = find_account(&state, &id).await?;
     Ok(ApiResponse::ok(&account_shape(&account)))
 }
 
 /// Change the role of an account.
-///
-/// Closes its sessions, unless it has the role already. A creator who loses the role is taken down until it gets it back.
-#[utoipa::path(put, path = "/v1/admin/accounts/{id}/role", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), request_body = api::SetRole, responses(
-    (status = 200, description = "The changed account.", body = api::AdminAccount),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set_role(
     State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
     Json(body): Json<api::SetRole>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::AdminAccount>, Problem> {
     let (account_id, role) = (find_open_account(&state, &id).await?.id, role_of(body.role));
     change_response(&state, &context, &operator, SetRole { account_id, role }).await
 }
 
 /// Set a new password and close all sessions of an account.
-#[utoipa::path(put, path = "/v1/admin/accounts/{id}/password", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), request_body = api::SetPassword, responses(
-    (status = 204, description = "Changed."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`, `weak_password`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set_password(
     State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
     Json(body): Json<api::SetPassword>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let mut validator = Validator::default();
     validator.length(&body.password, PASSWORD_LENGTH, "/password");
     validator.finish()?;
@@ -149,21 +119,12 @@ pub async fn set_password(
 }
 
 /// Turn off two-factor authentication for an account.
-///
-/// For owners who have lost their second factor. The authenticator app is removed, and passkeys stay. The owner is
-/// notified by email.
-#[utoipa::path(delete, path = "/v1/admin/accounts/{id}/second_factor", operation_id = "remove_any_second_factor", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 204, description = "A password signs in."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn remove_second_factor(
     State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SecondFactor)?;
+) -> Result<ApiResponse<()>, Problem> {
     let account_id = find_open_account(&state, &id).await?.id;
     let command = SetSecondFactor { account_id, required: false, totp: None };
     let (_, index) = change_account(&state, &context, &operator, command).await?;
@@ -171,17 +132,12 @@ pub async fn remove_second_factor(
 }
 
 /// Close all sessions of an account.
-#[utoipa::path(delete, path = "/v1/admin/accounts/{id}/sessions", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 204, description = "Signed out everywhere."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn sign_out(
     State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let account_id = find_open_account(&state, &id).await?.id;
     let everywhere = SignOutEverywhere { account_id, except: None };
     let (_, index) = change_account(&state, &context, &operator, everywhere).await?;
@@ -189,56 +145,34 @@ pub async fn sign_out(
 }
 
 /// Disable an account.
-///
-/// It can no longer sign in or do anything. Its unpaid orders are cancelled; paid ones stay. A creator is taken down
-/// until it is enabled again.
-#[utoipa::path(post, path = "/v1/admin/accounts/{id}/disable", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 200, description = "The changed account.", body = api::AdminAccount),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn disable(
     State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::AdminAccount>, Problem> {
     let account_id = find_open_account(&state, &id).await?.id;
     change_response(&state, &context, &operator, Disable { account_id }).await
 }
 
 /// Enable a disabled account.
-#[utoipa::path(post, path = "/v1/admin/accounts/{id}/enable", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 200, description = "The changed account.", body = api::AdminAccount),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn enable(
     State(state): State<AppState>,
     operator: Operator,
     context: Context,
     Path(id): Path<String>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::AdminAccount>, Problem> {
     let account_id = find_open_account(&state, &id).await?.id;
     change_response(&state, &context, &operator, Enable { account_id }).await
 }
 
 /// Close an account on its owner's behalf.
-///
-/// The account stays in the list, without personal data, because orders refer to it.
-#[utoipa::path(delete, path = "/v1/admin/accounts/{id}", operation_id = "close_any_account", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 204, description = "The account is closed."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: it has drops that have not ended, or orders to ship.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn close(
     State(state): State<AppState>,
     Operator(by): Operator,
     context: Context,
     Path(id): Path<String>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::AccountManagement)?;
+) -> Result<ApiResponse<()>, Problem> {
     let account_id = find_account(&state, &id).await?.id;
     close_account(&state, &context, Some(by), account_id).await
 }
@@ -248,7 +182,7 @@ async fn change_response(
     context: &Context,
     operator: &Operator,
     command: impl TypedCommand<Reply = Account>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::AdminAccount>, Problem> {
     let (account, index) = change_account(state, context, operator, command).await?;
     Ok(ApiResponse::ok(&account_shape(&account)).at(index))
 }

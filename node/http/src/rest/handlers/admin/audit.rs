@@ -12,7 +12,6 @@ use crate::rest::AppState;
 use crate::rest::body::Params;
 use crate::rest::consistency;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{AuditCursor, PageRequest};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -22,19 +21,13 @@ use livedrop_schema::format;
 const SCAN_MAX: usize = 1_000;
 
 /// List the audit trail, oldest record first.
-///
-/// Orders are not included; each order has its buyer and time.
-#[utoipa::path(get, path = "/v1/admin/audit", operation_id = "list_audit_records", tag = "operations", security(("bearer" = [])), params(api::ReadAudit), responses(
-    (status = 200, description = "A page.", body = rest::List<api::AuditRecord>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     _: Operator,
     Params(query): Params<api::ReadAudit>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::AuditRecord>>, Problem> {
     let page_request = PageRequest::<AuditCursor>::new(query.limit, query.cursor.as_deref())?;
     let from = page_request.after.map_or(0, |AuditCursor(number)| number).max(query.after.unwrap_or(0));
     let all = query.actor.is_none() && query.subject.is_none();

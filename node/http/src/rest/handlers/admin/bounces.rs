@@ -3,9 +3,9 @@
 use axum::extract::{Path, State};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::messaging::{self, BATCH_MAX, Bounce, ReportBounces, ResumeInvitations};
-use livedrop_domain::{FatalError, Feature, View};
+use livedrop_domain::{FatalError, View};
+use livedrop_proto::input;
 use livedrop_proto::rest::bounces::{self as api, BOUNCES_MAX};
-use livedrop_proto::{input, rest};
 use livedrop_workers::mail::links;
 
 use crate::auth::Overloaded;
@@ -14,27 +14,16 @@ use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::handlers::accounts::find_account;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, input_detail, list_of};
 use crate::rest::response::ApiResponse;
 
 /// Report bounces and spam complaints.
-///
-/// Hosted relays report these after they have accepted an email. Nobody is invited at these email addresses again.
-/// After a bounce an account gets only the emails that it asks for, and after a complaint no openings and reminders.
-/// Too many stop the invitations of the creator who caused them. The request can be repeated.
-#[utoipa::path(post, path = "/v1/admin/mail/bounces", operation_id = "report_bounces", tag = "operations", security(("bearer" = [])), request_body = api::ReportBounces, responses(
-    (status = 200, description = "What the report has changed.", body = api::BouncesReported),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn report(
     State(state): State<AppState>,
     Operator(by): Operator,
     context: Context,
     Json(body): Json<api::ReportBounces>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Bounces)?;
+) -> Result<ApiResponse<api::BouncesReported>, Problem> {
     let lists = [(normalized(&body.bounced, "/bounced")?, false), (normalized(&body.complained, "/complained")?, true)];
     state.backend.linearizable().await?;
     let (mut addresses, mut accounts, mut index) = (0, 0, state.backend.applied());
@@ -54,21 +43,12 @@ pub async fn report(
 }
 
 /// Resume the invitations of a creator.
-///
-/// Bounces and complaints are counted anew. People whose invitation was not sent can be invited again.
-#[utoipa::path(delete, path = "/v1/admin/creators/{id}/invitation_stop", operation_id = "resume_invitations", tag = "operations", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`usr_…`")), responses(
-    (status = 204, description = "The creator can invite people again."),
-    (status = 404, description = "`not_found`: the invitations are not stopped.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn resume_invitations(
     State(state): State<AppState>,
     Operator(by): Operator,
     Path(id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Bounces)?;
+) -> Result<ApiResponse<()>, Problem> {
     let creator_id = id.parse().map_err(|_| Problem::not_found("creator"))?;
     let (_, index) = state.propose_as(&context.request_id, Some(by), ResumeInvitations { creator_id }).await?;
     Ok(ApiResponse::no_content().at(index))

@@ -4,7 +4,6 @@ use axum::extract::State;
 use livedrop_domain::accounts::{self, IMPORT_MAX, Import};
 use livedrop_domain::{AccountId, Feature, follows};
 use livedrop_proto::input;
-use livedrop_proto::rest;
 use livedrop_proto::rest::admin as api;
 use livedrop_proto::rest::follows as follows_shape;
 
@@ -17,20 +16,12 @@ use crate::rest::handlers::accounts::{find_account, has_legacy_spelling, may_hav
 use crate::rest::ids;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use livedrop_consensus::backend::read_state;
 
 /// Import accounts.
-///
-/// Accounts whose id or email address exists are skipped, so an import can be repeated.
-#[utoipa::path(post, path = "/v1/admin/accounts/import", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey, api::ImportedFrom), request_body = api::ImportAccounts, responses(
-    (status = 200, description = "The number of imported and skipped entries.", body = api::ImportedAccounts),
-    (status = 422, description = "`invalid_request`: nothing was imported.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn accounts(
     State(state): State<AppState>,
     Operator(by): Operator,
@@ -38,7 +29,7 @@ pub async fn accounts(
     Params(query): Params<api::ImportedFrom>,
     context: Context,
     Json(body): Json<api::ImportAccounts>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::ImportedAccounts>, Problem> {
     let verified = query.verified.filter(|is_known| *is_known);
     if verified.is_some() {
         state.require(Feature::Mail)?;
@@ -58,21 +49,13 @@ pub async fn accounts(
 }
 
 /// Import followers of a creator.
-///
-/// Existing followers are skipped, so an import can be repeated.
-#[utoipa::path(post, path = "/v1/admin/followers", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = follows_shape::ImportFollowers, responses(
-    (status = 200, description = "The number of imported and skipped entries.", body = follows_shape::ImportedFollowers),
-    (status = 404, description = "`not_found`: no such creator.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn followers(
     State(state): State<AppState>,
     Operator(by): Operator,
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<follows_shape::ImportFollowers>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<follows_shape::ImportedFollowers>, Problem> {
     let mut validator = Validator::default();
     let creator_id: Option<AccountId> =
         validator.require(body.creator_id.parse().ok(), "/creator_id", "must be `usr_…`");

@@ -3,7 +3,6 @@
 use axum::extract::{Path, State};
 use http::StatusCode;
 use livedrop_domain::accounts::{self, RevokeSigningKey, RotateSigningKey, SigningKey};
-use livedrop_proto::rest;
 use livedrop_proto::rest::admin as api;
 
 use crate::auth::generate_signing_key;
@@ -11,18 +10,13 @@ use crate::rest::AppState;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::{Operator, load_keys};
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 
 /// List the valid signing keys.
-#[utoipa::path(get, path = "/v1/admin/keys", operation_id = "list_signing_keys", tag = "operations", security(("bearer" = [])), responses(
-    (status = 200, description = "The keys, without private parts.", body = api::SigningKeys),
-    Problems,
-))]
-pub async fn list(State(state): State<AppState>, _: Operator) -> Result<ApiResponse, Problem> {
+pub async fn list(State(state): State<AppState>, _: Operator) -> Result<ApiResponse<api::SigningKeys>, Problem> {
     state.backend.linearizable().await?;
     let read = read_state(&*state.backend, accounts::signing_keys)?;
     let keys = read.value.iter().map(key_shape).collect();
@@ -30,19 +24,12 @@ pub async fn list(State(state): State<AppState>, _: Operator) -> Result<ApiRespo
 }
 
 /// Rotate the signing key.
-///
-/// The previous key stays valid until its last token has expired.
-#[utoipa::path(post, path = "/v1/admin/keys", tag = "operations", security(("bearer" = [])), params(OptionalIdempotencyKey), responses(
-    (status = 201, description = "The new signing key.", body = api::SigningKey),
-    (status = 409, description = "`too_many_keys`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn rotate(
     State(state): State<AppState>,
     Operator(by): Operator,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::SigningKey>, Problem> {
     let (key, old_valid_for_ms) = (generate_signing_key(), state.auth.options.retired_key_lifetime_ms());
     let rotate = RotateSigningKey { key, old_valid_for_ms, expected_signer: None };
     let (signer, at) = idempotency.propose_as(&state, &context, by, rotate).await?;
@@ -51,19 +38,12 @@ pub async fn rotate(
 }
 
 /// Revoke a signing key.
-///
-/// All tokens signed with it are rejected on every node from now on. Clients have to refresh them.
-#[utoipa::path(delete, path = "/v1/admin/keys/{id}", tag = "operations", security(("bearer" = [])), params(("id" = String, Path, description = "The `kid`.")), responses(
-    (status = 204, description = "The key was revoked. If it was the signing key, it was replaced."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn revoke(
     State(state): State<AppState>,
     Operator(by): Operator,
     context: Context,
     Path(id): Path<String>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<()>, Problem> {
     let revoke = RevokeSigningKey { key_id: id, replacement: generate_signing_key() };
     let (_, index) = state.propose_as(&context.request_id, Some(by), revoke).await?;
     reload_keys(&state, index).await?;

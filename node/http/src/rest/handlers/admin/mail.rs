@@ -3,7 +3,7 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::messaging::{self, Mail, Resend};
-use livedrop_domain::{Feature, MailId, View};
+use livedrop_domain::{MailId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
@@ -14,7 +14,6 @@ use crate::rest::body::{Json, Params};
 use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::PageRequest;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -24,20 +23,13 @@ use livedrop_schema::format;
 const SCAN_MAX: usize = 1_000;
 
 /// List emails to individual recipients, newest first.
-///
-/// They are kept for thirty days, without their content. Emails to all followers of a creator are only counted.
-#[utoipa::path(get, path = "/v1/admin/mail", operation_id = "list_mail", tag = "operations", security(("bearer" = [])), params(api::ListMail), responses(
-    (status = 200, description = "A page.", body = rest::List<api::AdminMail>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     _: Operator,
     Params(query): Params<api::ListMail>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Mail)?;
+) -> Result<ApiResponse<rest::List<api::AdminMail>>, Problem> {
     let page_request = PageRequest::<MailId>::new(query.limit, query.cursor.as_deref())?;
     let scanned = if query.state.is_none() { page_request.fetch_limit() } else { SCAN_MAX };
     let get = |view: &dyn View| messaging::mails(view, page_request.after, scanned);
@@ -47,42 +39,23 @@ pub async fn list(
 }
 
 /// Resend an email.
-///
-/// It keeps its id, so that an email client can recognize a duplicate.
-#[utoipa::path(post, path = "/v1/admin/mail/{id}/resend", operation_id = "resend_mail", tag = "operations", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`msg_…`")), responses(
-    (status = 202, description = "The email, which will be sent in a moment.", body = api::AdminMail),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: it is being sent already.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn resend(
     State(state): State<AppState>,
     Operator(by): Operator,
     Path(id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Mail)?;
+) -> Result<ApiResponse<api::AdminMail>, Problem> {
     let id = id.parse().map_err(|_| Problem::not_found("mail or invitation"))?;
     let (mail, index) = state.propose_as(&context.request_id, Some(by), Resend { id }).await?;
     Ok(ApiResponse::json(StatusCode::ACCEPTED, &mail_shape(&mail)).at(index))
 }
 
 /// Send a test email.
-///
-/// Waits for the relay's response. The email is not listed.
-#[utoipa::path(post, path = "/v1/admin/mail/test", operation_id = "test_mail", tag = "operations", security(("bearer" = [])), request_body = api::TestMail, responses(
-    (status = 200, description = "The relay's response.", body = api::MailTested),
-    (status = 409, description = "`wrong_status`: the shop sends no email.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn test(
     State(state): State<AppState>,
     _: Operator,
     Json(body): Json<api::TestMail>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Mail)?;
+) -> Result<ApiResponse<api::MailTested>, Problem> {
     let mailer = state.ensure_mail()?;
     let to = input::normalize_email(&body.to).map_err(|why| Problem::field("/to", why.to_string()))?;
     Ok(ApiResponse::ok(&mailer.send_test(&to).await))

@@ -9,53 +9,30 @@ use tonic::Code;
 use crate::rest::AppState;
 use crate::rest::error_codes;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use livedrop_consensus::raft::{OperatorCommand, is_outcome_unknown};
 
 /// List the members of the cluster.
-///
-/// Their state is from the last poll, about a second old.
-#[utoipa::path(get, path = "/v1/admin/nodes", operation_id = "list_nodes", tag = "operations", security(("bearer" = [])), responses(
-    (status = 200, description = "The members.", body = api::Nodes),
-    Problems,
-))]
-pub async fn list(State(state): State<AppState>, _: Operator) -> ApiResponse {
+pub async fn list(State(state): State<AppState>, _: Operator) -> ApiResponse<api::Nodes> {
     ApiResponse::ok(&api::Nodes { nodes: state.backend.members() })
 }
 
 /// Transfer leadership to a node.
-///
-/// It must be a voter and up to date. Has no effect if it leads already.
-#[utoipa::path(post, path = "/v1/admin/nodes/{id}/lead", tag = "operations", security(("bearer" = [])),
-    params(("id" = String, Path, description = "The node's id.", example = "2")), responses(
-    (status = 200, description = "It leads.", body = api::Changed),
-    (status = 409, description = "`wrong_status`: the node is not a voter, is behind or does not respond.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn lead(
     State(state): State<AppState>,
     Operator(by): Operator,
     Path(id): Path<String>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Changed>, Problem> {
     change_members(&state, by, OperatorCommand::TransferLeader(TransferLeaderRequest { to: parse_node_id(&id)? })).await
 }
 
 /// Promote a learner to a voter.
-///
-/// Has no effect if it votes already.
-#[utoipa::path(post, path = "/v1/admin/nodes/{id}/promote", tag = "operations", security(("bearer" = [])),
-    params(("id" = String, Path, description = "The node's id.", example = "4")), responses(
-    (status = 200, description = "It votes.", body = api::Changed),
-    (status = 409, description = "`wrong_status`: the node is not a member or has not caught up.", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn promote(
     State(state): State<AppState>,
     Operator(by): Operator,
     Path(id): Path<String>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Changed>, Problem> {
     change_members(&state, by, OperatorCommand::Promote(PromoteRequest { node_id: parse_node_id(&id)? })).await
 }
 
@@ -68,7 +45,7 @@ async fn change_members(
     state: &AppState,
     by: OperatorIdentity,
     change: OperatorCommand,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Changed>, Problem> {
     let message = state.backend.operate(by, change).await.map_err(|status| {
         let code = match status.code() {
             _ if is_outcome_unknown(&status) => &error_codes::OUTCOME_UNKNOWN,

@@ -22,33 +22,19 @@ use crate::rest::context::Context;
 use crate::rest::handlers::orders::order_response;
 use crate::rest::handlers::orders::read::may_see;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency, error_codes, into_reply};
 
 /// Set the shipping address of an order.
-///
-/// An order that ships needs it before payment, and it determines the shipping cost. It can be replaced until the first
-/// shipment; once the payment has started, only within the same country. Only the buyer, operators and, once the order
-/// is paid, the creator of the drop can read it. It is deleted when the shop's retention period after shipping ends.
-#[utoipa::path(put, path = "/v1/orders/{id}/address", operation_id = "set_order_address", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), request_body = ShippingAddress, responses(
-    (status = 200, description = "The changed order.", body = rest::models::Order),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the order has ended, was shipped or needs no shipping.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set_address(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<ShippingAddress>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Shipping)?;
+) -> Result<ApiResponse<rest::models::Order>, Problem> {
     let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
     let (address, country) = checked_address(&state, body)?;
     let mut outcome = propose_address(&state, &context, (order_id, buyer_id), country, &address).await?;
@@ -61,22 +47,13 @@ pub async fn set_address(
 }
 
 /// Read the shipping address of an order.
-///
-/// Only for the buyer, operators and, once the order is paid, the creator of the drop.
-#[utoipa::path(get, path = "/v1/orders/{id}/address", operation_id = "read_order_address", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`"), api::ReadAddress), responses(
-    (status = 200, description = "The address.", body = ShippingAddress),
-    (status = 404, description = "`not_found`: there is none, or it was deleted.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: it is not paid, and the caller is the creator.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn address(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     Params(query): Params<api::ReadAddress>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<ShippingAddress>, Problem> {
     let get = |view: &dyn View, order: &Order| shipping::address(view, order);
     let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
     // Creators need no addresses of orders that are given up.
@@ -89,19 +66,12 @@ pub async fn address(
 }
 
 /// Read the caller's most recent shipping address, to prefill the next order.
-#[utoipa::path(get, path = "/v1/me/address", operation_id = "read_latest_address", tag = "orders", security(("bearer" = [])),
-    params(api::ReadAddress), responses(
-    (status = 200, description = "The address.", body = ShippingAddress),
-    (status = 404, description = "`not_found`: there is none, or it was deleted.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn latest_address(
     State(state): State<AppState>,
     caller: Caller,
     Params(query): Params<api::ReadAddress>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::Shipping)?;
+) -> Result<ApiResponse<ShippingAddress>, Problem> {
     let get = |view: &dyn View| shipping::latest_address(view, caller.account_id());
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let address = match read.value {
@@ -112,7 +82,7 @@ pub async fn latest_address(
     Ok(address_response(address, &query).at(read.index))
 }
 
-fn address_response(mut address: ShippingAddress, query: &api::ReadAddress) -> ApiResponse {
+fn address_response(mut address: ShippingAddress, query: &api::ReadAddress) -> ApiResponse<ShippingAddress> {
     if query.with_phone != Some(true) {
         address.phone = None;
     }

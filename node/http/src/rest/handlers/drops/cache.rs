@@ -8,12 +8,13 @@ use std::sync::Arc;
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue, StatusCode};
 use livedrop_domain::{DropId, Timestamp};
+use livedrop_proto::rest::models;
 use quick_cache::sync::Cache;
 
 use super::DropDetails;
 use crate::rest::body_cache::BodyCache;
 use crate::rest::caching::{Tags, cacheable};
-use crate::rest::response::{ApiResponse, JSON};
+use crate::rest::response::{ApiResponse, Rendered};
 use livedrop_schema::format;
 
 /// Few drops are read by many clients at a time; the others are read from the state.
@@ -34,7 +35,7 @@ impl CachedDrop {
     pub(super) fn new(details: &DropDetails, body_cache: &BodyCache, index: u64) -> Self {
         let DropDetails { drop, .. } = details;
         let etag = details.etag();
-        let body =
+        let Rendered::<models::Drop> { bytes: body, .. } =
             body_cache.get_or_render(u128::from_be_bytes(drop.id.bytes()), &etag, || details.shape_at(String::new()));
         CachedDrop {
             index,
@@ -48,9 +49,9 @@ impl CachedDrop {
         }
     }
 
-    pub fn respond(&self, headers: &HeaderMap, policy: &'static str, now: Timestamp) -> ApiResponse {
+    pub fn respond(&self, headers: &HeaderMap, policy: &'static str, now: Timestamp) -> ApiResponse<models::Drop> {
         let body = || [&self.body, format::time(now).as_bytes(), SUFFIX_WITHOUT_TIME].concat();
-        let response = || ApiResponse::from_bytes(StatusCode::OK, JSON, body());
+        let response = || ApiResponse::rendered(StatusCode::OK, Rendered::new(body().into()));
         cacheable(headers, self.etag.clone(), policy, &self.tags, response).at(self.index)
     }
 }

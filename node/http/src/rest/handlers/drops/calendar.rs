@@ -4,13 +4,12 @@ use http::{StatusCode, Uri};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::{Timestamp, View};
 use livedrop_proto::input::single_line;
-use livedrop_proto::rest::drops::ReadCalendar;
+use livedrop_proto::rest::operations::Raw;
 use livedrop_texts::{Language, text};
 
 use super::{DropDetails, load_details, parse_id};
 use crate::rest::AppState;
 use crate::rest::consistency;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 
@@ -20,13 +19,7 @@ const DURATION_MS: u64 = 3_600_000;
 const LINE_BYTES: usize = 75;
 
 /// Download the start of a drop as a calendar file.
-#[utoipa::path(get, path = "/v1/drops/{id}.ics", operation_id = "read_drop_calendar", tag = "drops",
-    params(("id" = String, Path, description = "`drp_…`"), ReadCalendar), responses(
-    (status = 200, description = "The calendar file (RFC 5545).", body = String, content_type = "text/calendar"),
-    (status = 404, description = "`not_found`", body = livedrop_proto::rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
-pub async fn read(state: &AppState, id: &str, uri: &Uri) -> Result<ApiResponse, Problem> {
+pub async fn read(state: &AppState, id: &str, uri: &Uri) -> Result<ApiResponse<Raw>, Problem> {
     let id = parse_id(id)?;
     let get = |view: &dyn View| match drops::get(view, id)? {
         Some(drop) if !drops::is_taken_down(view, &drop)? => load_details(view, drop).map(Some),

@@ -5,50 +5,37 @@ use http::HeaderMap;
 use livedrop_domain::drop_defaults::{self, DropDefaults, Set};
 use livedrop_domain::drops::{SaleTerms, TERMS_TEXT_MAX};
 use livedrop_domain::{AccountId, Currency, Money, View};
-use livedrop_proto::rest::{Consistency, models, planning as api};
-use livedrop_proto::{input, rest};
+use livedrop_proto::input;
+use livedrop_proto::rest::{Consistency, planning as api};
 use livedrop_texts::text;
 
-use super::terms::{checked_destinations, checked_rate, destination_shapes};
+use super::terms::{RequestedTerms, checked_destinations, checked_rate, destination_shapes};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency};
 
 /// Read the terms that the caller's new drops start from.
-#[utoipa::path(get, path = "/v1/me/drop_defaults", operation_id = "read_drop_defaults", tag = "drops", security(("bearer" = [])), responses(
-    (status = 200, description = "The defaults; empty if none were set.", body = api::DropDefaults),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::DropDefaults>, Problem> {
     let get = |view: &dyn View| drop_defaults::get(view, creator_id);
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&shape(read.value)).at(read.index))
 }
 
 /// Set the terms that the caller's new drops start from.
-///
-/// The studio fills them in, and `POST /v1/drops` applies them with `use_defaults`. Existing drops do not change.
-#[utoipa::path(put, path = "/v1/me/drop_defaults", operation_id = "set_drop_defaults", tag = "drops", security(("bearer" = [])), request_body = api::NewDropDefaults, responses(
-    (status = 200, description = "The new defaults.", body = api::DropDefaults),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn set(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
     Json(body): Json<api::NewDropDefaults>,
-) -> Result<ApiResponse, Problem> {
-    state.require_version(4)?;
+) -> Result<ApiResponse<api::DropDefaults>, Problem> {
     let mut validator = Validator::default();
     let currency: Option<Currency> = body.ships_to.iter().find_map(|to| to.postage.currency.parse().ok());
     let ships_to = checked_destinations(&mut validator, &body.ships_to, |validator, rate, pointer| {
@@ -69,18 +56,18 @@ pub(super) async fn fill_in(
     state: &AppState,
     creator_id: AccountId,
     currency: Currency,
-    drop: &mut models::NewDrop,
+    terms: &mut RequestedTerms,
 ) -> Result<(), Problem> {
     // A stale read would sell with the rates from before the creator's last change.
     let get = |view: &dyn View| drop_defaults::get(view, creator_id);
     let defaults = consistency::read(state, &HeaderMap::new(), None, Consistency::Linearizable, get).await?.value;
-    if let Some(other) = defaults.currency.filter(|other| drop.ships_to.is_none() && *other != currency) {
+    if let Some(other) = defaults.currency.filter(|other| terms.ships_to.is_none() && *other != currency) {
         return Err(Problem::field("/ships_to", text("field-defaults-currency").with("currency", other.to_string())));
     }
     let api::DropDefaults { ships_to, tax_percent, seller, .. } = shape(defaults);
-    drop.ships_to = drop.ships_to.take().or(Some(ships_to).filter(|rates| !rates.is_empty()));
-    drop.tax_percent = drop.tax_percent.take().or(tax_percent);
-    drop.seller = drop.seller.take().or(seller);
+    terms.ships_to = terms.ships_to.take().or(Some(ships_to).filter(|rates| !rates.is_empty()));
+    terms.tax_percent = terms.tax_percent.take().or(tax_percent);
+    terms.seller = terms.seller.take().or(seller);
     Ok(())
 }
 

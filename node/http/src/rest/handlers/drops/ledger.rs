@@ -12,7 +12,6 @@ use livedrop_domain::drops::{self, Stage};
 use livedrop_domain::merkle::Tree;
 use livedrop_domain::orders::{self, Movement, MovementKind};
 use livedrop_domain::{DropId, View};
-use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::{DropChecks, LedgerFile};
 use livedrop_proto::rest::draws::{Statement, StatementKind, StockLedger};
@@ -21,7 +20,6 @@ use livedrop_texts::text;
 use super::{checks, item_shape, parse_id};
 use crate::rest::consistency;
 use crate::rest::handlers::statements::{StatementKey, moment};
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, error_codes};
@@ -34,22 +32,11 @@ const ROWS_PER_READ: usize = 8;
 const LINES: &str = "\"lines\":[";
 
 /// Read the stock ledger of a drop.
-///
-/// Every change of the stock has a line, with the time and an alias for the account. The units that the creator took off
-/// sale are there, too. Units that move from early access are `set_aside` there and `restocked` in the main drop.
-/// `livedropctl draw verify` checks the file.
-#[utoipa::path(get, path = "/v1/drops/{id}/ledger", operation_id = "read_ledger", tag = "drops",
-    params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "The file.", body = LedgerFile),
-    (status = 404, description = "`not_found`: no such drop, or one from before ledgers were kept.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the drop is not over.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<LedgerFile>, Problem> {
     let id = parse_id(&id)?;
     let get = |view: &dyn View| {
         let Some(drop) = drops::get(view, id)? else { return Ok(None) };

@@ -12,8 +12,8 @@ use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models;
+use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::order_reference::order_reference;
 
 use super::early::all_orders;
@@ -24,7 +24,6 @@ use crate::rest::handlers::orders::buyer_email;
 use crate::rest::handlers::sales::csv::money_cells;
 use crate::rest::handlers::sales::shape::{refunded_units, sum, totals_shape};
 use crate::rest::middleware::identity::{Caller, Manager};
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -33,22 +32,13 @@ use livedrop_schema::format::{self, Rfc3339};
 use livedrop_schema::order_json::order_for_creator;
 
 /// List the orders of a drop, newest first.
-///
-/// For its creator and for operators. It includes the orders of the drop's early access. With `Accept: text/csv`, the
-/// response is the same as for `GET /v1/drops/{id}/orders.csv`.
-#[utoipa::path(get, path = "/v1/drops/{id}/orders", operation_id = "list_drop_orders", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<models::Order>),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     manager: Manager,
     caller: Result<Caller, Problem>,
     Path(id): Path<String>,
     paged: Paged<Position>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<models::Order>>, Problem> {
     let id = parse_id(&id)?;
     let shows_emails = caller.is_ok_and(|caller| buyer_email::is_visible_to(&caller.0));
     let get = |view: &dyn View| {
@@ -64,27 +54,19 @@ pub async fn list(
     let (drop, found) = read.value;
     manager.ensure_manages(drop)?;
     if wants_csv(&paged.headers) {
-        return Ok(csv(&state, id, shows_emails).at(read.index));
+        return Ok(csv(&state, id, shows_emails).declared_as().at(read.index));
     }
-    Ok(paged.respond(found).at(read.index))
+    Ok(paged.respond(found).declared_as().at(read.index))
 }
 
 /// Download all orders of a drop as CSV, newest first.
-///
-/// For its creator and for operators.
-#[utoipa::path(get, path = "/v1/drops/{id}/orders.csv", operation_id = "export_drop_orders", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "A header row, and a row for each order.", body = String, content_type = "text/csv"),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn export(
     State(state): State<AppState>,
     manager: Manager,
     caller: Result<Caller, Problem>,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Raw>, Problem> {
     let id = parse_id(&id)?;
     let shows_emails = caller.is_ok_and(|caller| buyer_email::is_visible_to(&caller.0));
     let read =
@@ -121,14 +103,14 @@ const HEADER: &str = "id,buyer_id,product_id,sku,quantity,amount,currency,status
 pub const CHUNK_ORDERS: usize = 500;
 
 /// Newest first. Orders placed during the export are not included; changes during the export may be.
-fn csv(state: &AppState, drop: DropId, shows_emails: bool) -> ApiResponse {
+fn csv(state: &AppState, drop: DropId, shows_emails: bool) -> ApiResponse<Raw> {
     let state = state.clone();
     csv_response(format!("{drop}-orders.csv"), move |after| ready(read_chunk(&state, drop, after, shows_emails)))
 }
 
 /// A table that is read and sent in chunks. `chunk` returns the rows after a position and, if there may be more, the
 /// position of the last order that it has read.
-pub fn csv_response<F>(file: String, chunk: impl Fn(Option<Position>) -> F + Send + 'static) -> ApiResponse
+pub fn csv_response<F>(file: String, chunk: impl Fn(Option<Position>) -> F + Send + 'static) -> ApiResponse<Raw>
 where
     F: Future<Output = Result<(String, Option<Position>), Problem>> + Send + 'static,
 {

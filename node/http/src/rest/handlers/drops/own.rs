@@ -14,7 +14,6 @@ use livedrop_proto::rest::{self, Consistency, models};
 use super::load_details;
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::PageRequest;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -32,20 +31,13 @@ const STEPS_MAX: usize = 64;
 type DropPage = (Vec<Drop>, Option<DropId>);
 
 /// List or search the caller's drops, newest first.
-///
-/// A search finds drops by the name and tags of their product. It does not cover retired products, and its pages may
-/// have fewer than `limit` entries although there is a next one.
-#[utoipa::path(get, path = "/v1/me/drops", operation_id = "list_own_drops", tag = "drops", security(("bearer" = [])), params(api::OwnDrops), responses(
-    (status = 200, description = "A page.", body = rest::List<models::Drop>),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     Seller(creator): Seller,
     Params(query): Params<api::OwnDrops>,
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<models::Drop>>, Problem> {
     let request = PageRequest::<DropId>::new(query.limit, query.cursor.as_deref())?;
     let words = query.q.as_deref().unwrap_or_default().trim();
     let mut validator = Validator::default();

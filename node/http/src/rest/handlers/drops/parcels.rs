@@ -11,8 +11,8 @@ use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, shipments_csv};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery as api;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models;
+use livedrop_proto::rest::operations::Raw;
 
 use super::early::all_orders;
 use super::orders::{CHUNK_ORDERS, csv_response, wants_csv};
@@ -22,7 +22,6 @@ use crate::rest::AppState;
 use crate::rest::context::Context;
 use crate::rest::handlers::delivery::{checked_parcel, decrypt_with_phone, propose_parcels, refused_parcel};
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::{Problem, input_detail, list_of, requested_language};
 use crate::rest::response::ApiResponse;
@@ -37,23 +36,12 @@ const LIST_MAX: usize = 1_000;
 const COMMAND_BYTES: usize = 32 << 10;
 
 /// List the unshipped orders of a drop, newest first.
-///
-/// These are paid, and neither shipped nor refunded. The drop must be the caller's own. A page may have fewer than
-/// `limit` entries although there is a next one. Unlike other lists it is linearizable, unless `consistency` is
-/// `local`. With `Accept: text/csv`, the response is the same as for `GET /v1/drops/{id}/shipments.csv`.
-#[utoipa::path(get, path = "/v1/drops/{id}/shipments", operation_id = "list_parcels", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<models::Parcel>),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     paged: Paged<Position>,
-) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+) -> Result<ApiResponse<rest::List<models::Parcel>>, Problem> {
     let id = parse_id(&id)?;
     let as_table = wants_csv(&paged.headers);
     let get = |view: &dyn View| {
@@ -69,27 +57,18 @@ pub async fn list(
     let (drop, (found, next)) = read.value.ok_or_else(|| Problem::not_found("drop"))?;
     ensure_owner(Some(drop), creator_id)?;
     if as_table {
-        return Ok(csv(&state, id).at(read.index));
+        return Ok(csv(&state, id).declared_as().at(read.index));
     }
     Ok(paged.respond_until(parcel_shapes(&state, found).await?, next).at(read.index))
 }
 
 /// Download the unshipped orders of a drop as CSV.
-///
-/// The drop must be the caller's own. With carriers filled in, the table is the body for `POST /v1/drops/{id}/shipments`.
-#[utoipa::path(get, path = "/v1/drops/{id}/shipments.csv", operation_id = "export_parcels", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), responses(
-    (status = 200, description = "A header row, and a row for each unshipped order.", body = String, content_type = "text/csv"),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn export(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+) -> Result<ApiResponse<Raw>, Problem> {
     let id = parse_id(&id)?;
     let read =
         consistency::read(&state, &headers, None, Consistency::Linearizable, |view| drops::get(view, id)).await?;
@@ -178,7 +157,7 @@ pub async fn parcel_rows(state: &AppState, parcels: Vec<(String, OrderToSend)>) 
     Ok(parcels.map(|(parcel, product)| shipments_csv(&product, &[parcel], false)).collect())
 }
 
-fn csv(state: &AppState, drop: DropId) -> ApiResponse {
+fn csv(state: &AppState, drop: DropId) -> ApiResponse<Raw> {
     let state = state.clone();
     csv_response(format!("{drop}-parcels.csv"), move |after| {
         let state = state.clone();
@@ -197,50 +176,25 @@ fn csv(state: &AppState, drop: DropId) -> ApiResponse {
 }
 
 /// Record shipments.
-///
-/// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`: the export of unshipped orders, with
-/// carriers filled in. Columns may be in any order; `order_id` and `carrier` are needed, `tracking_number` and
-/// `tracking_link` are optional. The same shipment is recorded once, so the request can be repeated; a new link
-/// replaces the recorded one. The orders must be of drops of the caller. If a table is not in Unicode, the media type
-/// should name its encoding (`charset`).
-#[utoipa::path(post, path = "/v1/drops/{id}/shipments", operation_id = "ship_parcels", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")),
-    request_body(content((api::ShipParcels = "application/json"), (String = "text/csv"))), responses(
-    (status = 200, description = "The result of the import.", body = api::ParcelsShipped),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`: the body cannot be read. Nothing was recorded.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn ship(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+) -> Result<ApiResponse<api::ParcelsShipped>, Problem> {
     let id = parse_id(&id)?;
     ensure_owner(consistency::read_existing(&state, |view| drops::get(view, id)).await?, creator_id)?;
     ship_any(State(state), Seller(creator_id), headers, context).await
 }
 
 /// Record shipments of orders of any of the caller's drops.
-///
-/// The body is a list or a table, as for `POST /v1/drops/{id}/shipments`. The same shipment is recorded once, so the
-/// request can be repeated.
-#[utoipa::path(post, path = "/v1/me/shipments", operation_id = "ship_orders", tag = "orders", security(("bearer" = [])),
-    request_body(content((api::ShipParcels = "application/json"), (String = "text/csv"))), responses(
-    (status = 200, description = "The result of each shipment.", body = api::ParcelsShipped),
-    (status = 422, description = "`invalid_request`: the body cannot be read. Nothing was recorded.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn ship_any(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+) -> Result<ApiResponse<api::ParcelsShipped>, Problem> {
     let language = requested_language(&headers);
     let parcels = language.within(|| SentParcels::read(&headers, &context))?;
     let (summary, index) = language.scope(record(&state, &context, creator_id, parcels)).await?;

@@ -8,7 +8,6 @@ use http::{HeaderMap, StatusCode};
 use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::payments::{self, Payment, RequestRefund};
 use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View, drops};
-use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
 use livedrop_schema::format;
@@ -19,7 +18,6 @@ use super::status::ensure_owner;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, list_of, requested_language};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -29,19 +27,6 @@ use crate::rest::{AppState, consistency, error_codes};
 type Planned = (Order, Result<u64, Text>);
 
 /// Refund and restock several orders of a drop.
-///
-/// Each order is refunded in full, and its units go back into stock when the refund is completed. Send it with `dry_run`
-/// first to learn the amount, then with that amount as `max_amount`. Orders that are shipped, disputed, unpaid or already
-/// refunded are skipped, so the request can be repeated. The drop must be the caller's own.
-#[utoipa::path(post, path = "/v1/drops/{id}/refunds", operation_id = "refund_orders", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), request_body = api::BulkRefundRequest, responses(
-    (status = 200, description = "A dry run: what would be refunded.", body = api::BulkRefund),
-    (status = 202, description = "The refunds that were requested.", body = api::BulkRefund),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the sum is more than `max_amount`. Nothing was refunded.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`, also if an order is not of this drop. Nothing was refunded.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn refund(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -49,7 +34,7 @@ pub async fn refund(
     headers: HeaderMap,
     context: Context,
     Json(body): Json<api::BulkRefundRequest>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::BulkRefund>, Problem> {
     let id = parse_id(&id)?;
     let mut validator = Validator::default();
     validator.ensure(!body.order_ids.is_empty(), "/order_ids", text("field-no-orders"));

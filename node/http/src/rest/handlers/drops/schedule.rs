@@ -2,20 +2,17 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::drops::{
-    self, DrawTerms, Edit, HOLD_MS_RANGE, ITEMS_MAX, NewItem, NewTerms, OFFER_MS_RANGE, SKU_MAX, STOCK_MAX, Schedule,
-};
-use livedrop_domain::{AccountId, DropId, Timestamp};
+use livedrop_domain::drops::{self, DrawTerms, Edit, ITEMS_MAX, NewItem, NewTerms, SKU_MAX, STOCK_MAX, Schedule};
+use livedrop_domain::{AccountId, DropId, Feature, Timestamp};
 use livedrop_proto::input::zone;
-use livedrop_proto::rest;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops as api;
-use livedrop_proto::rest::models;
+use livedrop_proto::rest::models::{self, DropOptions};
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 
+use super::options::{self, Requested, milliseconds};
 use super::status::ensure_owner;
-use super::terms::RequestedTerms;
 use super::{DropDetails, checks, load_product, parse_id};
 use crate::rest::AppState;
 use crate::rest::body::Json;
@@ -26,36 +23,20 @@ use crate::rest::handlers::connect;
 use crate::rest::ids;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::{Validator, amount_detail};
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 
-/// Default hold time, in seconds.
-const HOLD_SECONDS: u32 = 600;
-/// How long an offer of the waitlist lasts by default in a shop that sends mail: people read it within a day.
-const OFFER_MS: u64 = 86_400_000;
-
 /// Schedule a drop of one of the caller's products.
-///
-/// It is live at once unless it has a later start, and it publishes a product that is a draft. With `mode` `draw`,
-/// people enter until `draw_at`, and a public random value, published ten minutes later, decides in which order they
-/// may buy.
-#[utoipa::path(post, path = "/v1/drops", operation_id = "create_drop", tag = "drops", security(("bearer" = [])), params(OptionalIdempotencyKey), request_body = models::NewDrop, responses(
-    (status = 201, description = "The drop. `Location` has its URL.", body = models::Drop),
-    (status = 404, description = "`not_found`: no such product.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn create(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<models::NewDrop>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Drop>, Problem> {
     schedule(&state, creator_id, idempotency, &context, body, None).await
 }
 
@@ -67,13 +48,13 @@ pub(super) async fn schedule(
     context: &Context,
     mut body: models::NewDrop,
     code: Option<[u8; 16]>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Drop>, Problem> {
     let product_id = body.product_id.parse().map_err(|_| Problem::not_found("product"))?;
     let mut validator = Validator::default();
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
     let time_zone = zone_of(state, &[&body.starts_at, &body.ends_at, &body.draw_at]);
-    let time_zone = time_zone.or_else(|| since_upgrade(state, state.time_zone.clone()));
+    let time_zone = time_zone.or_else(|| state.time_zone.clone().filter(|_| state.is_active(Feature::TimeZones)));
     let draw = checked_draw(state, &mut validator, (body.mode, body.draw_at.as_deref()), ends_at);
     let items = match (body.items.take(), body.stock) {
         (Some(items), None) => checked_items(&mut validator, items),
@@ -87,9 +68,8 @@ pub(super) async fn schedule(
             Vec::new()
         }
     };
-    let hold_ms = checked_hold(&mut validator, body.hold_seconds.unwrap_or(HOLD_SECONDS));
-    let offer_ms = body.offer_seconds.map(|seconds| checked_offer(&mut validator, seconds));
-    let offer_ms = offer_ms.or(state.mailer.is_some().then_some(OFFER_MS));
+    body.offer_seconds = body.offer_seconds.or(state.mailer.is_some().then_some(DropOptions::MAILED_OFFER_SECONDS));
+    let Requested { hold_ms, options, mut terms } = options::from_api(state, &mut validator, body.take_options())?;
     check_threshold(&mut validator, body.low_stock_threshold);
     let main_drop_id: Option<DropId> = body
         .main_drop_id
@@ -97,11 +77,11 @@ pub(super) async fn schedule(
         .and_then(|id| validator.require(id.parse().ok(), "/main_drop_id", text("field-main-drop")));
     validator.finish()?;
     if main_drop_id.is_some() {
-        state.require_version(4)?;
+        state.require(Feature::EarlyAccess)?;
     }
-    checks::ensure_limit(body.protected, body.per_customer_limit)?;
+    checks::ensure_limit(terms.protected, body.per_customer_limit)?;
     if draw.is_some() {
-        state.require_version(3)?;
+        state.require(Feature::Draws)?;
     }
     // Loaded first, because the response contains it and a missing product is rejected early.
     let product = load_product(state, product_id).await?;
@@ -110,22 +90,12 @@ pub(super) async fn schedule(
         return Err(Problem::not_found("product"));
     }
     if body.use_defaults == Some(true) {
-        super::defaults::fill_in(state, creator_id, product.price.currency, &mut body).await?;
+        super::defaults::fill_in(state, creator_id, product.price.currency, &mut terms).await?;
     }
     if let Err(unfit) = state.payments.ensure_chargeable(product.price) {
         let detail = text("field-price-of-product").with("why", amount_detail(&unfit));
         return Err(Problem::field("/product_id", detail));
     }
-    let terms = RequestedTerms {
-        ships_to: body.ships_to,
-        ships_by: body.ships_by,
-        tax_percent: body.tax_percent,
-        seller: body.seller,
-        verified_email: body.verified_email,
-        protected: body.protected,
-        access_code: body.access_code,
-        followers_since: body.followers_since,
-    };
     let mut terms = terms.checked(state, product.price)?;
     if code.is_some() {
         terms = Some(NewTerms { code, ..terms.unwrap_or_default() });
@@ -139,11 +109,11 @@ pub(super) async fn schedule(
         ends_at,
         items,
         per_customer_limit: body.per_customer_limit,
-        hold_ms,
+        hold_ms: hold_ms.unwrap_or(milliseconds(DropOptions::DEFAULT_HOLD_SECONDS)),
         low_stock_threshold: body.low_stock_threshold,
         time_zone,
         terms,
-        offer_ms: since_upgrade(state, offer_ms),
+        options,
         draw,
         seller_terms,
         main_drop_id,
@@ -157,26 +127,14 @@ pub(super) async fn schedule(
 }
 
 /// Edit a drop.
-///
-/// While it sells, `ends_at`, `hold_seconds`, `offer_seconds` and `low_stock_threshold` can change, and
-/// `per_customer_limit` can be raised. Units that are held already stay held as long as before.
-#[utoipa::path(patch, path = "/v1/drops/{id}", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), ("If-Match" = Option<String>, Header, description = "The `ETag` of the version that was read.")),
-    request_body = models::ChangeDrop, responses(
-    (status = 200, description = "The changed drop.", body = models::Drop),
-    (status = 409, description = "`wrong_status`: the drop is over, or this can only change before it starts.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 412, description = "`changed_since`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn edit(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     context: Context,
     headers: HeaderMap,
-    Json(body): Json<models::ChangeDrop>,
-) -> Result<ApiResponse, Problem> {
+    Json(mut body): Json<models::ChangeDrop>,
+) -> Result<ApiResponse<models::Drop>, Problem> {
     let drop_id = parse_id(&id)?;
     let expected_version = match if_match(&headers)? {
         None | Some(Precondition::Any) => None,
@@ -186,31 +144,21 @@ pub async fn edit(
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
     let time_zone = zone_of(&state, &[&body.starts_at, &body.ends_at]);
-    let items = body.items.map(|items| checked_items(&mut validator, items));
-    let hold_ms = body.hold_seconds.map(|seconds| checked_hold(&mut validator, seconds));
-    let offer_ms = body.offer_seconds.map(|seconds| checked_offer(&mut validator, seconds));
+    let items = body.items.take().map(|items| checked_items(&mut validator, items));
+    let Requested { hold_ms, options, terms } = options::from_api(&state, &mut validator, body.take_options())?;
     check_threshold(&mut validator, body.low_stock_threshold.unwrap_or_default());
     validator.finish()?;
-    let terms = RequestedTerms {
-        ships_to: body.ships_to,
-        ships_by: body.ships_by,
-        tax_percent: body.tax_percent,
-        seller: body.seller,
-        verified_email: body.verified_email,
-        protected: body.protected,
-        access_code: body.access_code,
-        followers_since: body.followers_since,
-    };
     let terms = match terms.is_empty() {
         true => None,
         false => {
             let drop = consistency::read_existing(&state, |view| drops::get(view, drop_id)).await?;
             let drop = ensure_owner(drop, creator_id)?;
-            checks::ensure_limit(body.protected, body.per_customer_limit.unwrap_or(drop.per_customer_limit))?;
+            checks::ensure_limit(terms.protected, body.per_customer_limit.unwrap_or(drop.per_customer_limit))?;
             terms.checked(&state, drop.unit_price)?
         }
     };
-    let is_other_offer = starts_at.is_some() || items.is_some() || terms.is_some();
+    let is_other_offer =
+        starts_at.is_some() || items.is_some() || terms.is_some() || !options.can_change_while_selling();
     let seller_terms = match terms {
         Some(_) => connect::seller_terms(&state, creator_id).await?,
         None => None,
@@ -227,7 +175,7 @@ pub async fn edit(
         expected_version,
         time_zone,
         terms,
-        offer_ms: since_upgrade(&state, offer_ms),
+        options,
         seller_terms,
     };
     let changed = super::status::propose_change(&state, &context.request_id, command).await;
@@ -239,7 +187,7 @@ pub async fn edit(
 
 /// The first time zone named in the times of a drop.
 fn zone_of(state: &AppState, times: &[&Option<String>]) -> Option<String> {
-    since_upgrade(state, times.iter().copied().flatten().find_map(|time| zone(time)))
+    times.iter().copied().flatten().find_map(|time| zone(time)).filter(|_| state.is_active(Feature::TimeZones))
 }
 
 /// The terms of a draw. The beacon that decides is named now, when its number cannot be known.
@@ -263,11 +211,6 @@ fn checked_draw(
     Some(Box::new(DrawTerms { closes_at, round, round_at, public_key, closed_at: None, drawn_at: None }))
 }
 
-/// Leaves out what is not stored before state version 3, because older nodes cannot read it.
-fn since_upgrade<T>(state: &AppState, value: Option<T>) -> Option<T> {
-    value.filter(|_| state.is_upgraded())
-}
-
 async fn current_version(state: &AppState, id: DropId) -> Result<u64, Problem> {
     state.backend.linearizable().await?;
     let read = read_state(&*state.backend, |view| drops::get(view, id))?;
@@ -284,20 +227,6 @@ fn checked_items(validator: &mut Validator, items: Vec<api::NewItem>) -> Vec<New
         validator.ensure(stock, &format!("/items/{position}/stock"), from_to(1, STOCK_MAX));
     }
     items.into_iter().map(|api::NewItem { sku, stock }| NewItem { sku, stock }).collect()
-}
-
-fn checked_hold(validator: &mut Validator, seconds: u32) -> u64 {
-    let (ms, range) = (u64::from(seconds) * 1_000, HOLD_MS_RANGE);
-    let detail = from_to(range.start() / 1_000, range.end() / 1_000);
-    validator.ensure(range.contains(&ms), "/hold_seconds", detail);
-    ms
-}
-
-fn checked_offer(validator: &mut Validator, seconds: u32) -> u64 {
-    let (ms, range) = (u64::from(seconds) * 1_000, OFFER_MS_RANGE);
-    let detail = from_to(range.start() / 1_000, range.end() / 1_000);
-    validator.ensure(range.contains(&ms), "/offer_seconds", detail);
-    ms
 }
 
 fn check_threshold(validator: &mut Validator, units: u64) {

@@ -10,7 +10,6 @@ use axum::extract::{Path, State};
 use livedrop_domain::orders::{self, Order, Position, Status};
 use livedrop_domain::{AccountId, DropId, FatalError, OrderId, View, drops, shipping};
 use livedrop_proto::rest;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
 use livedrop_schema::format;
 
@@ -21,7 +20,6 @@ use crate::rest::AppState;
 use crate::rest::handlers::delivery::decrypt;
 use crate::rest::long_reads::{LongRead, STEP_ORDERS};
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{Cursor, Paged};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -53,23 +51,12 @@ struct Member {
 }
 
 /// List the addresses to which several orders of a drop go.
-///
-/// Paid orders are grouped by country, postal code, street and house number, however these are spelled. Names and
-/// apartments are ignored, so families and neighbours are grouped too. The largest group comes first; groups whose orders
-/// were all shipped are left out. The drop must be the caller's own. Linearizable, unless `consistency` is `local`.
-#[utoipa::path(get, path = "/v1/drops/{id}/shared_addresses", operation_id = "list_shared_addresses", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::SharedAddress>),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     paged: Paged<Rank>,
-) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
     let id = parse_id(&id)?;
     let found = paged.read_latest(&state, |view| drops::get(view, id)).await?;
     let drop = ensure_owner(found.value, creator_id)?;

@@ -4,8 +4,7 @@ use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::drops::Drop;
 use livedrop_domain::orders::{self, DropStats, MinuteBucket};
-use livedrop_domain::{FatalError, Money, View, drops, waitlist};
-use livedrop_proto::rest;
+use livedrop_domain::{FatalError, MINUTE_MS, Money, View, drops, waitlist};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops as api;
 
@@ -14,31 +13,21 @@ use crate::rest::AppState;
 use crate::rest::body::Params;
 use crate::rest::consistency;
 use crate::rest::middleware::identity::Manager;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use livedrop_schema::format;
 
 /// Number of minutes in the response.
 const MINUTES: usize = 120;
-const MINUTE_MS: u64 = 60_000;
 
 /// Read the sales statistics of a drop.
-///
-/// Units sold, revenue, and the share of holds that were paid. For its creator and for operators.
-#[utoipa::path(get, path = "/v1/drops/{id}/stats", operation_id = "read_drop_stats", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), api::ReadDrop), responses(
-    (status = 200, description = "The statistics.", body = api::DropStats),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     manager: Manager,
     Path(id): Path<String>,
     Params(query): Params<api::ReadDrop>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::DropStats>, Problem> {
     let id = parse_id(&id)?;
     let first = (state.now().0 / MINUTE_MS).saturating_sub(MINUTES as u64 - 1);
     let get = |view: &dyn View| {

@@ -3,9 +3,8 @@
 use axum::extract::{Path, State};
 use http::header;
 use livedrop_domain::drops::{self, ChangeStatus, Drop, STOCK_MAX, Stock, TERMS_TEXT_MAX};
-use livedrop_domain::{AccountId, DropId, TypedCommand, draws};
+use livedrop_domain::{AccountId, DropId, Feature, TypedCommand, draws};
 use livedrop_proto::input::trim_invisible;
-use livedrop_proto::rest;
 use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::models;
 use livedrop_texts::text;
@@ -17,18 +16,12 @@ use crate::rest::body::Json;
 use crate::rest::context::{Context, RequestId};
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::{Manager, Seller};
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::{ApiResponse, CommitInfo};
 use crate::rest::validation::Validator;
 use livedrop_consensus::backend::read_state;
 
 /// Add units of a variant.
-#[utoipa::path(post, path = "/v1/drops/{id}/restock", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::Restock, responses(
-    (status = 200, description = "The changed drop.", body = models::Drop),
-    Problems,
-))]
 pub async fn restock(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -36,7 +29,7 @@ pub async fn restock(
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<api::Restock>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Drop>, Problem> {
     let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
     let sku = given_or_only_sku(&state, drop_id, body.sku).await?;
     let command = drops::Restock { drop_id, creator_id, sku, quantity };
@@ -47,12 +40,6 @@ pub async fn restock(
 }
 
 /// Take available units of a variant off sale.
-#[utoipa::path(post, path = "/v1/drops/{id}/withdraw", operation_id = "withdraw_units", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::Withdraw, responses(
-    (status = 200, description = "The changed drop.", body = models::Drop),
-    (status = 409, description = "`sold_out`: fewer units are available. `wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn withdraw(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -60,8 +47,7 @@ pub async fn withdraw(
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<api::Withdraw>,
-) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+) -> Result<ApiResponse<models::Drop>, Problem> {
     let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
     let sku = given_or_only_sku(&state, drop_id, body.sku).await?;
     let command = drops::Withdraw { drop_id, creator_id, sku, quantity };
@@ -69,15 +55,6 @@ pub async fn withdraw(
 }
 
 /// Postpone the ship-by date.
-///
-/// The buyers of all unshipped orders are notified, with the reason.
-#[utoipa::path(post, path = "/v1/drops/{id}/delay", operation_id = "delay_drop", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), request_body = api::DelayDrop, responses(
-    (status = 200, description = "The changed drop.", body = models::Drop),
-    (status = 409, description = "`wrong_status`: the drop was cancelled, or needs no shipping.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn delay(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -85,8 +62,7 @@ pub async fn delay(
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<api::DelayDrop>,
-) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+) -> Result<ApiResponse<models::Drop>, Problem> {
     let drop_id = parse_id(&id)?;
     let mut validator = Validator::default();
     let ships_by = checked_day(&mut validator, &body.ships_by, state.now());
@@ -99,38 +75,24 @@ pub async fn delay(
 }
 
 /// Pause sales.
-///
-/// Operators can pause, resume, end and cancel any drop. Its creator can resume it, unless it is taken down.
-#[utoipa::path(post, path = "/v1/drops/{id}/pause", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = models::Drop),
-    (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn pause(
     state: State<AppState>,
     manager: Manager,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Drop>, Problem> {
     change_status(state, manager, id, (idempotency, context), drops::Pause).await
 }
 
 /// Resume sales.
-#[utoipa::path(post, path = "/v1/drops/{id}/resume", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = models::Drop),
-    (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn resume(
     state: State<AppState>,
     manager: Manager,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Drop>, Problem> {
     if let Ok(drop_id) = parse_id(&id) {
         let account = read_state(&*state.backend, |view| {
             let drop = drops::get(view, drop_id)?.filter(|drop| drop.phase == drops::Phase::Paused);
@@ -146,43 +108,28 @@ pub async fn resume(
 }
 
 /// End sales permanently.
-#[utoipa::path(post, path = "/v1/drops/{id}/end", operation_id = "end_drop", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = models::Drop),
-    (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn end(
     state: State<AppState>,
     manager: Manager,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Drop>, Problem> {
     change_status(state, manager, id, (idempotency, context), drops::End).await
 }
 
 /// Cancel a drop.
-///
-/// Held units are released, payments in progress are cancelled, and confirmed orders are refunded one after the other.
-/// Each order shows its progress. Operators can also cancel a drop that has ended.
-#[utoipa::path(post, path = "/v1/drops/{id}/cancel", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`"), OptionalIdempotencyKey), responses(
-    (status = 200, description = "The changed drop.", body = models::Drop),
-    (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn cancel(
     state: State<AppState>,
     manager: Manager,
     id: Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Drop>, Problem> {
     let Manager::Operator(by) = manager else {
         return change_status(state, manager, id, (idempotency, context), drops::Cancel).await;
     };
-    state.require_version(4)?;
+    state.require(Feature::Takedowns)?;
     let command = livedrop_domain::sellers::CancelDrop { drop_id: parse_id(&id)? };
     drop_response(&state, idempotency.propose_as(&state, &context, by, command).await?).await
 }
@@ -193,7 +140,7 @@ async fn change_status<C: TypedCommand<Reply = (Drop, Stock)>>(
     Path(id): Path<String>,
     (once, context): (OptionalIdempotencyKey, Context),
     command: fn(ChangeStatus) -> C,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Drop>, Problem> {
     let drop_id = parse_id(&id)?;
     let changed = match manager {
         Manager::Creator(creator_id) => {
@@ -201,7 +148,7 @@ async fn change_status<C: TypedCommand<Reply = (Drop, Stock)>>(
         }
         Manager::Operator(by) => {
             // Older nodes would name the creator in the audit trail.
-            state.require_version(4)?;
+            state.require(Feature::Takedowns)?;
             let drop = crate::rest::consistency::read_existing(&state, |view| drops::get(view, drop_id)).await?;
             let creator_id = drop.ok_or_else(|| Problem::not_found("drop"))?.creator_id;
             once.propose_as(&state, &context, by, command(ChangeStatus { drop_id, creator_id })).await?
@@ -215,7 +162,7 @@ pub async fn propose_change(
     state: &AppState,
     request_id: &RequestId,
     command: drops::Edit,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Drop>, Problem> {
     let (reply, index) = state.propose(request_id, command).await?;
     drop_response(state, (reply, index.into())).await
 }
@@ -223,7 +170,7 @@ pub async fn propose_change(
 async fn drop_response(
     state: &AppState,
     ((drop, stock), at): ((Drop, Stock), CommitInfo),
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Drop>, Problem> {
     let product = load_product(state, drop.product_id).await.map_err(Problem::after_change)?;
     let draw = match drop.draw {
         Some(_) => {

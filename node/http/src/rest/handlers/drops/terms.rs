@@ -1,16 +1,15 @@
 //! The sale terms of a drop: where it is sent, by which day, who may buy, and what buyers read on receipts.
 
-use std::ops::RangeInclusive;
-
 use axum::extract::{Path, State};
 use livedrop_domain::drops::{DESTINATIONS_MAX, Destination, NewTerms, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
 use livedrop_domain::orders::Unlock;
-use livedrop_domain::{Country, Money, Timestamp};
+use livedrop_domain::{Country, Feature, Money, Timestamp};
 use livedrop_proto::input::{self, country};
 use livedrop_proto::rest;
 use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::draws;
 use livedrop_proto::rest::drops::DropAccess;
+use livedrop_proto::rest::models::DropOptions;
 use livedrop_texts::text;
 
 use super::parse_id;
@@ -20,14 +19,10 @@ use crate::rest::context::Context;
 use crate::rest::error_codes;
 use crate::rest::middleware::idempotency::digest;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use livedrop_schema::format;
-
-/// The length of an access code, in characters.
-const CODE_LENGTH: RangeInclusive<usize> = 6..=64;
 
 /// The terms in a request. Absent ones do not change.
 pub struct RequestedTerms {
@@ -62,9 +57,9 @@ impl RequestedTerms {
         if self.is_empty() {
             return Ok(None);
         }
-        state.require_version(3)?;
+        state.require(Feature::SaleTerms)?;
         if self.protected == Some(true) {
-            state.require_version(4)?;
+            state.require(Feature::Claims)?;
         }
         let mut validator = Validator::default();
         let is_contradictory = (self.protected, self.verified_email) == (Some(true), Some(false));
@@ -149,7 +144,7 @@ pub(super) fn checked_rate(validator: &mut Validator, typed: &str, pointer: &str
 }
 
 fn checked_code(validator: &mut Validator, text: &str) -> [u8; 16] {
-    validator.length(input::trim_invisible(text), CODE_LENGTH, "/access_code");
+    validator.length(input::trim_invisible(text), DropOptions::ACCESS_CODE_LENGTH, "/access_code");
     code_digest(text)
 }
 
@@ -159,25 +154,13 @@ fn code_digest(text: &str) -> [u8; 16] {
 }
 
 /// Unlock a drop for the caller with its access code.
-///
-/// It stays unlocked for the account. Repeating the request has no effect. Wrong codes are throttled like wrong
-/// passwords.
-#[utoipa::path(put, path = "/v1/drops/{id}/access", operation_id = "unlock_drop", tag = "drops", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`drp_…`")), request_body = draws::Unlock, responses(
-    (status = 204, description = "The account may order."),
-    (status = 404, description = "`not_found`: no such drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`: the code is wrong.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 429, description = "`too_many_requests`: too many wrong codes.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn unlock(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<draws::Unlock>,
-) -> Result<ApiResponse, Problem> {
-    state.require_version(3)?;
+) -> Result<ApiResponse<()>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let mut attempt = state.begin_unlocking(drop_id, account_id, context.client).await?;
     attempt.check_begins();

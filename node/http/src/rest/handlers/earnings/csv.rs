@@ -6,6 +6,7 @@ use livedrop_consensus::backend::read_state;
 use livedrop_domain::{AccountId, earnings};
 use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::rest::earnings::{Earnings, EarningsTotals, signed_decimal};
+use livedrop_proto::rest::operations::Raw;
 
 use super::earnings_of;
 use super::period::Period;
@@ -18,13 +19,13 @@ const MEDIA_TYPE: &str = "text/csv; charset=utf-8";
 const HEADER: &str = "period,creator_id,creator_name,currency,livemode,orders,sales,shipping,refunds,disputes,fee,net,\
                       tax,paid_directly,revenue\r\n";
 
-pub fn of_creator(earnings: &Earnings) -> ApiResponse {
+pub fn of_creator(earnings: &Earnings) -> ApiResponse<Raw> {
     let (name, table) = (format!("earnings-{}.csv", earnings.period), HEADER.to_owned() + &rows(earnings));
     ApiResponse::file(MEDIA_TYPE, &name, table, |table| ready(Ok((table, None))))
 }
 
 /// Read and sent creator by creator.
-pub fn of_all_creators(state: &AppState, period: Period) -> ApiResponse {
+pub fn of_all_creators(state: &AppState, period: Period) -> ApiResponse<Raw> {
     let state = state.clone();
     ApiResponse::file(MEDIA_TYPE, &format!("earnings-{period}.csv"), None, move |after: Option<AccountId>| {
         let state = state.clone();

@@ -7,7 +7,6 @@ use livedrop_domain::earnings::{self, PAYOUT_MAX, Payout, REFERENCE_MAX, RecordP
 use livedrop_domain::payments::{self, GatewayMode};
 use livedrop_domain::{AccountId, Feature, Money, View};
 use livedrop_proto::rest::earnings as api;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::{input, rest};
 use livedrop_schema::format;
 use livedrop_texts::text;
@@ -18,7 +17,6 @@ use crate::rest::caching::if_match;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::{Operator, Seller};
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::{Cursor, Paged};
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::ApiResponse;
@@ -41,35 +39,21 @@ impl Cursor for PayoutCursor {
 }
 
 /// List the payouts to the caller, newest first.
-///
-/// Linearizable, unless `consistency` is `local`.
-#[utoipa::path(get, path = "/v1/me/payouts", operation_id = "list_own_payouts", tag = "earnings", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Payout>),
-    Problems,
-))]
 pub async fn list_own(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     paged: Paged<PayoutCursor>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::Payout>>, Problem> {
     respond_with_page(&state, creator_id, paged).await
 }
 
 /// List the payouts to a creator, newest first.
-///
-/// Linearizable, unless `consistency` is `local`.
-#[utoipa::path(get, path = "/v1/admin/creators/{id}/payouts", operation_id = "list_creator_payouts", tag = "earnings", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`usr_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Payout>),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     _: Operator,
     Path(id): Path<String>,
     paged: Paged<PayoutCursor>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::Payout>>, Problem> {
     respond_with_page(&state, find_creator(&state, &id).await?, paged).await
 }
 
@@ -77,7 +61,7 @@ async fn respond_with_page(
     state: &AppState,
     creator_id: AccountId,
     paged: Paged<PayoutCursor>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::Payout>>, Problem> {
     let before = paged.request.after.as_ref().map(|PayoutCursor(number)| *number);
     let get = |view: &dyn View| earnings::payouts(view, creator_id, before, paged.request.fetch_limit());
     let read = paged.read_latest(state, get).await?;
@@ -86,24 +70,6 @@ async fn respond_with_page(
 }
 
 /// Record a payout to a creator.
-///
-/// This moves no money: it records a transfer that the operator has made, and reduces what is owed. Of two operators who
-/// record a payout for the same balance, only the first succeeds.
-#[utoipa::path(post, path = "/v1/admin/creators/{id}/payouts", operation_id = "record_payout", tag = "earnings", security(("bearer" = [])),
-    params(
-        ("id" = String, Path, description = "`usr_…`"),
-        ("If-Match" = String, Header, description = "The `payouts_version` of the creator's earnings, in double quotes."),
-        OptionalIdempotencyKey,
-    ),
-    request_body = api::NewPayout, responses(
-    (status = 201, description = "The payout.", body = api::Payout),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the creator has never had a drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 412, description = "`changed_since`: a payout was recorded or voided meanwhile.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`, also if the amount is more than is owed, or if one of the last 100 payouts has the same amount and reference.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 428, description = "`if_match_required`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn record(
     State(state): State<AppState>,
     Operator(operator): Operator,
@@ -112,7 +78,7 @@ pub async fn record(
     headers: HeaderMap,
     context: Context,
     Json(body): Json<api::NewPayout>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Payout>, Problem> {
     let creator_id = find_creator(&state, &id).await?;
     state.require(Feature::Earnings)?;
     let missing = || Problem::new(&error_codes::IF_MATCH_REQUIRED, text("detail-payout-version"));
@@ -149,20 +115,12 @@ fn validated(body: &api::NewPayout) -> Result<(Money, String), Problem> {
 }
 
 /// Void a payout that was recorded by mistake.
-///
-/// It stays listed, and its amount is owed again. Voiding it again changes nothing.
-#[utoipa::path(post, path = "/v1/admin/creators/{id}/payouts/{number}/void", operation_id = "void_payout", tag = "earnings", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`usr_…`"), ("number" = String, Path, description = "The `number` of the payout.")), responses(
-    (status = 200, description = "The payout.", body = api::Payout),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn void(
     State(state): State<AppState>,
     Operator(operator): Operator,
     Path((id, number)): Path<(String, String)>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Payout>, Problem> {
     let creator_id = id.parse().map_err(|_| problem(Rejection::PayoutNotFound))?;
     state.require(Feature::Earnings)?;
     let number = number.parse().map_err(|_| problem(Rejection::PayoutNotFound))?;

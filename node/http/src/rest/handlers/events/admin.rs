@@ -2,7 +2,6 @@
 
 use axum::extract::State;
 use livedrop_domain::FatalError;
-use livedrop_proto::rest;
 use livedrop_proto::rest::events as api;
 
 use crate::event_streams::Position;
@@ -10,7 +9,6 @@ use crate::rest::AppState;
 use crate::rest::body::Params;
 use crate::rest::error_codes;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use livedrop_consensus::backend::read_event_log;
@@ -32,18 +30,11 @@ struct EventPage {
 }
 
 /// List all public events, oldest first.
-///
-/// As far as this node has applied them.
-#[utoipa::path(get, path = "/v1/admin/events", operation_id = "list_events", tag = "operations", security(("bearer" = [])), params(api::ListEvents), responses(
-    (status = 200, description = "A page.", body = api::Events),
-    (status = 400, description = "`bad_request`: the event id is invalid.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     _: Operator,
     Params(query): Params<api::ListEvents>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Events>, Problem> {
     let limit = query.limit.unwrap_or(LIMIT);
     if !(1..=api::PAGE_MAX).contains(&limit) {
         return Err(Problem::field("limit", format!("must be 1 to {}", api::PAGE_MAX)));

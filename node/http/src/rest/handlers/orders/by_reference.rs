@@ -2,8 +2,7 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::{FatalError, Feature, OrderId, View, orders, payments, sales};
-use livedrop_proto::rest;
+use livedrop_domain::{FatalError, OrderId, View, orders, payments, sales};
 use livedrop_proto::rest::order_reference::parse_reference;
 use livedrop_proto::rest::sales::ByReference;
 use livedrop_proto::rest::{Consistency, List, models};
@@ -13,7 +12,6 @@ use livedrop_texts::text;
 use crate::rest::body::Params;
 use crate::rest::handlers::sales::SAME_REFERENCE_MAX;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency};
@@ -22,21 +20,12 @@ use crate::rest::{AppState, consistency};
 const OPEN_PAYMENTS_MAX: usize = 1_000;
 
 /// Find the orders with a reference.
-///
-/// Paid orders are found, and those whose payment is stuck. Others are in the list of their buyer.
-#[utoipa::path(get, path = "/v1/admin/orders", operation_id = "find_orders_by_reference", tag = "operations", security(("bearer" = [])),
-    params(ByReference), responses(
-    (status = 200, description = "The orders; rarely more than one.", body = List<models::Order>),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn find(
     State(state): State<AppState>,
     _: Operator,
     Params(query): Params<ByReference>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::SalesIndex)?;
+) -> Result<ApiResponse<List<models::Order>>, Problem> {
     let bits = parse_reference(&query.reference).ok_or_else(|| Problem::field("reference", text("field-reference")))?;
     let read = |view: &dyn View| {
         let mut items = Vec::new();
@@ -47,7 +36,7 @@ pub async fn find(
         Ok(items)
     };
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, read).await?;
-    Ok(ApiResponse::ok(&List { items: read.value, has_more: false, next_cursor: None }).at(read.index))
+    Ok(ApiResponse::ok(&List { items: read.value, has_more: false, next_cursor: None }).declared_as().at(read.index))
 }
 
 fn orders_with(view: &dyn View, reference: u64) -> Result<Vec<OrderId>, FatalError> {

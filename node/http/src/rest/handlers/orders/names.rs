@@ -13,27 +13,17 @@ use super::read::may_see;
 use crate::auth::Identity;
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, list_of};
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency};
 
 /// Read the names that product and seller had when orders were placed.
-///
-/// Later renames do not change them. Orders that the caller may not read, or that this node does not have yet, are left
-/// out.
-#[utoipa::path(get, path = "/v1/order_names", operation_id = "read_order_names", tag = "orders", security(("bearer" = [])),
-    params(ReadOrderNames), responses(
-    (status = 200, description = "The names, in the order of `ids`.", body = rest::List<OrderNames>),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     caller: Caller,
     Params(query): Params<ReadOrderNames>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<OrderNames>>, Problem> {
     let ids = query.ids.split(',').map(str::parse).collect::<Result<Vec<OrderId>, _>>();
     let ids = ids.map_err(|_| Problem::field("ids", text("field-order-id")))?;
     if ids.len() > LIMIT_MAX as usize {

@@ -4,7 +4,6 @@ use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
 use livedrop_domain::{AccountId, Feature, Money, OrderId, Rejection, drops, orders};
-use livedrop_proto::rest;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_texts::text;
@@ -18,14 +17,13 @@ use crate::rest::error_codes;
 use crate::rest::middleware::idempotency::{propose_idempotent, propose_idempotent_as, required_key};
 use crate::rest::middleware::identity::{Caller, Manager};
 use crate::rest::middleware::rights;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::{Problem, must_wait};
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::amount_detail;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::OperatorIdentity;
 use livedrop_domain::accounts::{Right, Role};
-use livedrop_workers::payments::stripe::{amounts, is_card_token};
+use livedrop_payments::stripe::{amounts, is_card_token};
 
 /// The terms of a payment with this method. Rejects malformed methods, and buyers with too many declines.
 pub fn payment_terms(state: &AppState, buyer_id: AccountId, method: String) -> Result<PaymentTerms, Problem> {
@@ -74,18 +72,6 @@ pub fn invalid_method() -> Problem {
 }
 
 /// Pay a reserved order.
-///
-/// The payment continues in the background; `GET /v1/orders/{id}?wait=10s` returns its result.
-#[utoipa::path(post, path = "/v1/orders/{id}/pay", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255), api::HowToPay, api::ExpectedAmount),
-    request_body = api::PayOrder, responses(
-    (status = 202, description = "The payment was started. The response is the changed order.", body = models::Order),
-    (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`, `hold_ended`, `too_many_declines`, `address_required`, `amount_changed`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`, `idempotency_key_reused`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn pay(
     State(state): State<AppState>,
     caller: Caller,
@@ -93,7 +79,7 @@ pub async fn pay(
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Order>, Problem> {
     let hold_on_decline_requested = options::<api::HowToPay>(&uri, "hold")?.hold_on_decline == Some(true);
     let expected_amount = options::<api::ExpectedAmount>(&uri, "expected")?.expected_amount;
     let buyer_id = caller.account_id();
@@ -145,23 +131,12 @@ fn options<T: serde::de::DeserializeOwned>(uri: &Uri, prefix: &str) -> Result<T,
 }
 
 /// Cancel an order before it is confirmed.
-///
-/// For its buyer, the creator of the drop and operators. A creator's API key also needs the scope `sell`.
-///
-/// If a payment has started, it is cancelled first: the order stays `paying` until the gateway has responded, and
-/// becomes `confirmed` if it was charged already.
-#[utoipa::path(post, path = "/v1/orders/{id}/cancel", operation_id = "cancel_order", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), responses(
-    (status = 200, description = "The changed order.", body = models::Order),
-    (status = 409, description = "`wrong_status`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn cancel(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Order>, Problem> {
     let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
     let account_id = caller.account_id();
     let ((order, payment), index) = if is_managed_order(&state, &caller, order_id).await? {
@@ -187,27 +162,13 @@ async fn is_managed_order(state: &AppState, caller: &Caller, id: OrderId) -> Res
 }
 
 /// Refund a confirmed order, in full or in part.
-///
-/// Only for the creator of the drop and for operators. Units are refunded at the unit price; the last units refund
-/// everything that is left, including shipping.
-#[utoipa::path(post, path = "/v1/orders/{id}/refund", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255)),
-    request_body = api::RefundRequest, responses(
-    (status = 202, description = "The refund was started. The response is the changed order.", body = models::Order),
-    (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 403, description = "`forbidden`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`, `too_many_refunds`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`, `idempotency_key_reused`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn refund(
     State(state): State<AppState>,
     manager: Manager,
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Order>, Problem> {
     let (requested_by, operator) = match manager {
         Manager::Creator(id) => (id, None),
         // All users of a node's operator token count as one.

@@ -10,7 +10,6 @@ use livedrop_domain::payments::{self, Payment};
 use livedrop_domain::{FatalError, OrderId, Reply, View, drops, idempotency_record};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_texts::text;
@@ -26,7 +25,6 @@ use crate::rest::handlers::drops::orders::is_for_creator;
 use crate::rest::middleware::idempotency::KeyDigest;
 use crate::rest::middleware::identity::Caller;
 use crate::rest::middleware::rights;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -42,24 +40,13 @@ const POLL_INTERVAL_MAX: Duration = Duration::from_secs(1);
 type OrderWithPayment = (Order, Option<Payment>);
 
 /// Read an order.
-///
-/// Only for the buyer, the creator of the drop and operators. The creator sees it as in the list of the drop's orders.
-/// With `wait`, the response is delayed until the order changes or the time is over. With the ETag of the last response
-/// in `If-None-Match`, no change between two requests is missed.
-#[utoipa::path(get, path = "/v1/orders/{id}", operation_id = "read_order", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`"), ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the last response."), api::ReadOrder), responses(
-    (status = 200, description = "The order.", body = models::Order),
-    (status = 304, description = "Not modified since the ETag in `If-None-Match`."),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     Params(query): Params<api::ReadOrder>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Order>, Problem> {
     let id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let max_wait = parse_wait(query.wait.as_deref())?;
     let get = |view: &dyn View| {
@@ -81,13 +68,13 @@ pub async fn read(
     };
     let etag = etag(&found);
     let response = match caching::is_known(&headers, &etag) {
-        true => caching::not_modified(),
+        true => ApiResponse::not_modified(),
         false => {
             let (order, payment) = found;
             let payment = payment.filter(|payment| sees_all || is_for_creator(&order, payment));
             if !sees_all && buyer_email::is_visible_to(&caller.0) {
                 let email = read_state(&*state.backend, |view| buyer_email::of(view, &order))?.value;
-                ApiResponse::ok(&order_for_creator(&order, payment.as_ref(), email.as_deref()))
+                ApiResponse::ok(&order_for_creator(&order, payment.as_ref(), email.as_deref())).declared_as()
             } else {
                 response_for(&caller.0, &order, payment)
             }
@@ -98,7 +85,7 @@ pub async fn read(
 }
 
 /// The order as a reader may see it. The redirect URL and the client secret continue its payment, which needs `buy`.
-fn response_for(reader: &Identity, order: &Order, mut payment: Option<Payment>) -> ApiResponse {
+fn response_for(reader: &Identity, order: &Order, mut payment: Option<Payment>) -> ApiResponse<models::Order> {
     if let Some(payment) = payment.as_mut().filter(|_| !rights::holds(reader, Right::Buy)) {
         payment.next_action = None;
     }
@@ -152,20 +139,12 @@ fn etag((order, payment): &OrderWithPayment) -> HeaderValue {
 }
 
 /// Find the result of an idempotency key.
-///
-/// Returns the order as it is now, or the problem that the request was rejected with.
-#[utoipa::path(get, path = "/v1/orders", tag = "orders", security(("bearer" = [])), params(api::FindOrder), responses(
-    (status = 200, description = "The order.", body = models::Order),
-    (status = 404, description = "`not_found`: no request with this key was processed.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "The request with this key was rejected with this problem.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn find(
     State(state): State<AppState>,
     caller: Caller,
     Params(query): Params<api::FindOrder>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<models::Order>, Problem> {
     let (account, key) = (caller.account_id(), KeyDigest::parse(query.idempotency_key.as_bytes())?);
     let get = |view: &dyn View| {
         let mut found = None;
@@ -215,17 +194,11 @@ fn load_with_payment(view: &dyn View, id: OrderId) -> Result<Option<OrderWithPay
 }
 
 /// List the caller's orders, newest first.
-///
-/// Only orders with refunds have their `payment`.
-#[utoipa::path(get, path = "/v1/me/orders", tag = "orders", security(("bearer" = [])), params(Page), responses(
-    (status = 200, description = "A page.", body = rest::List<models::Order>),
-    Problems,
-))]
 pub async fn mine(
     State(state): State<AppState>,
     caller: Caller,
     paged: Paged<OrderId>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<models::Order>>, Problem> {
     let buyer = caller.account_id();
     let get = |view: &dyn View| {
         let found = orders::of_buyer(view, buyer, paged.request.after, paged.request.fetch_limit())?;
@@ -237,7 +210,7 @@ pub async fn mine(
     };
     let read = paged.read(&state, get).await?;
     let found = read.value;
-    Ok(paged.respond(found).at(read.index))
+    Ok(paged.respond(found).declared_as().at(read.index))
 }
 
 /// Whether the caller sees everything of an order, as its buyer and operators do. The creator of its drop sees a part

@@ -5,44 +5,31 @@ use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders::{self, Order};
 use livedrop_domain::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems};
-use livedrop_domain::{AccountId, FatalError, Feature, Money, OrderId, Rejection, View, drops};
-use livedrop_proto::rest;
+use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View, drops};
+use livedrop_payments::stripe::amounts;
 use livedrop_proto::rest::refunds as api;
 use livedrop_proto::rest::{Consistency, models};
 use livedrop_schema::format;
 use livedrop_texts::text;
-use livedrop_workers::payments::stripe::amounts;
 
 use super::order_response;
 use crate::rest::body::{self, Params};
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::{propose_idempotent_as, required_key};
 use crate::rest::middleware::identity::Manager;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::amount_detail;
 use crate::rest::{AppState, consistency};
 
 /// Compute a refund without making it.
-///
-/// Only for the creator of the drop and for operators.
-#[utoipa::path(get, path = "/v1/orders/{id}/refund_quote", operation_id = "quote_refund", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`"), api::QuoteRefund), responses(
-    (status = 200, description = "What the refund would be.", body = api::RefundQuote),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`, `too_many_refunds`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn quote(
     State(state): State<AppState>,
     manager: Manager,
     Path(id): Path<String>,
     Params(query): Params<api::QuoteRefund>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::ItemizedRefunds)?;
+) -> Result<ApiResponse<api::RefundQuote>, Problem> {
     let id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let items = checked_items(query.units, query.shipping, query.amount)?;
     let read = |view: &dyn View| managed_order(view, &manager, id);
@@ -63,27 +50,13 @@ pub async fn quote(
 }
 
 /// Refund units, the shipping cost or any amount.
-///
-/// Only for the creator of the drop and for operators. `GET /v1/orders/{id}/refund_quote` computes the sum first. The
-/// last units return all that is left of their price, so an earlier refund by amount is not paid twice.
-#[utoipa::path(post, path = "/v1/orders/{id}/refunds", operation_id = "create_refund", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`"), ("Idempotency-Key" = String, Header, min_length = 1, max_length = 255)),
-    request_body = api::NewRefund, responses(
-    (status = 202, description = "The refund was started. The response is the changed order.", body = models::Order),
-    (status = 400, description = "`idempotency_key_required`, `bad_request`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`, also if `expected_refundable` is out of date; `too_many_refunds`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`, `idempotency_key_reused`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn create(
     State(state): State<AppState>,
     manager: Manager,
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::ItemizedRefunds)?;
+) -> Result<ApiResponse<models::Order>, Problem> {
     let (creator_id, operator) = match &manager {
         Manager::Creator(id) => (Some(*id), None),
         Manager::Operator(by) => (None, Some(by.clone())),

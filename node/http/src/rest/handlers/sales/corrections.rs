@@ -3,8 +3,7 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::shipping::{self, CorrectAddress, CorrectShipment, UndoShipment};
-use livedrop_domain::{Feature, OrderId, Rejection, Request, View, orders};
-use livedrop_proto::rest;
+use livedrop_domain::{OrderId, Rejection, Request, View, orders};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery::{NewParcel, NewShipment};
 use livedrop_proto::rest::models::ShippingAddress;
@@ -15,24 +14,11 @@ use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::handlers::delivery::{checked_address, checked_parcel, decrypt_with_phone, seal_address};
 use crate::rest::middleware::identity::{Caller, Seller};
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency, into_reply};
 
 /// Correct the carrier, tracking number or link of a shipment.
-///
-/// The buyer is told. The same values again change nothing. An order can have ten corrections, including undone
-/// shipments and corrected addresses.
-#[utoipa::path(put, path = "/v1/me/sales/{id}/shipments/{shipment}", operation_id = "correct_shipment", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`"), ("shipment" = String, Path, description = "The `id` of one of its `shipments`.")),
-    request_body = NewShipment, responses(
-    (status = 200, description = "The order.", body = api::Sale),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the order was refunded, or has too many corrections.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn correct_shipment(
     State(state): State<AppState>,
     seller: Seller,
@@ -40,8 +26,7 @@ pub async fn correct_shipment(
     Path((id, shipment)): Path<(String, String)>,
     context: Context,
     Json(NewShipment { carrier, number, link }): Json<NewShipment>,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::ShipmentCorrections)?;
+) -> Result<ApiResponse<api::Sale>, Problem> {
     let (reader, order_id, shipment_id) = (Reader::new(seller, &caller), parse_id(&id)?, parse_shipment(&shipment)?);
     let parcel = checked_parcel(NewParcel { order_id: id, carrier, number, link })?;
     let command = CorrectShipment { creator_id: reader.creator_id, shipment_id, parcel };
@@ -50,23 +35,13 @@ pub async fn correct_shipment(
 }
 
 /// Undo a shipment that was recorded by mistake.
-///
-/// The buyer is told. Without another shipment, the order is to be shipped again. Undoing it again changes nothing.
-#[utoipa::path(delete, path = "/v1/me/sales/{id}/shipments/{shipment}", operation_id = "undo_shipment", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`"), ("shipment" = String, Path, description = "The `id` of one of its `shipments`.")), responses(
-    (status = 200, description = "The order.", body = api::Sale),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: all units were refunded, or the order has too many corrections.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn undo_shipment(
     State(state): State<AppState>,
     seller: Seller,
     caller: Caller,
     Path((id, shipment)): Path<(String, String)>,
     context: Context,
-) -> Result<ApiResponse, Problem> {
-    state.require(Feature::ShipmentCorrections)?;
+) -> Result<ApiResponse<api::Sale>, Problem> {
     let (reader, order_id, shipment_id) = (Reader::new(seller, &caller), parse_id(&id)?, parse_shipment(&shipment)?);
     let command = UndoShipment { creator_id: reader.creator_id, order_id, shipment_id };
     let ((), index) = state.propose(&context.request_id, command).await?;
@@ -74,17 +49,6 @@ pub async fn undo_shipment(
 }
 
 /// Correct the shipping address of an order, as its seller.
-///
-/// Until it is shipped. The buyer is told, and the same address again changes nothing. The country cannot change, since
-/// shipping cost and tax were charged for it: refund the order, and have the buyer order again.
-#[utoipa::path(put, path = "/v1/me/sales/{id}/address", operation_id = "correct_address", tag = "orders", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`ord_…`")), request_body = ShippingAddress, responses(
-    (status = 200, description = "The order.", body = api::Sale),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the order was shipped or refunded, ships nothing, or has too many corrections.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn correct_address(
     State(state): State<AppState>,
     seller: Seller,
@@ -93,7 +57,7 @@ pub async fn correct_address(
     headers: HeaderMap,
     context: Context,
     Json(body): Json<ShippingAddress>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Sale>, Problem> {
     let (reader, order_id) = (Reader::new(seller, &caller), parse_id(&id)?);
     let (address, country) = checked_address(&state, body)?;
     let mut index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
@@ -125,7 +89,7 @@ fn parse_shipment(id: &str) -> Result<u32, Problem> {
 }
 
 /// The order after the change at `index`.
-async fn respond(state: &AppState, reader: Reader, id: OrderId, index: u64) -> Result<ApiResponse, Problem> {
+async fn respond(state: &AppState, reader: Reader, id: OrderId, index: u64) -> Result<ApiResponse<api::Sale>, Problem> {
     consistency::read_own_change(state, index, |_| Ok(())).await?;
     Ok(ApiResponse::ok(&read_one(state, reader, id).await.map_err(Problem::after_change)?).at(index))
 }

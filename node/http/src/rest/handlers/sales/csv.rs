@@ -6,10 +6,10 @@ use livedrop_consensus::backend::read_state;
 use livedrop_domain::sales::{self, Filter, Position, Scope};
 use livedrop_domain::{FatalError, Timestamp, View, orders};
 use livedrop_proto::input::file::{quoted_cell, shipments_csv};
-use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::earnings::signed_decimal;
 use livedrop_proto::rest::models::ShippingAddress;
+use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::sales as api;
 
 use super::selection::Selection;
@@ -19,7 +19,6 @@ use crate::rest::body::Params;
 use crate::rest::handlers::drops::parcels::{parcel_rows, read_parcel};
 use crate::rest::long_reads::STEP_ORDERS;
 use crate::rest::middleware::identity::{Caller, Seller};
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 
@@ -31,23 +30,13 @@ const HEADER: &str = "id,reference,paid_at,status,fulfillment,dispute,drop_id,pr
                       region,phone,carrier,tracking_number,shipped_at,withdrawn_at\r\n";
 
 /// Download paid orders of the caller's drops as CSV, newest first.
-///
-/// Amounts are decimal. A row has all refunds of its order, whenever they were made; the earnings count each on its own
-/// day. An API key needs the scope `fulfil` for email and shipping addresses.
-#[utoipa::path(get, path = "/v1/me/sales.csv", operation_id = "export_sales", tag = "orders", security(("bearer" = [])),
-    params(api::SalesQuery), responses(
-    (status = 200, description = "A header row, and a row for each order.", body = String, content_type = "text/csv"),
-    (status = 404, description = "`not_found`: the caller has no such drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn export(
     State(state): State<AppState>,
     seller: Seller,
     caller: Caller,
     Params(query): Params<api::SalesQuery>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Raw>, Problem> {
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     let selection = Selection::new(&state, Reader::new(seller, &caller), &query).await?;
     let chunk = move |before: Option<Position>| {
@@ -64,17 +53,11 @@ pub async fn export(
 }
 
 /// Download the orders of all the caller's drops that are to be shipped as CSV.
-///
-/// With carriers filled in, the table is the body for `POST /v1/me/shipments`.
-#[utoipa::path(get, path = "/v1/me/shipments.csv", operation_id = "export_orders_to_ship", tag = "orders", security(("bearer" = [])), responses(
-    (status = 200, description = "A header row, and a row for each order.", body = String, content_type = "text/csv"),
-    Problems,
-))]
 pub async fn export_to_ship(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<Raw>, Problem> {
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     let chunk = move |before: Option<Position>| {
         let state = state.clone();

@@ -7,7 +7,6 @@ use livedrop_domain::View;
 use livedrop_domain::earnings::{Funds, Totals};
 use livedrop_domain::sales::{self, Filter};
 use livedrop_proto::input::format_day;
-use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::sales as api;
 
@@ -17,27 +16,17 @@ use super::{catch_up, search};
 use crate::rest::AppState;
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::{Caller, Seller};
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 
 /// Read the caller's order counts, and the revenue of a period.
-///
-/// For all drops or for one. The sums are those of the earnings.
-#[utoipa::path(get, path = "/v1/me/sales/summary", operation_id = "read_sales_summary", tag = "earnings", security(("bearer" = [])),
-    params(api::SummaryQuery), responses(
-    (status = 200, description = "The counts and sums.", body = api::SalesSummary),
-    (status = 404, description = "`not_found`: the caller has no such drop.", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 422, description = "`invalid_request`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn read(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     caller: Caller,
     Params(query): Params<api::SummaryQuery>,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::SalesSummary>, Problem> {
     let days = parse_days(query.from.as_deref(), query.to.as_deref())?;
     catch_up(&state, &headers, query.consistency, Consistency::Local).await?;
     let scope = own_scope(&state, creator_id, query.drop_id.as_deref()).await?;

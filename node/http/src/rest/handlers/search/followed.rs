@@ -9,7 +9,6 @@ use livedrop_proto::rest::search::{FollowedProducts, FoundProduct, FoundStatus};
 
 use super::join::load_details;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::openapi::Problems;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency};
@@ -22,18 +21,11 @@ const DROPS_PER_CREATOR: usize = 4;
 const PRODUCTS_PER_STAGE: usize = 8;
 
 /// List live and upcoming products of the creators that the caller follows.
-///
-/// At most 8 that are live, the latest opening first, then at most 8 that are upcoming, the earliest first. They are
-/// chosen from the newest drops of the first 200 followed creators.
-#[utoipa::path(get, path = "/v1/me/followed_products", operation_id = "list_followed_products", tag = "creators", security(("bearer" = [])), responses(
-    (status = 200, description = "The products with their drops.", body = FollowedProducts),
-    Problems,
-))]
 pub async fn followed(
     State(state): State<AppState>,
     caller: Caller,
     headers: HeaderMap,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<FollowedProducts>, Problem> {
     let get = |view: &dyn View| {
         let followed = follows::following(view, caller.account_id(), None, CREATORS_MAX)?;
         let creators: Vec<AccountId> = followed.into_iter().map(|(creator, _)| creator).collect();

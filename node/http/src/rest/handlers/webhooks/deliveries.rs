@@ -5,7 +5,6 @@ use http::StatusCode;
 use livedrop_domain::View;
 use livedrop_domain::webhooks::{self, Delivery, Position};
 use livedrop_proto::rest;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::webhooks as api;
 
 use super::{not_found, parse};
@@ -14,7 +13,6 @@ use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::Seller;
-use crate::rest::openapi::Problems;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::{ApiResponse, CommitInfo};
@@ -23,20 +21,12 @@ use livedrop_schema::format;
 use livedrop_workers::webhooks::{message_id, parse_message_id};
 
 /// List the deliveries of a webhook endpoint, newest event first.
-///
-/// They are kept for seven days.
-#[utoipa::path(get, path = "/v1/webhook_endpoints/{id}/deliveries", operation_id = "list_deliveries", tag = "webhooks", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`whk_…`"), Page), responses(
-    (status = 200, description = "A page.", body = rest::List<api::Delivery>),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn list(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
     paged: Paged<Position>,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<rest::List<api::Delivery>>, Problem> {
     let id = parse(&id)?;
     let get = |view: &dyn View| {
         let found = webhooks::deliveries(view, id, paged.request.after, paged.request.fetch_limit())?;
@@ -50,20 +40,13 @@ pub async fn list(
 }
 
 /// Send a delivery again.
-#[utoipa::path(post, path = "/v1/webhook_endpoints/{id}/deliveries/{delivery}/resend", tag = "webhooks", security(("bearer" = [])),
-    params(("id" = String, Path, description = "`whk_…`"), ("delivery" = String, Path, description = "`evt_…`"), OptionalIdempotencyKey), responses(
-    (status = 202, description = "The delivery was scheduled. The response is its new state.", body = api::Delivery),
-    (status = 404, description = "`not_found`", body = rest::Problem, content_type = "application/problem+json"),
-    (status = 409, description = "`wrong_status`: the endpoint is disabled.", body = rest::Problem, content_type = "application/problem+json"),
-    Problems,
-))]
 pub async fn resend(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path((id, delivery)): Path<(String, String)>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-) -> Result<ApiResponse, Problem> {
+) -> Result<ApiResponse<api::Delivery>, Problem> {
     let endpoint_id = parse(&id)?;
     let position = parse_message_id(&delivery).ok_or_else(|| Problem::not_found("delivery"))?;
     let (index, ordinal) = position;

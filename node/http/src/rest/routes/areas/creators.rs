@@ -1,0 +1,58 @@
+//! Routes for creators and their followers.
+
+use livedrop_domain::Feature;
+use livedrop_domain::accounts::Right;
+use livedrop_proto::rest::operations as op;
+
+use crate::rest::error_codes::*;
+use crate::rest::handlers::{
+    connect, creators, follows, inbox, links, own_followers, profiles, search, seller_details,
+};
+use crate::rest::routes::Registry;
+
+pub fn register(routes: &mut Registry) {
+    routes.add::<op::ReadCreator, _>(creators::read).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes.add::<op::ListLinks, _>(links::list).cors_any_origin();
+    routes.add::<op::FindCreatorLink, _>(links::find_creator).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes.add::<op::FindProductLink, _>(links::find_product).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes.add::<op::ReadHandle, _>(links::read_handle);
+    routes
+        .add::<op::SetHandle, _>(links::set_handle)
+        .needs(Feature::Handles)
+        .rejects_with(422, "`invalid_request`, also if the handle is taken or no changes are left");
+    routes.add::<op::ReadProfile, _>(profiles::read);
+    routes.add::<op::SetProfile, _>(profiles::set).needs(Feature::Profiles).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::ReadSellerPayments, _>(connect::read);
+    routes.add::<op::RefreshSellerPayments, _>(connect::refresh).rejects(&[&NO_QUORUM, &GATEWAY_UNAVAILABLE]);
+    routes
+        .add::<op::StartOnboarding, _>(connect::onboard)
+        .rejects(&[&SIGN_IN_AGAIN, &FORBIDDEN, &INVALID_REQUEST, &NO_QUORUM])
+        .rejects_if(&WRONG_STATUS, "the shop does not use Stripe Connect, or Stripe has rejected the request.")
+        .rejects_if(&GATEWAY_UNAVAILABLE, "repeat the request; it creates no second account.");
+    routes
+        .add::<op::ReviewSandboxAccount, _>(connect::review_sandbox_account)
+        .rejects_if(&NOT_FOUND, "the caller has no sandbox account.");
+    routes.add::<op::ReadSellerDetails, _>(seller_details::read).rejects_if(&NOT_FOUND, "none were set.");
+    routes
+        .add::<op::SetSellerDetails, _>(seller_details::set)
+        .needs(Feature::SellerDetails)
+        .rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::ListFollowers, _>(follows::followers).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes.add::<op::ListOwnFollowers, _>(own_followers::list).scope(Right::Read);
+    routes.add::<op::ReadFollowerHistory, _>(own_followers::history).scope(Right::Read);
+    routes.add::<op::ListFollowing, _>(follows::following).scope(Right::Read);
+    routes.add::<op::CheckFollowing, _>(follows::follows).scope(Right::Read).rejects_if(&NOT_FOUND, "no.");
+    routes.add::<op::ListFollowedProducts, _>(search::followed::followed).scope(Right::Read);
+    routes
+        .add::<op::Follow, _>(follows::follow)
+        .rejects(&[&NOT_FOUND, &TOO_MANY_FOLLOWED])
+        .rejects_if(&INVALID_REQUEST, "an account cannot follow itself.");
+    routes.add::<op::Unfollow, _>(follows::unfollow).rejects_if(&NOT_FOUND, "the id is invalid.");
+    routes.add::<op::ListNotifications, _>(inbox::list).scope(Right::Read);
+    routes.add::<op::MarkNotificationsRead, _>(inbox::mark_read).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::ReadNotificationPreferences, _>(inbox::preferences);
+    routes
+        .add::<op::SetNotificationPreferences, _>(inbox::set_preferences)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "not every node knows one of the types yet.");
+}

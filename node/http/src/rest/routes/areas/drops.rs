@@ -1,0 +1,191 @@
+//! Routes for drops, with their draws and waitlists.
+
+use livedrop_domain::Feature;
+use livedrop_domain::accounts::Right;
+use livedrop_proto::rest::operations as op;
+
+use crate::rest::error_codes::*;
+use crate::rest::handlers::{draws, drops, events, statements, waitlist};
+use crate::rest::openapi::Header;
+use crate::rest::routes::{BodyLimit, Registry};
+
+pub fn register(routes: &mut Registry) {
+    routes
+        .add::<op::CreateDrop, _>(drops::schedule::create)
+        .scope(Right::Sell)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&NOT_FOUND, "no such product.");
+    routes.add::<op::ListOwnDrops, _>(drops::own::list).scope(Right::Read);
+    routes.add::<op::ListDrops, _>(drops::list).cors_any_origin();
+    routes.add::<op::ReadDrop, _>(drops::read).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes.unrouted::<op::ReadDropCalendar>().rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::EditDrop, _>(drops::schedule::edit)
+        .scope(Right::Sell)
+        .header(Header::new("If-Match").optional().about("The `ETag` of the version that was read."))
+        .rejects(&[&CHANGED_SINCE, &INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "the drop is over, or this can only change before it starts.");
+    routes
+        .add::<op::DuplicateDrop, _>(drops::duplicate::create)
+        .scope(Right::Sell)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&NOT_FOUND, "no such drop.")
+        .rejects_if(&WRONG_STATUS, "it is the early access of another drop, or the product has another currency now.")
+        .rejects(&[&PRODUCT_RETIRED]);
+    routes.add::<op::ReadDropDefaults, _>(drops::defaults::read).scope(Right::Read);
+    routes
+        .add::<op::SetDropDefaults, _>(drops::defaults::set)
+        .scope(Right::Sell)
+        .needs(Feature::DropDefaults)
+        .rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::RestockDrop, _>(drops::status::restock).scope(Right::Sell);
+    routes
+        .add::<op::WithdrawUnits, _>(drops::status::withdraw)
+        .scope(Right::Sell)
+        .needs(Feature::DropChanges)
+        .rejects_if(&SOLD_OUT, "fewer units are available.")
+        .rejects(&[&WRONG_STATUS]);
+    routes
+        .add::<op::DelayDrop, _>(drops::status::delay)
+        .scope(Right::Sell)
+        .needs(Feature::DropChanges)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "the drop was cancelled, or needs no shipping.");
+    routes.add::<op::PauseDrop, _>(drops::status::pause).scope(Right::Sell).rejects(&[&WRONG_STATUS]);
+    routes.add::<op::ResumeDrop, _>(drops::status::resume).scope(Right::Sell).rejects(&[&WRONG_STATUS]);
+    routes.add::<op::EndDrop, _>(drops::status::end).scope(Right::Sell).rejects(&[&WRONG_STATUS]);
+    routes.add::<op::CancelDrop, _>(drops::status::cancel).scope(Right::Sell).rejects(&[&WRONG_STATUS]);
+    routes
+        .add::<op::ListDropOrders, _>(drops::orders::list)
+        .scope(Right::Read)
+        .cors_any_origin()
+        .rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::ExportDropOrders, _>(drops::orders::export)
+        .scope(Right::Read)
+        .cors_any_origin()
+        .rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::ExportParcels, _>(drops::parcels::export)
+        .scope(Right::Fulfil)
+        .cors_any_origin()
+        .needs(Feature::Shipping)
+        .rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::ListParcels, _>(drops::parcels::list)
+        .scope(Right::Fulfil)
+        .cors_any_origin()
+        .needs(Feature::Shipping)
+        .rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::ShipParcels, _>(drops::parcels::ship)
+        .scope(Right::Fulfil)
+        .body_limit(BodyLimit::Table)
+        .needs(Feature::Shipping)
+        .accepts_csv()
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&INVALID_REQUEST, "the body cannot be read. Nothing was recorded.");
+    routes
+        .add::<op::ListSharedAddresses, _>(drops::shared_addresses::list)
+        .scope(Right::Fulfil)
+        .needs(Feature::Shipping)
+        .rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::RefundOrders, _>(drops::refunds::refund)
+        .scope(Right::Sell)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "the sum is more than `max_amount`. Nothing was refunded.")
+        .rejects_with(422, "`invalid_request`, also if an order is not of this drop. Nothing was refunded.");
+    routes
+        .add::<op::JoinWaitlist, _>(waitlist::join)
+        .scope(Right::Buy)
+        .rejects(&[
+            &UNITS_AVAILABLE,
+            &ALREADY_WAITING,
+            &LIMIT_REACHED,
+            &MAILBOX_LIMIT_REACHED,
+            &TOO_MANY_UNPAID_HOLDS,
+            &LINE_FULL,
+            &DROP_ENDED,
+            &EMAIL_NOT_VERIFIED,
+            &DRAW_ONLY,
+            &ACCESS_NEEDED,
+            &INVALID_REQUEST,
+        ])
+        .rejects_if(&NOT_FOUND, "no such drop.")
+        .rejects_with(425, "`drop_not_open`, with `opens_at`");
+    routes
+        .add::<op::ReadWaitlistPlace, _>(waitlist::read)
+        .scope(Right::Read)
+        .cors_any_origin()
+        .rejects_if(&NOT_FOUND, "not on the waitlist.");
+    routes.add::<op::LeaveWaitlist, _>(waitlist::leave).scope(Right::Buy).rejects_if(&NOT_FOUND, "the id is invalid.");
+    routes
+        .add::<op::EnterDraw, _>(draws::enter)
+        .scope(Right::Buy)
+        .needs(Feature::Draws)
+        .rejects(&[
+            &DRAW_CLOSED,
+            &DROP_PAUSED,
+            &DROP_ENDED,
+            &LIMIT_REACHED,
+            &MAILBOX_LIMIT_REACHED,
+            &EMAIL_NOT_VERIFIED,
+            &ACCESS_NEEDED,
+            &INVALID_REQUEST,
+        ])
+        .rejects_if(&NOT_FOUND, "no such drop.")
+        .rejects_with(409, "`line_full`; `wrong_status`: nothing is drawn in this drop.")
+        .rejects_with(425, "`drop_not_open`, with `opens_at`");
+    routes
+        .add::<op::ReadDrawEntry, _>(draws::read)
+        .scope(Right::Read)
+        .cors_any_origin()
+        .rejects_if(&NOT_FOUND, "the caller has not entered.");
+    routes
+        .add::<op::LeaveDraw, _>(draws::leave)
+        .scope(Right::Buy)
+        .needs(Feature::Draws)
+        .rejects(&[&DRAW_CLOSED])
+        .rejects_if(&NOT_FOUND, "no such drop.");
+    routes
+        .add::<op::ReadDraw, _>(draws::proof)
+        .cors_any_origin()
+        .rejects_if(&NOT_FOUND, "nothing is drawn there.")
+        .rejects_if(&WRONG_STATUS, "the list is not fixed yet.");
+    routes
+        .add::<op::HandInBeacon, _>(draws::hand_in)
+        .needs(Feature::Draws)
+        .rejects_if(&NOT_FOUND, "no such drop.")
+        .rejects_if(&WRONG_STATUS, "no draw waits for it.")
+        .rejects_if(&INVALID_REQUEST, "the signature is not for the deciding round.");
+    routes
+        .add::<op::UnlockDrop, _>(drops::terms::unlock)
+        .scope(Right::Buy)
+        .needs(Feature::SaleTerms)
+        .rejects_if(&NOT_FOUND, "no such drop.")
+        .rejects_if(&INVALID_REQUEST, "the code is wrong.")
+        .rejects_if(&TOO_MANY_REQUESTS, "too many wrong codes.");
+    routes
+        .add::<op::ReadLedger, _>(drops::ledger::read)
+        .cors_any_origin()
+        .rejects_if(&NOT_FOUND, "no such drop, or one from before ledgers were kept.")
+        .rejects_if(&WRONG_STATUS, "the drop is not over.");
+    routes
+        .add::<op::ReadLatePurchase, _>(statements::late_purchase)
+        .cors_any_origin()
+        .rejects_if(&NOT_FOUND, "no such drop, or one from before ledgers were kept.")
+        .rejects_if(&INVALID_REQUEST, "the statement is not about a late purchase of this drop.");
+    routes.add::<op::ReadDropStats, _>(drops::stats::read).scope(Right::Read).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::StreamDropEvents, _>(events::of_drop)
+        .cors_any_origin()
+        .event_stream()
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&BAD_REQUEST, "the event id is invalid.");
+    routes
+        .add::<op::StreamOwnEvents, _>(events::own)
+        .scope(Right::Read)
+        .event_stream()
+        .rejects_if(&BAD_REQUEST, "the event id is invalid.");
+}

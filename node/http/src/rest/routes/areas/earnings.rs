@@ -1,0 +1,32 @@
+//! Routes for earnings and payouts.
+
+use livedrop_domain::accounts::Right;
+use livedrop_proto::rest::operations as op;
+
+use crate::rest::error_codes::*;
+use crate::rest::handlers::earnings;
+use crate::rest::openapi::Header;
+use crate::rest::routes::Registry;
+
+pub fn register(routes: &mut Registry) {
+    routes.add::<op::ReadOwnEarnings, _>(earnings::read_own).scope(Right::Read);
+    routes.add::<op::ExportOwnEarnings, _>(earnings::export_own).scope(Right::Read);
+    routes.add::<op::ListOwnPayouts, _>(earnings::payouts::list_own).scope(Right::Read);
+    routes.add::<op::ListEarnings, _>(earnings::list);
+    routes.add::<op::ExportEarnings, _>(earnings::export_all);
+    routes.add::<op::ReadCreatorEarnings, _>(earnings::read).rejects(&[&NOT_FOUND]);
+    routes.add::<op::ExportCreatorEarnings, _>(earnings::export).rejects(&[&NOT_FOUND]);
+    routes.add::<op::ListCreatorPayouts, _>(earnings::payouts::list).rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::RecordPayout, _>(earnings::payouts::record)
+        .header(Header::new("If-Match").about("The `payouts_version` of the creator's earnings, in double quotes."))
+        .rejects(&[&NOT_FOUND, &IF_MATCH_REQUIRED])
+        .rejects_if(&WRONG_STATUS, "the creator has never had a drop.")
+        .rejects_if(&CHANGED_SINCE, "a payout was recorded or voided meanwhile.")
+        .rejects_with(
+            422,
+            "`invalid_request`, also if the amount is more than is owed, or if one of the last 100 payouts has the \
+             same amount and reference.",
+        );
+    routes.add::<op::VoidPayout, _>(earnings::payouts::void).rejects(&[&NOT_FOUND]);
+}

@@ -1,0 +1,84 @@
+//! Routes for emails, push notifications and invitations.
+
+use livedrop_domain::Feature;
+use livedrop_domain::accounts::Right;
+use livedrop_proto::rest::operations as op;
+
+use crate::rest::error_codes::*;
+use crate::rest::handlers::{email_status, invitations, messaging, seller_alerts};
+use crate::rest::openapi::Header;
+use crate::rest::routes::{BodyLimit, Registry, Wait};
+
+pub fn register(routes: &mut Registry) {
+    routes
+        .add::<op::RequestEmailVerification, _>(messaging::request_verification)
+        .needs(Feature::Mail)
+        .rejects_if(&WRONG_STATUS, "the shop sends no email.");
+    routes
+        .add::<op::ReadEmailVerification, _>(messaging::read_verification)
+        .rejects_if(&NOT_FOUND, "the link has expired.");
+    routes.add::<op::VerifyEmail, _>(messaging::verify_email).rejects_if(&NOT_FOUND, "the link has expired.");
+    routes
+        .add::<op::DisownAccount, _>(messaging::disown)
+        .rejects_if(&NOT_FOUND, "the link has expired, or the address was confirmed.");
+    routes
+        .add::<op::RequestPasswordReset, _>(messaging::request_password_reset)
+        .rejects_if(&WRONG_STATUS, "the shop sends no email.")
+        .rejects_if(&TOO_MANY_REQUESTS, "too many emails were requested.");
+    routes
+        .add::<op::ResetPassword, _>(messaging::reset_password)
+        .rejects(&[&INVALID_REQUEST, &WEAK_PASSWORD])
+        .rejects_if(&NOT_FOUND, "the link has expired.");
+    routes
+        .add::<op::RequestSignInCode, _>(messaging::request_sign_in_code)
+        .rejects_if(&WRONG_STATUS, "the shop sends no email.")
+        .rejects_if(&TOO_MANY_REQUESTS, "too many emails were requested.");
+    routes
+        .add::<op::SignInByCode, _>(messaging::sign_in_by_code)
+        .wait(Wait::SessionQueue)
+        .needs(Feature::Mail)
+        .header(Header::idempotency_key().optional().about(
+            "With a random key of at least 20 characters, the request can be repeated and returns the same session.",
+        ))
+        .rejects(&[&ACCOUNT_DISABLED])
+        .rejects_if(&BAD_CREDENTIALS, "the code is wrong or has expired.")
+        .rejects(&[&SECOND_FACTOR_REQUIRED])
+        .rejects_if(&TOO_MANY_REQUESTS, "too many wrong codes or passwords.");
+    routes.add::<op::ReadEmailStatus, _>(email_status::read).needs(Feature::Mail);
+    routes.add::<op::ReadChannels, _>(messaging::channels).needs(Feature::Mail);
+    routes.add::<op::SetChannels, _>(messaging::set_channels).needs(Feature::Mail).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::ReadSellerAlerts, _>(seller_alerts::read);
+    routes
+        .add::<op::SetSellerAlerts, _>(seller_alerts::set)
+        .needs(Feature::CreatorAlerts)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "the cluster is not at state version 4 yet.");
+    routes.add::<op::Unsubscribe, _>(messaging::unsubscribe).rejects(&[&NOT_FOUND]);
+    routes.add::<op::ReadPushKey, _>(messaging::push_key).rejects_if(&NOT_FOUND, "there is none yet.");
+    routes.add::<op::ListPushSubscriptions, _>(messaging::devices);
+    routes.add::<op::AddPushSubscription, _>(messaging::add_device).needs(Feature::Push).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::RemovePushSubscriptions, _>(messaging::remove_devices).needs(Feature::Push);
+    routes.add::<op::TestPushSubscriptions, _>(messaging::test_devices).needs(Feature::Push);
+    routes.add::<op::ReadDropAlerts, _>(messaging::alerts).scope(Right::Read).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes.add::<op::ReadOutbox, _>(messaging::outbox).rejects_if(&NOT_FOUND, "this is not a demo.");
+    routes.add::<op::CountInvitations, _>(invitations::counts).scope(Right::Read).needs(Feature::Invitations);
+    routes.add::<op::ReadInvitationDelivery, _>(invitations::delivery).scope(Right::Read);
+    routes
+        .add::<op::InvitePeople, _>(invitations::invite)
+        .body_limit(BodyLimit::Table)
+        .needs(Feature::Invitations)
+        .accepts_csv()
+        .rejects_with(
+            409,
+            "`email_not_verified`; `wrong_status`: the shop sends no email, or too many invitations bounced.",
+        )
+        .rejects_if(&INVALID_REQUEST, "the body cannot be read, or has too many people.");
+    routes
+        .add::<op::ReadInvitation, _>(invitations::read)
+        .rejects_if(&NOT_FOUND, "it was already accepted or declined, or has expired.");
+    routes
+        .add::<op::AnswerInvitation, _>(invitations::answer)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&NOT_FOUND, "it has ended.")
+        .rejects_with(409, "`wrong_status`: it already has the opposite response; `too_many_followed`");
+}

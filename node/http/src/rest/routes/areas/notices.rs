@@ -1,0 +1,40 @@
+//! Routes for abuse reports and withdrawal notices.
+
+use livedrop_domain::Feature;
+use livedrop_domain::accounts::Right;
+use livedrop_proto::rest::operations as op;
+
+use crate::rest::error_codes::*;
+use crate::rest::handlers::{abuse_reports, admin, withdrawals};
+use crate::rest::routes::Registry;
+
+pub fn register(routes: &mut Registry) {
+    routes
+        .add::<op::CreateAbuseReport, _>(abuse_reports::create)
+        .needs(Feature::AbuseReports)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(
+            &TOO_MANY_REQUESTS,
+            "the network or the email address has sent too many reports today, or too many are open.",
+        );
+    routes.add::<op::ListAbuseReports, _>(admin::abuse_reports::list);
+    routes.add::<op::ReadAbuseReport, _>(admin::abuse_reports::read).rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::DecideAbuseReport, _>(admin::abuse_reports::decide)
+        .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "it led to a takedown, and cannot be dismissed.");
+    routes
+        .add::<op::CreateWithdrawalNotice, _>(withdrawals::create)
+        .needs(Feature::WithdrawalNotices)
+        .rejects(&[&INVALID_REQUEST, &TOO_MANY_REQUESTS]);
+    routes
+        .add::<op::ReadWithdrawalNotice, _>(withdrawals::read)
+        .scope(Right::Fulfil)
+        .rejects_if(&NOT_FOUND, "there is no such order, or it has no notice.");
+    routes
+        .add::<op::RevokeWithdrawalNotice, _>(withdrawals::revoke)
+        .scope(Right::Buy)
+        .needs(Feature::WithdrawalNotices)
+        .rejects(&[&NOT_FOUND, &TOO_MANY_REQUESTS])
+        .rejects_if(&WRONG_STATUS, "the order is being refunded, was refunded, or its payment failed.");
+}

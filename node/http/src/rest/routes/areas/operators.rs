@@ -1,0 +1,102 @@
+//! Routes for the cluster and its administration.
+
+use livedrop_domain::Feature;
+use livedrop_proto::rest::operations as op;
+
+use crate::rest::error_codes::*;
+use crate::rest::handlers::{admin, connect, doctor, events, health, orders, payments};
+use crate::rest::routes::{BodyLimit, Registry, Wait};
+
+pub fn register(routes: &mut Registry) {
+    routes.add::<op::ReadCluster, _>(health::cluster);
+    routes.add::<op::ReadClusterHealth, _>(health::cluster_health);
+    routes.add::<op::ReadEcho, _>(doctor::echo);
+    routes.add::<op::ReadDoctorReport, _>(doctor::report).wait(Wait::LongPoll);
+    routes.add::<op::ReadNodeStatus, _>(admin::status);
+    routes.add::<op::ReadStateHash, _>(admin::hash).rejects_if(&NOT_FOUND, "the hash is no longer stored.");
+    routes.add::<op::ListNodes, _>(admin::nodes::list);
+    routes
+        .add::<op::TransferLeadership, _>(admin::nodes::lead)
+        .rejects_if(&WRONG_STATUS, "the node is not a voter, is behind or does not respond.");
+    routes
+        .add::<op::PromoteNode, _>(admin::nodes::promote)
+        .rejects_if(&WRONG_STATUS, "the node is not a member or has not caught up.");
+    routes
+        .add::<op::TraceRequest, _>(admin::trace_request)
+        .rejects_if(&NOT_FOUND, "no reachable node has a record of it.");
+    routes.add::<op::BeginDrain, _>(admin::begin_drain);
+    routes.add::<op::EndDrain, _>(admin::end_drain);
+    routes
+        .add::<op::ListEvents, _>(events::admin::list)
+        .event_stream()
+        .rejects_if(&BAD_REQUEST, "the event id is invalid.");
+    routes.add::<op::CreateAnyAccount, _>(admin::accounts::create).rejects(&[&EMAIL_TAKEN]);
+    routes.add::<op::ListAccounts, _>(admin::accounts::list);
+    routes.add::<op::ReadAnyAccount, _>(admin::accounts::read).rejects(&[&NOT_FOUND]);
+    routes.add::<op::ListAccountOrders, _>(admin::accounts::orders).rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::FindOrdersByReference, _>(orders::by_reference::find)
+        .needs(Feature::SalesIndex)
+        .rejects(&[&INVALID_REQUEST]);
+    routes
+        .add::<op::CloseAnyAccount, _>(admin::accounts::close)
+        .needs(Feature::AccountManagement)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "it has drops that have not ended, or orders to ship.");
+    routes.add::<op::SetRole, _>(admin::accounts::set_role).rejects(&[&NOT_FOUND]);
+    routes.add::<op::SetPassword, _>(admin::accounts::set_password).rejects(&[
+        &NOT_FOUND,
+        &INVALID_REQUEST,
+        &WEAK_PASSWORD,
+    ]);
+    routes
+        .add::<op::RemoveAnySecondFactor, _>(admin::accounts::remove_second_factor)
+        .needs(Feature::SecondFactor)
+        .rejects(&[&NOT_FOUND]);
+    routes.add::<op::SignOutAccount, _>(admin::accounts::sign_out).rejects(&[&NOT_FOUND]);
+    routes.add::<op::DisableAccount, _>(admin::accounts::disable).rejects(&[&NOT_FOUND]);
+    routes.add::<op::EnableAccount, _>(admin::accounts::enable).rejects(&[&NOT_FOUND]);
+    routes.add::<op::ListSigningKeys, _>(admin::keys::list);
+    routes.add::<op::RotateSigningKey, _>(admin::keys::rotate).rejects(&[&TOO_MANY_KEYS]);
+    routes.add::<op::RevokeSigningKey, _>(admin::keys::revoke).rejects(&[&NOT_FOUND]);
+    routes.add::<op::ListAuditRecords, _>(admin::audit::list);
+    routes.add::<op::ListMail, _>(admin::mail::list).needs(Feature::Mail);
+    routes
+        .add::<op::ResendMail, _>(admin::mail::resend)
+        .needs(Feature::Mail)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "it is being sent already.");
+    routes
+        .add::<op::TestMail, _>(admin::mail::test)
+        .needs(Feature::Mail)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "the shop sends no email.");
+    routes.add::<op::ReportBounces, _>(admin::bounces::report).needs(Feature::Bounces).rejects(&[&INVALID_REQUEST]);
+    routes
+        .add::<op::ResumeInvitations, _>(admin::bounces::resume_invitations)
+        .needs(Feature::Bounces)
+        .rejects_if(&NOT_FOUND, "the invitations are not stopped.");
+    routes
+        .add::<op::ImportAccounts, _>(admin::import::accounts)
+        .body_limit(BodyLimit::Table)
+        .rejects_if(&INVALID_REQUEST, "nothing was imported.");
+    routes
+        .add::<op::ImportFollowers, _>(admin::import::followers)
+        .body_limit(BodyLimit::Table)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&NOT_FOUND, "no such creator.");
+    routes.add::<op::ListPayments, _>(payments::list);
+    routes.add::<op::ListOpenPayments, _>(payments::open);
+    routes.add::<op::ListSandboxLedger, _>(payments::ledger);
+    routes
+        .add::<op::ListGatewayCharges, _>(payments::charges)
+        .rejects(&[&NO_QUORUM, &GATEWAY_UNAVAILABLE])
+        .rejects_if(&NOT_FOUND, "this node has no key for Stripe.")
+        .rejects_if(&SELLER_ACCOUNT_INACTIVE, "Stripe denies access to the account.");
+    routes.add::<op::ListConnectedAccounts, _>(connect::list_accounts);
+    routes.add::<op::ReadCreatorPayments, _>(connect::read_of_creator).rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::SetCreatorFee, _>(connect::set_fee)
+        .needs(Feature::Connect)
+        .rejects(&[&NOT_FOUND, &INVALID_REQUEST]);
+}

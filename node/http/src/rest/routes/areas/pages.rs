@@ -1,0 +1,22 @@
+//! The pages that need more than the default policy. Their handlers are registered by
+//! [`livedrop_pages::Pages::router`].
+
+use http::Method;
+
+use crate::rest::routes::{BodyLimit, Registry};
+
+pub fn register(routes: &mut Registry) {
+    routes.page(Method::POST, "/studio/pictures").body_limit(BodyLimit::Pictures);
+    routes.page(Method::POST, "/studio/profile").body_limit(BodyLimit::Pictures);
+    routes.page(Method::POST, "/studio/products/new").body_limit(BodyLimit::Pictures);
+    routes.page(Method::POST, "/studio/products/{id}").body_limit(BodyLimit::Pictures);
+    routes.page(Method::POST, "/studio/products/{id}/retire").body_limit(BodyLimit::Pictures);
+    routes.page(Method::POST, "/studio/products/import").body_limit(BodyLimit::Followers);
+    routes.page(Method::POST, "/studio/tables/products").body_limit(BodyLimit::Followers);
+    routes.page(Method::POST, "/studio/followers").body_limit(BodyLimit::Followers);
+    routes.page(Method::POST, "/studio/tables/followers").body_limit(BodyLimit::Followers);
+    routes.page(Method::POST, "/studio/drops/{id}/parcels").body_limit(BodyLimit::Table);
+    routes.page(Method::POST, "/studio/shipping/import").body_limit(BodyLimit::Table);
+    routes.page(Method::POST, "/studio/tables/parcels").body_limit(BodyLimit::Table);
+    routes.page(Method::GET, "/live").event_stream();
+}

@@ -1,0 +1,19 @@
+//! Routes for probes, metrics and the documentation of the API.
+
+use livedrop_proto::rest::operations as op;
+
+use crate::rest::error_codes::*;
+use crate::rest::handlers::health;
+use crate::rest::openapi;
+use crate::rest::routes::Registry;
+
+pub fn register(routes: &mut Registry) {
+    routes.add::<op::CheckLiveness, _>(health::livez).probe();
+    routes.add::<op::CheckReadiness, _>(health::readyz).probe();
+    routes.add::<op::ReadMetrics, _>(health::metrics).probe();
+    routes
+        .add::<op::ReadProblemDocs, _>(openapi::problem)
+        .response_schema::<openapi::ProblemDocs>()
+        .rejects(&[&NOT_FOUND]);
+    routes.add::<op::ReadOpenApiDocument, _>(openapi::document);
+}
