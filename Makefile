@@ -5,7 +5,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package go-live-test check format clippy lint test countries proto scenarios jepsen simulation simulation-build simulation-test decoders ledger injected-bugs bench bench-peers
+.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package go-live-test check format clippy other-workspaces lint test countries proto scenarios jepsen simulation simulation-build simulation-test decoders ledger injected-bugs bench bench-peers
 
 # Absolute, so that the other workspaces (bench, simulation) share what is compiled.
 export CARGO_TARGET_DIR ?= $(CURDIR)/target
@@ -77,6 +77,15 @@ format:
 clippy: set-up
 	@cargo clippy --workspace --all-targets --locked -- --deny warnings
 
+# Formatting and clippy for the workspaces that are never released.
+other-workspaces: set-up
+	@rustfmt --edition 2024 --check bench/build.rs {bench,proto/generate,jepsen-tests/simulation}/src/main.rs \
+		jepsen-tests/simulation/rocksdb/src/lib.rs
+	@$(call in-simulation,clippy) -- --deny warnings
+	@for folder in bench proto/generate; do \
+		(cd $$folder && CARGO_PROFILE_DEV_DEBUG=false cargo clippy --quiet --locked --all-targets -- --deny warnings); \
+	done
+
 lint: set-up ## lints dependencies, scripts, stylesheets and container files
 	@scripts/lint
 
@@ -92,8 +101,7 @@ countries: ## regenerates the country and address format tables, after a change 
 	@node scripts/countries/addresses.mjs
 
 proto: ## regenerates the Rust code of the peer protocol from proto/proto/*.proto
-	@cp Cargo.lock proto/generate/Cargo.lock
-	@cd proto && cargo run --quiet --manifest-path generate/Cargo.toml
+	@cd proto && cargo run --quiet --locked --manifest-path generate/Cargo.toml
 
 # What every run of the tests below appends its result to. A + marks a commit with further changes.
 ledger := $(CARGO_TARGET_DIR)/LEDGER.jsonl
@@ -107,33 +115,33 @@ jepsen: harness ## injects faults into real clusters and checks every response; 
 
 # The simulation has a workspace of its own, with the versions and the profiles of this one: it replaces RocksDB and is
 # never released.
-simulate = cp Cargo.lock jepsen-tests/simulation/Cargo.lock && mkdir -p $(CARGO_TARGET_DIR) && \
+in-simulation = cp Cargo.lock jepsen-tests/simulation/Cargo.lock && mkdir -p $(CARGO_TARGET_DIR) && \
 	sed -n '/^\[profile/,$$p' Cargo.toml >$(CARGO_TARGET_DIR)/profile.toml && cd jepsen-tests/simulation && \
-	cargo --config $(CARGO_TARGET_DIR)/profile.toml $(or $(1),run) --profile $(simulation-profile) --quiet
-simulation-profile = release
-simulation-build simulation-test: simulation-profile = dev
+	cargo $(1) --config $(CARGO_TARGET_DIR)/profile.toml --quiet --workspace --bins
+simulate := $(dev)/livedrop-simulation
 SEEDS ?= 500
 
-simulation: set-up ## runs deterministic cluster simulations, continuing after the last seed; SEEDS=500 sets how many
-	@$(call simulate) -- many --seeds $(SEEDS) --jobs $$(nproc) --ledger $(ledger) $(now)
+simulation: simulation-build ## runs deterministic cluster simulations, continuing after the last seed; SEEDS=500 sets how many
+	@$(simulate) many --seeds $(SEEDS) --jobs $$(nproc) --ledger $(ledger) $(now)
 
 simulation-build: set-up
-	@$(call simulate,build)
+	@$(call in-simulation,build)
 
 # The seeds that have found bugs, and new ones each time.
 simulation-test: simulation-build
-	@$(call simulate) -- regressions
-	@$(call simulate) -- many --from $$((RANDOM * 32768 + RANDOM + 1000000)) --seeds 100 --jobs $$(nproc)
-	@$(call simulate) -- decoders --cases 10000 --seed $$RANDOM
+	@$(simulate) regressions
+	@$(simulate) many --from $$((RANDOM * 32768 + RANDOM + 1000000)) --seeds 100 --jobs $$(nproc)
 
+# By `cargo test`, which has no time limit.
 decoders: set-up ## fuzzes the decoders of external input; CASES=1000000 sets the cases for each
-	@$(call simulate) -- decoders --cases $(or $(CASES),1000000) --seed $$RANDOM --ledger $(ledger) $(now)
+	@DECODER_CASES=$(or $(CASES),1000000) DECODER_LEDGER=$(ledger) \
+		cargo test --workspace --locked --quiet --test integration decoders:: -- --nocapture
 
 ledger: harness ## prints the results of all runs of scenarios, jepsen, simulation and decoders, as tables
 	@$(bin)/ledger $(ledger)
 
-injected-bugs: set-up ## injects bugs into the simulation, and prints which invariant detects each
-	@$(call simulate) --features fault-injection -- injected-bugs
+injected-bugs: simulation-build ## injects bugs into the simulation, and prints which invariant detects each
+	@$(simulate) injected-bugs
 
 # What measures has a workspace of its own, with the drivers of other stores: nothing of it is released.
 measure = cd bench && cargo run --profile $(2) --quiet --locked -- $(1) \

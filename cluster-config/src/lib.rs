@@ -268,10 +268,3 @@ impl NodeConfig {
         reference::write(&reader)
     }
 }
-
-/// Lets the tests in `tests/` use the crate under its public name.
-#[cfg(test)]
-extern crate self as livedrop_config;
-#[cfg(test)]
-#[path = "../tests/mod.rs"]
-mod tests;

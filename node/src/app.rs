@@ -38,11 +38,11 @@ use livedrop_http::auth::RelyingParty;
 use livedrop_http::event_streams::{self, Hub};
 use livedrop_http::limits::ClusterLimiter;
 use livedrop_http::rest::{self, AppState};
+use livedrop_payments::worker::PaymentWorker;
+use livedrop_payments::{GatewaySetting, Gateways, StripeWebhooks};
 use livedrop_workers::doctor::{self, Doctor};
 use livedrop_workers::draws::{self, Beacon};
 use livedrop_workers::mail::{MailWorker, Mailer};
-use livedrop_workers::payments::worker::PaymentWorker;
-use livedrop_workers::payments::{self, GatewaySetting, Gateways, StripeWebhooks};
 use livedrop_workers::pictures::PictureWorker;
 use livedrop_workers::push::PushWorker;
 use livedrop_workers::search::{self, Search};
@@ -215,11 +215,12 @@ async fn serve(
         limits
     });
     let gateways = Gateways::open(&config.payments, backend.clone())?.with_public_url(&public_url);
-    let connect = payments::connect::Connect::open(config, gateways.clone(), backend.clone())?;
+    let connect = livedrop_payments::connect::Connect::open(config, gateways.clone(), backend.clone())?;
     let stripe = StripeWebhooks::open(&config.payments, &gateways)?;
     tokio::spawn(GatewaySetting::new(config, &gateways, backend.clone()).run(consensus.clone(), stop.clone()));
     let stripe_gateway = gateways.stripe();
-    let payment_worker = PaymentWorker::new(backend.clone(), gateways, &payments::worker_limits(&config.payments));
+    let payment_worker =
+        PaymentWorker::new(backend.clone(), gateways, &livedrop_payments::worker_limits(&config.payments));
     tokio::spawn(payment_worker.run(consensus.leadership(), reader.clone(), stop.clone()));
     let retention = address_retention::run(address_keys.clone(), backend.clone(), consensus.leadership(), stop.clone());
     tokio::spawn(retention);
@@ -279,7 +280,7 @@ async fn serve(
         telemetry,
         private_webhooks: config.webhooks.allow_private,
         demo_sign_ins: if settings::is_demo(config) { &SIGN_INS } else { &[] },
-        payments: payments::payment_config(config),
+        payments: livedrop_payments::payment_config(config),
         address_keys,
         mailer,
         beacon,

@@ -11,10 +11,3 @@ pub mod init;
 pub mod offline;
 pub mod supervise;
 pub mod systemd;
-
-/// The tests in `tests/` use this crate by its public name.
-#[cfg(test)]
-extern crate self as livedrop_node;
-#[cfg(test)]
-#[path = "../tests/mod.rs"]
-mod tests;

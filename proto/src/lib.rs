@@ -67,10 +67,3 @@ pub mod beacon;
 pub mod input;
 pub mod proof;
 pub mod rest;
-
-/// Lets the tests in `tests/` use the crate under its public name.
-#[cfg(test)]
-extern crate self as livedrop_proto;
-#[cfg(test)]
-#[path = "../tests/mod.rs"]
-mod tests;

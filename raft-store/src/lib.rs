@@ -108,10 +108,3 @@ fn as_corrupt(error: StoreError) -> StoreError {
         other => other,
     }
 }
-
-/// Lets the tests in `tests/` use the crate under its public name.
-#[cfg(test)]
-extern crate self as livedrop_store;
-#[cfg(test)]
-#[path = "../tests/mod.rs"]
-mod tests;

@@ -1,6 +1,6 @@
 //! Entries that are executed while they are being committed.
 
-use crate::tests::common::{apply, directory, entries, hash, open, open_with, snapshot, transfer_snapshot};
+use crate::common::{apply, directory, entries, hash, open, open_with, snapshot, transfer_snapshot};
 use livedrop_store::types::{Entry, EntryPayload, Payload};
 use livedrop_store::{FailPoint, Hooks};
 use openraft::storage::RaftStateMachine;

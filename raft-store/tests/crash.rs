@@ -9,9 +9,9 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
-use crate::tests::common;
-use crate::tests::common::shop::{blank, entry, log_id, purchases};
-use crate::tests::common::{
+use crate::common;
+use crate::common::shop::{blank, entry, log_id, purchases};
+use crate::common::{
     append, apply, crash_hooks, directory, entries, file_names, hash, indices, log_ends, open, open_with, snapshot,
     transfer_snapshot, vote,
 };

@@ -12,8 +12,8 @@ use livedrop_store::{Hooks, Options, StoreError, SurvivingNode};
 use openraft::storage::{RaftLogReader, RaftLogStorage};
 use tempfile::TempDir;
 
-use crate::tests::common::shop::log_id;
-use crate::tests::common::{append, apply, directory, entries, identity, open, open_error, options, snapshot};
+use crate::common::shop::log_id;
+use crate::common::{append, apply, directory, entries, identity, open, open_error, options, snapshot};
 
 const ENTRIES: u64 = 40;
 

@@ -3,7 +3,7 @@
 use std::fs;
 use std::os::unix::fs::MetadataExt;
 
-use crate::tests::common::{directory, file_names, identity, open, open_error, options};
+use crate::common::{directory, file_names, identity, open, open_error, options};
 use livedrop_domain::{keys, state_version};
 use livedrop_store::{Identity, Options};
 

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Condvar, Mutex};
 
-use crate::tests::common::shop::{DROP, entry, purchases};
-use crate::tests::common::{
+use crate::common::shop::{DROP, entry, purchases};
+use crate::common::{
     apply, directory, entries, hash, identity, open, open_error, open_with, options, snapshot, transfer_snapshot,
 };
 use livedrop_domain::{View, drops, invariants, keys};

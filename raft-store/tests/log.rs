@@ -4,9 +4,9 @@ use std::pin::Pin;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
-use crate::tests::common;
-use crate::tests::common::shop::{blank, entry, log_id, scatter};
-use crate::tests::common::{
+use crate::common;
+use crate::common::shop::{blank, entry, log_id, scatter};
+use crate::common::{
     append, apply, directory, entries, indices, log_ends, open, open_error, open_with, start_append, vote,
 };
 use livedrop_store::{FailPoint, Hooks};

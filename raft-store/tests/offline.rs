@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use crate::tests::common;
-use crate::tests::common::shop::log_id;
-use crate::tests::common::{
+use crate::common;
+use crate::common::shop::log_id;
+use crate::common::{
     append, apply, child_directory, crash_hooks, directory, entries, file_names, hash, indices, log_ends, open,
     options, snapshot, vote,
 };

@@ -1,8 +1,8 @@
 //! Reads concurrent with apply: consistent views, and every event exactly once in order.
 
-use crate::tests::common;
-use crate::tests::common::shop::{DROP, STOCK};
-use crate::tests::common::{apply, directory, entries, open};
+use crate::common;
+use crate::common::shop::{DROP, STOCK};
+use crate::common::{apply, directory, entries, open};
 use livedrop_domain::{drops, event_log};
 use livedrop_store::EventGroup;
 

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::sync::Arc;
 
-use crate::tests::common;
-use crate::tests::common::shop::{entry, log_id, open_shop, purchases};
-use crate::tests::common::{
+use crate::common;
+use crate::common::shop::{entry, log_id, open_shop, purchases};
+use crate::common::{
     apply, directory, entries, file_names, hash, identity, open, open_error, options, snapshot, transfer_snapshot,
 };
 use bytes::Bytes;

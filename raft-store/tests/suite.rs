@@ -1,6 +1,6 @@
 //! openraft's test suite for storage, on the real store.
 
-use crate::tests::common;
+use crate::common;
 use livedrop_store::types::TypeConfig;
 use livedrop_store::{Hooks, LogStore, StateMachine};
 use openraft::StorageError;

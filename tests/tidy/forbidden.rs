@@ -27,14 +27,14 @@ pub fn openraft_elsewhere(file: &Source) -> Vec<String> {
     lines_with(file, words).map(|(number, _)| file.finding(number, "openraft is named here")).collect()
 }
 
-/// The manifests that may mention fault injection: of the crates that implement it, and of the simulation, which is
-/// built separately.
-const MAY_INJECT_FAULTS: [&str; 3] =
-    ["raft-store/domain/Cargo.toml", "raft-store/Cargo.toml", "jepsen-tests/simulation/Cargo.toml"];
+/// The manifests of the crates that implement fault injection.
+const MAY_INJECT_FAULTS: [&str; 2] = ["raft-store/domain/Cargo.toml", "raft-store/Cargo.toml"];
+/// It enables fault injection, and is built separately.
+const SIMULATION: &str = "jepsen-tests/simulation/Cargo.toml";
 
 /// Manifests that would enable fault injection in released programs: by naming the feature, or in their defaults.
 pub fn fault_injection_elsewhere(file: &Source) -> Vec<String> {
-    if file.is_rust() {
+    if file.is_rust() || file.path == SIMULATION {
         return Vec::new();
     }
     let may_know = MAY_INJECT_FAULTS.contains(&file.path.as_str());

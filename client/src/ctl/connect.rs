@@ -87,9 +87,14 @@ async fn list_accounts(context: &Context, page: PageFlags) -> Result<Exit, Comma
 
 fn fields(payments: &SellerPayments) -> Vec<(&'static str, String)> {
     let is_direct = payments.payment == PaymentRoute::Connect;
+    let payee = match payments.payment {
+        PaymentRoute::Connect => "the creator's Stripe account",
+        PaymentRoute::Shop => "the shop",
+        _ => "unknown",
+    };
     let origin = if payments.has_own_fee { " (individual rate)" } else { "" };
     let mut fields = vec![
-        ("buyers pay", if is_direct { "the creator's Stripe account" } else { "the shop" }.to_owned()),
+        ("buyers pay", payee.to_owned()),
         ("fee", format!("{}%{origin}", format_percent(payments.fee_basis_points * 10))),
     ];
     match &payments.account {

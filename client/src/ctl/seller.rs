@@ -65,7 +65,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         ApplicationStatus::Pending => "pending",
         ApplicationStatus::Approved => "approved",
         ApplicationStatus::Declined => "declined",
-        _ => "not applied",
+        ApplicationStatus::NotApplied => "not applied",
+        _ => "unknown",
     };
     let mut fields = vec![
         ("account", application.account_id.clone()),

@@ -81,7 +81,11 @@ impl SetArgs {
 
 /// The lines that show seller details, also within a drop.
 pub fn fields(details: &SellerDetails) -> Vec<(&'static str, String)> {
-    let kind = if details.kind == SellerKind::Private { "private person" } else { "trader" };
+    let kind = match details.kind {
+        SellerKind::Private => "private person",
+        SellerKind::Trader => "trader",
+        _ => "unknown",
+    };
     let mut fields = vec![("legal name", details.legal_name.clone()), ("sells as", kind.to_owned())];
     fields.extend(details.address.as_ref().map(|address| ("address", address.replace('\n', ", "))));
     fields.push(("email", details.email.clone()));

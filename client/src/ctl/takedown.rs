@@ -94,7 +94,11 @@ async fn list(context: &Context, mine: bool, page: PageFlags) -> Result<Exit, Co
 }
 
 fn row(takedown: &Takedown) -> Vec<String> {
-    let ground = if takedown.ground == sellers::Ground::Illegal { "illegal" } else { "terms" };
+    let ground = match takedown.ground {
+        sellers::Ground::Illegal => "illegal",
+        sellers::Ground::Terms => "terms",
+        _ => "unknown",
+    };
     let cells =
         [&takedown.subject_id, takedown.kind.as_str(), &takedown.name, ground, &takedown.created_at, &takedown.reason];
     cells.map(str::to_owned).into()

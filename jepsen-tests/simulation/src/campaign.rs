@@ -1,6 +1,7 @@
 //! Runs one seed in this process, or many in a process each, so that runs cannot influence each other.
 
 use std::io::Write;
+use std::os::unix::process::ExitStatusExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -18,6 +19,9 @@ const SEEDS_PER_REPORT: u64 = 1_000;
 /// One seed in so many is run twice, to check that the simulation is deterministic.
 const REPEAT_EVERY: u64 = 50;
 
+/// Real seconds after which a seed counts as hung. One usually takes about a second.
+const SECONDS_MAX: u32 = 300;
+
 /// Runs one seed. Fails when an invariant is violated.
 pub fn run_here(seed: u64, verbose: bool) -> anyhow::Result<()> {
     let memory = Path::new("/dev/shm");
@@ -31,6 +35,10 @@ pub fn run_here(seed: u64, verbose: bool) -> anyhow::Result<()> {
         tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).init();
     }
     exit_on_panic(root.clone());
+    // A trace may wait for its reader.
+    if !verbose {
+        libc_overrides::end_process_after(SECONDS_MAX);
+    }
     libc_overrides::enable(seed);
     // A new thread has no random state yet.
     let run = std::thread::spawn({
@@ -77,9 +85,12 @@ pub struct SeedResult {
 }
 
 /// Runs one seed in a process of its own, with additional arguments.
+///
+/// Errors: the process could not be started, or hung.
 pub fn run_process(seed: u64, more: &[&str]) -> anyhow::Result<SeedResult> {
     let program = std::env::current_exe()?;
     let output = Command::new(program).arg("one").arg(seed.to_string()).args(more).stderr(Stdio::piped()).output()?;
+    anyhow::ensure!(output.status.signal() != Some(libc::SIGALRM), "it did not end within {SECONDS_MAX} s");
     let report: Option<Value> = serde_json::from_slice(&output.stdout).ok();
     let failed = (!output.status.success()).then(|| match &report {
         Some(report) => report["broken"].to_string(),

@@ -400,26 +400,9 @@ pub fn sale(number: u64, random: &mut SeededRng) -> Schedule {
         low_stock_threshold: 2,
         time_zone: None,
         terms: None,
-        offer_ms: None,
+        options: Default::default(),
         draw: None,
         seller_terms: None,
         main_drop_id: None,
     }
-}
-
-/// An example of each kind of request.
-pub fn sample_requests() -> Vec<Request> {
-    let mut random = SeededRng::new(1);
-    let place =
-        PlaceOrder { order_id: OrderId::from_u128(9), buyer_id: CREATOR, drop_id: drop_id(0), sku: None, quantity: 1 };
-    let mut commands = setup_commands(2, &mut random);
-    let scheduled = draw::schedule(0, CREATOR, PRODUCT, &mut random);
-    commands.extend([scheduled.into(), draw::enter(CREATOR, place.order_id, 1).into(), draw::hand_in(1).into()]);
-    commands.extend(belongings(CREATOR));
-    commands.extend(marketplace::setup_commands(std::iter::empty(), &mut random));
-    commands.push(orders::Command::Place(place.clone()).into());
-    commands.push(
-        payments::Command::PlaceAndPay(payments::PlaceAndPay { place, terms: payment_terms(&mut random) }).into(),
-    );
-    commands.into_iter().map(|command| Request::new("example", command)).collect()
 }

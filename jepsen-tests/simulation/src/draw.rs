@@ -46,7 +46,7 @@ pub fn schedule(now: u64, creator_id: AccountId, product_id: ProductId, random: 
         low_stock_threshold: 0,
         time_zone: None,
         terms: None,
-        offer_ms: None,
+        options: Default::default(),
         draw: Some(Box::new(draw)),
         seller_terms: None,
         main_drop_id: None,

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use livedrop_domain::{Money, OrderId};
-use livedrop_workers::payments::gateway::{
+use livedrop_payments::gateway::{
     Charge, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest, RefundState,
 };
 

@@ -2,6 +2,7 @@
 
 use std::time::Instant;
 
+use anyhow::Context;
 use livedrop_domain::fault_injection::Bug;
 
 use crate::campaign;
@@ -30,22 +31,10 @@ impl InjectedBugsArgs {
                 continue;
             }
             let began = Instant::now();
-            let by = (1..=self.budget).find_map(|seed| {
-                let result = campaign::run_process(seed, &["--bug", &bug]).ok()?;
-                result.failure.map(|why| {
-                    (
-                        seed,
-                        result.report.and_then(|report| Some(report["broken"]["invariant"].as_str()?.to_owned())),
-                        why,
-                    )
-                })
-            });
+            let by = self.detect(&bug)?;
             let took = began.elapsed().as_secs_f64();
             let line = match by {
-                Some((seed, invariant, _)) => format!(
-                    "| `{bug}` | {} | {seed} | {took:.1} s |",
-                    invariant.unwrap_or_else(|| "the process panicked".into())
-                ),
+                Some((seed, invariant)) => format!("| `{bug}` | {invariant} | {seed} | {took:.1} s |"),
                 None => {
                     missed += 1;
                     format!("| `{bug}` | not in {} seeds | | {took:.0} s |", self.budget)
@@ -55,6 +44,22 @@ impl InjectedBugsArgs {
         }
         anyhow::ensure!(missed == 0, "{missed} were not detected");
         Ok(())
+    }
+
+    /// The first seed that fails with the bug, and how. A seed that hangs, or also fails without it, is an error.
+    fn detect(&self, bug: &str) -> anyhow::Result<Option<(u64, String)>> {
+        for seed in 1..=self.budget {
+            let result = campaign::run_process(seed, &["--bug", bug]).with_context(|| format!("{bug}, seed {seed}"))?;
+            if result.failure.is_none() {
+                continue;
+            }
+            if let Some(why) = campaign::run_process(seed, &[])?.failure {
+                anyhow::bail!("seed {seed} also fails without a bug: {why}");
+            }
+            let invariant = result.report.as_ref().and_then(|report| report["broken"]["invariant"].as_str());
+            return Ok(Some((seed, invariant.unwrap_or("the process panicked").to_owned())));
+        }
+        Ok(None)
     }
 }
 

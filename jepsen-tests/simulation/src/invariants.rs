@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use livedrop_domain::orders::Status;
 use livedrop_domain::{OrderId, Rejection, accounts, idempotency_record as decided_by, invariants, orders, payments};
+use livedrop_payments::gateway::IntentState;
 use livedrop_store::ReadView;
-use livedrop_workers::payments::gateway::IntentState;
 
 use crate::clients::Clients;
 use crate::draw;

@@ -21,6 +21,12 @@ pub fn enable(seed: u64) {
     SIMULATED.store(true, Relaxed);
 }
 
+/// Has the kernel end this process with `SIGALRM`. A timer within the process would read the simulated clock.
+pub fn end_process_after(seconds: u32) {
+    // SAFETY: `alarm` has no preconditions.
+    unsafe { libc::alarm(seconds) };
+}
+
 /// Sets the monotonic clock and the wall clock, in nanoseconds.
 pub fn set_clocks(steady: u64, wall: u64) {
     MONOTONIC_TIME.store(steady, Relaxed);

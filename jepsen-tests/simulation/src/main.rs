@@ -6,11 +6,9 @@
 
 mod campaign;
 mod clients;
-mod decoders;
 mod draw;
 mod faults;
 mod faulty_gateway;
-#[cfg(feature = "fault-injection")]
 mod injected_bugs;
 mod invariants;
 mod ledger;
@@ -41,7 +39,6 @@ enum Subcommands {
         #[arg(long)]
         trace: bool,
         /// Enable an injected bug.
-        #[cfg(feature = "fault-injection")]
         #[arg(long)]
         bug: Option<String>,
     },
@@ -49,27 +46,19 @@ enum Subcommands {
     Many(campaign::CampaignArgs),
     /// Runs the seeds that have found bugs.
     Regressions,
-    /// Fuzzes all decoders.
-    Decoders(decoders::DecodersArgs),
     /// Checks that the simulation detects injected bugs.
-    #[cfg(feature = "fault-injection")]
     InjectedBugs(injected_bugs::InjectedBugsArgs),
 }
 
 fn main() -> anyhow::Result<()> {
     match Arguments::parse().what {
-        #[cfg(not(feature = "fault-injection"))]
-        Subcommands::One { seed, trace } => campaign::run_here(seed, trace),
-        #[cfg(feature = "fault-injection")]
         Subcommands::One { seed, trace, bug } => {
             let is_known = bug.is_none_or(|bug| livedrop_domain::fault_injection::activate(&bug));
             anyhow::ensure!(is_known, "unknown bug");
             campaign::run_here(seed, trace)
         }
-        #[cfg(feature = "fault-injection")]
         Subcommands::InjectedBugs(arguments) => arguments.run(),
         Subcommands::Many(campaign) => campaign.run(),
         Subcommands::Regressions => regressions::run(),
-        Subcommands::Decoders(decoders) => decoders.run(),
     }
 }

@@ -9,7 +9,7 @@ use livedrop_domain::drops::{self, NewTerms, Schedule};
 use livedrop_domain::earnings::Books;
 use livedrop_domain::orders::{self, Status};
 use livedrop_domain::{AccountId, Command, DropId, FatalError, ProductId, View, payments};
-use livedrop_workers::payments::gateway::IntentState;
+use livedrop_payments::gateway::IntentState;
 
 use crate::clients::{self, CREATOR, PRODUCT, drop_id};
 use crate::faulty_gateway::GatewayLedger;

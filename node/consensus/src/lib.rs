@@ -25,10 +25,3 @@ pub mod telemetry;
 pub mod tls;
 pub mod upgrade;
 pub mod version;
-
-/// The tests in `tests/` use this crate by its public name.
-#[cfg(test)]
-extern crate self as livedrop_consensus;
-#[cfg(test)]
-#[path = "../tests/mod.rs"]
-mod tests;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
-use crate::tls::ReloadOutcome;
+use livedrop_consensus::tls::ReloadOutcome;
 
 use super::cluster::{Cluster, payload, request};
 

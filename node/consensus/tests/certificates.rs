@@ -2,8 +2,8 @@
 
 use std::sync::Mutex;
 
-use crate::tls::{Files, PeerTls, ReloadOutcome};
 use livedrop_certificates::{CertificateAndKey, CertificateAuthority, CertificateFiles, Validity, write_pair};
+use livedrop_consensus::tls::{Files, PeerTls, ReloadOutcome};
 use tempfile::TempDir;
 
 /// An authority, and the folder with the certificates of its nodes.
@@ -16,7 +16,7 @@ pub struct Certificates {
 
 /// One day, starting an hour ago.
 pub fn today() -> Validity {
-    Validity::from_days(crate::clock::since_epoch().as_secs(), 1)
+    Validity::from_days(livedrop_consensus::clock::since_epoch().as_secs(), 1)
 }
 
 impl Certificates {

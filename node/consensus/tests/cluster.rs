@@ -6,11 +6,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use crate::raft::{
+use bytes::Bytes;
+use livedrop_consensus::raft::{
     Consensus, ConsensusSettings, ForwardOutcome, ForwardedBatch, Forwarder, Identity, Incarnation, PeerServices,
     ProposeForwarded, Refusal, Registration, StartError, StartParams, WriteError, serve,
 };
-use bytes::Bytes;
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::{Outcome, Request, Timestamp, codec, members};
 use livedrop_files::address_keys::AddressKeys;

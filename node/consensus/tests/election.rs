@@ -1,5 +1,5 @@
 use super::cluster::{Cluster, payload, request};
-use crate::raft::{TransferError, WriteError};
+use livedrop_consensus::raft::{TransferError, WriteError};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn three_nodes_elect_a_leader_and_apply_the_same() {

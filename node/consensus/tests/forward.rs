@@ -1,7 +1,7 @@
 use std::time::Duration;
 
-use crate::raft::{BATCH_BYTES_MAX, ForwardOutcome, Refusal};
 use bytes::Bytes;
+use livedrop_consensus::raft::{BATCH_BYTES_MAX, ForwardOutcome, Refusal};
 use livedrop_proto::forward as pb;
 use livedrop_proto::forward::forward_client::ForwardClient;
 use tokio::time::Instant;

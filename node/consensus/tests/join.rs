@@ -1,7 +1,7 @@
 use std::time::Duration;
 
-use crate::raft::{JoinError, MemberChange, StartError};
 use futures_util::FutureExt;
+use livedrop_consensus::raft::{JoinError, MemberChange, StartError};
 use livedrop_proto::raft::VoteRequest;
 use livedrop_proto::raft::raft_client::RaftClient;
 use tokio::time::timeout;

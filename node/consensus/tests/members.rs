@@ -1,4 +1,4 @@
-use crate::raft::{ChangeError, MemberChange};
+use livedrop_consensus::raft::{ChangeError, MemberChange};
 use livedrop_store::types::Member;
 use tokio::time::{Instant, timeout};
 

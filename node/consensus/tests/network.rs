@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::io;
 use std::sync::Arc;
 
-use crate::raft::{Connector, Transport};
 use futures_util::future::BoxFuture;
+use livedrop_consensus::raft::{Connector, Transport};
 use livedrop_store::types::Member;
 use tokio::net::TcpStream;
 

@@ -1,4 +1,4 @@
-use crate::raft::ConsensusSettings;
+use livedrop_consensus::raft::ConsensusSettings;
 
 use super::cluster::{Cluster, ClusterPlan, payload, request};
 use super::network::Network;

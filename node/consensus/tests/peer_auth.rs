@@ -3,8 +3,8 @@
 use std::io::Write;
 use std::sync::{Arc, Mutex};
 
-use crate::raft::{Identity, PeerServices, serve};
 use livedrop_certificates::{CertificateAndKey, Role, Validity};
+use livedrop_consensus::raft::{Identity, PeerServices, serve};
 use livedrop_proto::admin::HelloRequest;
 use livedrop_proto::admin::admin_client::AdminClient;
 use livedrop_proto::forward::forward_client::ForwardClient;

@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use crate::raft::ReadError;
+use livedrop_consensus::raft::ReadError;
 use tokio::time::Instant;
 
 use super::cluster::{Cluster, deadline};

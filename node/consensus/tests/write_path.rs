@@ -1,9 +1,9 @@
 use std::time::Duration;
 
-use crate::propose::{Proposer, WritePathLimits};
-use crate::raft::{ForwardOutcome, ForwardedBatch, ProposeForwarded, Refusal};
-use crate::telemetry::Telemetry;
 use livedrop_config::{Flags, NodeConfig};
+use livedrop_consensus::propose::{Proposer, WritePathLimits};
+use livedrop_consensus::raft::{ForwardOutcome, ForwardedBatch, ProposeForwarded, Refusal};
+use livedrop_consensus::telemetry::Telemetry;
 use livedrop_domain::{AccountId, Idempotency, Request, codec};
 use tokio::runtime::Handle;
 use tokio::time::{Instant, timeout};

@@ -4,7 +4,7 @@
 use std::io;
 
 use livedrop_config::{ConfigError, ConfigErrors, NodeConfig, Origin};
-use livedrop_workers::{cdn, mail, payments, pictures};
+use livedrop_workers::{cdn, mail, pictures};
 
 /// Errors: each option whose file cannot be used.
 pub(crate) fn check(config: &NodeConfig) -> Result<(), ConfigErrors> {
@@ -22,11 +22,11 @@ pub(crate) struct Problems {
 
 pub(crate) fn problems(config: &NodeConfig) -> Problems {
     let files = [
-        ("payments.stripe_key_file", payments::read_stripe_key(&config.payments).map(drop)),
-        ("payments.stripe_webhook_secrets_file", payments::read_webhook_secrets(&config.payments).map(drop)),
+        ("payments.stripe_key_file", livedrop_payments::read_stripe_key(&config.payments).map(drop)),
+        ("payments.stripe_webhook_secrets_file", livedrop_payments::read_webhook_secrets(&config.payments).map(drop)),
         (
             "payments.stripe_connect_webhook_secrets_file",
-            payments::read_connect_webhook_secrets(&config.payments).map(drop),
+            livedrop_payments::read_connect_webhook_secrets(&config.payments).map(drop),
         ),
         ("mail.password_file", mail::Mailer::check(&config.mail)),
         ("pictures.s3_keys_file", pictures::read_keys(&config.pictures).map(drop)),

@@ -4,9 +4,11 @@
 
 pub mod authenticators;
 mod backend;
+pub mod captured_log;
 mod metrics;
 pub mod reference;
 pub mod released;
+pub mod stub_server;
 
 pub use backend::{CREATOR, FakeBackend};
 pub use livedrop_domain::sample_shop::{account, drop, product};

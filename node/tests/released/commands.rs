@@ -8,7 +8,7 @@ use livedrop_testing::released::{Lines, NEEDS, hold, keeps, paths};
 
 #[test]
 fn every_command_and_flag_of_the_server_is_there() {
-    keeps("livedropd.txt", &lines(&crate::command_line::command()));
+    keeps("livedropd.txt", &lines(&livedrop_node::command_line::command()));
 }
 
 #[test]

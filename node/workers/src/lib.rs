@@ -1,4 +1,4 @@
-//! Background workers that react to committed state and call other servers: payments, mail, pushes, webhooks, CDN
+//! Background workers that react to committed state and call other servers: mail, pushes, webhooks, CDN
 //! purging, pictures, the beacon of draws and the search index. Each follows the event log or polls for due work; none is
 //! part of the latency of a purchase.
 
@@ -7,11 +7,8 @@ pub mod cdn;
 mod creator_alerts;
 pub mod doctor;
 pub mod draws;
-mod http_client;
-mod http_response;
 pub mod mail;
 pub mod name_keys;
-pub mod payments;
 pub mod pictures;
 pub mod push;
 pub mod search;
@@ -23,7 +20,3 @@ const ENTRIES_PER_READ: usize = 32;
 /// A cursor that only skips irrelevant events is committed this rarely. The event log always keeps more entries than
 /// this, so the next leader finds those after the cursor.
 const CURSOR_INTERVAL_ENTRIES: u64 = 500;
-
-#[cfg(test)]
-#[path = "../tests/mod.rs"]
-mod tests;

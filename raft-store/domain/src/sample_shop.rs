@@ -48,7 +48,7 @@ pub fn drop(n: u128) -> Schedule {
         low_stock_threshold: 0,
         time_zone: None,
         terms: None,
-        offer_ms: None,
+        options: Default::default(),
         draw: None,
         seller_terms: None,
         main_drop_id: None,

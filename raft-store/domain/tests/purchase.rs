@@ -11,7 +11,7 @@ use livedrop_domain::{
     Request, Timestamp, WriteBuffer, apply, codec, invariants, products,
 };
 
-use crate::state_machine::testing::{account, drop, product};
+use livedrop_domain::state_machine::testing::{account, drop, product};
 
 const ADA: AccountId = AccountId::from_u128(1);
 const LAMP: ProductId = ProductId::from_u128(2);

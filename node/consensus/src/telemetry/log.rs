@@ -11,7 +11,7 @@ use super::log_layer::RequestLogLayer;
 
 /// Parses the log filter. Errors: it is invalid.
 pub fn parse_filter(log: &Log) -> Result<EnvFilter, ConfigErrors> {
-    EnvFilter::try_new(&log.filter).map_err(|error| {
+    EnvFilter::try_new(with_moved_modules(&log.filter)).map_err(|error| {
         ConfigErrors(vec![ConfigError {
             path: "log.filter".to_owned(),
             origin: Origin::Unspecified,
@@ -19,6 +19,15 @@ pub fn parse_filter(log: &Log) -> Result<EnvFilter, ConfigErrors> {
             advice: "Use a level, or levels by module: \"info,openraft=warn\".".to_owned(),
         }])
     })
+}
+
+/// Until 0.3.0 payments were a module of `livedrop_workers`. Filters that name them so still apply.
+fn with_moved_modules(filter: &str) -> String {
+    let filter = filter.replace("livedrop_workers::payments", "livedrop_payments");
+    let levels = filter.split(',').filter_map(|directive| directive.strip_prefix("livedrop_workers"));
+    let levels = levels.filter(|level| level.is_empty() || level.starts_with('='));
+    // In front, because the last directive for a module decides.
+    levels.map(|level| format!("livedrop_payments{level},")).collect::<String>() + &filter
 }
 
 /// Sets up the log of this process; `request_log` receives all events. Errors: the filter is invalid.
@@ -45,4 +54,25 @@ pub fn abort_on_panic() {
         print(panic);
         std::process::abort();
     }));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn filters_of_earlier_releases_still_apply_to_payments() {
+        for (filter, expected) in [
+            ("info,livedrop_workers::payments=debug", true),
+            ("info,livedrop_workers::payments::worker=debug", true),
+            ("info,livedrop_workers=debug", true),
+            ("livedrop_workers::payments=warn,livedrop_workers=debug", false),
+            ("info,livedrop_workers::mail=debug", false),
+        ] {
+            let parsed = parse_filter(&Log { filter: filter.to_owned(), format: LogFormat::Text }).unwrap();
+            let _guard = tracing_subscriber::registry().with(parsed).set_default();
+            let is_logged = tracing::enabled!(target: "livedrop_payments::worker", tracing::Level::DEBUG);
+            assert_eq!(is_logged, expected, "{filter}");
+        }
+    }
 }

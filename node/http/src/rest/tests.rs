@@ -88,12 +88,12 @@ use livedrop_consensus::raft::OwnerClient;
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_files::pictures::PictureFiles;
 use livedrop_pages::Branding;
+use livedrop_payments::StripeWebhooks;
 use livedrop_testing::FakeBackend;
 use livedrop_texts::Language;
 use livedrop_workers::draws::Beacon;
 use livedrop_workers::mail::links::{self, Purpose};
 use livedrop_workers::mail::{Mailer, ShopIdentity};
-use livedrop_workers::payments::StripeWebhooks;
 use livedrop_workers::pictures::{Converter, Pictures};
 use livedrop_workers::search::Search;
 

@@ -6,8 +6,8 @@ use livedrop_texts::{Text, text};
 
 use super::PaymentConfig;
 use super::problem::{InvalidField, Problem, from_to, input_detail};
+use livedrop_payments::stripe::amounts::AmountError;
 use livedrop_schema::format;
-use livedrop_workers::payments::stripe::amounts::AmountError;
 
 /// The most invalid fields or entries that an answer names: as many as the entries of the longest import. A small body
 /// can have thousands, and its sender would get megabytes.

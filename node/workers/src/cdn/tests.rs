@@ -8,17 +8,15 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use serde_json::json;
 
-use crate::tests::stub_server::StubServer;
+use livedrop_testing::stub_server::StubServer;
 
-impl StubServer {
-    /// A cache that is purged successfully after these responses.
-    async fn cache(responses: impl IntoIterator<Item = Response>) -> Self {
-        let success = || {
-            let body = json!({"success": true, "errors": [], "messages": [], "result": {"id": "1"}});
-            body.to_string().into_response()
-        };
-        StubServer::start(responses, Some(success)).await
-    }
+/// A cache that is purged successfully after these responses.
+async fn stub_cache(responses: impl IntoIterator<Item = Response>) -> StubServer {
+    let success = || {
+        let body = json!({"success": true, "errors": [], "messages": [], "result": {"id": "1"}});
+        body.to_string().into_response()
+    };
+    StubServer::start(responses, Some(success)).await
 }
 
 pub fn error_response(status: u16) -> Response {

@@ -8,9 +8,9 @@ use livedrop_proto::rest::doctor::Finding;
 use super::finding::{Check, duration, problems_or};
 use super::webhook::{WebhookKind, WebhookSetup};
 use super::{Doctor, REQUEST_TIMEOUT};
-use crate::payments::read_stripe_key;
-use crate::payments::stripe::setup::{OwnAccount, SetupClient, SetupError};
 use livedrop_consensus::backend::read_state;
+use livedrop_payments::read_stripe_key;
+use livedrop_payments::stripe::setup::{OwnAccount, SetupClient, SetupError};
 
 /// Drops open this much early or late with a larger offset.
 const CLOCK_WARNING_S: u64 = 5;

@@ -10,7 +10,7 @@ use reqwest::Url;
 
 use super::Doctor;
 use super::finding::{Check, problems_or};
-use crate::payments::stripe::setup::{SetupError, WebhookEndpoint, WebhookEndpoints};
+use livedrop_payments::stripe::setup::{SetupError, WebhookEndpoint, WebhookEndpoints};
 
 const CHECK: Check = Check::Webhook;
 /// Without these, the end of a payment, a refund or a dispute is only found by polling.

@@ -17,7 +17,7 @@ use serde_json::json;
 use super::testing::{GAP_MS, OPEN_MS, ROUND};
 use super::*;
 use crate::push::generate_keys;
-use crate::tests::stub_server::StubServer;
+use livedrop_testing::stub_server::StubServer;
 
 /// The secret of the beacon in these tests.
 const SECRET: u64 = 7;

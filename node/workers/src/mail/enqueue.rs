@@ -445,7 +445,7 @@ mod tests {
             expected_version: None,
             time_zone: None,
             terms: None,
-            offer_ms: None,
+            options: Default::default(),
             seller_terms: None,
         }));
         assert_eq!(reminded(9 * DAY_MS - 1), []);

@@ -23,10 +23,10 @@ use tokio_util::sync::CancellationToken;
 
 use super::*;
 use crate::draws::testing;
-use crate::tests::captured_log::CapturedLog;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::raft::Leadership;
 use livedrop_files::address_keys::AddressKeys;
+use livedrop_testing::captured_log::CapturedLog;
 
 /// Thursday, 4 March 2027, 17:00 UTC.
 const NOW: Timestamp = Timestamp(1_804_179_600_000);

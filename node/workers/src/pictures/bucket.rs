@@ -13,8 +13,8 @@ use reqwest::{Client, Method, Response, StatusCode, Url};
 use rusty_s3::{Credentials, S3Action, UrlStyle};
 
 use super::PictureError;
-use crate::http_client;
-use crate::http_response::{BodyError, error_chain, excerpt, read_body};
+use livedrop_outbound::http_client;
+use livedrop_outbound::http_response::{BodyError, error_chain, excerpt, read_body};
 
 /// How long an address can be used. A browser needs it for a whole file.
 const ADDRESS_LIFETIME: Duration = Duration::from_secs(15 * 60);
@@ -123,7 +123,7 @@ mod tests {
 
     use super::*;
     use crate::pictures::tests::in_bucket;
-    use crate::tests::stub_server::StubServer;
+    use livedrop_testing::stub_server::StubServer;
 
     fn open(url: &str, keys: &str) -> anyhow::Result<Option<Bucket>> {
         let file = tempfile::NamedTempFile::new()?;

@@ -18,7 +18,7 @@ use livedrop_testing::{CREATOR, FakeBackend};
 use tempfile::TempDir;
 
 use super::*;
-use crate::tests::stub_server::StubServer;
+use livedrop_testing::stub_server::StubServer;
 
 const ID: PictureId = PictureId::from_u128(1);
 

@@ -11,8 +11,8 @@ use reqwest::{Client, RequestBuilder, Response, Url};
 use super::address::{Address, AddressError};
 use super::resolver::{PublicAddressResolver, SystemResolver};
 use super::sign;
-use crate::http_client;
-use crate::http_response;
+use livedrop_outbound::http_client;
+use livedrop_outbound::http_response;
 
 /// Responses up to this size are read, so that the connection can be reused; longer ones close it.
 pub(crate) const RESPONSE_BYTES_MAX: usize = 4_096;

@@ -1,4 +1,4 @@
-//! An in-memory state machine with test data.
+//! An in-memory state machine with test data. It is always compiled, like [`sample_shop`](crate::sample_shop).
 
 use std::cell::Cell;
 
@@ -10,7 +10,7 @@ use crate::messages::{Command, Event, Idempotency, OperatorIdentity, Outcome, Re
 use crate::orders::{self, Order, PlaceOrder};
 use crate::payments::{self, Gateway, Payment, PaymentTerms, Report};
 use crate::products;
-pub(crate) use crate::sample_shop::{account, drop, product};
+pub use crate::sample_shop::{account, drop, product};
 use crate::scheduler::{Retention, Tick};
 use crate::view::{Row, ScanOrder};
 use crate::{
@@ -18,7 +18,7 @@ use crate::{
     scheduler, shipping, state_version,
 };
 
-pub(crate) struct Machine {
+pub struct Machine {
     pub view: MemView,
     pub now: Timestamp,
     /// Of the last entry.
@@ -58,13 +58,13 @@ impl View for CountingView<'_> {
     }
 }
 
-pub(crate) fn signing_key(id: &str) -> accounts::SigningKey {
+pub fn signing_key(id: &str) -> accounts::SigningKey {
     let (private, public) = (vec![1; 48], vec![2; 32]);
     accounts::SigningKey { id: id.to_owned(), private, public, added_at: None, retires_at: None }
 }
 
 /// Parcels to Germany for 4.90 and to other countries for 14.90, sent within twenty days, with 19 % tax.
-pub(crate) fn terms() -> NewTerms {
+pub fn terms() -> NewTerms {
     let to = |country: &str, postage| {
         let country = country.parse().expect("two letters");
         drops::Destination { country, postage, tax_rate: None }
@@ -80,13 +80,13 @@ pub(crate) fn terms() -> NewTerms {
 }
 
 /// A draw that closes in a second, and whose beacon comes ten minutes later.
-pub(crate) fn draw_terms(now: Timestamp) -> DrawTerms {
+pub fn draw_terms(now: Timestamp) -> DrawTerms {
     let (closes_at, round_at) = (now.after_ms(1_000), now.after_ms(601_000));
     DrawTerms { closes_at, round: 7, round_at, public_key: [8; 96], closed_at: None, drawn_at: None }
 }
 
 /// Edits nothing of drop 1.
-pub(crate) fn empty_edit() -> drops::Edit {
+pub fn empty_edit() -> drops::Edit {
     drops::Edit {
         drop_id: drop(1).drop_id,
         creator_id: drop(1).creator_id,
@@ -99,18 +99,18 @@ pub(crate) fn empty_edit() -> drops::Edit {
         expected_version: None,
         time_zone: None,
         terms: None,
-        offer_ms: None,
+        options: Default::default(),
         seller_terms: None,
     }
 }
 
 /// Names drop 1 and its creator.
-pub(crate) fn change_status() -> ChangeStatus {
+pub fn change_status() -> ChangeStatus {
     ChangeStatus { drop_id: drop(1).drop_id, creator_id: drop(1).creator_id }
 }
 
 /// A card payment.
-pub(crate) fn payment_terms() -> PaymentTerms {
+pub fn payment_terms() -> PaymentTerms {
     let (gateway, method) = (Gateway::Sandbox, "pm_card_visa".into());
     PaymentTerms { gateway, method, hold_ms: 90_000, give_up_ms: 30_000, hold_on_decline: None }
 }

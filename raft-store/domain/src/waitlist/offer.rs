@@ -117,7 +117,7 @@ fn offer_to_waiter(
     waiter: Waiter,
 ) -> Result<u64, FatalError> {
     let Waiter { account_id, order_id, quantity, joined_at } = waiter;
-    let expires_at = entry.now.after_ms(drop.offer_ms.unwrap_or(drop.hold_ms.max(OFFER_MIN_MS)));
+    let expires_at = entry.now.after_ms(drop.options.offer_ms.unwrap_or(drop.hold_ms.max(OFFER_MIN_MS)));
     let (drop_id, creator_id) = (drop.id, drop.creator_id);
     let offer = WaitlistOffer { order_id, buyer_id: account_id, drop_id, item, max_quantity: quantity, expires_at };
     let is_passed_over = orders::is_passed_over(tx, entry, (drop_id, item), account_id, joined_at)?;

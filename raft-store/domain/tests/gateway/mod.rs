@@ -1,7 +1,7 @@
 //! Payments with an unreliable gateway and changing leaders: every order reaches a final status, no order is charged
 //! twice, and every charge is for a confirmed order or was refunded.
 //!
-//! `PROPTEST_CASES=20000 cargo nextest run tests::gateway` searches for longer. A failure prints the minimal
+//! `PROPTEST_CASES=20000 cargo nextest run -E 'package(livedrop-domain)' gateway::` searches for longer. A failure prints the minimal
 //! failing schedule, and its seed is stored in `tests/gateway/mod.seeds`.
 
 mod fake_gateway;
@@ -18,10 +18,10 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 
-use crate::tests::gateway::fake_gateway::{Card, Gateway};
-use crate::tests::gateway::shop::{HOLD_MS, Shop};
-use crate::tests::gateway::worker::Call;
-use crate::tests::proptest_config;
+use crate::gateway::fake_gateway::{Card, Gateway};
+use crate::gateway::shop::{HOLD_MS, Shop};
+use crate::gateway::worker::Call;
+use crate::proptest_config;
 
 const ORDERS: u128 = 8;
 

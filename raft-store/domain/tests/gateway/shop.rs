@@ -6,7 +6,7 @@ use livedrop_domain::orders::{self, Order, PlaceOrder};
 use livedrop_domain::payments::{self, Cancel, Pay, Payment, PaymentTerms, RequestRefund};
 use livedrop_domain::{AccountId, DropId, OrderId, products, scheduler};
 
-use crate::state_machine::testing::{Machine, account, drop, product};
+use livedrop_domain::state_machine::testing::{Machine, account, drop, product};
 
 const CREATOR: AccountId = AccountId::from_u128(1);
 const BUYER: AccountId = AccountId::from_u128(2);

@@ -6,8 +6,8 @@
 use livedrop_domain::OrderId;
 use livedrop_domain::payments::{Command, Outcome, Payment, RefundOutcome, Report, ReportRefund, Stage};
 
-use crate::tests::gateway::fake_gateway::{Card, Gateway};
-use crate::tests::gateway::shop::Shop;
+use crate::gateway::fake_gateway::{Card, Gateway};
+use crate::gateway::shop::Shop;
 
 /// A call of the gateway for an attempt.
 #[derive(Debug, Clone)]

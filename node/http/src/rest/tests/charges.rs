@@ -6,8 +6,8 @@ use axum::routing::get;
 use axum::{Json, Router};
 use livedrop_domain::OrderId;
 use livedrop_domain::payments::{Command, Gateway, Outcome, Report};
+use livedrop_payments::stripe::{Settings, Stripe};
 use livedrop_testing::FakeBackend;
-use livedrop_workers::payments::stripe::{Settings, Stripe};
 use serde_json::{Value, json};
 
 use super::{NOW, Node, OPERATOR_TOKEN, caller_limits};

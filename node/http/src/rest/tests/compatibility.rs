@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use super::super::error_codes;
-use super::Node;
 use super::delivery::lanterns;
+use super::{Node, OPERATOR_TOKEN};
 use livedrop_testing::released::{Lines, NEEDS, broken, columns, hold, keeps, paths, record};
 
 const FILE: &str = "openapi.json";
@@ -14,9 +14,32 @@ async fn the_api_stays_compatible_with_released_versions() {
     let text = Node::new().get("/openapi.json").send().await.expect(200).text;
     let lines = |text: &str| ApiDocument(serde_json::from_str(text).expect("it is JSON")).lines();
     record(FILE, &format!("{text}\n"));
+    let offered = lines(&text);
     for path in paths(FILE) {
-        hold(&path, &broken(&lines(&std::fs::read_to_string(&path).unwrap()), &lines(&text)));
+        let released = lines(&std::fs::read_to_string(&path).unwrap());
+        hold(&path, &broken(&released, &offered));
+        hold(&path, &added_response_values(&released, &offered));
     }
+}
+
+/// Lists of event and notification types, which may grow. So may error codes, which are not an enum.
+const OPEN_LISTS: [&str; 3] = ["/types_off/*", "/mail/*", "/push/*"];
+
+/// Values that the enums of released responses have gained. Released and generated clients cannot parse them.
+fn added_response_values(released: &Lines, offered: &Lines) -> Vec<String> {
+    let closed: Vec<&str> = released.iter().filter_map(|line| closed_enum(line)).collect();
+    offered
+        .difference(released)
+        .filter(|line| closed_enum(line).is_some_and(|field| closed.contains(&field)))
+        .map(|line| format!("the enum is closed, add a field instead: {line}"))
+        .collect()
+}
+
+/// The field that a line is about, if the line has a value of a closed enum.
+fn closed_enum(line: &str) -> Option<&str> {
+    let (field, _) = line.split_once(" = ")?;
+    let is_open = OPEN_LISTS.iter().any(|list| field.ends_with(list));
+    (field.contains(" gives ") && !is_open).then_some(field)
 }
 
 #[test]
@@ -27,10 +50,19 @@ fn released_problem_codes_keep_their_status() {
 #[tokio::test]
 async fn released_export_columns_keep_their_position() {
     let shop = lanterns().await;
+    shop.node.backend.activate_version(4);
     let mut lines = Lines::new();
     for (name, list) in [("orders of a drop", "orders"), ("shipments of a drop", "shipments")] {
         let request = shop.node.get(&format!("/v1/drops/{}/{list}", shop.drop)).token(&shop.creator);
         lines.extend(columns(name, &request.header("accept", "text/csv").send().await.expect(200).text));
+    }
+    for (name, path, token) in [
+        ("orders of a creator", "/v1/me/sales.csv", shop.creator.as_str()),
+        ("shipments of a creator", "/v1/me/shipments.csv", shop.creator.as_str()),
+        ("earnings of a creator", "/v1/me/earnings.csv", shop.creator.as_str()),
+        ("earnings of all creators", "/v1/admin/earnings.csv", OPERATOR_TOKEN),
+    ] {
+        lines.extend(columns(name, &shop.node.get(path).token(token).send().await.expect(200).text));
     }
     keeps("exports.txt", &lines);
 }
@@ -177,4 +209,26 @@ fn only_contractual_parts_of_the_document_are_compared() {
         "was not asked for: GET /v1/orders/{} needs query as",
     ];
     assert_eq!(stricter, expected);
+}
+
+#[test]
+fn only_enums_of_released_responses_are_closed() {
+    let described = |properties: Value| {
+        let body = json!({"content": {"application/json": {"schema": {"properties": properties}}}});
+        let operation = json!({"requestBody": body, "responses": {"200": body}});
+        ApiDocument(json!({"paths": {"/v1/orders": {"post": operation}}})).lines()
+    };
+    let released = described(json!({
+        "status": {"enum": ["paid"]},
+        "types_off": {"items": {"enum": ["order.paid"]}},
+    }));
+    let offered = described(json!({
+        "status": {"enum": ["paid", "sent"]},
+        "types_off": {"items": {"enum": ["order.paid", "order.sent"]}},
+        "delivery": {"enum": ["sent"]},
+    }));
+    assert_eq!(
+        added_response_values(&released, &offered),
+        ["the enum is closed, add a field instead: POST /v1/orders gives 200 application/json/status = sent"]
+    );
 }

@@ -6,10 +6,10 @@ use std::time::Duration;
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::{members, state_version};
+use livedrop_payments::Gateways;
+use livedrop_payments::connect::Connect;
+use livedrop_payments::worker::{PaymentWorker, WorkerLimits};
 use livedrop_testing::FakeBackend;
-use livedrop_workers::payments::Gateways;
-use livedrop_workers::payments::connect::Connect;
-use livedrop_workers::payments::worker::{PaymentWorker, WorkerLimits};
 use serde_json::{Value, json};
 
 use super::{NOW, Node, ONE, OPERATOR_TOKEN, Parts, TestResponse, caller_limits, domain_payments, event_streams};

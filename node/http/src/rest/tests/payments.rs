@@ -7,8 +7,8 @@ use livedrop_domain::{OrderId, members, state_version};
 use serde_json::{Value, json};
 
 use super::{Node, TestResponse};
-use livedrop_workers::payments::Gateways;
-use livedrop_workers::payments::worker::{PaymentWorker, WorkerLimits};
+use livedrop_payments::Gateways;
+use livedrop_payments::worker::{PaymentWorker, WorkerLimits};
 
 /// A node with a drop, its creator and a buyer.
 pub struct Fixture {

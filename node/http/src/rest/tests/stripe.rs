@@ -8,10 +8,10 @@ use livedrop_domain::{OrderId, members, state_version};
 use serde_json::{Value, json};
 
 use super::{NOW, Node};
+use livedrop_payments::StripeWebhooks;
+use livedrop_payments::gateway::{Refund, RefundState};
+use livedrop_payments::testing::FakeGateway;
 use livedrop_testing::FakeBackend;
-use livedrop_workers::payments::StripeWebhooks;
-use livedrop_workers::payments::gateway::{Refund, RefundState};
-use livedrop_workers::payments::testing::FakeGateway;
 
 const SECRET: &str = "whsec_of_this_test";
 

@@ -9,7 +9,7 @@ use livedrop_domain::{ProductId, products};
 
 use super::super::cloudflare::Cloudflare;
 use super::super::{Provider, PurgeRequest, PurgeSet};
-use super::{StubServer, error_response};
+use super::{StubServer, error_response, stub_cache};
 
 fn cloudflare(stub: &StubServer) -> Cloudflare {
     let base = format!("{}/client/v4/", stub.url);
@@ -22,7 +22,7 @@ fn tags(tags: &[&str]) -> Vec<String> {
 
 #[tokio::test]
 async fn requests_match_cloudflares_api() {
-    let stub = StubServer::cache([]).await;
+    let stub = stub_cache([]).await;
     let cloudflare = cloudflare(&stub);
     for call in [
         PurgeRequest::Purge(tags(&["drop-1", "drops"])),
@@ -50,7 +50,7 @@ async fn requests_match_cloudflares_api() {
 
 #[tokio::test]
 async fn requests_above_the_rate_limit_become_one_full_purge() {
-    let provider = Provider::Cloudflare(cloudflare(&StubServer::cache([]).await));
+    let provider = Provider::Cloudflare(cloudflare(&stub_cache([]).await));
     let edited = |count: u128| {
         let mut tags = PurgeSet::default();
         for n in 1..=count {
@@ -67,8 +67,7 @@ async fn requests_above_the_rate_limit_become_one_full_purge() {
 async fn only_status_200_with_success_true_counts_as_done() {
     let no = error_response(200);
     let elsewhere = (StatusCode::FOUND, [("location", "/elsewhere")]).into_response();
-    let stub =
-        StubServer::cache([no, error_response(403), error_response(500), elsewhere, "no JSON".into_response()]).await;
+    let stub = stub_cache([no, error_response(403), error_response(500), elsewhere, "no JSON".into_response()]).await;
     let cloudflare = cloudflare(&stub);
     for what in ["success: false", "403", "500", "a redirect", "no JSON"] {
         let error = cloudflare.send(&PurgeRequest::PurgeEverything).await.expect_err(what);
@@ -82,7 +81,7 @@ async fn only_status_200_with_success_true_counts_as_done() {
 #[tokio::test]
 async fn retry_after_of_a_429_is_honoured_up_to_its_maximum() {
     let limited = |after: &'static str| (StatusCode::TOO_MANY_REQUESTS, [("retry-after", after)]).into_response();
-    let stub = StubServer::cache([limited("30"), limited("soon"), limited("99999999")]).await;
+    let stub = stub_cache([limited("30"), limited("soon"), limited("99999999")]).await;
     let cloudflare = cloudflare(&stub);
     for seconds in [30, 0, 600] {
         let error = cloudflare.send(&PurgeRequest::PurgeEverything).await.expect_err("the request is rate-limited");

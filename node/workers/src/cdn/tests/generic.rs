@@ -7,7 +7,7 @@ use livedrop_domain::ProductId;
 use super::super::PurgeRequest;
 use super::super::generic::Generic;
 use super::super::purge_tags::TAGS_PER_REQUEST;
-use super::{StubServer, error_response};
+use super::{StubServer, error_response, stub_cache};
 
 fn generic(stub: &StubServer, token: Option<&str>) -> Generic {
     Generic::new(&stub.url, token, Duration::from_secs(5)).unwrap()
@@ -19,7 +19,7 @@ fn tags() -> Vec<String> {
 
 #[tokio::test]
 async fn surrogate_keys_are_sent_in_headers() {
-    let stub = StubServer::cache([]).await;
+    let stub = stub_cache([]).await;
     let generic = generic(&stub, Some("a-token"));
     for call in [PurgeRequest::Purge(tags()), PurgeRequest::Invalidate(tags()), PurgeRequest::PurgeEverything] {
         generic.send(&call).await.unwrap();
@@ -40,7 +40,7 @@ fn the_keys_of_one_request_fit_into_a_header_of_varnish() {
 
 #[tokio::test]
 async fn only_a_success_status_counts_as_done() {
-    let stub = StubServer::cache([error_response(503)]).await;
+    let stub = stub_cache([error_response(503)]).await;
     let generic = generic(&stub, None);
     let error = generic.send(&PurgeRequest::Purge(tags())).await.expect_err("the request fails");
     assert!(error.reason.contains("503"), "{error}");

@@ -10,7 +10,7 @@ use super::super::cursor::{CacheCursor, LeaderTerm};
 use super::super::generic::Generic;
 use super::super::purger::RoundOutcome;
 use super::super::{Provider, Purger, REPEAT_AFTER_MS};
-use super::{StubServer, error_response};
+use super::{StubServer, error_response, stub_cache};
 use livedrop_consensus::backend::read_state;
 use livedrop_testing::{CREATOR, FakeBackend};
 
@@ -57,7 +57,7 @@ impl TestLeader {
 
 impl Fixture {
     async fn new() -> Self {
-        let (backend, stub) = (Arc::new(FakeBackend::at(Timestamp(1_000_000))), StubServer::cache([]).await);
+        let (backend, stub) = (Arc::new(FakeBackend::at(Timestamp(1_000_000))), stub_cache([]).await);
         let mut fixture = Fixture { leader: TestLeader::new(&backend, &[&stub]), backend, stub };
         fixture.backend.add_product();
         fixture.settle().await;
@@ -101,7 +101,7 @@ fn keys(n: u128) -> String {
 
 #[tokio::test]
 async fn caches_that_were_never_purged_are_purged_completely() {
-    let (backend, stub) = (Arc::new(FakeBackend::at(Timestamp(1_000_000))), StubServer::cache([]).await);
+    let (backend, stub) = (Arc::new(FakeBackend::at(Timestamp(1_000_000))), stub_cache([]).await);
     let mut leader = TestLeader::new(&backend, &[&stub]);
     assert_eq!(leader.round().await, RoundOutcome::Done);
     assert!(stub.take_requests().is_empty(), "there are no new events");
@@ -163,7 +163,7 @@ async fn failed_purges_are_retried_without_gaps() {
 #[tokio::test]
 async fn a_dead_cache_does_not_delay_the_others() {
     let fixture = Fixture::new().await;
-    let (before, dead) = (fixture.cursor(), StubServer::cache([]).await);
+    let (before, dead) = (fixture.cursor(), stub_cache([]).await);
     let mut leader = TestLeader::new(&fixture.backend, &[&dead, &fixture.stub]);
     for n in [7, 8] {
         fixture.schedule(n);

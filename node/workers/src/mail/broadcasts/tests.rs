@@ -3,10 +3,10 @@ use livedrop_testing::{CREATOR, FakeBackend};
 
 use super::*;
 use crate::mail::tests::{DROP, announce, backend, buyer, follow};
-use crate::tests::captured_log::CapturedLog;
 use livedrop_consensus::backend::Backend;
 use livedrop_consensus::propose::ProposeError;
 use livedrop_files::address_keys::AddressKeys;
+use livedrop_testing::captured_log::CapturedLog;
 
 /// An opening that so many people hear of, and a leader that takes ranges of ten.
 fn opening(followers: u128) -> (Arc<FakeBackend>, NewsSender) {

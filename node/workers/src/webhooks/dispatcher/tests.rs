@@ -13,8 +13,8 @@ use tokio::time::timeout;
 
 use super::super::send::Settings;
 use super::*;
-use crate::tests::stub_server::StubServer;
 use livedrop_consensus::propose::ProposeError;
+use livedrop_testing::stub_server::StubServer;
 use livedrop_testing::{CREATOR, FakeBackend};
 
 const NOW: Timestamp = Timestamp(1_700_000_000_000);

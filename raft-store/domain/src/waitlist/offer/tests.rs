@@ -1,5 +1,5 @@
 use super::*;
-use crate::drops::{Command, NewItem, Schedule, Status as DropStatus};
+use crate::drops::{Command, DropOptions, NewItem, Schedule, Status as DropStatus};
 use crate::orders::{PlaceOrder, Rejection as NotPlaced, Status};
 use crate::payments::{self, RefundOutcome, ReportRefund, RequestRefund};
 use crate::scheduler::is_due;
@@ -74,8 +74,9 @@ fn expired_offer_goes_to_the_next_waiter() {
 fn offer_of_a_day_outlives_the_drop() {
     let mut machine = Machine::with_product();
     machine.activate_latest_version();
-    let (ends_at, offer_ms) = (Some(machine.now.after_ms(DAY_MS / 2)), Some(DAY_MS));
-    machine.run(Command::Schedule(Schedule { ends_at, offer_ms, ..drop(1) })).expect("the creator is allowed");
+    let ends_at = Some(machine.now.after_ms(DAY_MS / 2));
+    let options = DropOptions::default().offer_ms(Some(DAY_MS));
+    machine.run(Command::Schedule(Schedule { ends_at, options, ..drop(1) })).expect("the creator is allowed");
     machine.place(1, 9, 5).expect("there are five");
     for buyer in 1..=2 {
         machine.join(100 + buyer, buyer, 5).expect("it is sold out");

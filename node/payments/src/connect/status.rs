@@ -1,0 +1,72 @@
+//! Reads the status of a creator's account at the gateway, and records it.
+
+use livedrop_consensus::backend::{Backend, read_state};
+use livedrop_domain::connect::{self, Account, Rejection, ReportStatus, Status};
+use livedrop_domain::{Timestamp, View, drops, payments};
+
+use super::{ConnectError, gateway_mode, propose};
+use crate::Gateways;
+use crate::gateway::GatewayError;
+
+/// A status that is this old is read again before a drop opens.
+const OPENING_MAX_AGE_MS: u64 = 5 * 60_000;
+/// An unchanged status is recorded at most this often, since creators and buyers can cause any number of reads.
+const UNCHANGED_INTERVAL_MS: u64 = 60_000;
+/// Most reports for one refresh. Another node may report first, and each report pauses a limited number of drops.
+const REPORTS_MAX: usize = 20;
+
+/// Whether the recorded status is too old to open a drop.
+pub fn is_outdated(account: &Account, now: Timestamp) -> bool {
+    now.since_ms(account.checked_at) >= OPENING_MAX_AGE_MS
+}
+
+/// Returns the account as it is recorded afterwards.
+pub(crate) async fn refresh(backend: &dyn Backend, gateways: &Gateways, id: &str) -> Result<Account, ConnectError> {
+    for _ in 0..REPORTS_MAX {
+        backend.linearizable().await.map_err(|why| GatewayError::Unavailable(why.to_string()))?;
+        let read = |view: &dyn View| Ok((connect::account(view, id)?, payments::shop_gateway(view)?));
+        let (account, shop) = read_state(backend, read)?.value;
+        let account = account.ok_or_else(|| ConnectError::Rejected(Box::new(Rejection::NotFound.into())))?;
+        // A test account ends when the shop goes live.
+        let (status, wallet_domain) = match shop.is_some_and(|shop| shop.mode > gateway_mode(account.mode)) {
+            true => (Status::Disconnected, None),
+            false => ask_gateway(gateways, &account).await?,
+        };
+        let has_live_drops = |account: &Account| {
+            let live = read_state(backend, |view| drops::live_on_account(view, id, 1));
+            live.map(|live| !account.is_active() && !live.value.is_empty())
+        };
+        let is_known = account.status == account.status_after(status) && wallet_domain.is_none();
+        let is_recent = backend.now().since_ms(account.checked_at) < UNCHANGED_INTERVAL_MS;
+        if is_known && is_recent && !has_live_drops(&account)? {
+            return Ok(account);
+        }
+        let report = ReportStatus { account_id: account.id.clone(), checks: account.checks, status, wallet_domain };
+        match propose(backend, report).await {
+            Ok(after) => {
+                if after.status != account.status {
+                    let (creator_id, status) = (after.creator_id, after.status);
+                    tracing::info!(%creator_id, account_id = id, ?status, "the status of a creator's account changed");
+                }
+                if !has_live_drops(&after)? {
+                    return Ok(after);
+                }
+            }
+            Err(ConnectError::Rejected(rejection)) if *rejection == Rejection::Stale.into() => {}
+            Err(error) => return Err(error),
+        }
+    }
+    Err(GatewayError::Unavailable("the status of the account keeps changing".to_owned()).into())
+}
+
+/// The status, and the domain if it was registered now. Cards work without it, so that waits for the next read on failure.
+async fn ask_gateway(gateways: &Gateways, account: &Account) -> Result<(Status, Option<String>), GatewayError> {
+    let gateway = gateways.account_gateway(account.mode)?;
+    let status = gateway.status(&account.id).await?;
+    let is_missing = |domain: &&String| status == Status::Active && account.wallet_domain.as_ref() != Some(domain);
+    let Some(domain) = gateways.wallet_domain.as_ref().filter(is_missing) else { return Ok((status, None)) };
+    let registered = gateway.register_domain(&account.id, domain).await.inspect_err(|error| {
+        tracing::warn!(%error, account_id = account.id, "the shop's domain could not be registered for wallets");
+    });
+    Ok((status, registered.ok().map(|()| domain.clone())))
+}

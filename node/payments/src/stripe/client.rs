@@ -1,0 +1,172 @@
+//! One request to Stripe, and what an error proves. A failed call was definitely not executed only if it was never
+//! sent, or if Stripe rejected it before processing.
+//!
+//! | error | meaning |
+//! |---|---|
+//! | no connection: refused, DNS, TLS | not executed |
+//! | timeout, connection lost, unreadable response | unknown |
+//! | 401, 403, 429: rejected before idempotency keys are checked | not executed |
+//! | 403 for a creator's account | not executed; says nothing about other accounts |
+//! | 409: a call with the same key is running; 5xx, 3xx | unknown |
+//! | 5xx marked as a replay for the key | the call is over, and the key is used up |
+//! | any other 4xx | definitive rejection |
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use http::StatusCode;
+use http::header::{AUTHORIZATION, CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue};
+use reqwest::{Client, RequestBuilder, Response, Url};
+
+use super::rate_limit::{ENDPOINTS, Endpoint, RateLimiter};
+use super::types::{ErrorBody, ErrorResponse};
+use super::{Settings, StripeConfigError};
+use crate::gateway::GatewayError;
+use livedrop_outbound::http_client;
+use livedrop_outbound::http_response::{self, BodyError, error_chain, excerpt};
+
+/// The last API version that is a plain date. It includes everything that is used here (`latest_charge` instead of
+/// `charges` since 2022-11-15, explicit `payment_method_types` since 2023-08-16); nothing here depends on changes of
+/// later versions. Without this header the account's default version would apply, which can change in the dashboard.
+pub(super) const API_VERSION: &str = "2024-06-20";
+/// Accounts are created with API v2, which the version above does not have.
+const API_V2_VERSION: &str = "2026-12-16.endive";
+/// Largest response body that is read.
+const BODY_MAX: usize = 1 << 20;
+/// Upper limit of the connect timeout; the request deadline applies as well.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// An HTTP client with API key and connection pool.
+#[derive(Clone)]
+pub(super) struct HttpClient {
+    client: Client,
+    origin: String,
+    /// The creator's account that requests act on.
+    account: Option<String>,
+    rate_limiter: Arc<RateLimiter>,
+    /// Whether each endpoint has refused the key last.
+    is_refused: Arc<[AtomicBool; ENDPOINTS]>,
+}
+
+/// A definitive response.
+pub(super) enum ApiResponse {
+    /// 2xx, with the body.
+    Success(Vec<u8>),
+    /// Definitely not executed by this call.
+    Error(Box<ErrorBody>),
+}
+
+impl HttpClient {
+    pub fn new(settings: &Settings) -> Result<Self, StripeConfigError> {
+        let url = Url::parse(&settings.url).map_err(|_| StripeConfigError::Address)?;
+        if !matches!(url.scheme(), "https" | "http") || url.path() != "/" || url.query().is_some() || !url.has_host() {
+            return Err(StripeConfigError::Address);
+        }
+        let mut key = HeaderValue::try_from(format!("Bearer {}", settings.key)).map_err(|_| StripeConfigError::Key)?;
+        key.set_sensitive(true);
+        let version = (HeaderName::from_static("stripe-version"), HeaderValue::from_static(API_VERSION));
+        let headers = HeaderMap::from_iter([(AUTHORIZATION, key), version]);
+        let client = http_client::builder()
+            .default_headers(headers)
+            .timeout(settings.deadline)
+            .connect_timeout(CONNECT_TIMEOUT.min(settings.deadline))
+            .build()
+            .map_err(StripeConfigError::Client)?;
+        let test_mode = super::is_test_key(&settings.key);
+        let rate_limiter = Arc::new(RateLimiter::new(settings.calls_per_second, test_mode, settings.deadline));
+        let (origin, is_refused) = (url.origin().ascii_serialization(), Default::default());
+        Ok(HttpClient { client, origin, account: None, rate_limiter, is_refused })
+    }
+
+    /// A client for a creator's account, which shares connections and rate limits with this one.
+    pub fn for_account(&self, account_id: &str) -> Self {
+        HttpClient { account: Some(account_id.to_owned()), ..self.clone() }
+    }
+
+    /// Sends JSON to API v2, with an idempotency key.
+    pub async fn post_v2(&self, path: &str, key: &str, body: &serde_json::Value) -> Result<ApiResponse, GatewayError> {
+        let request = self.client.post(format!("{}{path}", self.origin)).header("stripe-version", API_V2_VERSION);
+        let request = request.header("idempotency-key", key).header(CONTENT_TYPE, "application/json");
+        self.send(Endpoint::Accounts, request.body(body.to_string())).await
+    }
+
+    pub async fn get_v2(&self, path: &str) -> Result<ApiResponse, GatewayError> {
+        let request = self.client.get(format!("{}{path}", self.origin)).header("stripe-version", API_V2_VERSION);
+        self.send(Endpoint::Accounts, request).await
+    }
+
+    /// Sends a form with an idempotency key.
+    pub async fn post(
+        &self,
+        endpoint: Endpoint,
+        path: &str,
+        key: &str,
+        form: &[(&str, String)],
+    ) -> Result<ApiResponse, GatewayError> {
+        let request = self.client.post(format!("{}{path}", self.origin)).header("idempotency-key", key);
+        self.send(endpoint, request.form(form)).await
+    }
+
+    /// A read changes nothing, so its outcome is never unknown.
+    pub async fn get(&self, endpoint: Endpoint, path: &str) -> Result<ApiResponse, GatewayError> {
+        let result = self.send(endpoint, self.client.get(format!("{}{path}", self.origin))).await;
+        result.map_err(|error| match error {
+            GatewayError::Unknown(why) => GatewayError::Unavailable(why),
+            other => other,
+        })
+    }
+
+    async fn send(&self, endpoint: Endpoint, request: RequestBuilder) -> Result<ApiResponse, GatewayError> {
+        self.rate_limiter.acquire(endpoint).await?;
+        let request = match &self.account {
+            Some(account_id) => request.header("stripe-account", account_id),
+            None => request,
+        };
+        let response = request.send().await.map_err(|error| transport_error(&error))?;
+        let status = response.status();
+        if status == StatusCode::TOO_MANY_REQUESTS {
+            self.rate_limiter.back_off(endpoint, response.headers());
+        }
+        if status == StatusCode::FORBIDDEN && (self.account.is_some() || matches!(endpoint, Endpoint::Accounts)) {
+            // Only the response shows whether the account or a permission of the shop's key is the cause.
+            let reason = excerpt(&read_body(response).await.unwrap_or_default());
+            tracing::warn!(?endpoint, account_id = self.account, %reason, "Stripe denies access to a creator's account");
+            return Err(GatewayError::AccountRefused);
+        }
+        // Otherwise all payments wait, and Stripe's status page says that all is well.
+        let is_refused = matches!(status, StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN);
+        if !self.is_refused[endpoint as usize].swap(is_refused, Ordering::Relaxed) && is_refused {
+            tracing::error!(?endpoint, %status, "Stripe refuses the key of this shop, and payments wait");
+        }
+        let is_replayed = response.headers().get("idempotent-replayed").is_some_and(|replayed| replayed == "true");
+        let describe = |body: &[u8]| format!("status {status}: {}", excerpt(body));
+        match status.as_u16() {
+            200..=299 => Ok(ApiResponse::Success(read_body(response).await?)),
+            401 | 403 | 429 => Err(GatewayError::Unavailable(describe(&read_body(response).await.unwrap_or_default()))),
+            409 => Err(GatewayError::Unknown(describe(&read_body(response).await.unwrap_or_default()))),
+            400..=499 => {
+                let body = read_body(response).await.unwrap_or_default();
+                let error = serde_json::from_slice::<ErrorResponse>(&body).map(|body| body.error).unwrap_or_default();
+                Ok(ApiResponse::Error(Box::new(ErrorBody { status: status.as_u16(), ..error })))
+            }
+            500..=599 if is_replayed => {
+                Err(GatewayError::KeySpent(describe(&read_body(response).await.unwrap_or_default())))
+            }
+            _ => Err(GatewayError::Unknown(describe(&read_body(response).await.unwrap_or_default()))),
+        }
+    }
+}
+
+/// Reads a response body up to the size limit.
+async fn read_body(response: Response) -> Result<Vec<u8>, GatewayError> {
+    http_response::read_body(response, BODY_MAX).await.map_err(|error| match error {
+        BodyError::Transport(error) => transport_error(&error),
+        BodyError::TooLong(reason) => GatewayError::Unknown(reason),
+    })
+}
+
+fn transport_error(error: &reqwest::Error) -> GatewayError {
+    let why = error_chain(error);
+    if error.is_connect() || error.is_builder() { GatewayError::Unavailable(why) } else { GatewayError::Unknown(why) }
+}

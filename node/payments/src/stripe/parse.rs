@@ -1,0 +1,270 @@
+//! Parses and verifies Stripe's responses. A response about another payment, order or amount is logged as an error and
+//! treated as an unknown outcome.
+
+use std::collections::BTreeMap;
+
+use livedrop_domain::payments::Dispute;
+use livedrop_domain::{Money, OrderId, Timestamp};
+use reqwest::Url;
+
+use super::amounts::Scale;
+use super::is_card_token;
+use super::types::{self, DeclineReason, ErrorBody, Metadata, NextAction, PaymentIntent, Refund, parse};
+use crate::gateway::{self, ChangedIntent, Charge, GatewayError, Intent, IntentState, RefundRequest, RefundState};
+
+/// Decline codes that buyers must not see, because they would warn the user of a stolen card. Stripe recommends the
+/// same (<https://docs.stripe.com/declines/codes>).
+const HIDDEN_DECLINE_CODES: [&str; 7] = [
+    "fraudulent",
+    "lost_card",
+    "stolen_card",
+    "pickup_card",
+    "merchant_blacklist",
+    "security_violation",
+    "restricted_card",
+];
+/// The generic code that replaces them.
+const GENERIC_DECLINE: &str = "card_declined";
+/// How Stripe says that it knows an id, and that no real money belongs to it. Only the text of the error does.
+const IN_TEST_MODE: &str = "exists in test mode, but a live mode key was used";
+/// The longest code that is reported.
+const CODE_MAX: usize = 64;
+/// The longest redirect URL.
+const URL_MAX: usize = 2_048;
+
+/// An id that is safe in a URL path.
+pub(super) fn validate_id(id: &str) -> Result<&str, GatewayError> {
+    let is_safe = (1..=255).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
+    if is_safe { Ok(id) } else { Err(GatewayError::Refused { code: "bad_id".to_owned() }) }
+}
+
+/// Parses a payment and verifies that it has the expected id and matches the charge.
+pub(super) fn parse_intent(body: &[u8], id: Option<&str>, charge: Option<&Charge>) -> Result<Intent, GatewayError> {
+    check_intent(parse(body)?, id, charge)
+}
+
+/// The payment that is included in an error, if any.
+pub(super) fn intent_in_error(
+    error: &ErrorBody,
+    id: &str,
+    charge: Option<&Charge>,
+) -> Option<Result<Intent, GatewayError>> {
+    error.payment_intent.clone().map(|seen| check_intent(seen, Some(id), charge))
+}
+
+fn check_intent(seen: PaymentIntent, id: Option<&str>, charge: Option<&Charge>) -> Result<Intent, GatewayError> {
+    validate_id(&seen.id).map_err(|_| GatewayError::Unknown("the response has an invalid id".to_owned()))?;
+    // Creators can edit the metadata on their own accounts, so there the recorded id identifies the order.
+    let direct = charge.filter(|charge| id.is_some() && charge.application_fee.is_some());
+    let order_id = direct.map(|charge| charge.order_id).or_else(|| order_id(&seen));
+    let mismatch = if id.is_some_and(|id| id != seen.id) {
+        Some("another payment")
+    } else if charge.is_some_and(|charge| order_id != Some(charge.order_id)) {
+        Some("another order")
+    } else if charge.is_some_and(|charge| !matches_charge(&seen, charge)) {
+        Some("another amount")
+    } else {
+        None
+    };
+    if let Some(what) = mismatch {
+        tracing::error!(
+            asked = id,
+            answered = seen.id,
+            "the payment gateway responded about {what}; the response is ignored"
+        );
+        return Err(GatewayError::Unknown(format!("the response is about {what}")));
+    }
+    let state = match intent_state(&seen)? {
+        // An older version created it with another amount. It is cancelled, never confirmed.
+        IntentState::NotConfirmed | IntentState::ActionRequired { .. }
+            if charge.is_some_and(|charge| scale(&seen, charge.amount) != Scale::of(charge.amount.currency)) =>
+        {
+            IntentState::Declined { code: "amount_changed".to_owned() }
+        }
+        // The card field's script asks the bank, in the shop's page.
+        IntentState::ActionRequired { url }
+            if url.is_empty() && charge.is_some_and(|charge| is_card_token(&charge.method)) =>
+        {
+            let secret = seen.client_secret.clone().filter(|secret| validate_id(secret).is_ok());
+            IntentState::ActionRequired { url: secret.unwrap_or_default() }
+        }
+        state => state,
+    };
+    Ok(Intent { state, id: seen.id, order_id })
+}
+
+/// The order in the payment's metadata.
+pub(super) fn order_id(seen: &PaymentIntent) -> Option<OrderId> {
+    metadata_text(seen.metadata.as_ref(), "order_id").and_then(|text| text.parse().ok())
+}
+
+/// Converts a dispute. A mere inquiry is none: the payment can still be refunded.
+pub(super) fn to_dispute(seen: &types::Dispute, scale: Scale) -> Option<gateway::Dispute> {
+    let state = match seen.status.as_str() {
+        "needs_response" | "under_review" => Dispute::Open,
+        "won" => Dispute::Won,
+        "lost" => Dispute::Lost,
+        "prevented" => prevented_outcome(seen),
+        _ => return None,
+    };
+    Some(gateway::Dispute { state, amount: seen.amount.map(|amount| scale.to_shop(amount)) })
+}
+
+/// Stripe prevents a chargeback either by blocking the dispute, or by resolving it, which returns the money
+/// (<https://docs.stripe.com/changelog/basil/2025-08-27/add-preventions-to-dispute>). Those case types are newer than the
+/// API version in use; without one the balance decides, and without that the goods are not sent.
+fn prevented_outcome(seen: &types::Dispute) -> Dispute {
+    let card = seen.payment_method_details.as_ref().and_then(|details| details.card.as_ref());
+    let balance =
+        seen.balance_transactions.as_ref().map(|all| all.iter().map(|it| i128::from(it.amount)).sum::<i128>());
+    match card.and_then(|card| card.case_type.as_deref()) {
+        Some("block") => Dispute::Won,
+        Some("resolution") => Dispute::Lost,
+        _ if balance.is_some_and(|change| change >= 0) => Dispute::Won,
+        _ => Dispute::Lost,
+    }
+}
+
+/// The payments that events are about, each once.
+pub(super) fn to_changed_intents(events: Vec<types::Event>) -> Vec<ChangedIntent> {
+    let mut changed = BTreeMap::new();
+    for event in events {
+        let types::EventObject { payment_intent: Some(id), status, metadata } = event.data.object else { continue };
+        let intent = changed.entry(id.clone()).or_insert(ChangedIntent { id, order_id: None, is_only_refunded: true });
+        let order_id = metadata_text(metadata.as_ref(), "order_id").and_then(|text| text.parse().ok());
+        intent.order_id = intent.order_id.or(order_id);
+        let is_in_order = event.kind != "refund.failed" && matches!(status.as_deref(), Some("succeeded" | "pending"));
+        intent.is_only_refunded &= event.kind.contains("refund") && is_in_order;
+    }
+    changed.into_values().collect()
+}
+
+/// The unit of a payment's amount. Older versions used ISO 4217 units for every currency, and such payments are
+/// refunded in the same unit.
+pub(super) fn scale(seen: &PaymentIntent, charged: Money) -> Scale {
+    let scale = Scale::of(charged.currency);
+    if scale.to_stripe(charged.amount) == Some(seen.amount) { scale } else { Scale::Same }
+}
+
+/// The error for an amount that Stripe's units cannot represent.
+pub(super) fn indivisible_amount() -> GatewayError {
+    GatewayError::Refused { code: "amount_not_even".to_owned() }
+}
+
+/// Whether the payment matches the charge and received the full amount.
+fn matches_charge(seen: &PaymentIntent, charge: &Charge) -> bool {
+    let took = seen.amount_received.filter(|_| seen.status == "succeeded");
+    scale(seen, charge.amount).to_stripe(charge.amount.amount) == Some(seen.amount)
+        && seen.currency.eq_ignore_ascii_case(charge.amount.currency.as_str())
+        && took.is_none_or(|took| took == seen.amount)
+}
+
+fn intent_state(seen: &PaymentIntent) -> Result<IntentState, GatewayError> {
+    Ok(match seen.status.as_str() {
+        // This status means either no payment method yet, or a declined one.
+        "requires_payment_method" => match &seen.last_payment_error {
+            Some(reason) => IntentState::Declined { code: decline_code(reason) },
+            None => IntentState::NotConfirmed,
+        },
+        "requires_confirmation" => IntentState::NotConfirmed,
+        "requires_action" => IntentState::ActionRequired { url: action_url(seen.next_action.as_ref()) },
+        // An uncaptured authorization: never requested here, and it can still be cancelled.
+        "processing" | "requires_capture" => IntentState::Processing,
+        "succeeded" => IntentState::Succeeded,
+        "canceled" => IntentState::Canceled,
+        other => return Err(GatewayError::Unknown(format!("a payment is `{}`", normalize_code(other)))),
+    })
+}
+
+/// The URL to which the buyer is redirected; empty when Stripe expects its own script in the browser, or the URL is
+/// invalid.
+fn action_url(action: Option<&NextAction>) -> String {
+    let url = action.and_then(|action| action.redirect_to_url.as_ref()).and_then(|redirect| redirect.url.as_ref());
+    let is_good = |url: &&String| {
+        url.len() <= URL_MAX && Url::parse(url).is_ok_and(|url| matches!(url.scheme(), "https" | "http"))
+    };
+    url.filter(is_good).cloned().unwrap_or_default()
+}
+
+/// Whether the error is a card decline.
+pub(super) fn is_decline(error: &ErrorBody) -> bool {
+    error.status == 402
+        || error.kind.as_deref() == Some("card_error")
+        || error.code.as_deref() == Some(GENERIC_DECLINE)
+        || error.decline_code.is_some()
+}
+
+/// The decline code that a buyer may see.
+pub(super) fn decline_code(reason: &DeclineReason) -> String {
+    let codes = [&reason.decline_code, &reason.code].into_iter().flatten().map(|code| normalize_code(code));
+    let mut specific = codes.filter(|code| !code.is_empty() && code != "generic_decline");
+    match specific.next() {
+        Some(code) if !HIDDEN_DECLINE_CODES.contains(&code.as_str()) => code,
+        _ => GENERIC_DECLINE.to_owned(),
+    }
+}
+
+/// Converts an error response.
+pub(super) fn to_gateway_error(error: &ErrorBody) -> GatewayError {
+    let code =
+        error.code.as_ref().or(error.kind.as_ref()).map(|code| normalize_code(code)).filter(|code| !code.is_empty());
+    GatewayError::Refused { code: code.unwrap_or_else(|| "refused".to_owned()) }
+}
+
+/// Converts the error response to a request that names a payment, and nothing else that could be missing.
+pub(super) fn to_payment_error(error: &ErrorBody) -> GatewayError {
+    let is_missing = error.status == 404 || error.code.as_deref() == Some("resource_missing");
+    match &error.message {
+        _ if !is_missing => to_gateway_error(error),
+        Some(message) if message.contains(IN_TEST_MODE) => GatewayError::TestPayment,
+        _ => GatewayError::NotFound,
+    }
+}
+
+/// The error of a query that followed a call which may have taken effect.
+pub(super) fn as_unknown(error: GatewayError) -> GatewayError {
+    match error {
+        GatewayError::Unavailable(why) => GatewayError::Unknown(why),
+        other => other,
+    }
+}
+
+/// Parses a refund and verifies that it matches the request.
+pub(super) fn parse_refund(body: &[u8], ask: &RefundRequest, scale: Scale) -> Result<gateway::Refund, GatewayError> {
+    let seen = to_refund(parse(body)?, scale);
+    if seen.amount != ask.amount || seen.number.is_some_and(|number| number != ask.number) {
+        tracing::error!(
+            order_id = %ask.order_id,
+            answered = seen.id,
+            "the payment gateway responded about another refund; the response is ignored"
+        );
+        return Err(GatewayError::Unknown("the response is about another refund".to_owned()));
+    }
+    Ok(seen)
+}
+
+pub(super) fn to_refund(seen: Refund, scale: Scale) -> gateway::Refund {
+    let state = match seen.status.as_deref() {
+        Some("succeeded") | None => RefundState::Done,
+        Some("failed") => RefundState::Failed {
+            code: seen.failure_reason.as_deref().map_or_else(|| "failed".to_owned(), normalize_code),
+        },
+        Some("canceled") => RefundState::Failed { code: "canceled".to_owned() },
+        Some(_) => RefundState::Pending,
+    };
+    let number_in = |name| metadata_text(seen.metadata.as_ref(), name).and_then(|number| number.parse().ok());
+    let (number, attempt) = (number_in("refund_number"), number_in("refund_attempt"));
+    // The end of that second: the shop knows milliseconds.
+    let created_at = seen.created.map(|second| Timestamp(second.saturating_mul(1_000).saturating_add(999)));
+    gateway::Refund { id: seen.id, number, attempt, amount: scale.to_shop(seen.amount), created_at, state }
+}
+
+fn metadata_text<'a>(metadata: Option<&'a Metadata>, name: &str) -> Option<&'a str> {
+    metadata?.get(name)?.as_str()
+}
+
+/// Normalizes a code to `[a-z0-9_]{0,64}`.
+fn normalize_code(word: &str) -> String {
+    let letter = |letter: char| if letter.is_ascii_alphanumeric() { letter.to_ascii_lowercase() } else { '_' };
+    word.chars().take(CODE_MAX).map(letter).collect()
+}

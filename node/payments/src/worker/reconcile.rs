@@ -1,0 +1,147 @@
+//! Finds disputes, failed refunds and refunds that were made at the gateway, for which no webhook arrived.
+
+use std::collections::HashMap;
+use std::time::Duration;
+
+use livedrop_domain::payments::Stage;
+use livedrop_domain::{DAY_MS, Feature, Timestamp, payments};
+
+use super::PaymentWorker;
+use super::accounts::ACCOUNT_PAUSE;
+use crate::gateway::{ChangedIntent, Gateway, GatewayError};
+use crate::{is_supported, steps};
+
+const RECONCILE_INTERVAL: Duration = Duration::from_secs(600);
+/// How often the state version is read during an upgrade.
+const UPGRADE_POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// How far back a new leader searches, in milliseconds: as long as Stripe retries a webhook.
+const FIRST_LOOKBACK_MS: u64 = 3 * DAY_MS;
+/// How far back it searches once refunds at the gateway can be recorded, in milliseconds: as long as Stripe keeps events.
+const UPGRADE_LOOKBACK_MS: u64 = 30 * DAY_MS;
+/// Overlap of consecutive searches, in milliseconds: an event may be listed a little later than it happened.
+const OVERLAP_MS: u64 = 300_000;
+/// For how many days after its latest payment a creator's account is searched. Most disputes begin within 120 days.
+const ACCOUNT_DAYS: u32 = 180;
+
+impl PaymentWorker {
+    /// Polls the gateway for what has happened to payments after they were charged.
+    pub(super) async fn run_reconciler(&self) {
+        let Some(gateway) = self.gateways.get(payments::Gateway::Stripe) else { return std::future::pending().await };
+        let ago = |ms| Timestamp(self.backend.now().0.saturating_sub(ms));
+        let mut since = ago(FIRST_LOOKBACK_MS);
+        loop {
+            let records_refunds = self.backend.is_active(Feature::ExternalRefunds);
+            // Until then a member does not know disputes, as during an upgrade.
+            if self.backend.is_active(Feature::Disputes) {
+                let next = ago(OVERLAP_MS);
+                match self.reconcile_since(gateway, None, since).await {
+                    Ok(()) => since = next,
+                    Err(error) => tracing::warn!(%error, "disputes and refunds will be checked again"),
+                }
+            }
+            tokio::select! {
+                () = tokio::time::sleep(RECONCILE_INTERVAL) => {}
+                () = self.wait_for(Feature::ExternalRefunds), if !records_refunds => since = ago(UPGRADE_LOOKBACK_MS),
+            }
+        }
+    }
+
+    /// The same for creators' accounts, in turns, since each has its own events. A failure affects only its account.
+    pub(super) async fn reconcile_accounts(&self) {
+        let ago = |ms| Timestamp(self.backend.now().0.saturating_sub(ms));
+        let first = ago(FIRST_LOOKBACK_MS);
+        let mut searched: HashMap<String, Timestamp> = HashMap::new();
+        loop {
+            self.wait_until_current().await;
+            let (mut after, before) = (None, std::mem::take(&mut searched));
+            while let Some(page) = self.next_accounts(&mut after) {
+                let today = self.backend.now().day();
+                for account in page {
+                    let is_recent = account.last_payment_day.is_some_and(|day| today <= day + ACCOUNT_DAYS);
+                    let Some(gateway) = self.gateways.stripe_for(&account).filter(|_| is_recent) else { continue };
+                    let (mut since, next) = (before.get(&account.id).copied().unwrap_or(first), ago(OVERLAP_MS));
+                    match self.reconcile_since(&*gateway, Some(&account.id), since).await {
+                        Ok(()) => since = next,
+                        Err(GatewayError::AccountRefused) => self.suspect(&account.id),
+                        Err(error) => {
+                            tracing::warn!(%error, account_id = account.id, "disputes and refunds will be checked again");
+                        }
+                    }
+                    searched.insert(account.id, since);
+                    tokio::time::sleep(ACCOUNT_PAUSE).await;
+                }
+                tokio::task::yield_now().await;
+            }
+            tokio::time::sleep(RECONCILE_INTERVAL).await;
+        }
+    }
+
+    async fn wait_for(&self, feature: Feature) {
+        while !self.backend.is_active(feature) {
+            tokio::time::sleep(UPGRADE_POLL_INTERVAL).await;
+        }
+    }
+
+    /// A new leader needs a moment, and the next search is minutes away.
+    async fn wait_until_current(&self) {
+        while self.backend.linearizable().await.is_err() {
+            tokio::time::sleep(self.backoff_max.min(UPGRADE_POLL_INTERVAL)).await;
+        }
+    }
+
+    /// `gateway` acts on `account`, or on the shop's own account without one.
+    async fn reconcile_since(
+        &self,
+        gateway: &dyn Gateway,
+        account: Option<&str>,
+        since: Timestamp,
+    ) -> Result<(), GatewayError> {
+        self.wait_until_current().await;
+        let mut result = Ok(());
+        for changed in gateway.changed_intents(since).await? {
+            // What is wrong with one payment must not hide the others.
+            if let Err(error) = self.reconcile_payment(gateway, account, &changed).await {
+                tracing::debug!(%error, intent_id = changed.id, "a payment could not be checked");
+                result = Err(error);
+            }
+        }
+        result
+    }
+
+    /// Reports what the log does not know about a payment. Errors: also when that was not committed.
+    async fn reconcile_payment(
+        &self,
+        gateway: &dyn Gateway,
+        account: Option<&str>,
+        changed: &ChangedIntent,
+    ) -> Result<(), GatewayError> {
+        let read = |order_id| {
+            let payment = self.read_payment(order_id).filter(|payment| payment.account() == account);
+            payment.filter(|payment| payment.intent_id.as_deref() == Some(changed.id.as_str()))
+        };
+        let payment = match changed.order_id.and_then(read) {
+            Some(payment) => Some(payment),
+            None => gateway.order_of(&changed.id).await?.and_then(read),
+        };
+        let Some(payment) = payment else { return Ok(()) };
+        if payment.stage != Stage::Charged && payment.needs_gateway() {
+            return Err(GatewayError::Unavailable("the charge is not recorded yet".to_owned()));
+        }
+        // Saves the calls for each order of a cancelled drop.
+        let awaits_refund = account.is_some() && payment.needs_gateway();
+        if changed.is_only_refunded && steps::is_all_requested(&payment) && !awaits_refund {
+            return Ok(());
+        }
+        let mut updates = steps::refund_updates(gateway, &payment).await?;
+        if !changed.is_only_refunded {
+            updates.extend(steps::dispute_update(gateway, &payment).await?);
+        }
+        updates.retain(|command| is_supported(&*self.backend, command));
+        for command in updates {
+            if self.report(payment.order_id, command).await.is_none() {
+                return Err(GatewayError::Unavailable("a change was not committed".to_owned()));
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,2 +1,0 @@
-mod generated;
-mod golden;
