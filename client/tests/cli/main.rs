@@ -12,6 +12,7 @@ mod earnings;
 mod handle;
 mod help;
 mod messaging;
+mod newer_server;
 mod own_account;
 mod passkeys;
 mod planning;

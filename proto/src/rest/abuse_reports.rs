@@ -28,6 +28,9 @@ pub enum ReportCategory {
     /// Child sexual abuse material. It can be reported without name and email address.
     ChildAbuse,
     Other,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }
 
 impl ReportCategory {
@@ -42,6 +45,7 @@ impl ReportCategory {
             Self::UnsafeProduct => "unsafe_product",
             Self::ChildAbuse => "child_abuse",
             Self::Other => "other",
+            Self::Unknown => "unknown",
         }
     }
 
@@ -92,6 +96,9 @@ pub enum ReportStatus {
     Open,
     Dismissed,
     TakenDown,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }
 
 impl ReportStatus {
@@ -101,6 +108,7 @@ impl ReportStatus {
             Self::Open => "open",
             Self::Dismissed => "dismissed",
             Self::TakenDown => "taken_down",
+            Self::Unknown => "unknown",
         }
     }
 }
@@ -113,6 +121,7 @@ impl ReportStatus {
 pub struct AbuseReport {
     /// `rpt_…`
     pub id: String,
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub status: ReportStatus,
     #[schema(format = DateTime)]
     pub received_at: String,
@@ -133,6 +142,7 @@ pub struct AbuseReport {
 pub struct ReportDetails {
     /// As the reporter entered it. It may lead anywhere.
     pub url: String,
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub category: ReportCategory,
     pub explanation: String,
     pub name: Option<String>,

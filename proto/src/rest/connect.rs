@@ -18,6 +18,9 @@ pub enum PaymentRoute {
     Shop,
     /// The creator's own Stripe account.
     Connect,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }
 
 /// Whether a creator's account can take card payments.
@@ -37,6 +40,9 @@ pub enum ConnectedStatus {
     Rejected,
     /// The account was closed, or the shop has no access to it. Onboarding creates a new one.
     Disconnected,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }
 
 impl ConnectedStatus {
@@ -49,6 +55,7 @@ impl ConnectedStatus {
             ConnectedStatus::Restricted => "restricted",
             ConnectedStatus::Rejected => "rejected",
             ConnectedStatus::Disconnected => "disconnected",
+            ConnectedStatus::Unknown => "unknown",
         }
     }
 }
@@ -57,6 +64,7 @@ impl ConnectedStatus {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[non_exhaustive]
 pub struct SellerPayments {
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub payment: PaymentRoute,
     /// The shop's fee on each charge, in hundredths of a percent.
     pub fee_basis_points: u32,
@@ -82,6 +90,7 @@ pub struct ConnectedAccount {
     pub creator_id: String,
     /// By ISO 3166-1.
     pub country: String,
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub status: ConnectedStatus,
     /// When the status was last read at the gateway.
     #[schema(format = DateTime)]

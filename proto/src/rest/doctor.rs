@@ -41,6 +41,7 @@ pub struct Finding {
     /// The name of the check for people.
     #[schema(example = "Public URL")]
     pub title: String,
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub status: FindingStatus,
     /// What was observed.
     pub message: String,
@@ -77,6 +78,7 @@ pub struct Echo {
     /// The IP address that rate limits count the request towards.
     #[schema(example = "192.0.2.7")]
     pub client_ip: String,
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub forwarding: Forwarding,
     /// Whether the node itself serves TLS.
     pub tls: bool,
@@ -95,4 +97,7 @@ pub enum Forwarding {
     UntrustedProxy,
     /// Only a header other than `http.client_address_header` names a client.
     OtherHeader,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }

@@ -24,6 +24,7 @@ pub mod draws;
 pub mod drops;
 pub mod earnings;
 pub mod events;
+mod fallback;
 pub mod follows;
 pub mod guests;
 pub mod health;

@@ -120,6 +120,9 @@ pub enum ChargeFinding {
     RefundNotRecorded,
     /// It names no order: something else uses the same account at the gateway.
     Foreign,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }
 
 /// `GET /v1/admin/payments/charges`: a charge, as the gateway reports it.
@@ -135,6 +138,7 @@ pub struct GatewayCharge {
     pub order_id: Option<String>,
     pub charged: Money,
     pub refunded: Money,
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub finding: ChargeFinding,
 }
 

@@ -30,6 +30,7 @@ pub struct Sale {
     pub refunded_units: u32,
     /// `confirmed`, `refunding` or `refunded`.
     pub status: OrderStatus,
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub fulfillment: Fulfillment,
     pub dispute: Option<Dispute>,
     #[schema(format = DateTime)]
@@ -89,6 +90,9 @@ pub enum Fulfillment {
     Shipped,
     /// Its drop ships nothing, or it was refunded before it was shipped.
     NotRequired,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }
 
 /// A shipment of an order.
@@ -116,6 +120,7 @@ pub struct SaleShipment {
 pub struct SaleEvent {
     #[schema(format = DateTime)]
     pub at: String,
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub kind: SaleEventKind,
     /// The amount of a payment or a refund.
     pub amount: Option<Money>,
@@ -143,6 +148,9 @@ pub enum SaleEventKind {
     /// The buyer's bank has returned the amount.
     DisputeLost,
     Withdrawn,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }
 
 /// Which orders are listed. An order can have several of these.

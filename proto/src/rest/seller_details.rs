@@ -12,6 +12,9 @@ use utoipa::ToSchema;
 pub enum SellerKind {
     Trader,
     Private,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }
 
 /// `PUT /v1/me/seller_details`. All fields become public with the creator's next drop.
@@ -44,6 +47,7 @@ pub struct NewSellerDetails {
 #[builder(on(String, into))]
 #[non_exhaustive]
 pub struct SellerDetails {
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub kind: SellerKind,
     /// The name of the person or company.
     pub legal_name: String,

@@ -16,6 +16,9 @@ pub enum ApplicationStatus {
     /// Also for creators who needed no approval.
     Approved,
     Declined,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }
 
 /// `PUT /v1/me/seller_application`
@@ -44,6 +47,7 @@ pub struct Application {
     pub email: String,
     /// Whether the applicant has confirmed the email address.
     pub email_verified: bool,
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub status: ApplicationStatus,
     /// Whether new creators of this shop need approval.
     pub approval_required: bool,
@@ -85,6 +89,9 @@ pub enum Ground {
     Illegal,
     /// It violates the terms of the shop.
     Terms,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }
 
 /// What is taken down.
@@ -95,6 +102,9 @@ pub enum SubjectKind {
     Drop,
     Product,
     Creator,
+    /// A value of a newer server.
+    #[serde(skip_deserializing)]
+    Unknown,
 }
 
 impl SubjectKind {
@@ -104,6 +114,7 @@ impl SubjectKind {
             SubjectKind::Drop => "drop",
             SubjectKind::Product => "product",
             SubjectKind::Creator => "creator",
+            SubjectKind::Unknown => "unknown",
         }
     }
 }
@@ -132,10 +143,12 @@ impl NewTakedown {
 pub struct Takedown {
     /// The id of the drop, the product or the creator.
     pub subject_id: String,
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub kind: SubjectKind,
     /// The current name of the product or the creator.
     pub name: String,
     pub creator_id: String,
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub ground: Ground,
     pub reason: String,
     #[schema(format = DateTime)]
