@@ -5,11 +5,15 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::tests::common::{apply, directory, log_ends, options};
-use livedrop_domain::invariants;
+use crate::common::{apply, directory, log_ends, options};
+use livedrop_domain::sellers::{Subject, Takedown};
+use livedrop_domain::view::{Row, ScanOrder};
+use livedrop_domain::{View, accounts, claims, codec, connect, invariants, keys, payments, state_version};
 use livedrop_store::types::EntryPayload;
 use livedrop_store::{Identity, Store};
 use openraft::storage::RaftLogReader;
+
+const RELEASE_0_3_0: &str = "0.3.0.tar.gz";
 
 /// The archives, each named after its release.
 fn release_archives() -> Vec<PathBuf> {
@@ -30,7 +34,7 @@ fn open(directory: &Path, whose: &Identity) -> Store {
 #[tokio::test]
 async fn data_of_every_release_opens_and_replays_to_the_same_state() {
     let releases = release_archives();
-    assert!(!releases.is_empty(), "there is none to look at");
+    assert!(releases.iter().any(|release| release.ends_with(RELEASE_0_3_0)), "an archive is missing: {releases:?}");
     for release in releases {
         let (written, replayed_directory, name) = (directory(), directory(), release.display());
         unpack(&release, written.path());
@@ -55,5 +59,67 @@ async fn data_of_every_release_opens_and_replays_to_the_same_state() {
                  cluster has activated a newer state version (livedrop_domain::state_version)"
             );
         }
+        if release.ends_with(RELEASE_0_3_0) {
+            for store in [&stored, &replayed] {
+                store.reader.read(|view| assert_content_of_0_3_0(view)).expect("no fault");
+            }
+        }
     }
+}
+
+/// Equal hashes say nothing about features that a log never used, or about how their rows are decoded.
+fn assert_content_of_0_3_0(view: &dyn View) {
+    assert_eq!(state_version::current(view).expect("no fault"), 4);
+    assert_guests(view);
+    assert_connect(view);
+    assert_takedowns(view);
+    assert_claims(view);
+}
+
+fn assert_guests(view: &dyn View) {
+    let accounts: Vec<accounts::Account> = values(view, keys::ACCOUNT);
+    let mut guests: Vec<&str> =
+        accounts.iter().filter(|account| account.is_guest()).map(|guest| guest.email.as_str()).collect();
+    guests.sort_unstable();
+    assert_eq!(guests, ["lea@release.example", "max@release.example", "nia@release.example", "rosa@release.example"]);
+}
+
+fn assert_connect(view: &dyn View) {
+    let accounts: Vec<connect::Account> = values(view, keys::CONNECT_ACCOUNT);
+    assert!(accounts.iter().any(|account| account.status == connect::Status::Restricted));
+    let active = accounts.iter().find(|account| account.is_active()).expect("one account is active");
+    assert_eq!(active.mode, connect::Mode::Test);
+
+    let mut charges: Vec<payments::Payment> = values(view, keys::PAYMENT);
+    charges.retain(|payment| payment.gateway == payments::Gateway::Stripe);
+    assert_eq!(charges.iter().map(|charge| charge.refunds.len()).collect::<Vec<_>>(), [0, 1]);
+    for charge in charges {
+        let settlement = charge.settlement.expect("it is a direct charge");
+        assert_eq!(settlement.stripe_account.as_ref(), Some(&active.id));
+        assert_eq!(settlement.fee_basis_points, 250);
+    }
+}
+
+fn assert_takedowns(view: &dyn View) {
+    let takedowns: Vec<Takedown> = values(view, keys::TAKEDOWN);
+    let subjects: Vec<Subject> = takedowns.iter().map(|takedown| takedown.subject).collect();
+    assert!(matches!(subjects[..], [Subject::Drop(_), Subject::Product(_), Subject::Creator(_)]), "{subjects:?}");
+}
+
+/// Three orders of protected drops were paid, and a fourth was cancelled.
+fn assert_claims(view: &dyn View) {
+    let rows = rows(view, keys::CLAIM);
+    for kind in [claims::Kind::Mailbox, claims::Kind::Card] {
+        // A key ends with the kind and the digest.
+        let of_kind = rows.iter().filter(|(key, _)| key[key.len() - size_of::<claims::Digest>() - 1] == kind as u8);
+        assert_eq!(of_kind.count(), 3, "{kind:?}");
+    }
+}
+
+fn rows(view: &dyn View, table: u8) -> Vec<Row> {
+    view.scan(&[table], &[table + 1], ScanOrder::Forward, usize::MAX).expect("no fault")
+}
+
+fn values<T: for<'b> minicbor::Decode<'b, ()>>(view: &dyn View, table: u8) -> Vec<T> {
+    rows(view, table).iter().map(|(_, value)| codec::decode(value, "a row").expect("it is readable")).collect()
 }

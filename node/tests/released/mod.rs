@@ -11,8 +11,8 @@
 //! | `requests.txt` | the requests in `0.1.0/program.rs`, with every field | the client's types |
 //! | `*.rs` | a program that uses the Rust crates, and must still compile | `write-program` |
 //!
-//! Additions pass. Removed items and new required inputs fail the tests. At a release,
-//! `UPDATE_RELEASED=VERSION cargo nextest run released::` writes its folder; add its
+//! Removed items, new required inputs and new values of response enums fail the tests; other additions pass. At a release,
+//! `UPDATE_RELEASED=VERSION cargo nextest run released` writes its folder; add its
 //! program below. The files of a release never change, except to remove a line on purpose, which the changelog must
 //! mention.
 
@@ -30,3 +30,5 @@ pub mod metrics;
 mod program;
 #[path = "0.2.0/program.rs"]
 mod program_0_2_0;
+#[path = "0.3.0/program.rs"]
+mod program_0_3_0;
