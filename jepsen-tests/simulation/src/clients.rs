@@ -7,7 +7,7 @@ use livedrop_domain::drops::{self, DrawTerms, NewItem, Schedule};
 use livedrop_domain::orders::{self, PlaceOrder};
 use livedrop_domain::payments::{self, Cancel, Gateway, Pay, PaymentTerms, RequestRefund};
 use livedrop_domain::{
-    AccountId, ApiKeyId, Command, Currency, DropId, FatalError, Idempotency, Money, OrderId, ProductId, Reply, Request,
+    AccountId, ApiKeyId, Command, Currency, DropId, FatalError, Idempotency, Money, OrderId, ProductId, Reply,
     SessionId, Timestamp, View, draws, follows, members, products, state_version,
 };
 
