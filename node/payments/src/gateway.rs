@@ -49,6 +49,12 @@ pub trait Gateway: Send + Sync + 'static {
     /// The current state of a payment, which must match the charge: a response about another payment proves nothing.
     fn retrieve<'a>(&'a self, intent_id: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>>;
 
+    /// Like [`retrieve`](Self::retrieve), without a sign that anything has changed. Fails with `Unavailable` instead of
+    /// delaying other reads.
+    fn poll<'a>(&'a self, intent_id: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
+        self.retrieve(intent_id, charge)
+    }
+
     /// Refunds money.
     fn refund<'a>(
         &'a self,

@@ -63,6 +63,8 @@ pub async fn next_step(gateway: &dyn Gateway, payment: &Payment, just_reported: 
         Stage::Creating => create(gateway, payment).await,
         Stage::Confirming if just_reported => confirm(gateway, payment).await,
         Stage::Confirming => confirm_if_unconfirmed(gateway, payment).await,
+        // The buyer has not even seen the bank's question.
+        Stage::RequiresAction if just_reported => Step::Retry,
         Stage::RequiresAction | Stage::Unknown => poll(gateway, payment).await,
         Stage::Cancelling | Stage::Abandoned => cancel(gateway, payment).await,
         Stage::Charged => match payment.open_refunds().next() {
@@ -118,7 +120,12 @@ async fn confirm_if_unconfirmed(gateway: &dyn Gateway, payment: &Payment) -> Ste
 
 async fn poll(gateway: &dyn Gateway, payment: &Payment) -> Step {
     let Some(id) = intent_id(payment) else { return Step::Done };
-    match gateway.retrieve(id, &charge(payment)).await {
+    let charge = charge(payment);
+    let read = match payment.stage {
+        Stage::RequiresAction => gateway.poll(id, &charge),
+        _ => gateway.retrieve(id, &charge),
+    };
+    match read.await {
         Ok(Intent { state: IntentState::ActionRequired { .. }, .. }) if payment.stage == Stage::RequiresAction => {
             Step::Retry
         }

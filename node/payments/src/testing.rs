@@ -19,6 +19,8 @@ use super::gateway::{
 pub struct FakeGateway {
     /// The keys of the calls that create and confirm payments, in their order.
     pub charge_keys: Mutex<Vec<String>>,
+    /// The number of requests for the state of a payment.
+    pub reads: AtomicUsize,
     /// Whether it responds to refund queries.
     pub answers_refunds: bool,
     /// Whether it belongs to another account, and knows no payment whose refunds it is asked for.
@@ -56,6 +58,7 @@ impl Gateway for FakeGateway {
     }
 
     fn retrieve<'a>(&'a self, id: &'a str, _: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
+        self.reads.fetch_add(1, Ordering::Relaxed);
         intent(id, IntentState::NotConfirmed)
     }
 

@@ -47,7 +47,8 @@ const SCAN_PAGE: usize = 500;
 const UNCONFIGURED_RETRY: Duration = Duration::from_secs(60);
 /// How often a payment is retried while this node has a test key in a shop that takes real money.
 const TEST_KEY_RETRY: Duration = Duration::from_secs(1);
-/// Waiting payments and refunds may each use one in this many of the concurrent calls; charges may use all.
+/// Refunds may use one in this many of the concurrent calls, and charges all. Waiting payments get as many as refunds, on
+/// top.
 const OTHER_CALLS_SHARE: usize = 4;
 /// While webhooks report what buyers have done, polling delays are multiplied by this.
 const WEBHOOK_BACKOFF_FACTOR: u32 = 8;
@@ -346,7 +347,8 @@ impl PaymentWorker {
         // They are never closed.
         let of_kind = match kind {
             WorkKind::Charge => None,
-            WorkKind::Wait => self.wait_permits.acquire().await.ok(),
+            // A buyer whose bank has charged them must not wait for all who have yet to be charged.
+            WorkKind::Wait => return [self.wait_permits.acquire().await.ok(), None],
             WorkKind::Refund => self.refund_permits.acquire().await.ok(),
         };
         [of_kind, self.call_permits.acquire().await.ok()]

@@ -108,6 +108,11 @@ impl HttpClient {
         self.send(endpoint, request.form(form)).await
     }
 
+    /// Errors: `Unavailable` while other calls queue for the endpoint.
+    pub fn ensure_spare(&self, endpoint: Endpoint) -> Result<(), GatewayError> {
+        self.rate_limiter.ensure_spare(endpoint)
+    }
+
     /// A read changes nothing, so its outcome is never unknown.
     pub async fn get(&self, endpoint: Endpoint, path: &str) -> Result<ApiResponse, GatewayError> {
         let result = self.send(endpoint, self.client.get(format!("{}{path}", self.origin))).await;

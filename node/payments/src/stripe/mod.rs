@@ -316,6 +316,13 @@ impl Gateway for Stripe {
         Box::pin(self.retrieve_for(intent_id, charge))
     }
 
+    fn poll<'a>(&'a self, intent_id: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
+        Box::pin(async move {
+            self.client.ensure_spare(Endpoint::Retrieve)?;
+            self.retrieve_for(intent_id, charge).await
+        })
+    }
+
     fn refund<'a>(
         &'a self,
         key: &'a str,

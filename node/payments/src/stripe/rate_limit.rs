@@ -14,6 +14,8 @@ use livedrop_outbound::http_response::retry_after;
 const DEFAULT_RETRY_AFTER: Duration = Duration::from_secs(1);
 /// The longest `Retry-After` that is honoured.
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(3_600);
+/// The longest queue that a call joins if it can as well be made later.
+const SPARE_WAIT_MAX: Duration = Duration::from_secs(1);
 
 /// Endpoints with their own rate limits.
 #[derive(Debug, Clone, Copy)]
@@ -64,6 +66,14 @@ impl RateLimiter {
         sleep_until(self.reserve(endpoint as usize, self.gap)?).await;
         sleep_until(self.reserve(GLOBAL, self.global_gap)?).await;
         Ok(())
+    }
+
+    /// Errors: `Unavailable` while other calls queue for the endpoint.
+    pub fn ensure_spare(&self, endpoint: Endpoint) -> Result<(), GatewayError> {
+        match self.next()[endpoint as usize] <= Instant::now() + SPARE_WAIT_MAX {
+            true => Ok(()),
+            false => Err(GatewayError::Unavailable("more urgent calls are waiting".to_owned())),
+        }
     }
 
     /// Pauses calls after a 429.
@@ -124,5 +134,14 @@ mod tests {
         headers.insert("stripe-rate-limited-reason", HeaderValue::from_static("global-rate"));
         limiter.back_off(Endpoint::Create, &headers);
         assert!(matches!(limiter.acquire(Endpoint::Confirm).await, Err(GatewayError::Unavailable(_))));
+    }
+
+    #[test]
+    fn an_endpoint_with_a_queue_has_no_spare_calls() {
+        let limiter = rate_limiter();
+        assert_eq!(limiter.ensure_spare(Endpoint::Retrieve), Ok(()));
+        limiter.reserve(Endpoint::Retrieve as usize, Duration::from_secs(3_600)).unwrap();
+        assert!(matches!(limiter.ensure_spare(Endpoint::Retrieve), Err(GatewayError::Unavailable(_))));
+        assert_eq!(limiter.ensure_spare(Endpoint::Confirm), Ok(()));
     }
 }

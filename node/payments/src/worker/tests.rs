@@ -114,6 +114,14 @@ async fn each_payment_is_confirmed_before_the_next_one_is_created() {
 }
 
 #[tokio::test]
+async fn a_poll_does_not_wait_for_charges() {
+    let worker = worker(&shop_with_refunds(0), &Arc::new(FakeGateway::default()));
+    let _charge = worker.wait_for_turn(WorkKind::Charge).await;
+    assert!(worker.wait_for_turn(WorkKind::Refund).now_or_never().is_none());
+    assert!(worker.wait_for_turn(WorkKind::Wait).now_or_never().is_some());
+}
+
+#[tokio::test]
 async fn a_payment_that_is_cancelled_while_it_waits_is_not_charged() {
     let (backend, gateway, order_id) = (shop_with_refunds(0), Arc::new(FakeGateway::default()), OrderId::from_u128(1));
     let worker = worker(&backend, &gateway);

@@ -103,7 +103,7 @@ async fn refresh_payment(
             tracing::warn!(event = event.id, account, %order_id, "ignored an event about an order of another account");
             return Ok(false);
         }
-        let updates = missing_updates(state, gateway, &payment, &event.kind).await;
+        let updates = missing_updates(state, gateway, &payment, event).await;
         // Stripe would retry for days. The leader finds the change if access returns.
         if updates == Err(GatewayError::AccountRefused) {
             return Ok(false);
@@ -165,8 +165,9 @@ async fn missing_updates(
     state: &AppState,
     gateway: &dyn Gateway,
     payment: &Payment,
-    kind: &str,
+    event: &StripeEvent,
 ) -> Result<Vec<Command>, GatewayError> {
+    let kind = event.kind.as_str();
     match (payment.stage, payment.intent_id.as_deref()) {
         (Stage::Charged, _) if is_dispute(kind) => match state.is_active(Feature::Disputes) {
             true => Ok(steps::dispute_update(gateway, payment).await?.into_iter().collect()),
@@ -177,12 +178,26 @@ async fn missing_updates(
         (Stage::Charged, _) if is_refund(kind) => steps::refund_updates(gateway, payment).await,
         // The payment has ended. The payment worker takes care of its refunds.
         (Stage::Charged | Stage::Closed | Stage::Declined, _) | (_, None) => Ok(Vec::new()),
+        _ if !is_after_charge(kind) && !is_news(payment, event) => Ok(Vec::new()),
         (_, Some(intent_id)) => {
             let intent = gateway.retrieve(intent_id, &steps::charge(payment)).await?;
             let is_settled = !matches!(intent.state, IntentState::NotConfirmed | IntentState::Processing);
             Ok(is_settled.then(|| steps::report(payment, steps::outcome(intent.state))).into_iter().collect())
         }
     }
+}
+
+/// Whether an event of an open payment may tell what the worker does not learn from its own call. Most events are echoes
+/// of those calls, and in a rush their reads would use up Stripe's rate limit.
+fn is_news(payment: &Payment, event: &StripeEvent) -> bool {
+    let is_result = matches!(
+        event.kind.as_str(),
+        "payment_intent.succeeded" | "payment_intent.payment_failed" | "payment_intent.canceled"
+    );
+    // After a decline, the order has another intent.
+    is_result
+        && payment.intent_id.as_ref() == Some(&event.object_id)
+        && matches!(payment.stage, Stage::RequiresAction | Stage::Unknown | Stage::Abandoned)
 }
 
 fn gateway_unavailable(event: &StripeEvent, error: &GatewayError) -> Problem {

@@ -1,6 +1,7 @@
 //! Tests with Stripe as the gateway.
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use aws_lc_rs::hmac;
 use livedrop_domain::payments::{Command, Dispute, Outcome, RefundOutcome, Report, ReportRefund};
@@ -23,6 +24,38 @@ async fn send_event(node: &Node, kind: &str, object: Value) {
     let hex = livedrop_schema::format::hex(tag.as_ref());
     let call = node.post("/v1/webhooks/stripe", body).header("stripe-signature", &format!("t={at},v1={hex}"));
     assert_eq!(call.send().await.expect(200).json(), json!({"looked": true}), "{kind}");
+}
+
+#[tokio::test]
+async fn only_events_that_the_shop_has_not_caused_cost_a_read() {
+    let (backend, gateway) = (Arc::new(FakeBackend::at(NOW)), Arc::new(FakeGateway::default()));
+    let node = Node::with_stripe(backend.clone(), Some(StripeWebhooks::for_test(gateway.clone(), SECRET)));
+    let (creator, buyer) = (node.account("ada", "creator").await, node.account("eve", "buyer").await);
+    let drop = node.drop(&creator, json!({"stock": 1})).await;
+    let body = json!({"drop_id": drop, "quantity": 1, "payment_method": "pm_card_visa"});
+    let bought = node.post("/v1/orders", body).token(&buyer).header("idempotency-key", "a").send().await.expect(201);
+    let id = bought.text_at("id");
+    let order_id: OrderId = id.parse().expect("an id");
+    let reads_for = async |kind: &str, intent: &str| {
+        let object = json!({"id": intent, "metadata": {"order_id": id}});
+        send_event(&node, &format!("payment_intent.{kind}"), object).await;
+        gateway.reads.swap(0, Ordering::Relaxed)
+    };
+
+    backend.execute(Report { order_id, attempt: 1, result: Outcome::Created { intent_id: "pi_2".to_owned() } });
+    for kind in ["created", "requires_action", "succeeded", "payment_failed"] {
+        assert_eq!(reads_for(kind, "pi_2").await, 0, "{kind} while the shop confirms");
+    }
+    backend.execute(Report { order_id, attempt: 2, result: Outcome::ActionRequired { url: String::new() } });
+    for (kind, intent, reads) in [
+        ("created", "pi_2", 0),
+        ("requires_action", "pi_2", 0),
+        ("canceled", "pi_1", 0),
+        ("succeeded", "pi_2", 1),
+        ("payment_failed", "pi_2", 1),
+    ] {
+        assert_eq!(reads_for(kind, intent).await, reads, "{kind} of {intent} while the bank asks");
+    }
 }
 
 #[tokio::test]
