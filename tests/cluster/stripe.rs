@@ -114,3 +114,23 @@ async fn refunds_in_the_dashboard_are_recorded_by_polling_and_by_webhook() {
     };
     Cluster::with(options, run).await.unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_wrong_security_code_is_named_and_a_token_of_another_account_is_no_decline() {
+    let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
+    let options = gateway::with_gateway(Options::of(1), &gateway.url(), folder.path()).unwrap();
+    let run = async |cluster: &mut Cluster| {
+        let shop = Shop::open(cluster, 1, 1).await?;
+        for (method, code) in
+            [("pm_card_chargeDeclinedIncorrectCvc", "incorrect_cvc"), ("ctoken_other", "gateway_error")]
+        {
+            let drop_id = shop.open_short_drop(1, 600).await?;
+            let order = shop.order(&drop_id, 0, code, Some(method)).await?.context("there is a unit")?;
+            wait_refunded(&shop, &order, "failed", 0).await?;
+            let seen = shop.order_status(&order, 0).await?;
+            ensure!(seen["payment"]["declined"] == code, "{seen}");
+        }
+        Ok(())
+    };
+    Cluster::with(options, run).await.unwrap();
+}

@@ -18,7 +18,10 @@ pub fn is_due(payment: &Payment) -> bool {
 pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Payment) -> Step {
     let fingerprint = match gateway.card_fingerprint(&steps::charge(payment)).await {
         Ok(fingerprint) => fingerprint,
-        Err(GatewayError::Refused { code }) => return Step::Report(steps::report(payment, Outcome::Refused { code })),
+        Err(GatewayError::Refused { code }) => {
+            let code = steps::refusal_code(payment, code);
+            return Step::Report(steps::report(payment, Outcome::Refused { code }));
+        }
         Err(GatewayError::AccountRefused) => {
             let code = steps::SELLER_UNAVAILABLE.to_owned();
             return Step::Report(steps::report(payment, Outcome::Refused { code }));

@@ -18,8 +18,8 @@ use std::time::Duration;
 
 use livedrop_domain::fault_injection::{self, Bug};
 use livedrop_domain::payments::{
-    Command, Dispute, ExternalRefund, Outcome, Payment, Refund, RefundOutcome, Report, ReportDispute,
-    ReportExternalRefunds, ReportRefund, Stage,
+    self, Command, Dispute, ExternalRefund, GATEWAY_ERROR, Outcome, Payment, Refund, RefundOutcome, Report,
+    ReportDispute, ReportExternalRefunds, ReportRefund, Stage,
 };
 
 use super::gateway::{self, Charge, Gateway, GatewayError, Intent, IntentState, RefundRequest, RefundState};
@@ -78,7 +78,9 @@ pub async fn next_step(gateway: &dyn Gateway, payment: &Payment, just_reported: 
 async fn create(gateway: &dyn Gateway, payment: &Payment) -> Step {
     match gateway.create(&idempotency_key(payment, "create"), &charge(payment)).await {
         Ok(intent) => Step::Report(report(payment, Outcome::Created { intent_id: intent.id })),
-        Err(GatewayError::Refused { code }) => Step::Report(report(payment, Outcome::Refused { code })),
+        Err(GatewayError::Refused { code }) => {
+            Step::Report(report(payment, Outcome::Refused { code: refusal_code(payment, code) }))
+        }
         Err(GatewayError::AccountRefused) => {
             Step::Report(report(payment, Outcome::Refused { code: SELLER_UNAVAILABLE.to_owned() }))
         }
@@ -96,7 +98,9 @@ async fn confirm(gateway: &dyn Gateway, payment: &Payment) -> Step {
     match gateway.confirm(&idempotency_key(payment, "confirm"), id, &charge(payment)).await {
         Ok(intent) => report_intent(payment, intent),
         // The payment is cancelled next, which determines its actual state.
-        Err(GatewayError::Refused { code }) => Step::Report(report(payment, Outcome::Declined { code })),
+        Err(GatewayError::Refused { code }) => {
+            Step::Report(report(payment, Outcome::Declined { code: refusal_code(payment, code) }))
+        }
         Err(GatewayError::AccountRefused) => {
             Step::Report(report(payment, Outcome::Declined { code: SELLER_UNAVAILABLE.to_owned() }))
         }
@@ -106,6 +110,17 @@ async fn confirm(gateway: &dyn Gateway, payment: &Payment) -> Step {
         }
         Err(error) => after_error(payment, "confirm", &error),
     }
+}
+
+/// The decline code of a request that the gateway has refused. Stripe reports what is wrong with a card as a state of the
+/// payment, so a refusal is the shop's problem unless the buyer can avoid it.
+pub(super) fn refusal_code(payment: &Payment, code: String) -> String {
+    let is_for_buyer = matches!(code.as_str(), "amount_too_large" | "card_required" | "card_declined");
+    if is_for_buyer || payment.gateway == payments::Gateway::Sandbox {
+        return code;
+    }
+    tracing::warn!(order_id = %payment.order_id, code, "the gateway refused a payment, but did not decline its card");
+    GATEWAY_ERROR.to_owned()
 }
 
 /// Another leader, or an earlier attempt, may have confirmed it.

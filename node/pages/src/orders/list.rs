@@ -88,7 +88,7 @@ pub fn status_text(status: OrderStatus) -> &'static str {
         OrderStatus::Reserved => t("order-unpaid"),
         OrderStatus::Paying => t("order-paying"),
         OrderStatus::Confirmed => t("order-confirmed"),
-        OrderStatus::Failed => t("order-card-declined"),
+        OrderStatus::Failed => t("order-payment-failed"),
         OrderStatus::Expired => t("order-expired"),
         OrderStatus::Cancelled => t("order-cancelled"),
         OrderStatus::Refunding => t("order-refunding"),

@@ -30,11 +30,12 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
     };
     // A free order has no payment.
     let payment = |class, title| (order.amount.amount > 0).then(|| step(class, title, format::money(&order.amount)));
+    let failed = if is_not_the_cards_fault(order) { t("order-payment-failed") } else { t("order-payment-declined") };
     let mut steps = vec![held];
     match order.status {
         Reserved => {
             if order.payment.as_ref().is_some_and(|payment| payment.declined.is_some()) {
-                steps.push(step("wrong", t("order-payment-declined"), decline_reason(order)));
+                steps.push(step("wrong", failed, decline_reason(order)));
             }
             steps.extend(payment("later", t("order-payment")));
             steps.push(step("later", t("order-confirmed"), ""));
@@ -58,10 +59,8 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
                 });
             }
         }
-        Failed if may_be_charged(order) => {
-            steps.push(step("wrong", t("order-payment-declined"), t("order-charge-checked")))
-        }
-        Failed => steps.push(step("wrong", t("order-payment-declined"), decline_reason(order))),
+        Failed if may_be_charged(order) => steps.push(step("wrong", failed, t("order-charge-checked"))),
+        Failed => steps.push(step("wrong", failed, decline_reason(order))),
         Expired | Cancelled => {
             let title = if order.status == Expired { t("order-time-ran-out") } else { t("order-cancelled") };
             let charge = if may_be_charged(order) { t("order-charge-checked") } else { t("order-not-charged") };
@@ -109,8 +108,22 @@ pub(super) fn decline_reason(order: &Order) -> &'static str {
         Some("seller_unavailable") => t("connect-order-declined"),
         Some("expired_card") => t("order-card-expired"),
         Some("amount_too_large") => t("order-amount-too-large"),
+        Some("incorrect_cvc" | "invalid_cvc") => t("order-wrong-security-code"),
+        Some("incorrect_zip" | "incorrect_address") => t("order-wrong-postal-code"),
+        Some("incorrect_number" | "invalid_number") => t("order-wrong-card-number"),
+        Some("invalid_expiry_month" | "invalid_expiry_year") => t("order-wrong-expiry"),
+        Some("payment_intent_authentication_failure" | "authentication_required" | "authentication_not_handled") => {
+            t("order-not-authenticated")
+        }
+        Some("gateway_error") => t("order-gateway-error"),
         _ => t("order-bank-declined"),
     }
+}
+
+/// Whether the last payment has failed for another reason than the card.
+pub fn is_not_the_cards_fault(order: &Order) -> bool {
+    let declined = order.payment.as_ref().and_then(|payment| payment.declined.as_deref());
+    matches!(declined, Some("seller_unavailable" | "gateway_error"))
 }
 
 #[cfg(test)]
@@ -187,6 +200,22 @@ mod tests {
         for (done_at, class) in [(None, "later"), (Some("2026-11-23T13:19:30.000Z"), "done")] {
             let steps = steps(&paid(OrderStatus::Confirmed, PaymentStatus::Charged, vec![refund(done_at)]), now);
             assert_eq!(steps.last().map(|step| step.class), Some(class));
+        }
+    }
+
+    #[test]
+    fn a_failed_payment_says_what_to_correct_and_blames_the_card_only_if_it_was_declined() {
+        let now = format::parse_time("2026-11-23T13:20:00.000Z").expect("a valid timestamp");
+        for (code, title, words) in [
+            ("incorrect_cvc", "Payment declined", "security code"),
+            ("incorrect_zip", "Payment declined", "postal code"),
+            ("payment_intent_authentication_failure", "Payment declined", "3-D Secure"),
+            ("gateway_error", "Payment failed", "The shop could not"),
+        ] {
+            let mut order = paid(OrderStatus::Failed, PaymentStatus::NotCharged, vec![]);
+            order.payment.as_mut().expect("it has one").declined = Some(code.to_owned());
+            let last = steps(&order, now).pop().expect("there are steps");
+            assert!(last.title == title && last.detail.contains(words), "{last:?}");
         }
     }
 }

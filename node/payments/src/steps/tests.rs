@@ -514,3 +514,15 @@ async fn a_refund_that_waited_for_funds_is_completed_by_its_event() {
     let done = RefundOutcome::Done { refund_id: "re_1_1".to_owned() };
     assert_eq!(updates, [report_refund(&payment, &payment.refunds[0], done)]);
 }
+
+#[tokio::test]
+async fn a_refused_request_is_no_decline_of_the_card() {
+    for (refused, reported) in [("resource_missing", GATEWAY_ERROR), ("amount_too_large", "amount_too_large")] {
+        let step = async |stage| {
+            let gateway = ScriptedGateway::new([ScriptedReply::Error(GatewayError::Refused { code: refused.into() })]);
+            reported_outcome(next_step(&gateway, &payment(stage), true).await)
+        };
+        assert_eq!(step(Stage::Creating).await, Outcome::Refused { code: reported.into() });
+        assert_eq!(step(Stage::Confirming).await, Outcome::Declined { code: reported.into() });
+    }
+}

@@ -151,9 +151,11 @@ impl HttpClient {
             401 | 403 | 429 => Err(GatewayError::Unavailable(describe(&read_body(response).await.unwrap_or_default()))),
             409 => Err(GatewayError::Unknown(describe(&read_body(response).await.unwrap_or_default()))),
             400..=499 => {
+                let request_id =
+                    response.headers().get("request-id").and_then(|id| id.to_str().ok()).map(str::to_owned);
                 let body = read_body(response).await.unwrap_or_default();
                 let error = serde_json::from_slice::<ErrorResponse>(&body).map(|body| body.error).unwrap_or_default();
-                Ok(ApiResponse::Error(Box::new(ErrorBody { status: status.as_u16(), ..error })))
+                Ok(ApiResponse::Error(Box::new(ErrorBody { status: status.as_u16(), request_id, ..error })))
             }
             500..=599 if is_replayed => {
                 Err(GatewayError::KeySpent(describe(&read_body(response).await.unwrap_or_default())))

@@ -141,7 +141,7 @@ impl Stripe {
         };
         let seen = match parse::intent_in_error(&error, id, Some(charge)) {
             Some(intent) => intent?,
-            None if parse::is_decline(&error) => {
+            None if parse::is_decline(&error.reason()) => {
                 let state = IntentState::Declined { code: parse::decline_code(&error.reason()) };
                 return Ok(Intent { id: id.to_owned(), order_id: Some(charge.order_id), state });
             }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::payments::Dispute;
+use livedrop_domain::payments::{Dispute, GATEWAY_ERROR};
 use livedrop_domain::{Money, OrderId, Timestamp};
 use reqwest::Url;
 
@@ -163,7 +163,13 @@ fn intent_state(seen: &PaymentIntent) -> Result<IntentState, GatewayError> {
     Ok(match seen.status.as_str() {
         // This status means either no payment method yet, or a declined one.
         "requires_payment_method" => match &seen.last_payment_error {
-            Some(reason) => IntentState::Declined { code: decline_code(reason) },
+            Some(reason) if reason.kind.is_none() || is_decline(reason) => {
+                IntentState::Declined { code: decline_code(reason) }
+            }
+            Some(DeclineReason { kind, code, message, .. }) => {
+                tracing::warn!(intent_id = seen.id, kind, code, reason = message, "a payment failed at Stripe");
+                IntentState::Declined { code: GATEWAY_ERROR.to_owned() }
+            }
             None => IntentState::NotConfirmed,
         },
         "requires_confirmation" => IntentState::NotConfirmed,
@@ -186,12 +192,11 @@ fn action_url(action: Option<&NextAction>) -> String {
     url.filter(is_good).cloned().unwrap_or_default()
 }
 
-/// Whether the error is a card decline.
-pub(super) fn is_decline(error: &ErrorBody) -> bool {
-    error.status == 402
-        || error.kind.as_deref() == Some("card_error")
-        || error.code.as_deref() == Some(GENERIC_DECLINE)
-        || error.decline_code.is_some()
+/// Whether the card or its holder is the cause of an error. Stripe gives failed 3-D Secure the type of an invalid request.
+pub(super) fn is_decline(reason: &DeclineReason) -> bool {
+    reason.kind.as_deref() == Some("card_error")
+        || matches!(reason.code.as_deref(), Some(GENERIC_DECLINE | "payment_intent_authentication_failure"))
+        || reason.decline_code.is_some()
 }
 
 /// The decline code that a buyer may see.
@@ -204,8 +209,10 @@ pub(super) fn decline_code(reason: &DeclineReason) -> String {
     }
 }
 
-/// Converts an error response.
+/// Converts an error response, and logs what is lost by that.
 pub(super) fn to_gateway_error(error: &ErrorBody) -> GatewayError {
+    let ErrorBody { status, kind, code, message, request_id, .. } = error;
+    tracing::warn!(status, kind, code, reason = message, request_id, "Stripe refused a request");
     let code =
         error.code.as_ref().or(error.kind.as_ref()).map(|code| normalize_code(code)).filter(|code| !code.is_empty());
     GatewayError::Refused { code: code.unwrap_or_else(|| "refused".to_owned()) }

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 
 use super::*;
 use crate::gateway::RefundState;
+use livedrop_testing::captured_log::CapturedLog;
 use livedrop_testing::stub_server::StubServer;
 
 const ORDER: OrderId = OrderId::from_u128(7);
@@ -361,4 +362,31 @@ async fn long_lists_are_read_to_their_end() {
     let stub = json_stub((1..=50).map(|n| (200, json!({"data": [event(n)], "has_more": n < 50})))).await;
     let stripe = Stripe::new(Settings { calls_per_second: 10_000, ..settings_at(&stub) }).unwrap();
     assert_eq!(stripe.changed_intents(Timestamp(0)).await.unwrap().len(), 50);
+}
+
+#[tokio::test]
+async fn only_an_error_of_the_card_or_its_holder_is_a_decline() {
+    for (kind, code, shown_code) in [
+        ("card_error", "incorrect_cvc", "incorrect_cvc"),
+        ("invalid_request_error", "payment_intent_authentication_failure", "payment_intent_authentication_failure"),
+        ("invalid_request_error", "testmode_charges_only", "gateway_error"),
+        ("api_error", "", "gateway_error"),
+    ] {
+        let failed = with(intent("requires_payment_method"), "last_payment_error", json!({"type": kind, "code": code}));
+        let stub = json_stub([(200, failed)]).await;
+        assert_eq!(stripe_at(&stub).retrieve("pi_1", &charge()).await.unwrap().state, declined(shown_code));
+    }
+}
+
+#[tokio::test]
+async fn a_refusal_is_logged_with_its_code_message_and_request_id() {
+    let error = json!({"error": {"type": "invalid_request_error", "code": "resource_missing", "message": "No such"}});
+    let refusal = (StatusCode::PAYMENT_REQUIRED, [("request-id", "req_1")], error.to_string()).into_response();
+    let stub = StubServer::start([refusal, intent("requires_payment_method").to_string().into_response()], None).await;
+    let log = CapturedLog::start();
+    let refused = GatewayError::Refused { code: "resource_missing".to_owned() };
+    assert_eq!(stripe_at(&stub).confirm("key", "pi_1", &charge()).await, Err(refused));
+    for part in ["resource_missing", "No such", "req_1"] {
+        assert!(log.text().contains(part), "{}", log.text());
+    }
 }

@@ -115,6 +115,9 @@ pub(super) struct ErrorBody {
     /// The HTTP status; not part of the body.
     #[serde(skip)]
     pub status: u16,
+    /// From the header `Request-Id`. It finds the request in Stripe's dashboard.
+    #[serde(skip)]
+    pub request_id: Option<String>,
     #[serde(rename = "type")]
     pub kind: Option<String>,
     pub code: Option<String>,
@@ -125,16 +128,24 @@ pub(super) struct ErrorBody {
     pub payment_intent: Option<PaymentIntent>,
 }
 
-/// Why a card was declined.
+/// Why an attempt to pay has failed.
 #[derive(Debug, Clone, Default, Deserialize)]
 pub(super) struct DeclineReason {
+    #[serde(rename = "type")]
+    pub kind: Option<String>,
+    pub message: Option<String>,
     pub code: Option<String>,
     pub decline_code: Option<String>,
 }
 
 impl ErrorBody {
     pub fn reason(&self) -> DeclineReason {
-        DeclineReason { code: self.code.clone(), decline_code: self.decline_code.clone() }
+        DeclineReason {
+            kind: self.kind.clone(),
+            message: self.message.clone(),
+            code: self.code.clone(),
+            decline_code: self.decline_code.clone(),
+        }
     }
 }
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::connect::{self, Account, RemindOfRefunds, Status};
-use livedrop_domain::payments::{Command, Outcome, Payment, RefundOutcome, Report, ReportRefund};
+use livedrop_domain::payments::{Command, GATEWAY_ERROR, Outcome, Payment, RefundOutcome, Report, ReportRefund};
 use livedrop_domain::{DAY_MS, FatalError, View, drops};
 use tokio::time::sleep;
 
@@ -118,7 +118,7 @@ impl PaymentWorker {
             Step::RefundPending => (false, true),
             Step::Report(Command::Report(Report { result: Outcome::Refused { .. }, .. })) => (true, false),
             Step::Report(Command::Report(Report { result: Outcome::Declined { code }, .. })) => {
-                (code == SELLER_UNAVAILABLE || code == "invalid_request_error", false)
+                (code == SELLER_UNAVAILABLE || code == GATEWAY_ERROR, false)
             }
             Step::ReportAndWait(
                 Command::ReportRefund(ReportRefund { result: RefundOutcome::Failed { code }, .. }),

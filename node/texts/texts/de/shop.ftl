@@ -236,8 +236,8 @@ live-few-left =
     }
 live-order-sent = Deine Bestellung wurde verschickt.
 live-order-paid = Die Zahlung ist angekommen.
-live-order-declined = Die Karte wurde abgelehnt. Du kannst eine andere nehmen.
-live-order-failed = Die Karte wurde abgelehnt.
+live-order-declined = Die Zahlung ist fehlgeschlagen. Du kannst es noch einmal versuchen.
+live-order-failed = Die Zahlung ist fehlgeschlagen.
 live-order-expired = Die Zeit ist abgelaufen.
 live-order-refunded = Erstattet.
 

@@ -239,8 +239,8 @@ live-few-left =
     }
 live-order-sent = Your order has shipped.
 live-order-paid = Payment received.
-live-order-declined = The card was declined. You can try another.
-live-order-failed = The card was declined.
+live-order-declined = The payment failed. You can try again.
+live-order-failed = The payment failed.
 live-order-expired = Time ran out.
 live-order-refunded = Refunded.
 

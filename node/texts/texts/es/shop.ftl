@@ -269,8 +269,8 @@ live-few-left =
     }
 live-order-sent = Tu paquete está en camino.
 live-order-paid = Pago recibido.
-live-order-declined = Tarjeta rechazada. Puedes probar con otra.
-live-order-failed = Tarjeta rechazada.
+live-order-declined = El pago ha fallado. Puedes volver a intentarlo.
+live-order-failed = El pago ha fallado.
 live-order-expired = Se ha acabado el tiempo.
 live-order-refunded = Reembolsado.
 

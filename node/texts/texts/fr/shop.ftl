@@ -259,8 +259,8 @@ live-few-left =
     }
 live-order-sent = Votre commande a été expédiée.
 live-order-paid = Paiement reçu.
-live-order-declined = La carte a été refusée. Vous pouvez en essayer une autre.
-live-order-failed = La carte a été refusée.
+live-order-declined = Le paiement a échoué. Vous pouvez réessayer.
+live-order-failed = Le paiement a échoué.
 live-order-expired = Le temps est écoulé.
 live-order-refunded = Remboursé.
 

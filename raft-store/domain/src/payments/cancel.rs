@@ -1,6 +1,8 @@
 //! Cancels payments for any reason: the buyer, a timeout, a decline, or a cancelled drop.
 
-use super::{Cancel, CancelHold, CancelReason, DECLINES_PER_ORDER, Event, Payment, Rejection, Reply, Stage, table};
+use super::{
+    Cancel, CancelHold, CancelReason, DECLINES_PER_ORDER, Event, GATEWAY_ERROR, Payment, Rejection, Reply, Stage, table,
+};
 use crate::drops::Phase;
 use crate::orders::{Order, Status};
 use crate::transaction::Tx;
@@ -118,7 +120,10 @@ pub(super) fn close(
         reason == CancelReason::Declined && before.decline_code.as_deref() != Some("seller_unavailable");
     if is_card_declined && Feature::HoldLimits.is_active(tx)? {
         *before.declines.get_or_insert_default() += 1;
-        orders::record_decline(tx, entry, order.buyer_id)?;
+        // It still counts for the order: each attempt extends the hold, and an invented payment method causes this error.
+        if before.decline_code.as_deref() != Some(GATEWAY_ERROR) || !Feature::GatewayErrors.is_active(tx)? {
+            orders::record_decline(tx, entry, order.buyer_id)?;
+        }
     }
     if reason == CancelReason::Declined && may_retry(tx, entry, &order, &before)? {
         let payment = Payment {

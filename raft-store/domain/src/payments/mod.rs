@@ -64,8 +64,8 @@ pub use shop_gateway::{NodeGateway, ShopGateway, presumed_mode, shop_gateway, sh
 pub(crate) use table::all;
 pub use table::{get, list, open};
 pub use types::{
-    CancelReason, CardCheck, DECLINES_PER_ORDER, Dispute, FREE_METHOD, Gateway, GatewayMode, METHOD_MAX, Payment,
-    REFUNDS_MAX, Refund, SettingSource, Stage,
+    CancelReason, CardCheck, DECLINES_PER_ORDER, Dispute, FREE_METHOD, GATEWAY_ERROR, Gateway, GatewayMode, METHOD_MAX,
+    Payment, REFUNDS_MAX, Refund, SettingSource, Stage,
 };
 
 use crate::transaction::Tx;

@@ -9,6 +9,8 @@ use crate::{Money, OrderId, Timestamp};
 pub const METHOD_MAX: usize = 255;
 /// The number of declined payments that ends an order.
 pub const DECLINES_PER_ORDER: u32 = 5;
+/// The decline code of a payment that the gateway has refused for another reason than the card.
+pub const GATEWAY_ERROR: &str = "gateway_error";
 /// The payment method of free orders.
 pub const FREE_METHOD: &str = "free";
 /// The maximum number of requested refunds of a payment. Cancelling the drop adds one more, of the remainder, and so

@@ -17,10 +17,11 @@ pub const CARD_WITHOUT_FINGERPRINT: &str = "4111111111111111";
 /// The beginning of the numbers of [`card_number`].
 const NUMBERED_PREFIX: &str = "49999";
 /// Stripe's test cards, and the test methods that stand for them.
-const TEST_CARDS: [(&str, &str); 4] = [
+const TEST_CARDS: [(&str, &str); 5] = [
     ("4242424242424242", "pm_card_visa"),
     ("5555555555554444", "pm_card_mastercard"),
     ("4000000000000002", "pm_card_visa_chargeDeclined"),
+    ("4000000000000127", "pm_card_chargeDeclinedIncorrectCvc"),
     ("4000002500003155", "pm_card_authenticationRequired"),
 ];
 
@@ -121,6 +122,7 @@ impl Cards {
         match test_card.map_or(method, |(_, name)| name) {
             "pm_card_chargeCustomerFail" | "pm_card_visa_chargeDeclined" => Some(Fault::Decline("generic_decline")),
             "pm_card_visa_chargeDeclinedInsufficientFunds" => Some(Fault::Decline("insufficient_funds")),
+            "pm_card_chargeDeclinedIncorrectCvc" => Some(Fault::Decline("incorrect_cvc")),
             "pm_card_authenticationRequired" | "pm_card_threeDSecure2Required" => Some(Fault::ThreeDSecure),
             _ => None,
         }

@@ -153,6 +153,10 @@ impl PaymentIntents {
             }
         }
         match fault.cloned().or_else(|| self.cards.fault(intent.method.as_deref().unwrap_or_default())) {
+            // These have an error code of their own.
+            Some(Fault::Decline(code @ ("incorrect_cvc" | "incorrect_zip" | "expired_card"))) => {
+                intent.decline(code, None)
+            }
             Some(Fault::Decline(code)) => intent.decline("card_declined", Some(code)),
             Some(Fault::ThreeDSecure) => {
                 intent.status = "requires_action";
@@ -278,8 +282,9 @@ impl PaymentIntent {
     }
 
     fn decline(&mut self, code: &str, decline_code: Option<&str>) -> (GatewayResponse, Vec<Event>) {
+        let kind = if code == "payment_intent_authentication_failure" { "invalid_request_error" } else { "card_error" };
         let mut error = json!({
-            "type": "card_error", "code": code, "decline_code": decline_code, "message": "Your card was declined.",
+            "type": kind, "code": code, "decline_code": decline_code, "message": "Your card was declined.",
         });
         (self.status, self.next_action) = ("requires_payment_method", None);
         self.last_error = Some(error.clone());
