@@ -86,10 +86,8 @@ impl PartialEq for Sources {
 /// Where `payments.gateway` comes from. A shop that uses Stripe does not return to the sandbox by a forgotten setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GatewaySource {
-    /// The default; there is no configuration file.
-    NoFile,
-    /// The default; the configuration file names no gateway.
-    OmittedInFile,
+    /// Nothing names it.
+    Default,
     /// The file, the environment or a flag names it.
     Named,
 }
@@ -174,20 +172,27 @@ impl NodeConfig {
             layers.add_flags(flags.clone());
             layers
         };
-        let gateway = match (layers().take("payments.gateway"), file) {
-            (Some(_), _) => GatewaySource::Named,
-            (None, Some(_)) => GatewaySource::OmittedInFile,
-            (None, None) => GatewaySource::NoFile,
+        let gateway = match layers().take("payments.gateway") {
+            Some(_) => GatewaySource::Named,
+            None => GatewaySource::Default,
         };
 
         let mut reader = Parser::new(layers());
-        let (config, complete) = Self::read(&mut reader, Sources { gateway });
+        let (mut config, complete) = Self::read(&mut reader, Sources { gateway });
+        if config.payments.gateway == PaymentGateway::Stripe && config.payments.stripe_return_url.is_empty() {
+            config.payments.stripe_return_url = config.orders_url().unwrap_or_default();
+        }
         let mut conflicts = cross_checks::check(&config);
         if complete {
             conflicts.extend(cross_checks::listeners(&config));
         }
         let mistakes = reader.finish(conflicts);
         if mistakes.is_empty() { Ok(config) } else { Err(ConfigErrors(mistakes)) }
+    }
+
+    /// The buyer's list of orders, if `http.public_url` is set.
+    fn orders_url(&self) -> Option<String> {
+        (!self.http.public_url.is_empty()).then(|| format!("{}/orders", self.http.public_url))
     }
 
     /// Reads every section. Returns whether the cluster and this node's entry in it are valid. If they are not, which
@@ -264,7 +269,7 @@ impl NodeConfig {
     pub fn reference() -> String {
         let mut reader = Parser::default();
         // Without members, defaults are shown for the placeholder's entry, which the examples use.
-        let _ = Self::read(&mut reader, Sources { gateway: GatewaySource::NoFile });
+        let _ = Self::read(&mut reader, Sources { gateway: GatewaySource::Default });
         reference::write(&reader)
     }
 }

@@ -9,8 +9,11 @@ use crate::{CdnProvider, NodeConfig, PaymentGateway};
 
 pub(crate) fn warnings(config: &NodeConfig) -> Vec<ConfigError> {
     let mut warnings = limits(config);
-    warnings
-        .extend([proxy(config), public_url(config), payments(config), mail(config), cdn(config)].into_iter().flatten());
+    warnings.extend(
+        [proxy(config), public_url(config), payments(config), return_url(config), mail(config), cdn(config)]
+            .into_iter()
+            .flatten(),
+    );
     warnings
 }
 
@@ -99,6 +102,18 @@ fn payments(config: &NodeConfig) -> Option<ConfigError> {
             )
         }),
     }
+}
+
+/// A list of orders at another address, as remains after a move to another domain.
+fn return_url(config: &NodeConfig) -> Option<ConfigError> {
+    let (url, own) = (&config.payments.stripe_return_url, config.orders_url()?);
+    (url.ends_with("/orders") && *url != own).then(|| {
+        warning(
+            "payments.stripe_return_url",
+            format!("banks send buyers back to {url}, but the shop's orders are at {own}"),
+            "Delete this setting, so that it follows http.public_url, unless buyers pay on another site.",
+        )
+    })
 }
 
 fn mail(config: &NodeConfig) -> Option<ConfigError> {

@@ -50,3 +50,20 @@ fn a_proxy_that_is_not_trusted_is_named_and_a_shop_without_one_is_not() {
         + "[http]\npublic_url = \"https://shop.example\"\n[http.tls]\ncertificate = \"a.pem\"\nkey = \"a.key\"\n";
     assert_eq!(load(&with_tls, &[], Flags::default()).expect("it is valid").warnings(), []);
 }
+
+#[test]
+fn the_return_url_follows_the_public_url_or_is_named() {
+    let shop = "payments.gateway=stripe payments.stripe_key_file=key payments.stripe_publishable_key=pk_live_1 \
+                http.public_url=http://localhost:8080";
+    let settings = shop.split_whitespace().map(|setting| setting.split_once('=').expect("it has a value"));
+    let flags = settings.fold(Flags::default(), |flags, (path, value)| flags.set("--set", path, value));
+    let config = load(ONE_MEMBER, &[], flags).unwrap_or_else(|errors| panic!("{errors}"));
+    assert_eq!(config.payments.stripe_return_url, "http://localhost:8080/orders");
+    for (url, expected) in [
+        ("https://old.example/orders", &["payments.stripe_return_url"][..]),
+        ("http://localhost:8080/orders", &[]),
+        ("https://site.example/thanks", &[]),
+    ] {
+        assert_eq!(warnings("127.0.0.1", &format!("{shop} payments.stripe_return_url={url}")), expected, "{url}");
+    }
+}

@@ -74,7 +74,16 @@ async fn the_gateway_changes_node_by_node_and_a_node_without_the_settings_charge
         restart_with(cluster, 1, "").await?;
         wait_sandbox(&shop, 1, &drop_id, "another node still has Stripe", false).await?;
         restart_with(cluster, 2, "").await?;
-        wait_sandbox(&shop, 3, &drop_id, "no node has Stripe", true).await
+        wait::until("node 2 to report its setting", STATE_TIMEOUT, async || {
+            let log = std::fs::read_to_string(cluster.log_path(2))?;
+            let since_stripe = log.rsplit("use the same payment gateway").next().unwrap_or_default();
+            ensure!(since_stripe.contains("this node charges no new payments"), "it has not");
+            Ok(())
+        })
+        .await?;
+        wait_sandbox(&shop, 2, &drop_id, "every node has lost its settings", false).await?;
+        restart_with(cluster, 2, "[payments]\ngateway = \"sandbox\"\n").await?;
+        wait_sandbox(&shop, 3, &drop_id, "a node names the sandbox", true).await
     };
     Cluster::with(Options::three(), run).await.unwrap();
 }

@@ -36,8 +36,7 @@ impl GatewaySetting {
             PaymentGateway::Stripe => gateways.key_mode,
         };
         let source = match config.sources.gateway {
-            GatewaySource::NoFile => SettingSource::NoFile,
-            GatewaySource::OmittedInFile => SettingSource::OmittedInFile,
+            GatewaySource::Default => SettingSource::NoFile,
             GatewaySource::Named => SettingSource::Named,
         };
         let report = ReportGateway { node_id: config.node.id, mode, source };

@@ -159,10 +159,9 @@ fn payments_section(layout: &Layout, answers: &Answers) -> String {
     };
     format!(
         "gateway = \"stripe\"\nstripe_key_file = {}\nstripe_publishable_key = {}\n\
-         stripe_return_url = \"https://{}/orders\"\n{}stripe_webhook_secrets_file = {}\n",
+         {}stripe_webhook_secrets_file = {}\n",
         quoted_path(&layout.stripe_key()),
         quoted(&stripe.publishable_key),
-        answers.domain,
         if stripe.webhook_secret.is_some() { "" } else { "#" },
         quoted_path(&layout.webhook_secrets()),
     )

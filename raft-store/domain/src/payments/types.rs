@@ -62,9 +62,10 @@ numbered! {
 numbered! {
     /// Where the gateway setting of a node comes from.
     SettingSource {
-        /// The default; the node has no configuration file.
+        /// The default, which never makes the shop sell for test cards.
         NoFile = 0,
-        /// The default; its configuration file names no gateway.
+        /// The default of a file that names no gateway, as releases up to 0.3 report it. It counts as a choice if the file
+        /// named one before.
         OmittedInFile = 1,
         /// Its file, environment or flags name the gateway.
         Named = 2,
