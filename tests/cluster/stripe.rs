@@ -143,3 +143,17 @@ async fn a_wrong_security_code_is_named_and_a_token_of_another_account_is_no_dec
     };
     Cluster::with(options, run).await.unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn stripe_learns_what_a_payment_is_for() {
+    let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
+    let options = gateway::with_gateway(Options::of(1), &gateway.url(), folder.path()).unwrap();
+    let run = async |cluster: &mut Cluster| {
+        let shop = Shop::open(cluster, 1, 1).await?;
+        let drop_id = shop.open_short_drop(1, 600).await?;
+        let metadata = gateway.metadata(&buy(&shop, &drop_id, "one").await?)?;
+        ensure!(metadata["drop_id"] == drop_id && metadata["items"].starts_with("1 × "), "{metadata:?}");
+        Ok(())
+    };
+    Cluster::with(options, run).await.unwrap();
+}

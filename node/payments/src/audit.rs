@@ -2,7 +2,7 @@
 //! still has what was charged and refunded after the backup.
 
 use livedrop_domain::payments::{self, Payment, Stage};
-use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View, orders};
+use livedrop_domain::{DropId, FatalError, Money, OrderId, Timestamp, View, orders};
 use livedrop_proto::rest::payments::ChargeFinding;
 
 /// A payment that the gateway has charged.
@@ -13,6 +13,10 @@ pub struct ListedCharge {
     pub created_at: Timestamp,
     /// The order in its metadata.
     pub order_id: Option<OrderId>,
+    /// The drop in its metadata. Payments of earlier releases name none.
+    pub drop_id: Option<DropId>,
+    /// The items in its metadata, as text.
+    pub items: Option<String>,
     pub charged: Money,
     /// In the minor unit of the charged currency; 0 if the gateway does not report it.
     pub refunded: u64,

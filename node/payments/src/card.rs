@@ -6,7 +6,7 @@ use livedrop_domain::claims::{self, Digest};
 use livedrop_domain::payments::{CardCheck, Command, Outcome, Payment, Report, Stage};
 use livedrop_domain::{FatalError, orders};
 
-use super::gateway::{Gateway, GatewayError};
+use super::gateway::{Gateway, GatewayError, Goods};
 use super::steps::{self, Step};
 
 /// Whether the next step of a payment is [`create`].
@@ -15,7 +15,7 @@ pub fn is_due(payment: &Payment) -> bool {
 }
 
 /// Reads the fingerprint and creates the payment. An error never lets a card pass unchecked.
-pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Payment) -> Step {
+pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Payment, goods: Option<&Goods>) -> Step {
     let fingerprint = match gateway.card_fingerprint(&steps::charge(payment)).await {
         Ok(fingerprint) => fingerprint,
         Err(GatewayError::Refused { code }) => {
@@ -38,7 +38,7 @@ pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Paym
             return Step::Retry;
         }
     };
-    match (steps::next_step(gateway, payment, false).await, card) {
+    match (steps::create(gateway, payment, goods).await, card) {
         (Step::Report(Command::Report(Report { result: Outcome::Created { intent_id }, .. })), Some(card)) => {
             Step::Report(steps::report(payment, Outcome::CreatedWithCard { intent_id, card }))
         }

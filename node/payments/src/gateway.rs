@@ -4,7 +4,7 @@ use std::future::ready;
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::{Money, OrderId, Timestamp, payments};
+use livedrop_domain::{DropId, Money, OrderId, Timestamp, payments};
 
 use super::audit::ChargePage;
 use super::connect::AccountGateway;
@@ -29,6 +29,16 @@ pub trait Gateway: Send + Sync + 'static {
 
     /// Creates a payment without confirming it: no money moves.
     fn create<'a>(&'a self, key: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>>;
+
+    /// Like [`create`](Self::create), and tells a gateway that keeps such notes what is bought.
+    fn create_for<'a>(
+        &'a self,
+        key: &'a str,
+        charge: &'a Charge,
+        _goods: &'a Goods,
+    ) -> BoxFuture<'a, Result<Intent, GatewayError>> {
+        self.create(key, charge)
+    }
 
     /// Confirms a payment, which charges the buyer. An intent can be confirmed only once, with any key.
     fn confirm<'a>(
@@ -107,6 +117,16 @@ pub struct Charge {
     pub method: String,
     /// The platform's fee in minor units, which may be 0, for a charge on a creator's account; otherwise `None`.
     pub application_fee: Option<u64>,
+}
+
+/// What a payment is for. After a restore, the gateway may have the only record of it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Goods {
+    pub drop_id: DropId,
+    /// The name of the product when it was ordered.
+    pub product: String,
+    pub sku: String,
+    pub quantity: u32,
 }
 
 /// What to refund.

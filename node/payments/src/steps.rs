@@ -22,7 +22,7 @@ use livedrop_domain::payments::{
     ReportDispute, ReportExternalRefunds, ReportRefund, Stage,
 };
 
-use super::gateway::{self, Charge, Gateway, GatewayError, Intent, IntentState, RefundRequest, RefundState};
+use super::gateway::{self, Charge, Gateway, GatewayError, Goods, Intent, IntentState, RefundRequest, RefundState};
 use livedrop_consensus::backoff::random_u32;
 
 /// The longest delay between attempts of a refund that the gateway refuses.
@@ -60,7 +60,7 @@ pub enum Step {
 /// other leader can have acted on it.
 pub async fn next_step(gateway: &dyn Gateway, payment: &Payment, just_reported: bool) -> Step {
     match payment.stage {
-        Stage::Creating => create(gateway, payment).await,
+        Stage::Creating => create(gateway, payment, None).await,
         Stage::Confirming if just_reported => confirm(gateway, payment).await,
         Stage::Confirming => confirm_if_unconfirmed(gateway, payment).await,
         // The buyer has not even seen the bank's question.
@@ -75,8 +75,13 @@ pub async fn next_step(gateway: &dyn Gateway, payment: &Payment, just_reported: 
     }
 }
 
-async fn create(gateway: &dyn Gateway, payment: &Payment) -> Step {
-    match gateway.create(&idempotency_key(payment, "create"), &charge(payment)).await {
+pub(super) async fn create(gateway: &dyn Gateway, payment: &Payment, goods: Option<&Goods>) -> Step {
+    let key = idempotency_key(payment, "create");
+    let created = match goods {
+        Some(goods) => gateway.create_for(&key, &charge(payment), goods).await,
+        None => gateway.create(&key, &charge(payment)).await,
+    };
+    match created {
         Ok(intent) => Step::Report(report(payment, Outcome::Created { intent_id: intent.id })),
         Err(GatewayError::Refused { code }) => {
             Step::Report(report(payment, Outcome::Refused { code: refusal_code(payment, code) }))

@@ -20,7 +20,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use livedrop_domain::payments::{self, Command, Event as PaymentEvent, GatewayMode, Payment, Stage};
-use livedrop_domain::{Event, OrderId, Rejection, Reply, Request, Timestamp};
+use livedrop_domain::{Event, OrderId, Rejection, Reply, Request, Timestamp, View, names, orders};
 use livedrop_store::{EventGroup, EventReceiver, Reader};
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{Semaphore, SemaphorePermit, watch};
@@ -28,10 +28,10 @@ use tokio::task::{Id, JoinSet, yield_now};
 use tokio::time::{Instant, sleep_until};
 use tokio_util::sync::CancellationToken;
 
-use super::Gateways;
-use super::metrics;
+use super::gateway::{Gateway, Goods};
 use super::queue::{PaymentQueue, Retry, WorkKind};
 use super::steps::{self, Step};
+use super::{Gateways, card, metrics};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::backoff::Backoff;
 use livedrop_consensus::clock::sleep_until_due;
@@ -295,9 +295,9 @@ impl PaymentWorker {
             if payment.gateway == payments::Gateway::Stripe && self.has_test_key_in_live_shop() {
                 return Some(Retry { kind, delay: TEST_KEY_RETRY, backoff: pause });
             }
-            let step = match super::card::is_due(&payment) {
-                true => super::card::create(&*self.backend, &*gateway, &payment).await,
-                false => steps::next_step(&*gateway, &payment, just_reported).await,
+            let step = match payment.stage {
+                Stage::Creating => self.create(&*gateway, &payment).await,
+                _ => steps::next_step(&*gateway, &payment, just_reported).await,
             };
             self.note_found(&payment, !matches!(step, Step::NotFound(_)));
             let wait = self.after_direct_step(&payment, &step).await;
@@ -332,6 +332,24 @@ impl PaymentWorker {
                 return Some(Retry { kind, delay: time, backoff: pause });
             }
             pause.reset();
+        }
+    }
+
+    /// Creates a payment at the gateway, with a note of what it is for.
+    async fn create(&self, gateway: &dyn Gateway, payment: &Payment) -> Step {
+        let read = |view: &dyn View| {
+            let Some(order) = orders::get(view, payment.order_id)? else { return Ok(None) };
+            let product = names::product(view, &order)?;
+            Ok(Some(Goods { drop_id: order.drop_id, product, sku: order.sku, quantity: order.quantity }))
+        };
+        let goods = match payment.gateway {
+            payments::Gateway::Sandbox => None,
+            // Another task stops the node when the state cannot be read.
+            payments::Gateway::Stripe => read_state(&*self.backend, read).ok().and_then(|seen| seen.value),
+        };
+        match card::is_due(payment) {
+            true => card::create(&*self.backend, gateway, payment, goods.as_ref()).await,
+            false => steps::create(gateway, payment, goods.as_ref()).await,
         }
     }
 

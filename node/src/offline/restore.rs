@@ -209,7 +209,12 @@ fn print_next_steps(manifest: &Manifest, to: &mut impl Write) -> std::io::Result
     writeln!(to, "Restore the other members from the same file, with this binary and the same cluster.members.")?;
     writeln!(to, "Then start them all. Drops whose start is still ahead then open on time; the others stay paused,")?;
     writeln!(to, "because their units may have been sold after the backup. Before they are resumed, run")?;
-    writeln!(to, "  livedropctl payments audit{since}")
+    writeln!(to, "  livedropctl payments audit{since}")?;
+    writeln!(to, "All changes since {} are undone. Repeat these first:", manifest.taken_at)?;
+    writeln!(to, "  - payouts that were recorded, or those creators are paid twice")?;
+    writeln!(to, "  - takedowns, disabled or closed accounts, and changed roles")?;
+    writeln!(to, "  - revoked API keys and sessions, and changed passwords")?;
+    writeln!(to, "Ask creators to record their shipments again, or those orders are shipped twice.")
 }
 
 #[cfg(test)]

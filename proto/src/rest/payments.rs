@@ -140,6 +140,12 @@ pub struct GatewayCharge {
     pub refunded: Money,
     #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub finding: ChargeFinding,
+    /// The drop that it names, `drp_…`. Absent if it names none, as charges of releases up to 0.3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub drop_id: Option<String>,
+    /// What it says was bought, as in `2 × Heron Tee (L)`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub items: Option<String>,
 }
 
 impl GatewayCharge {
@@ -151,7 +157,7 @@ impl GatewayCharge {
         refunded: Money,
         finding: ChargeFinding,
     ) -> Self {
-        GatewayCharge { intent_id, created_at, order_id, charged, refunded, finding }
+        GatewayCharge { intent_id, created_at, order_id, charged, refunded, finding, drop_id: None, items: None }
     }
 }
 

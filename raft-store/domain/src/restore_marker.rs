@@ -44,6 +44,11 @@ pub fn get(view: &dyn View) -> Result<Option<RestoreMarker>, FatalError> {
     transaction::read_row(view, &marker_key(), "the restore marker")
 }
 
+/// Whether the last restore has paused a drop, and nobody has changed it since. Reads nothing unless it is paused.
+pub fn has_paused(view: &dyn View, drop: &drops::Drop) -> Result<bool, FatalError> {
+    Ok(drop.phase == drops::Phase::Paused && get(view)?.is_some_and(|marker| marker.to == drop.version))
+}
+
 /// Deletes the members of the old cluster and writes the marker. Returns the number of deleted members.
 pub fn reset_membership(view: &dyn View, writes: &mut WriteBuffer, marker: RestoreMarker) -> Result<usize, FatalError> {
     // The rows of members, invitations and the id allocator are adjacent.
@@ -168,5 +173,21 @@ mod tests {
             (RestoreMarker { from: 500, to: 10_500 }, event_log::Retention { entries: 2_000, ms: 1 });
         assert_eq!(marker.extend_retention(retention, 10_600).entries, 12_000);
         assert_eq!(marker.extend_retention(retention, 12_500), retention);
+    }
+
+    #[test]
+    fn a_pause_by_a_restore_is_told_from_one_by_the_creator() {
+        let mut machine = Machine::with_drop(5);
+        machine.activate_latest_version();
+        let is_by_restore = |machine: &Machine| {
+            let drop = drops::get(&machine.view, change_status().drop_id).expect("in-memory reads do not fail");
+            has_paused(&machine.view, &drop.expect("it exists")).expect("in-memory reads do not fail")
+        };
+        restore(&mut machine);
+        machine.tick();
+        assert!(is_by_restore(&machine));
+        machine.run(drops::Command::Resume(change_status())).expect("it is paused");
+        machine.run(drops::Command::Pause(change_status())).expect("it is live");
+        assert!(!is_by_restore(&machine));
     }
 }

@@ -220,8 +220,10 @@ impl Audit {
             _ => "it does not match the shop's records",
         };
         let (charged, refunded) = (money::show(&charge.charged), money::show(&charge.refunded));
+        let goods = charge.items.as_ref().zip(charge.drop_id.as_ref());
+        let goods = goods.map(|(items, drop)| format!("; it was for {items} of {drop}")).unwrap_or_default();
         self.disagreements.push(format!(
-            "{}: Stripe has charged {charged} and refunded {refunded} ({}, {}), but {why}",
+            "{}: Stripe has charged {charged} and refunded {refunded} ({}, {}), but {why}{goods}",
             charge.order_id.as_deref().unwrap_or("-"),
             charge.intent_id,
             charge.created_at
@@ -406,5 +408,16 @@ mod tests {
         }
         let sums = Sums { charged: 1_000, confirmed: 400, refunded: 600, refunding: 0, open: 0 };
         assert_eq!(audit.by_currency, BTreeMap::from([("EUR".to_owned(), sums)]));
+    }
+
+    #[test]
+    fn a_charge_without_an_order_says_what_it_was_for() {
+        let (at, order) = ("2027-01-01T00:00:00.000Z".to_owned(), Some("ord_1".to_owned()));
+        let mut charge = GatewayCharge::new("pi_1".into(), at, order, money(500), money(0), ChargeFinding::NoOrder);
+        charge.drop_id = Some("drp_1".into());
+        charge.items = Some("1 × Vase".into());
+        let mut audit = Audit::default();
+        audit.add_charge(charge);
+        assert!(audit.disagreements[0].ends_with("no such order; it was for 1 × Vase of drp_1"), "{audit:?}");
     }
 }

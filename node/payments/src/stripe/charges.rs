@@ -8,7 +8,7 @@ use super::amounts::Scale;
 use super::client::ApiResponse;
 use super::rate_limit::Endpoint;
 use super::types::{self, List, PaymentIntent};
-use super::{Stripe, parse};
+use super::{Stripe, goods, parse};
 use crate::audit::{ChargePage, ListedCharge};
 use crate::gateway::GatewayError;
 
@@ -60,6 +60,8 @@ fn to_charge(Listed { intent, created, latest_charge }: Listed) -> Result<Listed
     Ok(ListedCharge {
         created_at: Timestamp(created.saturating_mul(1_000)),
         order_id: parse::order_id(&intent),
+        drop_id: goods::drop_id(&intent),
+        items: goods::items(&intent),
         charged: Money { amount: scale.to_shop(intent.amount_received.unwrap_or(intent.amount)), currency },
         refunded: scale.to_shop(latest_charge["amount_refunded"].as_u64().unwrap_or(0)),
         intent_id: intent.id,
@@ -99,6 +101,8 @@ mod tests {
             intent_id: "pi_3".to_owned(),
             created_at: Timestamp(9_000),
             order_id: Some(order),
+            drop_id: None,
+            items: None,
             charged: Money { amount: 5_000, currency: "ISK".parse().unwrap() },
             refunded: 1_000,
         };

@@ -9,6 +9,7 @@ pub mod amounts;
 mod cards;
 mod charges;
 mod client;
+mod goods;
 mod parse;
 mod rate_limit;
 pub mod setup;
@@ -27,7 +28,7 @@ use serde::de::DeserializeOwned;
 use super::audit::ChargePage;
 use super::connect::AccountGateway;
 use super::gateway::{
-    ChangedIntent, Charge, Dispute, Gateway, GatewayError, Intent, IntentState, Refund, RefundRequest,
+    ChangedIntent, Charge, Dispute, Gateway, GatewayError, Goods, Intent, IntentState, Refund, RefundRequest,
 };
 use amounts::Scale;
 use client::{ApiResponse, HttpClient};
@@ -108,7 +109,7 @@ impl Stripe {
         Ok(Stripe { client: HttpClient::new(&settings)?, return_url: settings.return_url })
     }
 
-    async fn create(&self, key: &str, charge: &Charge) -> Result<Intent, GatewayError> {
+    async fn create_intent(&self, key: &str, charge: &Charge, goods: Option<&Goods>) -> Result<Intent, GatewayError> {
         let amount =
             Scale::of(charge.amount.currency).to_stripe(charge.amount.amount).ok_or_else(parse::indivisible_amount)?;
         let fee = charge.application_fee.filter(|fee| *fee > 0);
@@ -122,9 +123,14 @@ impl Stripe {
             ("payment_method_types[]", "card".to_owned()),
             ("metadata[order_id]", charge.order_id.to_string()),
         ]);
-        match self.client.post(Endpoint::Create, "/v1/payment_intents", key, &Vec::from_iter(form)).await? {
+        let form =
+            Vec::from_iter(form.chain(goods.into_iter().flat_map(|goods| goods::metadata(charge.order_id, goods))));
+        // A key belongs to its parameters, and during an upgrade an older leader sends the same attempt without the goods.
+        // A second payment does no harm: only the one that is recorded is confirmed.
+        let key = if goods.is_some() { format!("{key}:goods") } else { key.to_owned() };
+        match self.client.post(Endpoint::Create, "/v1/payment_intents", &key, &form).await? {
             ApiResponse::Success(body) => parse::parse_intent(&body, None, Some(charge)),
-            ApiResponse::Error(error) => Err(parse::to_gateway_error(&error)),
+            ApiResponse::Error(error) => Err(parse::to_charge_error(&error)),
         }
     }
 
@@ -149,7 +155,7 @@ impl Stripe {
             None => self.retrieve_for(id, charge).await.map_err(parse::as_unknown)?,
         };
         match seen.state {
-            IntentState::NotConfirmed => Err(parse::to_gateway_error(&error)),
+            IntentState::NotConfirmed => Err(parse::to_charge_error(&error)),
             _ => Ok(seen),
         }
     }
@@ -291,7 +297,16 @@ impl Gateway for Stripe {
     }
 
     fn create<'a>(&'a self, key: &'a str, charge: &'a Charge) -> BoxFuture<'a, Result<Intent, GatewayError>> {
-        Box::pin(self.create(key, charge))
+        Box::pin(self.create_intent(key, charge, None))
+    }
+
+    fn create_for<'a>(
+        &'a self,
+        key: &'a str,
+        charge: &'a Charge,
+        goods: &'a Goods,
+    ) -> BoxFuture<'a, Result<Intent, GatewayError>> {
+        Box::pin(self.create_intent(key, charge, Some(goods)))
     }
 
     fn confirm<'a>(

@@ -218,6 +218,15 @@ pub(super) fn to_gateway_error(error: &ErrorBody) -> GatewayError {
     GatewayError::Refused { code: code.unwrap_or_else(|| "refused".to_owned()) }
 }
 
+/// Converts the error response to a request that creates or confirms a payment. If a leader with other settings has used
+/// its key, the payment goes on under the next one.
+pub(super) fn to_charge_error(error: &ErrorBody) -> GatewayError {
+    match error.kind.as_deref() {
+        Some("idempotency_error") => GatewayError::KeySpent("the key was used with other parameters".to_owned()),
+        _ => to_gateway_error(error),
+    }
+}
+
 /// Converts the error response to a request that names a payment, and nothing else that could be missing.
 pub(super) fn to_payment_error(error: &ErrorBody) -> GatewayError {
     let is_missing = error.status == 404 || error.code.as_deref() == Some("resource_missing");
@@ -266,7 +275,7 @@ pub(super) fn to_refund(seen: Refund, scale: Scale) -> gateway::Refund {
     gateway::Refund { id: seen.id, number, attempt, amount: scale.to_shop(seen.amount), created_at, state }
 }
 
-fn metadata_text<'a>(metadata: Option<&'a Metadata>, name: &str) -> Option<&'a str> {
+pub(super) fn metadata_text<'a>(metadata: Option<&'a Metadata>, name: &str) -> Option<&'a str> {
     metadata?.get(name)?.as_str()
 }
 

@@ -78,7 +78,7 @@ async fn a_key_belongs_to_its_parameters_and_its_endpoint() {
     let (gateway, stripe) = both().await;
     let id = create(&stripe, &charge("pm_card_visa")).await;
     let other = charge("pm_card_mastercard");
-    assert_eq!(stripe.create("create", &other).await, Err(refused("idempotency_key_reused")));
+    assert!(matches!(stripe.create("create", &other).await, Err(GatewayError::KeySpent(_))));
     assert_eq!(stripe.refund("create", &id, &ask(1, 1)).await, Err(refused("idempotency_key_reused")));
     assert!(gateway.ledger().movements.is_empty());
 }
@@ -405,4 +405,21 @@ async fn forged_and_old_webhooks_are_refused() {
     assert_eq!(events, [Err(SignatureError::Forged), Err(SignatureError::Forged)]);
     let (_, events) = receive_with(DeliveryBehavior::OldTimestamp).await;
     assert_eq!(events, [Err(SignatureError::Stale), Err(SignatureError::Stale)]);
+}
+
+#[tokio::test]
+async fn a_payment_names_its_goods_and_is_charged_once_across_an_upgrade() {
+    let (gateway, stripe) = both().await;
+    let card = charge("pm_card_visa");
+    let drop_id = livedrop_domain::DropId::from_u128(3);
+    let goods = gateway::Goods { drop_id, product: "Red\u{1b} vase".to_owned(), sku: "L".to_owned(), quantity: 2 };
+    // An older leader has lost the response, and may lead again.
+    let lost = create(&stripe, &card).await;
+    let id = stripe.create_for("create", &card, &goods).await.unwrap().id;
+    assert_eq!(stripe.create_for("create", &card, &goods).await.unwrap().id, id);
+    assert_eq!(create(&stripe, &card).await, lost);
+    assert_eq!(stripe.confirm("confirm", &id, &card).await.unwrap().state, IntentState::Succeeded);
+    assert_eq!(gateway.ledger().total(MovementKind::Charge), 4_999);
+    let listed = stripe.charges(Timestamp(0), None, 10).await.unwrap().charges.remove(0);
+    assert_eq!((listed.drop_id, listed.items.as_deref()), (Some(drop_id), Some("2 × Red vase (L)")));
 }

@@ -80,6 +80,7 @@ state-live = Läuft
 state-entries-open = Teilnahme offen
 state-entries-closed = Teilnahme beendet
 state-paused = Pausiert
+state-paused-by-restore = Der Shop wurde aus einer Sicherung wiederhergestellt, deshalb können die letzten Bestellungen fehlen. Frag den Betreiber des Shops, welche Stücke seitdem verkauft wurden, bevor du fortsetzt.
 state-sold-out = Ausverkauft
 state-ended = Beendet
 state-cancelled = Abgesagt

@@ -79,6 +79,7 @@ state-live = Live
 state-entries-open = Entries open
 state-entries-closed = Entries closed
 state-paused = Paused
+state-paused-by-restore = The shop was restored from a backup, so recent orders may be missing. Before you resume, ask the shop's operator which units were sold since.
 state-sold-out = Sold out
 state-ended = Ended
 state-cancelled = Cancelled

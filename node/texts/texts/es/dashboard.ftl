@@ -80,6 +80,7 @@ state-live = A la venta
 state-entries-open = Participación abierta
 state-entries-closed = Participación cerrada
 state-paused = En pausa
+state-paused-by-restore = La tienda se ha restaurado desde una copia de seguridad, así que pueden faltar pedidos recientes. Antes de reanudar, pregunta al operador de la tienda qué unidades se han vendido desde entonces.
 state-sold-out = Agotado
 state-ended = Terminado
 state-cancelled = Cancelado

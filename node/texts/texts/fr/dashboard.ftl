@@ -80,6 +80,7 @@ state-live = En vente
 state-entries-open = Participations ouvertes
 state-entries-closed = Participations closes
 state-paused = En pause
+state-paused-by-restore = La boutique a été restaurée à partir d'une sauvegarde : des commandes récentes peuvent manquer. Avant de reprendre, demandez à l'exploitant quels exemplaires ont été vendus depuis.
 state-sold-out = Épuisé
 state-ended = Terminé
 state-cancelled = Annulé

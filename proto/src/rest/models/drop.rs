@@ -208,6 +208,11 @@ pub struct Drop {
     /// The creator's Stripe account that buyers pay, for the `stripeAccount` option of Stripe.js; absent if they pay the
     /// shop's.
     pub stripe_account: Option<String>,
+    /// Whether the shop was restored from a backup, which has paused it: units may have been sold since the backup.
+    /// Absent once the drop is resumed or changed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub paused_by_restore: bool,
     // Keep this field last: cached responses replace the end of the JSON.
     /// Whether an operator has taken it down, or its product or its creator. Only they and the creator can read it then.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

@@ -182,6 +182,11 @@ impl Gateway {
         self.inner.change(|state| state.intents.fail_refund(refund_id))
     }
 
+    /// The metadata of the charged payment of an order.
+    pub fn metadata(&self, order_id: &str) -> Result<std::collections::BTreeMap<String, String>> {
+        self.inner.state().intents.metadata(order_id)
+    }
+
     /// Makes the buyer of an order dispute its charge. Fails when it was not charged, or was refunded in part.
     pub fn open_dispute(&self, order_id: &str) -> Result<()> {
         self.inner.change(|state| state.intents.open_dispute(order_id))

@@ -196,6 +196,11 @@ impl PaymentIntents {
         self.of_order(order_id).map(|intent| intent.status).collect()
     }
 
+    /// The metadata of the charged payment of an order.
+    pub fn metadata(&self, order_id: &str) -> Result<BTreeMap<String, String>> {
+        Ok(self.charged(order_id)?.metadata.clone())
+    }
+
     fn find(&self, account: Account, id: &str) -> Option<&PaymentIntent> {
         self.all.get(id).filter(|intent| intent.account.as_deref() == account)
     }

@@ -53,6 +53,8 @@ struct DropDetails {
     /// Also absent until the first person enters.
     draw: Option<Draw>,
     checks: Option<DropChecks>,
+    /// Follows from the drop's version. A command that changes the drop ends it.
+    paused_by_restore: bool,
 }
 
 /// Read a drop with its stock.
@@ -167,7 +169,9 @@ fn load_details(view: &dyn View, drop: Drop) -> Result<DropDetails, FatalError> 
     let product = product.ok_or_else(|| FatalError::new("reading a drop", format!("{} has no product", drop.id)))?;
     // Most drops have no draw, and need no lookup.
     let draw = if drop.draw.is_some() { draws::get(view, drop.id)? } else { None };
-    Ok(DropDetails { stock: drops::stock(view, drop.id)?, checks: checks::load(view, &drop)?, drop, product, draw })
+    let paused_by_restore = livedrop_domain::restore_marker::has_paused(view, &drop)?;
+    let stock = drops::stock(view, drop.id)?;
+    Ok(DropDetails { stock, checks: checks::load(view, &drop)?, drop, product, draw, paused_by_restore })
 }
 
 async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Problem> {
@@ -194,7 +198,7 @@ impl DropDetails {
     }
 
     fn shape_at(&self, server_time: String) -> models::Drop {
-        let DropDetails { drop, stock, product, draw, checks } = self;
+        let DropDetails { drop, stock, product, draw, checks, paused_by_restore } = self;
         let terms = drop.terms.as_deref();
         let response = models::Drop::builder()
             .id(drop.id.to_string())
@@ -225,6 +229,7 @@ impl DropDetails {
             .maybe_early_drop_id(drop.early_drop_id.map(|id| id.to_string()))
             .maybe_moved_units(drop.moved_units)
             .maybe_access(terms.and_then(terms::access_shape))
+            .paused_by_restore(*paused_by_restore)
             .taken_down(drop.takedown.is_some())
             .server_time(server_time)
             .build();

@@ -143,14 +143,17 @@ fn gateway_charge(
     account: Option<&str>,
     charge: &ListedCharge,
 ) -> Result<api::GatewayCharge, FatalError> {
-    Ok(api::GatewayCharge::new(
+    let mut shape = api::GatewayCharge::new(
         charge.intent_id.clone(),
         format::time(charge.created_at),
         charge.order_id.map(|id| id.to_string()),
         format::money(charge.charged),
         format::money(Money { amount: charge.refunded, ..charge.charged }),
         audit::compare(view, account, charge)?,
-    ))
+    );
+    shape.drop_id = charge.drop_id.map(|id| id.to_string());
+    shape.items.clone_from(&charge.items);
+    Ok(shape)
 }
 
 fn payment_line(view: &dyn View, payment: &Payment, order: &Order) -> Result<(OrderId, api::PaymentLine), FatalError> {

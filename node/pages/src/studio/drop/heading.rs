@@ -21,6 +21,7 @@ pub struct Heading {
     state: DropState,
     /// Whether the creator's Stripe account may be why it is paused.
     may_be_suspended: bool,
+    is_paused_by_restore: bool,
     primary: Link,
     others: Vec<Link>,
     /// Changes when state or actions do.
@@ -64,6 +65,7 @@ impl Heading {
             name: drop_name(drop),
             state: DropState::of(&view),
             may_be_suspended: drop.stripe_account.is_some() && drop.status == DropStatus::Paused && !drop.taken_down,
+            is_paused_by_restore: drop.paused_by_restore,
             primary: primary.link(&drop.id),
             others: others.map(|action| action.link(&drop.id)).collect(),
             version: format!("{}-{}", view.class(), primary as u8),

@@ -60,10 +60,7 @@ async fn retry_after_pauses_calls() {
 async fn a_rejection_has_a_normalized_code() {
     for (body, code) in [
         (json!({"error": {"type": "invalid_request_error", "code": "amount_too_small"}}), "amount_too_small"),
-        (
-            json!({"error": {"type": "idempotency_error", "message": "Keys for idempotent requests…"}}),
-            "idempotency_error",
-        ),
+        (json!({"error": {"type": "invalid_request_error", "message": "Invalid currency"}}), "invalid_request_error"),
         (json!({"error": {"code": "a".repeat(100)}}), &"a".repeat(64)),
         (json!({"error": {"code": ""}}), "refused"),
         (json!("what?"), "refused"),

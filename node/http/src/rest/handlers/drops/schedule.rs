@@ -120,7 +120,7 @@ pub(super) async fn schedule(
     };
     let ((drop, stock), index) = idempotency.propose(state, context, creator_id, command).await?;
     let checks = read_state(&*state.backend, |view| checks::load(view, &drop))?.value;
-    let details = DropDetails { drop, stock, product, draw: None, checks };
+    let details = DropDetails { drop, stock, product, draw: None, checks, paused_by_restore: false };
     let response = ApiResponse::json(StatusCode::CREATED, &details.shape(state.now())).at(index);
     let response = response.with(header::ETAG, details.etag());
     Ok(response.with_text(header::LOCATION, format!("/v1/drops/{}", details.drop.id)))

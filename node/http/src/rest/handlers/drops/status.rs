@@ -182,7 +182,9 @@ async fn drop_response(
         None => None,
     };
     let checks = read_state(&*state.backend, |view| super::checks::load(view, &drop))?.value;
-    let details = DropDetails { drop, stock, product, draw, checks };
+    let paused_by_restore =
+        read_state(&*state.backend, |view| livedrop_domain::restore_marker::has_paused(view, &drop))?.value;
+    let details = DropDetails { drop, stock, product, draw, checks, paused_by_restore };
     Ok(ApiResponse::ok(&details.shape(state.now())).at(at).with(header::ETAG, details.etag()))
 }
 
