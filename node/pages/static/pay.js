@@ -128,7 +128,12 @@
     const elements = createElements(data);
     // Link would need its own hosts in the content security policy, and also takes other methods than cards.
     const wallets = { link: "never", applePay: "never", googlePay: "never" };
-    elements.create("payment", { wallets }).mount("#card-field");
+    const card = elements.create("payment", { wallets });
+    card.on("loaderror", () => {
+      part("pay").hidden = true;
+      say(part("card-message").dataset.unloaded ?? "");
+    });
+    card.mount("#card-field");
     part("pay").hidden = false;
     createCardToken = async () => {
       const { error } = await elements.submit();
@@ -193,6 +198,8 @@
     wallets.on("shippingratechange", (/** @type {StripeObject} */ event) => event.resolve(prices()));
     wallets.on("confirm", async (/** @type {StripeObject} */ event) => {
       const confirmed = shown;
+      // Asking for a token closes the wallet, and `paymentFailed` throws from then on.
+      let isWalletOpen = true;
       try {
         const { error } = await elements.submit();
         if (error) throw error;
@@ -203,10 +210,11 @@
           const isServed = field("country")?.value === country && amountOf() === confirmed;
           if (!isServed || !(await checkAddress())) return event.paymentFailed({ reason: "invalid_shipping_address" });
         }
+        isWalletOpen = false;
         pay(await createToken(elements, { payment_method_data: { billing_details: { email: data.email } } }));
       } catch (error) {
-        event.paymentFailed({ reason: "fail" });
         say(/** @type {Error} */ (error).message);
+        if (isWalletOpen) event.paymentFailed({ reason: "fail" });
       }
     });
     wallets.mount("#wallet-buttons");

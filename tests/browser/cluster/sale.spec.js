@@ -128,3 +128,25 @@ test("a wallet supplies address and payment", async ({ newVisitor }) => {
   await expect(paidOrder(page)).toContainText("Montréal QC H3Z 2Y7");
   await expect(page.locator("#item")).toContainText("€44.40");
 });
+
+test("a wallet's card that Stripe refuses is explained", async ({ newVisitor }) => {
+  const page = await newVisitor();
+  await page.addInitScript(() => {
+    const address = { line1: "7 rue Peel", city: "Montréal", state: "QC", postal_code: "H3Z 2Y7", country: "CA" };
+    window.testWallet = { number: "1234", name: "Luc Roy", address };
+  });
+  await checkOut(page);
+  await page.getByRole("button", { name: "Buy with wallet" }).click();
+  await page.getByRole("button", { name: "Confirm 4440 in the wallet" }).click();
+  await expect(page.locator("#card-message")).toHaveText("Your card number is incorrect.");
+});
+
+test("a card field that cannot load says so", async ({ newVisitor }) => {
+  const page = await newVisitor();
+  await page.addInitScript(() => {
+    window.testLoadError = true;
+  });
+  await checkOut(page);
+  await expect(page.locator("#card-message")).toContainText("The card field did not load");
+  await expect(page.locator("#pay")).toBeHidden();
+});

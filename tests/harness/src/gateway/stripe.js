@@ -12,6 +12,8 @@
 
   // The card number that was typed when `submit` was called, by its elements.
   const submitted = new WeakMap();
+  // The elements whose wallet was answered since it was confirmed. That is possible once, by a token or by a failure.
+  const answered = new WeakSet();
 
   const checkAmount = (amount) => {
     if (!Number.isInteger(amount) || amount <= 0) throw misuse("The amount must be a positive number of the smallest unit.");
@@ -39,7 +41,12 @@
         confirm.remove();
         state.walletNumber = wallet.number;
         const person = { name: wallet.name, address: wallet.address };
-        const paymentFailed = ({ reason }) => place.append(`The wallet shows ${reason}.`);
+        answered.delete(state.own);
+        const paymentFailed = ({ reason }) => {
+          if (answered.has(state.own)) throw misuse("paymentFailed() came after the wallet was answered.");
+          answered.add(state.own);
+          place.append(`The wallet shows ${reason}.`);
+        };
         handlers.confirm({ expressPaymentType: "google_pay", billingDetails: person, shippingAddress: options.shippingAddressRequired ? person : undefined, paymentFailed });
       });
       place.append(confirm);
@@ -71,8 +78,12 @@
         port1.onmessage = ({ data }) => resolve(data.trim());
         field.contentWindow.postMessage("typed", origin, [port2]);
       }));
+      const handlers = {};
       return {
+        on(name, handler) { handlers[name] = handler; },
         mount(place) {
+          // A test sets this for a key that Stripe refuses.
+          if (window.testLoadError) return void setTimeout(() => handlers.loaderror?.({ elementType: type, error: { type: "invalid_request_error" } }));
           const found = typeof place === "string" ? document.querySelector(place) : place;
           if (!found) throw misuse(`${place} applies to no DOM elements that are currently on the page.`);
           found.replaceChildren(field);
@@ -97,6 +108,7 @@
         return {};
       },
     };
+    state.own = own;
     return own;
   };
 
@@ -109,6 +121,7 @@
         const number = submitted.get(own);
         sessionStorage.setItem("testTokenParams", JSON.stringify(params));
         if (!number) throw misuse("elements.submit() must be called before stripe.createConfirmationToken().");
+        answered.add(own);
         const body = new URLSearchParams({ "card[number]": number, return_url: params.return_url ?? "" });
         const answer = await fetch(`${origin}/v1/confirmation_tokens`, { method: "POST", headers, body });
         const shown = await answer.json();
@@ -117,13 +130,13 @@
       handleNextAction({ clientSecret }) {
         const bank = frame(`/v3/authenticate?client_secret=${encodeURIComponent(clientSecret)}`, "Your bank", "position: fixed; inset: 0; z-index: 9; width: 100%; height: 100%; background: #fff");
         return new Promise((resolve) => {
-          const answered = ({ source, data }) => {
+          const onAnswer = ({ source, data }) => {
             if (source !== bank.contentWindow) return;
-            window.removeEventListener("message", answered);
+            window.removeEventListener("message", onAnswer);
             bank.remove();
             resolve(data);
           };
-          window.addEventListener("message", answered);
+          window.addEventListener("message", onAnswer);
           document.body.append(bank);
         });
       },
