@@ -75,7 +75,7 @@ async fn the_gateway_changes_node_by_node_and_a_node_without_the_settings_charge
         wait_sandbox(&shop, 1, &drop_id, "another node still has Stripe", false).await?;
         restart_with(cluster, 2, "").await?;
         wait::until("node 2 to report its setting", STATE_TIMEOUT, async || {
-            let log = std::fs::read_to_string(cluster.log_path(2))?;
+            let log = cluster.log_text(2)?;
             let since_stripe = log.rsplit("use the same payment gateway").next().unwrap_or_default();
             ensure!(since_stripe.contains("this node charges no new payments"), "it has not");
             Ok(())
@@ -119,6 +119,16 @@ async fn refunds_in_the_dashboard_are_recorded_by_polling_and_by_webhook() {
         .await?;
         wait_refunded(&shop, &order, "refunded", amount).await?;
         ensure!(gateway.ledger().sums().values().all(|sum| sum.refunded == amount), "{:?}", gateway.ledger());
+
+        cluster.wait_state_version(5, STATE_TIMEOUT).await?;
+        gateway.return_refund_of_closed_card(&gateway.refunds_of(&order)[1])?;
+        wait::until("the shop to give the refund up", STATE_TIMEOUT, async || {
+            let seen = shop.order_status(&order, 0).await?;
+            ensure!(seen["status"] == "refunding" && seen["undeliverable_refund"]["amount"] == amount - 100, "{seen}");
+            Ok(())
+        })
+        .await?;
+        ensure!(gateway.refunds_done() == 1, "it is not sent again");
         Ok(())
     };
     Cluster::with(options, run).await.unwrap();

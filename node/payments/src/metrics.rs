@@ -61,6 +61,7 @@ pub fn count_report(command: &Command) {
         | Command::Cancel(_)
         | Command::CancelHold(_)
         | Command::ItemizedRefund(_)
+        | Command::RecordOutsideRefund(_)
         | Command::Refund(_) => return,
     };
     metrics::counter!("livedrop_payment_results_total", "result" => result).increment(1);

@@ -67,7 +67,7 @@ pub async fn next_step(gateway: &dyn Gateway, payment: &Payment, just_reported: 
         Stage::RequiresAction if just_reported => Step::Retry,
         Stage::RequiresAction | Stage::Unknown => poll(gateway, payment).await,
         Stage::Cancelling | Stage::Abandoned => cancel(gateway, payment).await,
-        Stage::Charged => match payment.open_refunds().next() {
+        Stage::Charged => match payment.due_refunds().next() {
             Some(refund) => issue_refund(gateway, payment, refund).await,
             None => Step::Done,
         },
@@ -312,7 +312,7 @@ pub async fn refund_updates(gateway: &dyn Gateway, payment: &Payment) -> Result<
         Some(report_refund(payment, refund, RefundOutcome::Failed { code: code.clone() }))
     });
     // The worker polls a pending refund on a creator's account only every few hours.
-    let done = payment.open_refunds().filter(|_| payment.account().is_some()).find_map(|refund| {
+    let done = payment.due_refunds().filter(|_| payment.account().is_some()).find_map(|refund| {
         let seen = find_counterpart(&listed, payment, refund).filter(|seen| seen.state == RefundState::Done)?;
         Some(report_done_refund(payment, refund, seen))
     });
@@ -324,7 +324,7 @@ pub async fn refund_updates(gateway: &dyn Gateway, payment: &Payment) -> Result<
 /// from which it was restored.
 fn report_external_refunds(listed: &[gateway::Refund], payment: &Payment) -> Option<Command> {
     let is_awaited = |seen: &gateway::Refund| {
-        payment.open_refunds().any(|refund| find_counterpart(listed, payment, refund) == Some(seen))
+        payment.due_refunds().any(|refund| find_counterpart(listed, payment, refund) == Some(seen))
     };
     let external = listed.iter().rev().filter(|seen| is_live(seen) && !is_known(seen, payment) && !is_awaited(seen));
     let refunds: Vec<_> = external
@@ -429,7 +429,7 @@ fn report_done_refund(payment: &Payment, refund: &Refund, seen: &gateway::Refund
 }
 
 /// The gateway will never complete it under this key. The refund is still owed, so it is retried under the next key,
-/// with growing delays: the cause may be fixed at the gateway.
+/// with growing delays, unless the state machine finds that the card cannot receive it.
 fn report_failed_refund(payment: &Payment, refund: &Refund, code: String) -> Step {
     let attempt = refund.attempt;
     tracing::warn!(
@@ -437,7 +437,7 @@ fn report_failed_refund(payment: &Payment, refund: &Refund, code: String) -> Ste
         number = refund.number,
         attempt,
         code,
-        "a refund failed and will be retried"
+        "a refund failed, and is retried unless the card cannot receive it"
     );
     let rest = Duration::from_secs(1 << attempt.min(12)).min(REFUND_RETRY_MAX);
     Step::ReportAndWait(report_refund(payment, refund, RefundOutcome::Failed { code }), rest)
@@ -487,7 +487,7 @@ fn after_error(payment: &Payment, call: &str, error: &GatewayError) -> Step {
 /// Ends a payment that has moved no money, or its refund. That is certain, while one that the gateway does not know may
 /// have been charged.
 fn end_test_payment(payment: &Payment) -> Step {
-    Step::Report(match payment.open_refunds().next() {
+    Step::Report(match payment.due_refunds().next() {
         Some(refund) => report_refund(payment, refund, RefundOutcome::Done { refund_id: "test_mode".to_owned() }),
         None => report(payment, Outcome::Canceled),
     })

@@ -418,7 +418,7 @@ impl PaymentWorker {
 pub fn waits_since(payment: &Payment) -> Option<Timestamp> {
     match payment.stage {
         Stage::Charged if payment.dispute == Some(payments::Dispute::Open) => None,
-        Stage::Charged => payment.open_refunds().map(|refund| refund.requested_at).min(),
+        Stage::Charged => payment.due_refunds().map(|refund| refund.requested_at).min(),
         _ => Some(payment.started_at),
     }
 }

@@ -37,6 +37,12 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
         if payment.card_check == Some(CardCheck::NoFingerprint) {
             json.raw(r#","card_unchecked":true"#);
         }
+        if payment.undeliverable() > 0 {
+            json.raw(r#","undeliverable_refund":"#).money(Money { amount: payment.undeliverable(), ..payment.amount });
+        }
+        if payment.refunds.iter().any(Refund::is_paid_outside) {
+            json.raw(r#","refunded_outside":true"#);
+        }
     }
     if let Some(units) = order.refunded_units {
         json.raw(r#","refunded_units":"#).value(&units);

@@ -41,6 +41,15 @@ pub struct NewRefund {
     pub expected_refundable: Option<u64>,
 }
 
+/// Money that was returned to the buyer without the gateway.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct OutsideRefund {
+    /// The order's `undeliverable_refund`, in minor units. If that has changed, nothing is recorded.
+    pub amount: u64,
+}
+
 /// What a refund would be.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
 #[non_exhaustive]

@@ -62,6 +62,8 @@ pub struct Sale {
     pub totals: SalesTotals,
     /// Refunds that were requested and are not completed.
     pub pending_refunds: Money,
+    /// The part of `pending_refunds` that the card could not receive, and that has to be paid in another way.
+    pub undeliverable_refund: Option<Money>,
     /// What has no completed or pending refund yet.
     pub refundable: Money,
     /// The part of `refundable` that is shipping cost.

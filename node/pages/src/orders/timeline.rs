@@ -66,6 +66,14 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
             let charge = if may_be_charged(order) { t("order-charge-checked") } else { t("order-not-charged") };
             steps.push(step("wrong", title, charge));
         }
+        Refunding if order.undeliverable_refund.is_some() => {
+            steps.extend(payment("done", t("order-paid")));
+            steps.push(step("now", t("order-refund"), ""));
+        }
+        Refunded if order.refunded_outside.is_some() => {
+            steps.extend(payment("done", t("order-paid")));
+            steps.push(step("done", t("order-refunded"), ""));
+        }
         Refunding => {
             steps.extend(payment("done", t("order-paid")));
             steps.push(step("now", t("order-refund"), t("order-refund-processed")));

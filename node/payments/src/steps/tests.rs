@@ -134,6 +134,7 @@ fn payment_with_refund(attempt: u32) -> Payment {
         was_returned: None,
         manual_amount: None,
         shipping: None,
+        undeliverable: None,
     };
     Payment { refunds: vec![refund], ..payment(Stage::Charged) }
 }

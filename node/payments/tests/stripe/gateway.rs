@@ -271,7 +271,7 @@ async fn a_refund_that_fails_later_can_be_retried() {
     let done = stripe.refund("refund-1", &id, &ask(1, 4_999)).await.unwrap();
     gateway.fail_refund(&done.id).unwrap();
     let listed = stripe.refunds(&id, card.amount).await.unwrap();
-    assert_eq!(listed[0].state, RefundState::Failed { code: "lost_or_stolen_card".to_owned() });
+    assert_eq!(listed[0].state, RefundState::Failed { code: "unknown".to_owned() });
     let ask = RefundRequest { attempt: 2, ..ask(1, 4_999) };
     assert_eq!(stripe.refund("refund-2", &id, &ask).await.unwrap().state, RefundState::Done);
     let seen =

@@ -126,3 +126,29 @@ async fn the_form_of_the_last_release_still_refunds_but_restocks_nothing_that_wa
     shop.finish_payments().await;
     assert_eq!((refunds(&shop).await, available(&shop, "drp_mug").await), (vec![4_900, 10_290], json!(97)));
 }
+
+#[tokio::test]
+async fn a_refund_that_the_card_cannot_receive_is_explained_and_recorded_when_it_was_paid() {
+    use livedrop_domain::payments::{RefundOutcome, ReportRefund};
+
+    let (shop, mut mira) = shop_that_ships(5).await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
+    shop.verify_email("mira").await;
+    let page = review(&mut mira, "what=all").await;
+    submit(&mut mira, &page, ACTION, &[]).await;
+    shop.finish_payments().await;
+    let order_id = shop.with_ids("ord_1").parse().unwrap();
+    let result = RefundOutcome::Failed { code: "expired_or_canceled_card".to_owned() };
+    shop.backend().execute(ReportRefund { order_id, number: 1, attempt: 1, result });
+    shop.expect_mail(&["A refund failed", "53.90"]).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    assert_page(&ada.get("/orders/ord_1").await, 200, &["Your card could not receive the refund."]);
+
+    let page = mira.get("/studio/orders/ord_1").await;
+    assert_page(&page, 200, &["Refund failed", "could not receive a refund of €53.90"]);
+    for _ in 0..2 {
+        let recorded = submit(&mut mira, &page, "/studio/orders/ord_1/outside-refund", &[]).await;
+        assert_eq!(recorded.location(), "/studio/orders/ord_1");
+    }
+    assert_page(&ada.get("/orders/ord_1").await, 200, &["Refunded", "paying it in another way"]);
+}

@@ -238,6 +238,9 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         Event::Payments(livedrop_domain::payments::Event::AccountProblem { creator_id }) => {
             return Some((Kind::PaymentAccount, *creator_id, None));
         }
+        Event::Payments(livedrop_domain::payments::Event::RefundUndeliverable { order_id, creator_id }) => {
+            return Some((Kind::PaymentAccount, *creator_id, Some(*order_id)));
+        }
         Event::Waitlist(waitlist::Event::Offered { account_id, order_id, .. }) => {
             return Some((Kind::WaitlistOffer, *account_id, Some(*order_id)));
         }

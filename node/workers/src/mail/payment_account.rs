@@ -1,10 +1,12 @@
-//! The mail to a creator whose account at the gateway needs attention.
+//! The mail to a creator whose account at the gateway, or one of whose refunds, needs attention.
 
 use livedrop_domain::connect::{self, Status};
-use livedrop_domain::{AccountId, FatalError, View, payments};
-use livedrop_texts::t;
+use livedrop_domain::{AccountId, FatalError, Money, OrderId, View, payments};
+use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_texts::{t, text};
 
 use super::content::MailContent;
+use crate::wording::money;
 
 /// Describes the problem that the account has now; `None` if it was solved before the mail is sent.
 pub(super) fn content(view: &dyn View, creator: AccountId) -> Result<Option<MailContent>, FatalError> {
@@ -23,6 +25,21 @@ pub(super) fn content(view: &dyn View, creator: AccountId) -> Result<Option<Mail
         subject: t(subject).to_owned(),
         paragraphs: paragraphs.map(|id| t(id).to_owned()).into(),
         button: Some((t("connect-open"), "/studio/payments".to_owned())),
+        reason: t("connect-mail-reason").to_owned(),
+        ..MailContent::default()
+    }))
+}
+
+/// Describes a refund that has to be paid in another way; `None` if that was done before the mail is sent.
+pub(super) fn failed_refund(view: &dyn View, order_id: OrderId) -> Result<Option<MailContent>, FatalError> {
+    let Some(payment) = payments::get(view, order_id)?.filter(|it| it.undeliverable() > 0) else { return Ok(None) };
+    let owed = livedrop_schema::format::money(Money { amount: payment.undeliverable(), ..payment.amount });
+    Ok(Some(MailContent {
+        subject: text("sales-refund-mail-subject")
+            .with("reference", order_reference(&order_id.to_string()))
+            .to_string(),
+        paragraphs: vec![text("sales-refund-undeliverable").with("amount", money(&owed)).to_string()],
+        button: Some((t("sales-refund-mail-open"), format!("/studio/orders/{order_id}"))),
         reason: t("connect-mail-reason").to_owned(),
         ..MailContent::default()
     }))

@@ -44,6 +44,11 @@ pub struct Order {
     /// `true` if the drop is protected and the gateway has no fingerprint for the card, so that the limit per card was
     /// not checked. Absent otherwise, and wherever `payment` is.
     pub card_unchecked: Option<bool>,
+    /// Refunds that the card could not receive, and that have to be paid in another way. Absent if there are none, and
+    /// wherever `payment` is.
+    pub undeliverable_refund: Option<Money>,
+    /// `true` if a refund was recorded as paid in another way. Absent otherwise, and wherever `payment` is.
+    pub refunded_outside: Option<bool>,
     /// Units that were refunded while others were kept.
     pub refunded_units: Option<u32>,
     /// When a withdrawal notice was received. Absent if there is none, or if the buyer revoked it.

@@ -140,6 +140,17 @@ operations! {
         202: "The refund was started. The response is the changed order.",
     }
 
+    /// Record that a refund which the card could not receive was paid in another way.
+    ///
+    /// Only for the creator of the drop and for operators. It moves no money, and completes the refund.
+    RecordOutsideRefund(id: "`ord_…`") {
+        PUT "/v1/orders/{id}/outside_refund",
+        tag: "orders",
+        body: refunds::OutsideRefund,
+        response: models::Order,
+        200: "The changed order.",
+    }
+
     /// Find the orders with a reference.
     ///
     /// Paid orders are found, and those whose payment is stuck. Others are in the list of their buyer.

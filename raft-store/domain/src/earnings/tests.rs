@@ -49,7 +49,7 @@ fn report_refund(machine: &mut Machine, order: u128, is_done: bool) {
     let refund = machine.payment(order).refunds.pop().expect("one was requested");
     let result = match is_done {
         true => RefundOutcome::Done { refund_id: "re_1".into() },
-        false => RefundOutcome::Failed { code: "expired_or_canceled_card".into() },
+        false => RefundOutcome::Failed { code: "merchant_request".into() },
     };
     let (order_id, number, attempt) = (OrderId::from_u128(order), refund.number, refund.attempt);
     machine.run(payments::ReportRefund { order_id, number, attempt, result }).expect("the attempt is current");

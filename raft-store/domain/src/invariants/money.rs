@@ -191,6 +191,7 @@ mod tests {
             was_returned: None,
             manual_amount: None,
             shipping: None,
+            undeliverable: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));
     }

@@ -106,7 +106,7 @@ mod tests {
             let mut machine = paid();
             machine.run(external(&machine, CHARGE, is_done)).expect("it is current");
             assert_eq!(machine.order(1).status, if is_done { Status::Refunded } else { Status::Refunding });
-            let result = RefundOutcome::Failed { code: "expired_or_canceled_card".into() };
+            let result = RefundOutcome::Failed { code: "merchant_request".into() };
             let failed = ReportRefund { order_id: ORDER, number: 1, attempt: 1, result };
             machine.run(Command::ReportRefund(failed)).expect("the attempt is current");
             let refund = machine.payment(1).refunds.remove(0);

@@ -40,6 +40,9 @@ pub enum Command {
     /// Since state version 4.
     #[n(11)]
     ItemizedRefund(#[n(0)] ItemizedRefund),
+    /// Since state version 5.
+    #[n(12)]
+    RecordOutsideRefund(#[n(0)] RecordOutsideRefund),
 }
 
 /// How an order is paid.
@@ -262,6 +265,19 @@ pub enum RefundOutcome {
     },
 }
 
+/// Records that the refunds which the card could not receive were paid in another way.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct RecordOutsideRefund {
+    #[n(0)]
+    pub order_id: OrderId,
+    /// The creator of the drop; absent for an operator.
+    #[n(1)]
+    pub creator_id: Option<AccountId>,
+    /// Their sum, in minor units.
+    #[n(2)]
+    pub amount: u64,
+}
+
 /// Reports the state of a dispute.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct ReportDispute {
@@ -351,6 +367,9 @@ replies! {
     ReportExternalRefunds(ReportExternalRefunds) -> (Order, Box<Payment>) {
         Reply::Changed(order, payment) => (order, payment),
     }
+    RecordOutsideRefund(RecordOutsideRefund) -> (Order, Box<Payment>) {
+        Reply::Changed(order, payment) => (order, payment),
+    }
     ReportGateway(ReportGateway) -> GatewayMode { Reply::Gateway(mode) => mode }
 }
 
@@ -430,6 +449,14 @@ pub enum Event {
     #[n(1)]
     AccountProblem {
         #[n(0)]
+        creator_id: AccountId,
+    },
+    /// A refund has to be paid in another way. Since state version 5.
+    #[n(2)]
+    RefundUndeliverable {
+        #[n(0)]
+        order_id: OrderId,
+        #[n(1)]
         creator_id: AccountId,
     },
 }

@@ -44,6 +44,7 @@ mod report;
 mod shop_gateway;
 mod table;
 mod types;
+mod undeliverable;
 
 pub(crate) use cancel::cancel_unpaid;
 pub(crate) use cancel_drop_orders::cancel_drop_order;
@@ -55,8 +56,8 @@ pub use history::{FailedRefund, PaymentHistory, StripeModes, history};
 pub use itemized_refund::{RefundQuote, quote_refund, refundable_shipping};
 pub use messages::{
     Cancel, CancelHold, Command, Event, ExternalRefund, ItemizedRefund, Outcome, Pay, PayAmount, PaymentTerms,
-    PlaceAndPay, RefundItems, RefundOutcome, Rejection, Reply, Report, ReportDispute, ReportExternalRefunds,
-    ReportGateway, ReportRefund, RequestRefund,
+    PlaceAndPay, RecordOutsideRefund, RefundItems, RefundOutcome, Rejection, Reply, Report, ReportDispute,
+    ReportExternalRefunds, ReportGateway, ReportRefund, RequestRefund,
 };
 pub(crate) use pay::confirm_free;
 pub use purchase::Purchase;
@@ -82,6 +83,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::Refund(command) => refund::refund(tx, entry, command),
         Command::ItemizedRefund(command) => itemized_refund::refund(tx, entry, command),
         Command::ReportRefund(command) => refund::report_refund(tx, entry, command),
+        Command::RecordOutsideRefund(command) => undeliverable::record(tx, entry, command),
         Command::ReportDispute(command) => dispute::report_dispute(tx, entry, command),
         Command::ReportExternalRefunds(command) => external_refund::report_external_refunds(tx, entry, command),
         Command::ReportGateway(command) => shop_gateway::report_gateway(tx, entry, command),

@@ -2,6 +2,7 @@
 
 use super::{
     Event, Payment, REFUNDS_MAX, Refund, RefundOutcome, Rejection, Reply, ReportRefund, RequestRefund, history, table,
+    undeliverable,
 };
 use crate::error::ensure;
 use crate::orders::{Order, Status, UnitsAfterRefund};
@@ -113,6 +114,7 @@ pub(super) fn next_refund(entry: &Entry, payment: &Payment, amount: u64) -> Refu
         was_returned: None,
         manual_amount: None,
         shipping: None,
+        undeliverable: None,
     }
 }
 
@@ -134,10 +136,10 @@ pub(super) fn complete_refund(
 }
 
 /// Records a result of the gateway for a refund. When the whole charge is refunded, the order is, too. A completed
-/// refund that fails later is retried.
+/// refund that fails later is retried, unless the card cannot receive it.
 ///
 /// Rejects, in this order: `NotFound`, `Stale`. Emits `Refunded` at the end, `PartiallyRefunded` once for each refund
-/// before it, and `Due` for a retry.
+/// before it, and `Due` for a retry or `RefundUndeliverable` instead.
 pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -> Result<Reply, ApplyError> {
     let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
     let before = table::get(tx, order.id)?.ok_or(Rejection::NotFound)?;
@@ -146,11 +148,12 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
     let refund = refund.ok_or(Rejection::NotFound)?;
     ensure(refund.attempt == command.attempt, Rejection::Stale { attempt: refund.attempt })?;
     // No rejections from here on.
+    let gives_up = undeliverable::is_final(refund, &command.result) && Feature::UndeliverableRefunds.is_active(tx)?;
     if refund.done_at.is_some() {
         // Refunds of free orders are not known to the gateway.
         let was_returned = matches!(command.result, RefundOutcome::Failed { .. }) && refund.refund_id.is_some();
         let (order, payment) = match was_returned && Feature::RefundRetries.is_active(tx)? {
-            true => retry_refund(tx, entry, order, before, command.number)?,
+            true => reopen_refund(tx, entry, order, before, command.number, gives_up)?,
             false => (order, before),
         };
         return Ok(Reply::Changed(order, payment.into()));
@@ -165,6 +168,9 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
         }
         // With the same idempotency key the gateway would return the same result.
         RefundOutcome::Failed { .. } => (refund.refund_id, refund.attempt) = (None, refund.attempt + 1),
+    }
+    if gives_up {
+        undeliverable::give_up(tx, &order, refund)?;
     }
     let done = refund.done_at.map(|_| refund.clone());
     let mut order = order;
@@ -189,13 +195,14 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
     Ok(Reply::Changed(order, payment.into()))
 }
 
-/// Retries a refund that was completed and failed later.
-fn retry_refund(
+/// Makes a refund owed again that was completed and failed later.
+fn reopen_refund(
     tx: &mut Tx,
     entry: &Entry,
     order: Order,
     before: Payment,
     number: u32,
+    gives_up: bool,
 ) -> Result<(Order, Payment), FatalError> {
     let (mut payment, was_counted) = (before.clone(), before.cancel_reason.is_none());
     if order.status == Status::Refunded && was_counted && before.refunds.iter().any(|refund| refund.restock) {
@@ -207,9 +214,14 @@ fn retry_refund(
         (refund.refund_id, refund.done_at, refund.was_returned) = (None, None, Some(true));
         refund.attempt += 1;
         amount += refund.amount;
+        if gives_up {
+            undeliverable::give_up(tx, &order, refund)?;
+        }
     }
     let order = orders::revert_refund(tx, entry, order, amount, was_counted)?;
-    tx.emit(Event::Due { order_id: order.id });
+    if payment.needs_gateway() {
+        tx.emit(Event::Due { order_id: order.id });
+    }
     Ok((order, table::put(tx, entry, payment, Some(&before))))
 }
 
@@ -537,7 +549,7 @@ mod tests {
     }
 
     fn failed() -> RefundOutcome {
-        RefundOutcome::Failed { code: "expired_or_canceled_card".into() }
+        RefundOutcome::Failed { code: "merchant_request".into() }
     }
 
     #[test]

@@ -18,6 +18,8 @@ pub const FREE_METHOD: &str = "free";
 pub const REFUNDS_MAX: usize = 100;
 /// Stands for the gateway's id of a refund when the buyer's bank has returned the money.
 pub(super) const BY_BANK: &str = "dispute";
+/// Stands for the gateway's id of a refund that was paid in another way.
+pub(super) const OUTSIDE: &str = "outside";
 
 /// Enums for optional fields. In those, a derived decoder would turn an unknown number into `None`; this one fails.
 macro_rules! numbered {
@@ -233,9 +235,22 @@ pub struct Refund {
     /// The part that was requested as shipping cost. Since state version 4.
     #[n(10)]
     pub shipping: Option<u64>,
+    /// Whether the card could not receive it, so that it is not sent again. Since state version 5.
+    #[n(11)]
+    pub undeliverable: Option<bool>,
 }
 
 impl Refund {
+    /// Whether it is still owed, and has to be paid in another way.
+    pub fn is_undeliverable(&self) -> bool {
+        self.undeliverable == Some(true) && self.done_at.is_none()
+    }
+
+    /// Whether the seller or an operator has recorded that it was paid in another way.
+    pub fn is_paid_outside(&self) -> bool {
+        self.refund_id.as_deref() == Some(OUTSIDE)
+    }
+
     /// The part that is shipping cost. A lost dispute can have reduced the amount since it was requested.
     pub fn shipping_part(&self) -> u64 {
         self.shipping.unwrap_or_default().min(self.amount)
@@ -268,6 +283,16 @@ impl Payment {
         self.refunds.iter().filter(|refund| refund.done_at.is_none())
     }
 
+    /// The open refunds that the gateway is asked for.
+    pub fn due_refunds(&self) -> impl Iterator<Item = &Refund> {
+        self.open_refunds().filter(|refund| !refund.is_undeliverable())
+    }
+
+    /// The sum of the refunds that have to be paid in another way, in minor units.
+    pub fn undeliverable(&self) -> u64 {
+        self.refunds.iter().filter(|refund| refund.is_undeliverable()).map(|refund| refund.amount).sum()
+    }
+
     /// Whether a dispute is open or lost. No more refunds can be requested then, since the gateway may refuse them.
     pub fn is_disputed(&self) -> bool {
         matches!(self.dispute, Some(Dispute::Open | Dispute::Lost))
@@ -275,6 +300,6 @@ impl Payment {
 
     /// Whether a call of the gateway is required.
     pub fn needs_gateway(&self) -> bool {
-        !matches!(self.stage, Stage::Charged | Stage::Closed | Stage::Declined) || self.open_refunds().next().is_some()
+        !matches!(self.stage, Stage::Charged | Stage::Closed | Stage::Declined) || self.due_refunds().next().is_some()
     }
 }

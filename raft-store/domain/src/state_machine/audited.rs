@@ -348,6 +348,10 @@ fn payment_event(
             let actor = it.creator_id.map_or_else(|| operator_actor(operator), Actor::Account);
             Some(event(actor, Action::OrderCancelled, it.order_id, ""))
         }
+        RecordOutsideRefund(it) => {
+            let actor = it.creator_id.map_or_else(|| operator_actor(operator), Actor::Account);
+            Some(event(actor, Action::OrderRefunded, it.order_id, format!("amount={} paid_outside=true", it.amount)))
+        }
         ItemizedRefund(it) => {
             let what = match it.items {
                 payments::RefundItems { amount: Some(amount), .. } => format!("amount={amount}"),

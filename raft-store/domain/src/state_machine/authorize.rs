@@ -110,6 +110,7 @@ fn payment_actor(command: &payments::Command) -> Option<AccountId> {
         CancelHold(it) => it.creator_id,
         Refund(it) => Some(it.requested_by),
         ItemizedRefund(it) => it.creator_id,
+        RecordOutsideRefund(it) => it.creator_id,
         Report(_) | ReportRefund(_) | ReportDispute(_) | ReportExternalRefunds(_) | ReportGateway(_) => None,
     }
 }

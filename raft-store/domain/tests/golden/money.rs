@@ -209,6 +209,7 @@ pub fn refunded_payment() -> Payment {
         was_returned: None,
         manual_amount: None,
         shipping: None,
+        undeliverable: None,
     };
     let left = Refund {
         number: 2,
@@ -222,6 +223,7 @@ pub fn refunded_payment() -> Payment {
         was_returned: None,
         manual_amount: None,
         shipping: None,
+        undeliverable: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);
     Payment { stage: Stage::Charged, attempt: 2, intent_id, refunds, ..payment() }

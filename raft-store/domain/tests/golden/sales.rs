@@ -24,6 +24,7 @@ pub fn commands() -> Vec<Command> {
         CorrectAddress { creator_id, order_id, country, replaces: Some(address.clone()), address }.into(),
         ItemizedRefund { order_id, creator_id: Some(CREATOR), items, restock: true, expected_refundable: Some(4) }
             .into(),
+        payments::RecordOutsideRefund { order_id, creator_id: Some(CREATOR), amount: 3 }.into(),
     ]
 }
 
@@ -46,7 +47,8 @@ pub fn rejections() -> Vec<Rejection> {
 pub fn events() -> Vec<Event> {
     let order = OrderSummary { order_id: ORDER, drop_id: DropId::from_u128(1), buyer_id: BUYER, quantity: 2 };
     let events = [orders::Event::ShipmentCorrected, orders::Event::ShipmentUndone, orders::Event::AddressCorrected];
-    events.map(|event| event(order.clone()).into()).into()
+    let undeliverable = payments::Event::RefundUndeliverable { order_id: ORDER, creator_id: CREATOR };
+    events.into_iter().map(|event| event(order.clone()).into()).chain([undeliverable.into()]).collect()
 }
 
 /// A shop with a corrected shipment, whose buyer was renamed and has more orders than one entry marks as changed.
@@ -83,4 +85,6 @@ fn rows_of_sales_keep_their_keys_and_bytes() {
     check("corrections.txt", vec![("corrections", Vec::from(kinds.map(|kind| Correction { at: NOW, kind })))]);
     let refund = Refund { shipping: Some(490), ..money::refunded_payment().refunds.remove(0) };
     check("refunds-of-shipping.txt", vec![("refund", refund)]);
+    let refund = Refund { undeliverable: Some(true), ..money::refunded_payment().refunds.remove(1) };
+    check("undeliverable-refunds.txt", vec![("refund", refund)]);
 }

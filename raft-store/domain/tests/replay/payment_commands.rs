@@ -28,6 +28,9 @@ pub fn command() -> BoxedStrategy<Command> {
         50 => (order_id(), attempt(), outcome())
             .prop_map(|(order_id, attempt, result)| Command::Report(Report { order_id, attempt, result })),
         9 => refund(),
+        3 => (order_id(), option::of(creator())).prop_map(|(order_id, creator_id)| {
+            Command::RecordOutsideRefund(livedrop_domain::payments::RecordOutsideRefund { order_id, creator_id, amount: 0 })
+        }),
         10 => (order_id(), 1..4_u32, attempt(), refund_outcome()).prop_map(|(order_id, number, attempt, result)| {
             Command::ReportRefund(ReportRefund { order_id, number, attempt, result })
         }),
@@ -104,5 +107,6 @@ fn refund_outcome() -> impl Strategy<Value = RefundOutcome> {
     prop_oneof![
         4 => (1..3_u8).prop_map(|n| RefundOutcome::Done { refund_id: format!("re_{n}") }),
         1 => Just(RefundOutcome::Failed { code: "unknown".into() }),
+        1 => Just(RefundOutcome::Failed { code: "expired_or_canceled_card".into() }),
     ]
 }

@@ -74,6 +74,10 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
                 report.attempt = refund.map_or(LATEST_ATTEMPT, |refund| refund.attempt);
             }
         }
+        Command::RecordOutsideRefund(record) => {
+            resolve_order(replica, &mut record.order_id, |_, payment| payment.is_some_and(|it| it.undeliverable() > 0));
+            record.amount = payment(replica, record.order_id).map_or(0, |payment| payment.undeliverable());
+        }
         Command::ReportDispute(report) => {
             let charged = |_: &Order, payment: Option<&Payment>| payment.is_some_and(|it| it.stage == Stage::Charged);
             resolve_order(replica, &mut report.order_id, charged);

@@ -179,7 +179,12 @@ impl Gateway {
 
     /// Makes the buyer's bank return a completed refund. Fails if there is none.
     pub fn fail_refund(&self, refund_id: &str) -> Result<()> {
-        self.inner.change(|state| state.intents.fail_refund(refund_id))
+        self.inner.change(|state| state.intents.fail_refund(refund_id, "unknown"))
+    }
+
+    /// Like [`fail_refund`](Self::fail_refund), because the card's account is closed.
+    pub fn return_refund_of_closed_card(&self, refund_id: &str) -> Result<()> {
+        self.inner.change(|state| state.intents.fail_refund(refund_id, "expired_or_canceled_card"))
     }
 
     /// The metadata of the charged payment of an order.

@@ -98,6 +98,11 @@ async fn disputes_and_late_refunds_appear_on_the_order() {
     gateway.refunds.lock().unwrap().push(failed);
     send_event(&node, "refund.failed", json!({"id": "re_1", "metadata": {"order_id": id}})).await;
     assert_eq!(order().await["status"], json!("refunding"), "the buyer has nothing yet");
+    assert_eq!(order().await["undeliverable_refund"]["amount"], json!(4_999));
+
+    let record = node.call("PUT", &format!("/v1/orders/{id}/outside_refund")).json(json!({"amount": 4_999}));
+    let recorded = record.token(&creator).send().await.expect(200).json();
+    assert_eq!((&recorded["status"], &recorded["refunded_outside"]), (&json!("refunded"), &json!(true)));
 }
 
 #[tokio::test]

@@ -6,6 +6,7 @@ pub mod drop_picker;
 mod export;
 pub mod list;
 pub mod order;
+mod outside_refund;
 pub mod query;
 pub mod recent;
 mod refund;
@@ -25,6 +26,7 @@ pub fn routes() -> Routes {
         .route("/studio/orders/{id}", get(show::show))
         .route("/studio/orders/{id}/address", get(address::show).post(address::save))
         .route("/studio/orders/{id}/cancel", post(cancel::submit))
+        .route("/studio/orders/{id}/outside-refund", post(outside_refund::submit))
         .route("/studio/orders/{id}/refund", get(refund::show).post(refund::submit))
         .route("/studio/orders/{id}/refund/review", get(refund::review))
         .route("/studio/drops/{id}/buyers.csv", get(export::of_drop))

@@ -83,6 +83,11 @@ impl SellerOrder {
         self.sale.status == OrderStatus::Confirmed && !self.is_disputed()
     }
 
+    /// What the seller has to return in another way. During a dispute that is left to the buyer's bank.
+    pub fn refund_to_pay(&self) -> Option<&Money> {
+        self.sale.undeliverable_refund.as_ref().filter(|_| self.sale.dispute != Some(Dispute::Open))
+    }
+
     pub fn can_ship(&self) -> bool {
         self.sale.status == OrderStatus::Confirmed && (self.is_to_ship() || self.is_shipped())
     }

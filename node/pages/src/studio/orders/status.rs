@@ -35,6 +35,7 @@ fn payment(sale: &Sale) -> Badge {
     let has_refund = sale.totals.refunds > 0 || sale.pending_refunds.amount > 0;
     match (sale.status, sale.dispute) {
         (_, Some(Dispute::Open)) => Badge::new("sales-status-disputed", "bad"),
+        _ if sale.undeliverable_refund.is_some() => Badge::new("sales-status-refund-failed", "bad"),
         (_, Some(Dispute::Lost)) => Badge::new("sales-status-dispute-lost", "bad"),
         (OrderStatus::Confirmed, _) if has_refund => Badge::new("sales-status-partly-refunded", ""),
         (OrderStatus::Confirmed, _) if sale.amount.amount == 0 => Badge::new("sales-status-free", ""),

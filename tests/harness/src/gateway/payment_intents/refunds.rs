@@ -23,7 +23,8 @@ pub(super) enum RefundStatus {
     /// It waits until the account has the money.
     Pending,
     Succeeded,
-    Failed,
+    /// With Stripe's `failure_reason`.
+    Failed(&'static str),
 }
 
 impl PaymentIntents {
@@ -62,11 +63,11 @@ impl PaymentIntents {
     }
 
     /// The buyer's bank returns a completed refund.
-    pub fn fail_refund(&mut self, id: &str) -> Result<Vec<Event>> {
+    pub fn fail_refund(&mut self, id: &str, reason: &'static str) -> Result<Vec<Event>> {
         let found = self.select_refunds(|_, refund| refund.id == id && refund.status == RefundStatus::Succeeded).pop();
         let (intent_id, index) = found.with_context(|| format!("there is no {id} that was done"))?;
         let refund = &mut self.get_mut(&intent_id).refunds[index];
-        refund.status = RefundStatus::Failed;
+        refund.status = RefundStatus::Failed(reason);
         let amount = refund.amount;
         self.record(&intent_id, MovementKind::RefundFailed, amount);
         Ok(vec![self.all[&intent_id].refund_updated(index)])
@@ -136,7 +137,11 @@ impl PaymentIntents {
 impl PaymentIntent {
     /// The sum of the refunds that are done or pending.
     pub(super) fn amount_refunded(&self) -> u64 {
-        self.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed).map(|refund| refund.amount).sum()
+        self.refunds
+            .iter()
+            .filter(|refund| !matches!(refund.status, RefundStatus::Failed(_)))
+            .map(|refund| refund.amount)
+            .sum()
     }
 
     /// The amount of a new refund, which is all that is left unless it is given.
@@ -176,7 +181,7 @@ impl Refund {
         let (status, reason) = match self.status {
             RefundStatus::Pending => ("pending", None),
             RefundStatus::Succeeded => ("succeeded", None),
-            RefundStatus::Failed => ("failed", Some("lost_or_stolen_card")),
+            RefundStatus::Failed(reason) => ("failed", Some(reason)),
         };
         json!({
             "id": self.id, "object": "refund", "amount": self.amount, "currency": intent.currency,

@@ -13,7 +13,7 @@ use livedrop_schema::format;
 use livedrop_texts::text;
 
 use super::order_response;
-use crate::rest::body::{self, Params};
+use crate::rest::body::{self, Json, Params};
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::{propose_idempotent_as, required_key};
 use crate::rest::middleware::identity::Manager;
@@ -76,6 +76,24 @@ pub async fn create(
     let refund = ItemizedRefund { order_id, creator_id, items, restock, expected_refundable };
     let ((order, payment), commit) = propose_idempotent_as(&state, &context, operator, idempotency, refund).await?;
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
+}
+
+/// Record that a refund which the card could not receive was paid in another way.
+pub async fn record_outside(
+    State(state): State<AppState>,
+    manager: Manager,
+    Path(id): Path<String>,
+    context: Context,
+    Json(body): Json<api::OutsideRefund>,
+) -> Result<ApiResponse<models::Order>, Problem> {
+    let (creator_id, operator) = match manager {
+        Manager::Creator(id) => (Some(id), None),
+        Manager::Operator(by) => (None, Some(by)),
+    };
+    let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
+    let record = payments::RecordOutsideRefund { order_id, creator_id, amount: body.amount };
+    let ((order, payment), index) = state.propose_as(&context.request_id, operator, record).await?;
+    Ok(order_response(StatusCode::OK, &order, Some(&payment)).at(index))
 }
 
 /// Only a request that names nothing refunds everything; one that names no units and no shipping is a mistake.

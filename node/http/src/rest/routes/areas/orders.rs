@@ -88,6 +88,12 @@ pub fn register(routes: &mut Registry) {
         .header(Header::idempotency_key())
         .rejects(&[&IDEMPOTENCY_KEY_REQUIRED, &BAD_REQUEST, &NOT_FOUND, &INVALID_REQUEST, &IDEMPOTENCY_KEY_REUSED])
         .rejects_with(409, "`wrong_status`, also if `expected_refundable` is out of date; `too_many_refunds`");
+    routes
+        .add::<op::RecordOutsideRefund, _>(orders::refunds::record_outside)
+        .scope(Right::Sell)
+        .needs(Feature::UndeliverableRefunds)
+        .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
+        .rejects_with(409, "`wrong_status`: `amount` is not the order's `undeliverable_refund`, or a dispute is open");
     routes.add::<op::ListOwnOrders, _>(orders::read::mine).scope(Right::Read);
     routes.add::<op::ReadOrderNames, _>(orders::names::read).scope(Right::Read).rejects(&[&INVALID_REQUEST]);
     routes
