@@ -12,6 +12,13 @@ use livedrop_proto::rest;
 
 /// The largest amount in Stripe's units, for cards. A card network may take less; Stripe then declines the payment.
 const AMOUNT_MAX: u64 = 999_999_999_999;
+/// The currencies that Stripe charges. Accounts in some countries have fewer.
+const CURRENCIES: &str = "\
+    AED AFN ALL AMD ANG AOA ARS AUD AWG AZN BAM BBD BDT BHD BIF BMD BND BOB BRL BSD BWP BYN BZD CAD CDF CHF CLP CNY \
+    COP CRC CVE CZK DJF DKK DOP DZD EGP ETB EUR FJD FKP GBP GEL GHS GIP GMD GNF GTQ GYD HKD HNL HTG HUF IDR ILS INR \
+    ISK JMD JOD JPY KES KGS KHR KMF KRW KWD KYD KZT LAK LBP LKR LRD LSL MAD MDL MGA MKD MMK MNT MOP MUR MVR MWK MXN \
+    MYR MZN NAD NGN NIO NOK NPR NZD OMR PAB PEN PGK PHP PKR PLN PYG QAR RON RSD RUB RWF SAR SBD SCR SEK SGD SHP SLE \
+    SOS SRD STD SZL THB TJS TND TOP TRY TTD TWD TZS UAH UGX USD UYU UZS VND VUV WST XAF XCD XCG XOF XPF YER ZAR ZMW";
 
 /// The ratio of Stripe's unit to ours.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -71,8 +78,7 @@ pub fn ensure_chargeable(price: Money) -> Result<(), AmountError> {
     if amount == 0 {
         return Ok(());
     }
-    // Stripe reports other unsupported currencies itself.
-    if ["IQD", "LYD", "CLF", "UYI", "UYW"].contains(&currency.as_str()) {
+    if !CURRENCIES.split(' ').any(|code| code == currency.as_str()) {
         return Err(AmountError::Currency(currency));
     }
     let most = Scale::of(currency).to_shop(AMOUNT_MAX);
@@ -112,8 +118,8 @@ pub fn for_card_field(amount: &rest::Money) -> Option<u64> {
 fn min_charge(currency: Currency) -> u64 {
     match currency.as_str() {
         "GBP" => 30,
-        "AUD" | "BRL" | "CAD" | "CHF" | "EUR" | "INR" | "JPY" | "NZD" | "SGD" | "USD" => 50,
-        "BGN" => 100,
+        "ARS" | "AUD" | "BRL" | "CAD" | "CHF" | "COP" | "EUR" | "IDR" | "ILS" | "INR" | "JPY" | "KRW" | "NZD"
+        | "PHP" | "RUB" | "SGD" | "USD" | "ZAR" => 50,
         "AED" | "MYR" | "PLN" | "RON" => 200,
         "DKK" => 250,
         "NOK" | "SEK" => 300,
@@ -187,6 +193,10 @@ mod tests {
             (10_000_000_000, "ISK", "must be at most 9999999999 ISK: Stripe does not charge more at once"),
             (150, "MGA", "must be a multiple of 1.00 MGA: Stripe does not charge smaller fractions"),
             (18_605, "KWD", "must be a multiple of 0.010 KWD: Stripe does not charge smaller fractions"),
+            (10, "KRW", "must be at least 50 KRW, or 0: Stripe does not charge less"),
+            (5_000, "BGN", "cannot be in BGN: Stripe does not support it"),
+            (5_000, "HRK", "cannot be in HRK: Stripe does not support it"),
+            (5_000, "IRR", "cannot be in IRR: Stripe does not support it"),
             (5_000, "IQD", "cannot be in IQD: Stripe does not support it"),
         ] {
             let unfit = ensure_chargeable(money(amount, currency)).expect_err(why);

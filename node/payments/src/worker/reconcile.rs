@@ -22,6 +22,17 @@ const UPGRADE_LOOKBACK_MS: u64 = 30 * DAY_MS;
 const OVERLAP_MS: u64 = 300_000;
 /// For how many days after its latest payment a creator's account is searched. Most disputes begin within 120 days.
 const ACCOUNT_DAYS: u32 = 180;
+/// After this many days without a payment, an account is searched only daily: Stripe allows reads in proportion to payments.
+const QUIET_DAYS: u32 = 3;
+
+/// Whether an account is searched now. `since` is where its last search has ended.
+fn is_search_due(last_payment_day: Option<u32>, since: Timestamp, now: Timestamp) -> bool {
+    match last_payment_day.map(|day| now.day().saturating_sub(day)) {
+        Some(days) if days <= QUIET_DAYS => true,
+        Some(days) if days <= ACCOUNT_DAYS => now.since_ms(since) >= DAY_MS,
+        _ => false,
+    }
+}
 
 impl PaymentWorker {
     /// Polls the gateway for what has happened to payments after they were charged.
@@ -55,11 +66,14 @@ impl PaymentWorker {
             self.wait_until_current().await;
             let (mut after, before) = (None, std::mem::take(&mut searched));
             while let Some(page) = self.next_accounts(&mut after) {
-                let today = self.backend.now().day();
                 for account in page {
-                    let is_recent = account.last_payment_day.is_some_and(|day| today <= day + ACCOUNT_DAYS);
-                    let Some(gateway) = self.gateways.stripe_for(&account).filter(|_| is_recent) else { continue };
-                    let (mut since, next) = (before.get(&account.id).copied().unwrap_or(first), ago(OVERLAP_MS));
+                    let Some(gateway) = self.gateways.stripe_for(&account) else { continue };
+                    let mut since = before.get(&account.id).copied().unwrap_or(first);
+                    if !is_search_due(account.last_payment_day, since, self.backend.now()) {
+                        searched.insert(account.id, since);
+                        continue;
+                    }
+                    let next = ago(OVERLAP_MS);
                     match self.reconcile_since(&*gateway, Some(&account.id), since).await {
                         Ok(()) => since = next,
                         Err(GatewayError::AccountRefused) => self.suspect(&account.id),
@@ -143,5 +157,20 @@ impl PaymentWorker {
             }
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_account_without_recent_payments_is_searched_daily_and_then_no_more() {
+        let now = Timestamp(1_795_000_000_000);
+        let is_due = |days, ago_ms| is_search_due(Some(now.day() - days), Timestamp(now.0 - ago_ms), now);
+        assert!(is_due(QUIET_DAYS, 0));
+        assert!(!is_due(QUIET_DAYS + 1, DAY_MS - 1) && is_due(QUIET_DAYS + 1, DAY_MS));
+        assert!(is_due(ACCOUNT_DAYS, FIRST_LOOKBACK_MS), "a new leader searches at once");
+        assert!(!is_due(ACCOUNT_DAYS + 1, DAY_MS) && !is_search_due(None, Timestamp(0), now));
     }
 }

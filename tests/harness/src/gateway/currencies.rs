@@ -11,3 +11,12 @@ pub(super) fn is_even(amount: u64, currency: &str) -> bool {
     };
     amount.is_multiple_of(part)
 }
+
+/// Why Stripe does not create a payment, as its error code and message. Only some currencies are modelled.
+pub(super) fn refusal(amount: u64, currency: &str) -> Option<(&'static str, &'static str)> {
+    match currency {
+        "bgn" | "hrk" | "iqd" | "irr" => Some(("parameter_invalid_string", "Invalid currency.")),
+        "eur" | "jpy" | "krw" | "usd" if amount < 50 => Some(("amount_too_small", "The amount is below the minimum.")),
+        _ => None,
+    }
+}

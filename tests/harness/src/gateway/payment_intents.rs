@@ -28,7 +28,7 @@ use serde_json::{Value, json};
 
 use super::cards::Cards;
 use super::clock;
-use super::currencies::is_even;
+use super::currencies::{self, is_even};
 use super::events::Event;
 use super::fault_plan::Fault;
 use super::ledger::{Movement, MovementKind, PaymentLedger};
@@ -96,6 +96,9 @@ impl PaymentIntents {
             return (GatewayResponse::bad_request("resource_missing", "No such PaymentMethod"), Vec::new());
         }
         let currency = currency.to_ascii_lowercase();
+        if let Some((code, message)) = currencies::refusal(amount, &currency) {
+            return (GatewayResponse::bad_request(code, message), Vec::new());
+        }
         if !is_even(amount, &currency) || !is_even(fee.unwrap_or(0), &currency) {
             return (uneven(), Vec::new());
         }
