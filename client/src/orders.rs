@@ -101,6 +101,13 @@ impl Client {
         Ok(self.execute(Call::new(op::ListPayments::new().with_query(page.clone()))).await?.body)
     }
 
+    /// One page of the payments that were made with test money, in a shop that takes real money now. A page can be empty
+    /// although more follow. `None` if the node has an older version.
+    pub async fn rehearsed_payments(&self, page: &Page) -> Result<Option<List<PaymentLine>>, Error> {
+        let call = Call::new(op::ListRehearsedPayments::new().with_query(page.clone()));
+        Ok(self.find(call).await?.map(|response| response.body))
+    }
+
     /// One page of the charges at Stripe, newest first, each compared with the shop's payments. A page can be empty
     /// although more follow. `None` if the node has no key for Stripe, or an older version.
     pub async fn gateway_charges(&self, query: &ListCharges) -> Result<Option<List<GatewayCharge>>, Error> {

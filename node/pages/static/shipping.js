@@ -10,7 +10,7 @@
     if (!all.form) continue;
     /** @type {NodeListOf<HTMLInputElement>} */
     const boxes = all.form.querySelectorAll("[name=order]:enabled");
-    // A row with a badge was withdrawn, and is only selected on its own.
+    // A row with a badge was withdrawn or a test, and is only selected on its own.
     const usual = [...boxes].filter((box) => !box.closest("tr")?.querySelector(".badge"));
     const showState = () => {
       all.checked = usual.length > 0 && usual.every((box) => box.checked);

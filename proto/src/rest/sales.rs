@@ -56,6 +56,10 @@ pub struct Sale {
     pub amount: Money,
     /// `false` for the sandbox and for Stripe's test mode.
     pub livemode: bool,
+    /// Whether it was paid with test money, and the shop takes real money now. Files of orders to ship leave it out.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub rehearsal: bool,
     /// The rate that the seller has set, as in `19`.
     pub tax_percent: Option<String>,
     /// What the order adds to the earnings, of all days together.

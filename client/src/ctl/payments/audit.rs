@@ -1,6 +1,6 @@
 //! `payments audit`: compares each payment with its order, and the charges at Stripe with the payments.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use clap::Args;
@@ -29,6 +29,8 @@ const CHARGE_PAGES_MAX: usize = 20_000;
 /// How many sandbox orders and foreign charges are named in a note. The JSON output has all.
 const NAMED_MAX: usize = 10;
 const SANDBOX: &str = "sandbox";
+/// In place of the gateway, for payments in Stripe's test mode once the shop takes real money.
+const STRIPE_TEST: &str = "stripe_test";
 const INCOMPLETE: &str = "the audit is incomplete: not all charges at Stripe were compared";
 
 #[derive(Debug, Args)]
@@ -56,7 +58,7 @@ struct Audit {
     orders: u64,
     /// Of all gateways together.
     by_currency: BTreeMap<String, Sums>,
-    /// By gateway, and then by currency. The sandbox moves no money.
+    /// By gateway, and then by currency. `sandbox` and `stripe_test` move no money.
     by_gateway: BTreeMap<String, BTreeMap<String, Sums>>,
     /// Orders whose payment does not match their status or the gateway's ledger.
     disagreements: Vec<String>,
@@ -64,6 +66,8 @@ struct Audit {
     overdue: Vec<String>,
     /// Confirmed orders that were paid in the sandbox, and are newer than an order with a real gateway.
     sandbox_orders: Vec<String>,
+    /// Orders that were paid in Stripe's test mode, if the shop takes real money now.
+    test_orders: BTreeSet<String>,
     /// Since when all charges at Stripe were compared; null if they were not.
     charges_since: Option<String>,
     /// The number of charges that were compared.
@@ -80,7 +84,8 @@ struct Audit {
 
 pub async fn run(context: &Context, args: &AuditArgs) -> Result<Exit, CommandError> {
     let since = parse_since(args.since.as_deref())?;
-    let (mut audit, mut cursor) = (Audit::default(), None);
+    let mut audit = Audit { test_orders: read_test_orders(context).await?, ..Audit::default() };
+    let mut cursor = None;
     loop {
         let page = Page { limit: Some(LIMIT_MAX), cursor, consistency: None };
         let list =
@@ -103,6 +108,21 @@ pub async fn run(context: &Context, args: &AuditArgs) -> Result<Exit, CommandErr
     }
     print_note(&format!("{} payments, {} mismatches", audit.orders, audit.disagreements.len()));
     Ok(if audit.disagreements.is_empty() { Exit::Ok } else { Exit::Failed })
+}
+
+/// Empty if the node has an older version.
+async fn read_test_orders(context: &Context) -> Result<BTreeSet<String>, CommandError> {
+    let mut orders = BTreeSet::new();
+    let mut page = Page { limit: Some(LIMIT_MAX), cursor: None, consistency: None };
+    let what = "the payments cannot be audited";
+    while let Some(list) = context.signed_in(what, async |client| client.rehearsed_payments(&page).await).await? {
+        orders.extend(list.items.into_iter().filter(|line| line.gateway != SANDBOX).map(|line| line.order_id));
+        page.cursor = list.next_cursor;
+        if page.cursor.is_none() {
+            break;
+        }
+    }
+    Ok(orders)
 }
 
 /// The time of `--since` or its default, in RFC 3339.
@@ -196,7 +216,8 @@ impl Audit {
         self.orders += 1;
         let currency = &line.amount.currency;
         self.by_currency.entry(currency.clone()).or_default().add(line);
-        self.by_gateway.entry(line.gateway.clone()).or_default().entry(currency.clone()).or_default().add(line);
+        let gateway = if self.test_orders.contains(&line.order_id) { STRIPE_TEST } else { &line.gateway };
+        self.by_gateway.entry(gateway.to_owned()).or_default().entry(currency.clone()).or_default().add(line);
         let is_sold = line.order_status == OrderStatus::Confirmed && line.charged.amount > 0;
         if line.gateway == SANDBOX && is_sold && self.has_real_payments() {
             self.sandbox_orders.push(line.order_id.clone());
@@ -419,5 +440,17 @@ mod tests {
         let mut audit = Audit::default();
         audit.add_charge(charge);
         assert!(audit.disagreements[0].ends_with("no such order; it was for 1 × Vase of drp_1"), "{audit:?}");
+    }
+
+    #[test]
+    fn test_money_of_stripe_is_listed_apart() {
+        let paid = |id: &str| PaymentLine {
+            order_id: id.into(),
+            gateway: "stripe".into(),
+            ..line(OrderStatus::Confirmed, 500, 0)
+        };
+        let mut audit = Audit { test_orders: ["ord_1".to_owned()].into(), ..Audit::default() };
+        ["ord_1", "ord_2", "ord_3"].iter().for_each(|id| audit.add(&paid(id)));
+        assert_eq!([STRIPE_TEST, "stripe"].map(|gateway| audit.by_gateway[gateway]["EUR"].charged), [500, 1_000]);
     }
 }

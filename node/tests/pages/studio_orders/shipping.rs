@@ -167,3 +167,27 @@ async fn a_table_of_shipments_is_exported_and_imported() {
     let refused = mira.submit_form(url, url, &[("table", "[7,DHL")]).await;
     assert_page(&refused, 422, &["id=\"table-error\"", "7,DHL</textarea>"]);
 }
+
+#[tokio::test]
+async fn an_order_with_test_money_is_kept_apart_once_the_shop_is_live() {
+    use livedrop_domain::members::Register;
+    use livedrop_domain::payments::{GatewayMode, ReportGateway, SettingSource};
+
+    let (shop, mut mira) = shop_that_ships(4).await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
+    let mut lists_it = async || {
+        let paths = ["/studio/shipping/slips?all=on", "/studio/shipping", "/studio/shipping/slips?slips=page"];
+        let mut found = Vec::new();
+        for path in paths {
+            let page = mira.get(path).await.text;
+            found.push((page.contains("Kim Vogel"), page.contains("Test payment")));
+        }
+        found
+    };
+    let parcels = async || shop.get("mira", "/v1/drops/drp_mug/parcels").await["items"].as_array().unwrap().len();
+    assert_eq!((lists_it().await, parcels().await), (vec![(true, false); 3], 1));
+
+    shop.backend().execute(Register { node_id: 9, incarnation: [9; 16], secret: None });
+    shop.backend().execute(ReportGateway { node_id: 9, mode: GatewayMode::StripeLive, source: SettingSource::Named });
+    assert_eq!((lists_it().await, parcels().await), (vec![(false, false), (true, true), (true, true)], 0));
+}

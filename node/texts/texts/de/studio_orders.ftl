@@ -106,6 +106,7 @@ sales-done-shipped = Als versendet markiert.
 sales-done-shipment = Sendung aktualisiert.
 sales-done-undone = Sendung entfernt.
 sales-done-address = Lieferadresse aktualisiert.
+sales-rehearsal = Diese Bestellung wurde mit Testgeld bezahlt. Erstatte sie, um sie ohne Versand abzuschließen.
 sales-refund-undeliverable = Die Karte konnte eine Erstattung von { $amount } nicht empfangen. Vereinbare mit dem Käufer einen anderen Weg, etwa eine Überweisung, und trage die Zahlung danach ein. Wenn der Shop deine Zahlungen einzieht, bitte den Betreiber, sie zu zahlen.
 sales-refund-record = Als anders gezahlt eintragen
 sales-refund-mail-subject = Eine Erstattung ist fehlgeschlagen (Bestellung { $reference })

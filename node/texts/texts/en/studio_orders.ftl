@@ -108,6 +108,7 @@ sales-done-shipped = Marked as shipped.
 sales-done-shipment = Shipment updated.
 sales-done-undone = Shipment removed.
 sales-done-address = Shipping address updated.
+sales-rehearsal = This order was paid with test money. To close it without shipping it, refund it.
 sales-refund-undeliverable = The buyer's card could not receive a refund of { $amount }. Agree on another way with the buyer, such as a bank transfer, and record it once it is paid. If the shop collects your payments, ask its operator to pay it.
 sales-refund-record = Record as paid another way
 sales-refund-mail-subject = A refund failed (order { $reference })

@@ -114,6 +114,7 @@ sales-done-shipped = Marcado como enviado.
 sales-done-shipment = Envío actualizado.
 sales-done-undone = Envío eliminado.
 sales-done-address = Dirección de envío actualizada.
+sales-rehearsal = Este pedido se pagó con dinero de prueba. Para cerrarlo sin enviarlo, reembólsalo.
 sales-refund-undeliverable = La tarjeta no ha podido recibir un reembolso de { $amount }. Acuerda otra forma con el comprador, como una transferencia, y regístralo cuando esté pagado. Si la tienda cobra tus pagos, pide a su operador que lo pague.
 sales-refund-record = Registrar como pagado de otra forma
 sales-refund-mail-subject = Un reembolso ha fallado (pedido { $reference })

@@ -116,6 +116,7 @@ sales-done-shipped = Marquée comme expédiée.
 sales-done-shipment = Expédition mise à jour.
 sales-done-undone = Expédition supprimée.
 sales-done-address = Adresse de livraison mise à jour.
+sales-rehearsal = Cette commande a été payée avec de l'argent de test. Pour la clore sans l'expédier, remboursez-la.
 sales-refund-undeliverable = La carte n'a pas pu recevoir un remboursement de { $amount }. Convenez d'un autre moyen avec l'acheteur, par exemple un virement, puis enregistrez le paiement. Si la boutique encaisse vos paiements, demandez à son exploitant de le verser.
 sales-refund-record = Enregistrer comme payé autrement
 sales-refund-mail-subject = Un remboursement a échoué (commande { $reference })

@@ -119,6 +119,17 @@ operations! {
         200: "A page.",
     }
 
+    /// List the payments that were made with test money, oldest order first.
+    ///
+    /// It is empty until the shop takes real money. A page can be empty although more follow.
+    ListRehearsedPayments {
+        GET "/v1/admin/payments/rehearsed",
+        tag: "operations",
+        query: Page,
+        response: List<payments::PaymentLine>,
+        200: "A page.",
+    }
+
     /// List the payments that wait for the gateway, oldest order first.
     ///
     /// They include open refunds and disputes. `waits_since` tells which ones are stuck.

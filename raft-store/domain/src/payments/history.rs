@@ -91,6 +91,27 @@ impl StripeModes {
     }
 }
 
+/// Tells the payments with test money from the others, in a shop that takes real money now.
+pub struct Rehearsals(Option<StripeModes>);
+
+impl Rehearsals {
+    pub fn read(view: &dyn View) -> Result<Self, FatalError> {
+        let is_live = super::shop_gateway(view)?.is_some_and(|shop| shop.mode == GatewayMode::StripeLive);
+        Ok(Rehearsals(is_live.then(|| StripeModes::read(view)).transpose()?))
+    }
+
+    /// Whether a payment is known to have moved no money, although its order has a price.
+    pub fn has(&self, payment: &Payment) -> bool {
+        let is_test = |modes: &StripeModes| !modes.is_live(payment) && !modes.is_assumed(payment);
+        payment.amount.amount > 0 && self.0.as_ref().is_some_and(is_test)
+    }
+
+    /// The same for the payment of an order.
+    pub fn has_order(&self, view: &dyn View, id: OrderId) -> Result<bool, FatalError> {
+        Ok(self.0.is_some() && super::get(view, id)?.is_some_and(|payment| self.has(&payment)))
+    }
+}
+
 /// Records the shop's mode if it is a new one of Stripe. A mode that is only presumed, and that no node has, is left out.
 pub(super) fn record_mode(tx: &mut Tx, entry: &Entry, shop: &ShopGateway) -> Result<(), FatalError> {
     if shop.mode == GatewayMode::Sandbox || shop.nodes.iter().all(|node| node.mode != shop.mode) {

@@ -52,7 +52,7 @@ pub use card::CARD_LIMIT_REACHED;
 pub(crate) use direct::on_account_problem;
 pub use direct::refunding_on_account;
 pub(crate) use expire_hold::expire_hold;
-pub use history::{FailedRefund, PaymentHistory, StripeModes, history};
+pub use history::{FailedRefund, PaymentHistory, Rehearsals, StripeModes, history};
 pub use itemized_refund::{RefundQuote, quote_refund, refundable_shipping};
 pub use messages::{
     Cancel, CancelHold, Command, Event, ExternalRefund, ItemizedRefund, Outcome, Pay, PayAmount, PaymentTerms,

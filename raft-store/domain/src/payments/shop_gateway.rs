@@ -234,4 +234,24 @@ mod tests {
             assert_eq!(report(&mut machine, 1, Sandbox, OmittedInFile), mode);
         }
     }
+
+    #[test]
+    fn payments_with_test_money_are_rehearsals_once_the_shop_is_live() {
+        let mut machine = shop(1);
+        let rehearsals = |machine: &Machine| {
+            let all = history::Rehearsals::read(&machine.view).expect("in-memory reads do not fail");
+            [1, 2, 3].map(|order| all.has_order(&machine.view, OrderId::from_u128(order)).expect("they do not fail"))
+        };
+        for (order, mode, gateway, expected) in [
+            (1, Sandbox, Gateway::Sandbox, [false; 3]),
+            (2, StripeTest, Gateway::Stripe, [false; 3]),
+            (3, StripeLive, Gateway::Stripe, [true, true, false]),
+        ] {
+            machine.now.0 += 1;
+            report(&mut machine, 1, mode, Named);
+            machine.place(order, order, 1).expect("there are five");
+            machine.run(pay(&machine, order, gateway)).expect("it is the shop's gateway");
+            assert_eq!(rehearsals(&machine), expected);
+        }
+    }
 }

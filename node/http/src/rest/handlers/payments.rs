@@ -58,6 +58,27 @@ pub async fn open(
     Ok(paged.respond(read.value).at(read.index))
 }
 
+/// List the payments that were made with test money, oldest order first.
+pub async fn rehearsed(
+    State(state): State<AppState>,
+    _: Operator,
+    paged: Paged<OrderId>,
+) -> Result<ApiResponse<rest::List<api::PaymentLine>>, Problem> {
+    let get = |view: &dyn View| {
+        let rehearsals = payments::Rehearsals::read(view)?;
+        let found = payments::list(view, paged.request.after, paged.request.limit)?;
+        let next = found.last().filter(|_| found.len() == paged.request.limit).map(|(_, order)| order.id);
+        let mut lines = Vec::new();
+        for (payment, order) in found.iter().filter(|(payment, _)| rehearsals.has(payment)) {
+            lines.push(payment_line(view, payment, order)?.1);
+        }
+        Ok((lines, next))
+    };
+    let read = paged.read(&state, get).await?;
+    let (lines, next) = read.value;
+    Ok(paged.respond_until(lines, next).at(read.index))
+}
+
 /// List the ledger of the sandbox gateway, oldest entry first.
 pub async fn ledger(
     State(state): State<AppState>,

@@ -88,6 +88,11 @@ impl SellerOrder {
         self.sale.undeliverable_refund.as_ref().filter(|_| self.sale.dispute != Some(Dispute::Open))
     }
 
+    /// Whether it counts as sold although it was paid with test money, in a shop that takes real money now.
+    pub fn is_open_rehearsal(&self) -> bool {
+        self.sale.rehearsal && self.sale.status == OrderStatus::Confirmed
+    }
+
     pub fn can_ship(&self) -> bool {
         self.sale.status == OrderStatus::Confirmed && (self.is_to_ship() || self.is_shipped())
     }

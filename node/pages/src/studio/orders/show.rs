@@ -117,7 +117,8 @@ fn warnings(order: &SellerOrder) -> Vec<String> {
     };
     let withdrawn_at = order.sale.withdrawn_at.as_ref().filter(|_| order.sale.status == OrderStatus::Confirmed);
     let withdrawal = withdrawn_at.map(|at| text("sales-withdrawn").with("date", format::date(at)).to_string());
-    dispute.into_iter().chain(withdrawal).collect()
+    let rehearsal = order.is_open_rehearsal().then(|| t("sales-rehearsal").to_owned());
+    dispute.into_iter().chain(withdrawal).chain(rehearsal).collect()
 }
 
 fn subtotal(order: &SellerOrder) -> u64 {

@@ -15,6 +15,10 @@ impl Badge {
         Badge { label: t(id), tone }
     }
 
+    pub fn test_payment() -> Self {
+        Badge::new("sales-status-test", "bad")
+    }
+
     pub fn withdrawn() -> Self {
         Badge::new("sales-status-withdrawn", "bad")
     }
@@ -37,6 +41,7 @@ fn payment(sale: &Sale) -> Badge {
         (_, Some(Dispute::Open)) => Badge::new("sales-status-disputed", "bad"),
         _ if sale.undeliverable_refund.is_some() => Badge::new("sales-status-refund-failed", "bad"),
         (_, Some(Dispute::Lost)) => Badge::new("sales-status-dispute-lost", "bad"),
+        (OrderStatus::Confirmed, _) if sale.rehearsal => Badge::test_payment(),
         (OrderStatus::Confirmed, _) if has_refund => Badge::new("sales-status-partly-refunded", ""),
         (OrderStatus::Confirmed, _) if sale.amount.amount == 0 => Badge::new("sales-status-free", ""),
         (OrderStatus::Confirmed, _) => Badge::new("sales-status-paid", ""),

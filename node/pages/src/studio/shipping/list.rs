@@ -59,7 +59,7 @@ impl ShippingPage {
         url("/studio/shipping/slips", &[("drop", &self.scope.drop), ("slips", "page")])
     }
 
-    /// Selecting all leaves out withdrawn orders, which are the only ones with a badge here.
+    /// Selecting all leaves out withdrawn and test orders, which are the only ones with a badge here.
     fn selectable(&self) -> usize {
         self.to_ship.iter().filter(|row| row.badges.is_empty()).count()
     }

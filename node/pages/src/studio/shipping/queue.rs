@@ -59,6 +59,7 @@ pub struct OrderToShip {
     pub units: u32,
     pub ordered_at: String,
     pub withdrawn_at: Option<String>,
+    pub is_rehearsal: bool,
 }
 
 impl OrderToShip {
@@ -72,6 +73,7 @@ impl OrderToShip {
             sku: sale.sku,
             ordered_at: sale.paid_at,
             withdrawn_at: sale.withdrawn_at,
+            is_rehearsal: sale.rehearsal,
         }
     }
 
@@ -85,7 +87,13 @@ impl OrderToShip {
             units: parcel.quantity,
             ordered_at: parcel.ordered_at,
             withdrawn_at: parcel.withdrawn_at,
+            is_rehearsal: false,
         }
+    }
+
+    /// Why it is shipped only if it is selected on its own.
+    fn obstacle(&self) -> Option<Badge> {
+        self.is_rehearsal.then(Badge::test_payment).or_else(|| self.withdrawn_at.is_some().then(Badge::withdrawn))
     }
 
     pub fn to_row(&self, now: Timestamp) -> OrderRow {
@@ -98,7 +106,7 @@ impl OrderToShip {
             units: self.units,
             country: self.address.as_ref().map(|address| address.country.clone()).unwrap_or_default(),
             age: format::ago(now, &self.ordered_at),
-            badges: self.withdrawn_at.iter().map(|_| Badge::withdrawn()).collect(),
+            badges: self.obstacle().into_iter().collect(),
             ..OrderRow::default()
         }
     }
@@ -161,12 +169,12 @@ impl Selection {
         self.ids.is_empty() && !self.is_all
     }
 
-    /// Selecting all leaves out withdrawn orders, unless they are ticked too.
+    /// Selecting all leaves out withdrawn and test orders, unless they are ticked too.
     pub async fn load(&self, context: &RequestContext) -> Result<Selected, PageError> {
         // New orders push the selected ones down the list.
         let limit = if self.is_all { BATCH } else { 2 * BATCH };
         let mut to_ship = read(context, &self.scope, limit).await?.items;
-        to_ship.retain(|order| self.ids.contains(&order.id) || self.is_all && order.withdrawn_at.is_none());
+        to_ship.retain(|order| self.ids.contains(&order.id) || self.is_all && order.obstacle().is_none());
         let mut selected = Selected { to_ship, others: Vec::new() };
         for id in &self.ids {
             if selected.to_ship.iter().all(|order| order.id != *id) {

@@ -38,6 +38,7 @@ struct Slip {
     address: Vec<String>,
     phone: Option<String>,
     withdrawn_on: Option<String>,
+    is_rehearsal: bool,
 }
 
 /// The slips of the selected orders, or with `slips=page` or `slips=run` of all that are to be shipped.
@@ -82,6 +83,7 @@ async fn page(context: &RequestContext, scope: &Scope, orders: Vec<OrderToShip>)
         address: order.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
         phone: order.address.and_then(|known| known.phone),
         withdrawn_on: order.withdrawn_at.as_deref().map(format::date),
+        is_rehearsal: order.is_rehearsal,
     };
     Ok(SlipsPage {
         frame: context.frame().with_linked_styles(),

@@ -4,6 +4,7 @@ use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::drops::Drop;
 use livedrop_domain::orders::{Order, Position, Status};
+use livedrop_domain::payments::Rehearsals;
 use livedrop_domain::shipping::{self, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
 use livedrop_domain::{AccountId, DropId, FatalError, View, drops, names};
 use livedrop_proto::input::InputError;
@@ -89,12 +90,14 @@ fn to_send(
     let (mut found, mut last) = (Vec::new(), None);
     let orders = all_orders(view, drop, after, CHUNK_ORDERS)?;
     let is_all = orders.len() < CHUNK_ORDERS;
+    let rehearsals = Rehearsals::read(view)?;
     for (position, order) in orders {
         if found.len() == limit {
             return Ok((found, last));
         }
         last = Some(position);
-        if order.status == Status::Confirmed && order.awaits_parcel() && order.units_left() > 0 {
+        let is_open = order.status == Status::Confirmed && order.awaits_parcel() && order.units_left() > 0;
+        if is_open && !rehearsals.has_order(view, order.id)? {
             let address = shipping::address(view, &order)?;
             found.push((order, address));
         }

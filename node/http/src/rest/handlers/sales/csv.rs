@@ -3,8 +3,9 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
+use livedrop_domain::payments::Rehearsals;
 use livedrop_domain::sales::{self, Filter, Position, Scope};
-use livedrop_domain::{FatalError, Timestamp, View, orders};
+use livedrop_domain::{Timestamp, View, orders};
 use livedrop_proto::input::file::{quoted_cell, shipments_csv};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::earnings::signed_decimal;
@@ -65,8 +66,15 @@ pub async fn export_to_ship(
             let range = (Timestamp(0), NO_ORDER)..before.unwrap_or((Timestamp::NEVER, NO_ORDER));
             let read = |view: &dyn View| {
                 let found = sales::list(view, Scope::Creator(creator_id), Filter::ToShip, range, STEP_ORDERS)?;
-                let orders = found.iter().filter_map(|(_, id)| orders::get(view, *id).transpose());
-                let parcels = orders.map(|order| read_parcel(view, order?)).collect::<Result<Vec<_>, FatalError>>()?;
+                let rehearsals = Rehearsals::read(view)?;
+                let mut parcels = Vec::new();
+                for (_, id) in &found {
+                    if !rehearsals.has_order(view, *id)?
+                        && let Some(order) = orders::get(view, *id)?
+                    {
+                        parcels.push(read_parcel(view, order)?);
+                    }
+                }
                 Ok((parcels, found.last().copied().filter(|_| found.len() == STEP_ORDERS)))
             };
             let (parcels, next) = read_state(&*state.backend, read)?.value;

@@ -4,7 +4,7 @@ use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Account, GUEST_NAME};
 use livedrop_domain::earnings::{self, DayFigures, Totals};
 use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::payments::{self, Payment, StripeModes};
+use livedrop_domain::payments::{self, Payment, Rehearsals, StripeModes};
 use livedrop_domain::sales::{self, Filter, Mode, Sale};
 use livedrop_domain::shipping::{self, CORRECTIONS_MAX, Correction, CorrectionKind, Shipment, StoredAddress};
 use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View, drops, names};
@@ -83,6 +83,7 @@ struct Rows {
     product: String,
     tax_rate: Option<u32>,
     livemode: bool,
+    is_rehearsal: bool,
     /// Unless the account was closed.
     buyer: Option<Account>,
     address: Option<StoredAddress>,
@@ -107,6 +108,7 @@ impl Rows {
             product: names::product(view, &order)?,
             tax_rate: earnings::tax_rate(&drop, &order),
             livemode: sale.mode.is_live(&modes),
+            is_rehearsal: sale.mode == Mode::Test && Rehearsals::read(view)?.has(&payment),
             address: if shows_address { shipping::address(view, &order)? } else { None },
             shipments: shipping::shipment_ids(&corrections).zip(shipments).collect(),
             corrections,
@@ -151,6 +153,7 @@ impl Rows {
             .unit_price(format::money(order.unit_price))
             .amount(format::money(payment.amount))
             .livemode(self.livemode)
+            .rehearsal(self.is_rehearsal)
             .maybe_tax_percent(self.tax_rate.map(format_percent))
             .totals(totals_shape(sum(&sale.days)))
             .pending_refunds(money(payment.refund_requested() - payment.refunded()))
