@@ -73,11 +73,12 @@ async fn the_gateway_changes_node_by_node_and_a_node_without_the_settings_charge
         restart_with(cluster, 2, &stripe).await?;
         restart_with(cluster, 1, "").await?;
         wait_sandbox(&shop, 1, &drop_id, "another node still has Stripe", false).await?;
+        let complaints =
+            |cluster: &Cluster| anyhow::Ok(cluster.log_text(2)?.matches("charges no new payments").count());
+        let before = complaints(cluster)?;
         restart_with(cluster, 2, "").await?;
         wait::until("node 2 to report its setting", STATE_TIMEOUT, async || {
-            let log = cluster.log_text(2)?;
-            let since_stripe = log.rsplit("use the same payment gateway").next().unwrap_or_default();
-            ensure!(since_stripe.contains("this node charges no new payments"), "it has not");
+            ensure!(complaints(cluster)? > before, "it has not");
             Ok(())
         })
         .await?;
