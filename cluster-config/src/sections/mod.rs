@@ -268,8 +268,8 @@ section! {
             allowed: "a key that begins with pk_, or nothing",
             rule: |text| text.is_empty() || text.starts_with("pk_"),
         };
-        /// The page to which the bank sends a buyer back after authentication (3-D Secure), for example the shop's list
-        /// of orders. Without it Stripe cannot redirect buyers to their bank.
+        /// The page to which the bank sends a buyer back after authentication (3-D Secure). When empty, it is the list of
+        /// orders below `http.public_url`. Without either, Stripe cannot redirect buyers to their bank.
         stripe_return_url: String = String::new(), Text { allowed: "an address, or nothing", rule: |_| true };
         /// The file with the signing secrets of Stripe's webhooks, one per line: the current one and, during a
         /// rotation, the previous one. Without it webhooks are rejected and payments are polled, which is sufficient.
@@ -285,7 +285,7 @@ section! {
         give_up_seconds: u64 = 900, seconds(5..=604_800);
         /// The timeout of a request to the gateway. Its outcome is then unknown, and is queried.
         call_timeout_ms: u64 = 10_000, milliseconds(100..=120_000);
-        /// The maximum number of concurrent requests to the gateway, by the leader.
+        /// The maximum number of concurrent charges and refunds, by the leader. A quarter as many polls come on top.
         concurrency: usize = 64, count("calls", 1..=10_000);
         /// The maximum number of requests per second of one kind (create, confirm or query a payment). For all kinds
         /// together it is four times as many, or the same number with a test key. Stripe allows 25, and more for some

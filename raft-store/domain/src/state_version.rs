@@ -183,6 +183,11 @@ features! {
     Takedowns = 4,
     /// Buyers give notice of withdrawal from a purchase.
     WithdrawalNotices = 4,
+
+    /// A payment that fails through no fault of the card does not count against the buyer's account.
+    GatewayErrors = 5,
+    /// A refund that the card cannot receive is not repeated, and is recorded when it was paid in another way.
+    UndeliverableRefunds = 5,
 }
 
 impl Feature {

@@ -145,7 +145,7 @@ impl OrderFragment {
 fn title(order: &Order, has_won: bool) -> &'static str {
     let declined = order.payment.as_ref().and_then(|payment| payment.declined.as_deref());
     match order.status {
-        OrderStatus::Reserved | OrderStatus::Failed if declined == Some("seller_unavailable") => {
+        OrderStatus::Reserved | OrderStatus::Failed if super::timeline::is_not_the_cards_fault(order) => {
             t("connect-order-title")
         }
         OrderStatus::Reserved if declined.is_some() => t("order-your-card-declined"),

@@ -289,7 +289,7 @@ inbox-drop-cancelled = <b dir="auto">{ $product }</b> wurde abgesagt; alle Beste
 inbox-order-reserved = <b dir="auto">{ $product }</b> ist für dich reserviert
 inbox-order-paying = <b dir="auto">{ $product }</b> wartet auf deine Zahlung
 inbox-order-confirmed = <b dir="auto">{ $product }</b> ist bezahlt und bestätigt
-inbox-order-failed = <b dir="auto">{ $product }</b> wurde nicht bezahlt: Deine Karte wurde abgelehnt
+inbox-order-failed = Die Zahlung für <b dir="auto">{ $product }</b> ist fehlgeschlagen
 inbox-order-expired = Deine Reservierung von <b dir="auto">{ $product }</b> ist abgelaufen
 inbox-order-cancelled = <b dir="auto">{ $product }</b> wurde storniert
 inbox-order-refunded = <b dir="auto">{ $product }</b> wurde erstattet

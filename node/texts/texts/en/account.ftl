@@ -285,7 +285,7 @@ inbox-drop-cancelled = <b dir="auto">{ $product }</b> was cancelled; all orders 
 inbox-order-reserved = <b dir="auto">{ $product }</b> is reserved for you
 inbox-order-paying = <b dir="auto">{ $product }</b> is waiting for your payment
 inbox-order-confirmed = <b dir="auto">{ $product }</b> is paid and confirmed
-inbox-order-failed = <b dir="auto">{ $product }</b> was not paid: your card was declined
+inbox-order-failed = The payment for <b dir="auto">{ $product }</b> failed
 inbox-order-expired = Your reservation of <b dir="auto">{ $product }</b> has expired
 inbox-order-cancelled = <b dir="auto">{ $product }</b> was cancelled
 inbox-order-refunded = <b dir="auto">{ $product }</b> was refunded

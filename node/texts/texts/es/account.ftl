@@ -285,7 +285,7 @@ inbox-drop-cancelled = El drop <b dir="auto">{ $product }</b> se ha cancelado; s
 inbox-order-reserved = <b dir="auto">{ $product }</b> está reservado para ti
 inbox-order-paying = Tu pedido de <b dir="auto">{ $product }</b> está pendiente de pago
 inbox-order-confirmed = Tu pedido de <b dir="auto">{ $product }</b> está pagado y confirmado
-inbox-order-failed = Tu pedido de <b dir="auto">{ $product }</b> no se ha pagado: tarjeta rechazada
+inbox-order-failed = El pago de <b dir="auto">{ $product }</b> ha fallado
 inbox-order-expired = Tu reserva de <b dir="auto">{ $product }</b> ha caducado
 inbox-order-cancelled = Tu pedido de <b dir="auto">{ $product }</b> se ha cancelado
 inbox-order-refunded = Tu pedido de <b dir="auto">{ $product }</b> se ha reembolsado

@@ -286,7 +286,7 @@ inbox-drop-cancelled = Le drop <b dir="auto">{ $product }</b> a été annulé ;
 inbox-order-reserved = <b dir="auto">{ $product }</b> est réservé pour vous
 inbox-order-paying = <b dir="auto">{ $product }</b> attend votre paiement
 inbox-order-confirmed = Commande payée et confirmée : <b dir="auto">{ $product }</b>
-inbox-order-failed = Carte refusée, commande non payée : <b dir="auto">{ $product }</b>
+inbox-order-failed = Échec du paiement : <b dir="auto">{ $product }</b>
 inbox-order-expired = Votre réservation de <b dir="auto">{ $product }</b> a expiré
 inbox-order-cancelled = Commande annulée : <b dir="auto">{ $product }</b>
 inbox-order-refunded = Commande remboursée : <b dir="auto">{ $product }</b>

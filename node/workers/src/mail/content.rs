@@ -145,6 +145,7 @@ fn write(
         return Ok(None);
     }
     let content = match mail.order_id {
+        Some(order_id) if mail.kind == Kind::PaymentAccount => super::payment_account::failed_refund(view, order_id)?,
         Some(order_id) => match orders::get(view, order_id)? {
             Some(order) if mail.kind == Kind::Delayed => delay::content(view, &order)?,
             Some(order) if corrections::is_correction(mail.kind) => corrections::content(view, mail.kind, &order)?,

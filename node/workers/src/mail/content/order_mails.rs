@@ -25,6 +25,7 @@ pub fn about_order(
     let payment = payments::get(view, order.id)?;
     let refunds = refunds_of(mail, payment.as_ref().map_or(&[], |payment| &payment.refunds));
     let is_by_bank = refunds.iter().any(|refund| refund.is_by_bank());
+    let is_paid_outside = refunds.iter().any(|refund| refund.is_paid_outside());
     let refunded_now: u64 = refunds.iter().map(|refund| refund.amount).sum();
     let paid = match payment {
         Some(payment) => Some((receipt_shape(view, order, &payment)?, payment.started_at)),
@@ -82,7 +83,8 @@ pub fn about_order(
             } else {
                 rows.push(row(t("mail-refund-refunded"), money(&receipt.refunded)));
             }
-            let text = t(if is_by_bank { "mail-refund-by-bank" } else { "mail-refund-text" }).to_owned();
+            let by_shop = if is_paid_outside { "order-refunded-outside" } else { "mail-refund-text" };
+            let text = t(if is_by_bank { "mail-refund-by-bank" } else { by_shop }).to_owned();
             if drop.phase == Phase::Cancelled && order.status == Status::Refunded && !is_by_bank {
                 ("mail-cancelled-subject", vec![t("mail-cancelled-drop").to_owned(), text], rows)
             } else {

@@ -87,6 +87,7 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&NOT_FOUND, "no such creator.");
     routes.add::<op::ListPayments, _>(payments::list);
     routes.add::<op::ListOpenPayments, _>(payments::open);
+    routes.add::<op::ListRehearsedPayments, _>(payments::rehearsed);
     routes.add::<op::ListSandboxLedger, _>(payments::ledger);
     routes
         .add::<op::ListGatewayCharges, _>(payments::charges)

@@ -173,6 +173,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "POST /v1/drops/{id}/delay" => json!({"ships_by": "2027-03-14", "reason": "The glass arrived broken."}),
         "POST /v1/drops/{id}/shipments" | "POST /v1/me/shipments" => json!({"parcels": []}),
         "PUT /v1/orders/{id}/address" | "PUT /v1/me/sales/{id}/address" => address(),
+        "PUT /v1/orders/{id}/outside_refund" => json!({"amount": 1}),
         "POST /v1/orders/{id}/refunds" => json!({}),
         "POST /v1/orders/{id}/shipments" | "PUT /v1/me/sales/{id}/shipments/{shipment}" => json!({"carrier": "DHL"}),
         "POST /v1/drops/{id}/restock" => json!({"sku": "default", "quantity": 1}),
