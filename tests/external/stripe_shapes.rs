@@ -15,17 +15,16 @@ use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
 use livedrop_harness::workload::bulk_accounts::{self, Known};
 use livedrop_harness::workload::shop::Shop;
-use serde_json::{Value, json};
+use serde_json::json;
 use tokio::process::Command;
 
 const TEST: &str = "stripe_requests_have_the_shapes_of_stripes_own_types";
-/// The virtual environments with the packages for the two API versions.
-const PACKAGES: [&str; 2] = ["stripe-v1", "stripe-v2"];
+/// The virtual environment with the package for the API version.
+const PACKAGE: &str = "stripe-v1";
 
 pub fn tests() -> Vec<Trial> {
-    let is_installed = PACKAGES.iter().all(|name| tools(name).join("versions").is_file());
-    let missing =
-        (!is_installed).then(|| "Stripe's packages are not installed; `scripts/set-up stripe` does it".into());
+    let is_installed = tools(PACKAGE).join("versions").is_file();
+    let missing = (!is_installed).then(|| "Stripe's package is not installed; `scripts/set-up stripe` does it".into());
     vec![external_test(TEST, missing, async || check_shapes().await.unwrap())]
 }
 
@@ -62,6 +61,8 @@ async fn make_every_call(cluster: &mut Cluster, gateway: &Gateway) -> Result<()>
     let page = shop.api.get(&charges, Some(&operator)).await?.expect_status(200, "listing charges")?.body;
     let cursor = page["next_cursor"].as_str().context("there are more charges")?;
     shop.api.get(&format!("{charges}&cursor={cursor}"), Some(&operator)).await?.expect_status(200, "the next page")?;
+    let self_test = format!("{}/v1/admin/payments/self_test", cluster.url(1));
+    shop.api.post(&self_test, Some(&operator), json!({})).await?.expect_status(200, "the self-test")?;
     // A new leader lists the events of each account.
     cluster.stop(1).await?;
     cluster.start(1)?;
@@ -70,9 +71,9 @@ async fn make_every_call(cluster: &mut Cluster, gateway: &Gateway) -> Result<()>
         .await?;
     ensure!(gateway.domains(&account) == ["shop.example"], "wallets need the domain on each account");
     gateway.set_access(&account, false)?;
-    // `livedropctl doctor` makes these two requests, but it would also connect to the public URL.
+    // `livedropctl doctor` makes these requests, but it would also connect to the public URL.
     gateway.set_webhook_endpoint("https://shop.example/v1/webhooks/stripe", &["*"], true);
-    for path in ["/v1/account", "/v1/webhook_endpoints?limit=100"] {
+    for path in ["/v1/account", "/v1/webhook_endpoints?limit=100", "/v1/payment_method_domains?domain_name=a.b"] {
         let request = reqwest::Client::builder().no_proxy().build()?.get(format!("{}{path}", gateway.url()));
         request
             .bearer_auth("sk_test_double")
@@ -143,12 +144,8 @@ async fn mistakes_are_found(recording: &Recording) -> Result<()> {
     let others = [
         (Exchange { body: create.body.replace("amount=4999", "amount=49.99"), ..create.clone() }, "not of type int"),
         (Exchange { body: create.body.replace("&currency=eur", ""), ..create.clone() }, "currency: missing field"),
-        (Exchange { version: link.version.clone(), ..create.clone() }, "payment_method_types: unknown field"),
-        (Exchange { version: create.version.clone(), ..link.clone() }, "unknown route"),
-        (
-            Exchange { body: link.body.replace(r#":"account_onboarding""#, r#":"onboarding""#), ..link.clone() },
-            "known value",
-        ),
+        (Exchange { path: "/v1/account_link".to_owned(), ..link.clone() }, "unknown route"),
+        (Exchange { body: link.body.replace("=account_onboarding", "=onboarding"), ..link.clone() }, "known value"),
         (bad_response, "response.status: 'paid' is not a known value"),
     ];
     wrong.extend(others.map(|(exchange, error)| (exchange, error.to_owned())));
@@ -164,26 +161,15 @@ async fn mistakes_are_found(recording: &Recording) -> Result<()> {
 }
 
 fn is_metadata(name: &str) -> bool {
-    ["order_id", "refund_number", "refund_attempt", "creator_id"].contains(&name)
+    ["order_id", "refund_number", "refund_attempt", "creator_id", "request"].contains(&name)
 }
 
 /// The names of a request's parameters at all levels.
 fn parameter_names(exchange: &Exchange) -> impl Iterator<Item = String> {
-    fn add_keys(value: &Value, names: &mut Vec<String>) {
-        for (key, inner) in value.as_object().into_iter().flatten() {
-            names.push(key.clone());
-            add_keys(inner, names);
-        }
-    }
     let mut names = Vec::new();
-    match serde_json::from_str(&exchange.body) {
-        Ok(json) => add_keys(&json, &mut names),
-        Err(_) => {
-            for pair in exchange.query.split('&').chain(exchange.body.split('&')) {
-                let name = pair.split('=').next().unwrap_or_default().replace("%5D", "");
-                names.extend(name.split("%5B").filter(|part| !part.is_empty()).map(str::to_owned));
-            }
-        }
+    for pair in exchange.query.split('&').chain(exchange.body.split('&')) {
+        let name = pair.split('=').next().unwrap_or_default().replace("%5D", "");
+        names.extend(name.split("%5B").filter(|part| !part.is_empty()).map(str::to_owned));
     }
     names.into_iter()
 }
@@ -191,7 +177,7 @@ fn parameter_names(exchange: &Exchange) -> impl Iterator<Item = String> {
 /// Appends an `x` to a parameter's name.
 fn misspell(exchange: &Exchange, name: &str) -> Exchange {
     let change = |text: &str| {
-        let ends = ["\":", "=", "%5B", "%5D"];
+        let ends = ["=", "%5B", "%5D"];
         ends.iter().fold(text.to_owned(), |text, end| text.replace(&format!("{name}{end}"), &format!("{name}x{end}")))
     };
     Exchange { query: change(&exchange.query), body: change(&exchange.body), ..exchange.clone() }
@@ -201,9 +187,9 @@ fn misspell(exchange: &Exchange, name: &str) -> Exchange {
 async fn validate(recording: &Recording) -> Result<Vec<String>> {
     let file = tempfile::NamedTempFile::new()?;
     std::fs::write(file.path(), serde_json::to_vec(recording)?)?;
-    let mut command = Command::new(tools(PACKAGES[0]).join("bin/python"));
+    let mut command = Command::new(tools(PACKAGE).join("bin/python"));
     command.arg("-B").arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tools/stripe-shapes/check.py"));
-    let output = command.arg(file.path()).args(PACKAGES.map(tools)).output().await?;
+    let output = command.arg(file.path()).arg(tools(PACKAGE)).output().await?;
     let errors: Vec<String> = String::from_utf8(output.stdout)?.lines().map(str::to_owned).collect();
     let stderr = String::from_utf8_lossy(&output.stderr);
     ensure!(output.status.success() == errors.is_empty(), "the checker has failed: {stderr}");

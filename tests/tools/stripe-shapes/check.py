@@ -32,18 +32,15 @@ def check_exchange(exchange: Exchange, packages: dict[str, Package]) -> list[str
     route = package.route(exchange["method"], exchange["path"])
     if route is None:
         return ["unknown route"]
-    is_v2 = exchange["path"].startswith("/v2/")
-    is_json = is_v2 and exchange["method"] == "POST"
     try:
-        form = "&".join([exchange["query"], exchange["body"]])
-        parameters = json.loads(exchange["body"]) if is_json else decode_form(form)
+        parameters = decode_form("&".join([exchange["query"], exchange["body"]]))
     except ValueError as error:
         return [f"request: {error}"]
-    errors = Checker(is_form=not is_json).check(parameters, route.parameters, "request")
+    errors = Checker(is_form=True).check(parameters, route.parameters, "request")
     if exchange["status"] == 200:
-        errors += Checker(is_v2=is_v2).check(exchange["response"], route.response, "response")
-    elif not is_v2:
-        # This class is generated from the schema of v1's errors. The package has no types for v2's errors.
+        errors += Checker().check(exchange["response"], route.response, "response")
+    else:
+        # This class is generated from the schema of errors.
         intent = package.resource("payment_intent")
         error_type = intent.scope.resolve("PaymentIntent").fields()["last_payment_error"]
         errors += Checker().check(exchange["response"].get("error", "nothing"), error_type, "response.error")

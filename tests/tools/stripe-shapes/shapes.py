@@ -59,7 +59,6 @@ class Checker:
     """In a form, all scalars are strings, and arrays are objects with numbers as keys."""
 
     is_form: bool = False
-    is_v2: bool = False
 
     def check(self, value: object, expected: Type, path: str) -> list[str]:
         """What is wrong with a value. `path` names it in the messages."""
@@ -111,13 +110,13 @@ class Checker:
         return [error for index, each in enumerate(value) for error in self.check(each, item, f"{path}.{index}")]
 
     def _page(self, value: object, item: Type, path: str) -> list[str]:
-        page = item.scope.package.module("stripe.v2._list_object" if self.is_v2 else "stripe._list_object")
+        page = item.scope.package.module("stripe._list_object")
         fields = page.resolve("ListObject").fields()
         del fields["data"]
         if not isinstance(value, dict):
             return [f"{path}: {value!r} is not a list"]
         # The classes leave out the fields that the package itself does not read.
-        rest = {key: value[key] for key in value.keys() - {"data", "previous_page_url" if self.is_v2 else "object"}}
+        rest = {key: value[key] for key in value.keys() - {"data", "object"}}
         return self._object(rest, fields, path) + self._list(value.get("data"), item, f"{path}.data")
 
     def _object(self, value: object, fields: dict[str, Type], path: str) -> list[str]:

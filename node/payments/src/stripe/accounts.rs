@@ -1,10 +1,11 @@
-//! Creators' accounts, with Accounts v2 (<https://docs.stripe.com/api/v2/core/accounts>).
+//! Creators' accounts (<https://docs.stripe.com/api/accounts>). API v1 works for every platform, and also takes the ids of
+//! accounts that were created with v2 (<https://docs.stripe.com/connect/accounts-v2>).
 
 use futures_util::future::BoxFuture;
 use livedrop_consensus::backoff::random_u32;
 use livedrop_domain::connect::Status;
 use reqwest::Url;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::client::ApiResponse;
 use super::rate_limit::Endpoint;
@@ -13,35 +14,57 @@ use crate::connect::{AccountGateway, NewAccount, REFRESH_PATH, RETURN_PATH};
 use crate::gateway::GatewayError;
 
 /// Reasons for a restriction that need nothing from the creator.
-const IN_REVIEW: [&str; 2] = ["determining_status", "requirements_pending_verification"];
+const IN_REVIEW: [&str; 2] = ["requirements.pending_verification", "under_review"];
+/// The creator has Stripe's dashboard. Stripe collects their details, charges its fees to them, and bears a balance that
+/// stays negative.
+const TERMS: [(&str, &str); 6] = [
+    ("controller[stripe_dashboard][type]", "full"),
+    ("controller[requirement_collection]", "stripe"),
+    ("controller[fees][payer]", "account"),
+    ("controller[losses][payments]", "stripe"),
+    ("capabilities[card_payments][requested]", "true"),
+    // Stripe grants card payments only together with it.
+    ("capabilities[transfers][requested]", "true"),
+];
+/// An account has several kilobytes, and a response is read up to one mebibyte.
+const NEWEST_ACCOUNTS: &str = "/v1/accounts?limit=50";
 
 impl AccountGateway for Stripe {
     fn create_account<'a>(&'a self, key: &'a str, new: &'a NewAccount) -> BoxFuture<'a, Result<String, GatewayError>> {
         Box::pin(async move {
-            let body = json!({
-                "contact_email": new.email,
-                "display_name": new.name,
-                "dashboard": "full",
-                "identity": {"country": new.country.as_str().to_ascii_lowercase()},
-                "configuration": {"merchant": {"capabilities": {"card_payments": {"requested": true}}}},
-                // Stripe charges its fees to the creator, and bears a balance that stays negative.
-                "defaults": {"responsibilities": {"fees_collector": "stripe", "losses_collector": "stripe"}},
-                "metadata": {"creator_id": new.creator_id.to_string()},
-            });
-            let account = to_json(self.client.post_v2("/v2/core/accounts", key, &body).await?)?;
-            let id = account["id"].as_str().and_then(|id| parse::validate_id(id).ok());
-            id.map(str::to_owned).ok_or_else(|| GatewayError::Unknown("the response has no account id".to_owned()))
+            let mut form = vec![
+                ("country", new.country.as_str().to_owned()),
+                ("email", new.email.clone()),
+                ("business_profile[name]", new.name.clone()),
+                ("metadata[creator_id]", new.creator_id.to_string()),
+                ("metadata[request]", key.to_owned()),
+            ];
+            form.extend(TERMS.map(|(name, value)| (name, value.to_owned())));
+            let response = match self.client.post(Endpoint::Accounts, "/v1/accounts", key, &form).await {
+                // Stripe repeats an error for a day, also after its cause is gone.
+                Ok(ApiResponse::Error(_)) | Err(GatewayError::KeySpent(_)) => {
+                    if let Some(id) = self.find_account("request", key).await? {
+                        return Ok(id);
+                    }
+                    let key = new_key(&new.creator_id.to_string(), "account");
+                    self.client.post(Endpoint::Accounts, "/v1/accounts", &key, &form).await?
+                }
+                response => response?,
+            };
+            account_id(&to_json(response)?)
         })
     }
 
     fn onboarding_link<'a>(&'a self, id: &'a str, shop_url: &'a str) -> BoxFuture<'a, Result<String, GatewayError>> {
         Box::pin(async move {
-            let urls = json!({
-                "refresh_url": format!("{shop_url}{REFRESH_PATH}"),
-                "return_url": format!("{shop_url}{RETURN_PATH}"),
-            });
-            let body = json!({"account": id, "use_case": {"type": "account_onboarding", "account_onboarding": urls}});
-            let link = to_json(self.client.post_v2("/v2/core/account_links", &new_key(id, "link"), &body).await?)?;
+            let form = [
+                ("account", id.to_owned()),
+                ("type", "account_onboarding".to_owned()),
+                ("refresh_url", format!("{shop_url}{REFRESH_PATH}")),
+                ("return_url", format!("{shop_url}{RETURN_PATH}")),
+            ];
+            let key = new_key(id, "link");
+            let link = to_json(self.client.post(Endpoint::Accounts, "/v1/account_links", &key, &form).await?)?;
             let url = link["url"].as_str().and_then(|url| Url::parse(url).ok());
             let url = url.filter(|url| matches!(url.scheme(), "https" | "http"));
             url.map(String::from).ok_or_else(|| GatewayError::Unavailable("the response has no link".to_owned()))
@@ -50,8 +73,8 @@ impl AccountGateway for Stripe {
 
     fn status<'a>(&'a self, id: &'a str) -> BoxFuture<'a, Result<Status, GatewayError>> {
         Box::pin(async move {
-            let path = format!("/v2/core/accounts/{}?include%5B0%5D=configuration.merchant", parse::validate_id(id)?);
-            match self.client.get_v2(&path).await {
+            let path = format!("/v1/accounts/{}", parse::validate_id(id)?);
+            match self.client.get(Endpoint::Accounts, &path).await {
                 Ok(ApiResponse::Error(error)) if error.status == 404 => self.status_without_access().await,
                 Err(GatewayError::AccountRefused) => self.status_without_access().await,
                 response => to_status(id, &to_json(response?)?),
@@ -69,9 +92,16 @@ impl AccountGateway for Stripe {
 }
 
 impl Stripe {
+    /// The id of the account with this metadata, if it is among the newest ones.
+    pub(super) async fn find_account(&self, name: &str, value: &str) -> Result<Option<String>, GatewayError> {
+        let list = to_json(self.client.get(Endpoint::Accounts, NEWEST_ACCOUNTS).await?)?;
+        let mut accounts = list["data"].as_array().into_iter().flatten();
+        accounts.find(|account| account["metadata"][name] == value).map(account_id).transpose()
+    }
+
     /// A key without the permission for accounts is refused in the same way, and must not disconnect every creator.
     async fn status_without_access(&self) -> Result<Status, GatewayError> {
-        match self.client.get_v2("/v2/core/accounts?limit=1").await {
+        match self.client.get(Endpoint::Accounts, "/v1/accounts?limit=1").await {
             Ok(_) => Ok(Status::Disconnected),
             Err(GatewayError::AccountRefused) => {
                 Err(GatewayError::Unavailable("the shop's key may not read connected accounts".to_owned()))
@@ -84,6 +114,11 @@ impl Stripe {
 /// A key for a call whose repetition must have a new result.
 fn new_key(account_id: &str, call: &str) -> String {
     format!("ld:{account_id}:{call}:{:08x}{:08x}", random_u32(), random_u32())
+}
+
+fn account_id(account: &Value) -> Result<String, GatewayError> {
+    let id = account["id"].as_str().and_then(|id| parse::validate_id(id).ok());
+    id.map(str::to_owned).ok_or_else(|| GatewayError::Unknown("the response has no account id".to_owned()))
 }
 
 fn to_json(response: ApiResponse) -> Result<Value, GatewayError> {
@@ -102,17 +137,15 @@ fn to_status(id: &str, account: &Value) -> Result<Status, GatewayError> {
     if account["id"] != id {
         return Err(GatewayError::Unavailable("the response is about another account".to_owned()));
     }
-    if account["closed"] == true {
+    if account["deleted"] == true {
         return Ok(Status::Disconnected);
     }
-    let capability = &account["configuration"]["merchant"]["capabilities"]["card_payments"];
-    let details = capability["status_details"].as_array().map_or(&[][..], Vec::as_slice);
-    let is_in_review = |detail: &Value| IN_REVIEW.iter().any(|code| detail["code"] == *code);
-    Ok(match capability["status"].as_str() {
-        Some("active") => Status::Active,
+    let reason = account["requirements"]["disabled_reason"].as_str().unwrap_or_default();
+    Ok(match account["capabilities"]["card_payments"].as_str() {
+        Some("active") if account["charges_enabled"] == true => Status::Active,
+        _ if reason.starts_with("rejected.") => Status::Rejected,
         Some("pending") => Status::Pending,
-        Some("rejected" | "unsupported") => Status::Rejected,
-        _ if !details.is_empty() && details.iter().all(is_in_review) => Status::Pending,
+        _ if IN_REVIEW.contains(&reason) => Status::Pending,
         _ => Status::Restricted,
     })
 }
@@ -121,6 +154,8 @@ fn to_status(id: &str, account: &Value) -> Result<Status, GatewayError> {
 mod tests {
     use axum::response::IntoResponse;
     use http::StatusCode;
+    use livedrop_domain::AccountId;
+    use serde_json::json;
 
     use super::*;
     use crate::stripe::Settings;
@@ -128,18 +163,41 @@ mod tests {
 
     #[test]
     fn only_an_active_capability_is_active() {
-        let status = |status: &str, codes: &[&str]| {
-            let details: Vec<_> = codes.iter().map(|code| json!({"code": code})).collect();
-            let capabilities = json!({"card_payments": {"status": status, "status_details": details}});
-            to_status("acct_1", &json!({"id": "acct_1", "configuration": {"merchant": {"capabilities": capabilities}}}))
-        };
-        assert_eq!(status("active", &[]), Ok(Status::Active));
-        assert_eq!(status("restricted", &["requirements_pending_verification"]), Ok(Status::Pending));
-        assert_eq!(status("restricted", &["determining_status", "requirements_past_due"]), Ok(Status::Restricted));
-        assert_eq!(status("unsupported", &["unsupported_country"]), Ok(Status::Rejected));
-        assert_eq!(status("a_future_status", &[]), Ok(Status::Restricted));
-        assert_eq!(to_status("acct_1", &json!({"id": "acct_1", "closed": true})), Ok(Status::Disconnected));
+        for (cards, can_charge, reason, expected) in [
+            ("active", true, None, Status::Active),
+            ("active", true, Some("requirements.past_due"), Status::Active),
+            ("active", false, Some("platform_paused"), Status::Restricted),
+            ("pending", false, None, Status::Pending),
+            ("inactive", false, Some("requirements.pending_verification"), Status::Pending),
+            ("inactive", false, Some("requirements.past_due"), Status::Restricted),
+            ("inactive", false, Some("rejected.fraud"), Status::Rejected),
+            ("a_future_status", true, None, Status::Restricted),
+        ] {
+            let account = json!({
+                "id": "acct_1", "charges_enabled": can_charge, "capabilities": {"card_payments": cards},
+                "requirements": {"disabled_reason": reason},
+            });
+            assert_eq!(to_status("acct_1", &account), Ok(expected), "{account}");
+        }
+        assert_eq!(to_status("acct_1", &json!({"id": "acct_1", "deleted": true})), Ok(Status::Disconnected));
         assert!(to_status("acct_1", &json!({"id": "acct_2"})).is_err());
+    }
+
+    #[tokio::test]
+    async fn an_error_that_stripe_repeats_for_a_key_does_not_block_the_creator() {
+        let responses = [
+            (StatusCode::BAD_REQUEST, r#"{"error": {"message": "Complete your platform profile."}}"#),
+            (StatusCode::OK, r#"{"data": [{"id": "acct_1", "metadata": {"request": "another"}}]}"#),
+            (StatusCode::OK, r#"{"id": "acct_2"}"#),
+        ];
+        let stub = StubServer::start(responses.map(IntoResponse::into_response), None).await;
+        let stripe = Stripe::new(Settings::new(&stub.url, "sk_test_of_this_test")).unwrap();
+        let (creator_id, country) = (AccountId::from_u128(1), "FR".parse().unwrap());
+        let new = NewAccount { creator_id, country, email: "kim@example.com".into(), name: "Kim".into() };
+        assert_eq!(stripe.create_account("first", &new).await, Ok("acct_2".to_owned()));
+        let requests = stub.requests();
+        assert_eq!(requests[2].line, "POST /v1/accounts");
+        assert_ne!(requests[2].header("idempotency-key"), Some("first"));
     }
 
     #[tokio::test]
