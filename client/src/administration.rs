@@ -10,13 +10,13 @@ use livedrop_proto::rest::admin::{
 };
 use livedrop_proto::rest::audit::{AuditRecord, ReadAudit};
 use livedrop_proto::rest::cluster::Cluster;
-use livedrop_proto::rest::doctor::{DoctorQuery, DoctorReport};
+use livedrop_proto::rest::doctor::{DoctorQuery, DoctorReport, SelfTestKeys, SelfTestReport};
 use livedrop_proto::rest::health::ClusterHealth;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
 
 use crate::request::Call;
-use crate::{Answer, Client, Error, IdempotencyKey};
+use crate::{Answer, Client, Error, IdempotencyKey, Policy};
 
 /// All methods except [`Client::cluster`] and [`Client::cluster_health`] are for operators: others are refused with
 /// `forbidden`, and unknown accounts with `not_found`.
@@ -131,6 +131,12 @@ impl Client {
     pub async fn doctor(&self, query: &DoctorQuery) -> Result<DoctorReport, Error> {
         let client = self.with_longer_timeout(Duration::from_secs(20));
         Ok(client.execute(Call::new(op::ReadDoctorReport::new().with_query(query.clone()))).await?.body)
+    }
+
+    /// Has the responding node try payments in Stripe's test mode. It is not retried.
+    pub async fn payments_self_test(&self, keys: &SelfTestKeys) -> Result<SelfTestReport, Error> {
+        let client = self.with_longer_timeout(Duration::from_secs(300)).with_policy(Policy::never());
+        Ok(client.execute(Call::new(op::RunPaymentsSelfTest::new(keys.clone()))).await?.body)
     }
 
     /// The state hash of the responding node, at a log index or at what it has applied.

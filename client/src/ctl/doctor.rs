@@ -40,11 +40,15 @@ pub async fn run(context: &Context) -> Result<Exit, CommandError> {
     } else {
         context.output.json(&report)?;
     }
-    Ok(match report.status {
+    Ok(exit_code(report.status))
+}
+
+pub(super) fn exit_code(worst: FindingStatus) -> Exit {
+    match worst {
         FindingStatus::Ok | FindingStatus::Skipped => Exit::Ok,
         FindingStatus::Error => Exit::Failed,
         _ => Exit::Warning,
-    })
+    }
 }
 
 /// Asks the nodes of `--endpoints`, and then the other members at the URLs that the cluster reports.
@@ -143,7 +147,7 @@ fn render(report: &Report) -> String {
     format!("{text}\n{summary}")
 }
 
-fn line(status: FindingStatus, title: &str, message: &str, advice: Option<&str>) -> String {
+pub(super) fn line(status: FindingStatus, title: &str, message: &str, advice: Option<&str>) -> String {
     let status = match status {
         FindingStatus::Ok => "ok",
         FindingStatus::Skipped => "skipped",

@@ -15,6 +15,9 @@ pub struct DoctorQuery {
     /// Whether to wait for all checks, which take up to eight seconds. Otherwise those that take more than a second are
     /// `pending`.
     pub wait: Option<bool>,
+    /// Asks no other service, and returns what the node's periodic checks last found there. Those that have not run yet
+    /// are `pending`.
+    pub cached: Option<bool>,
 }
 
 /// `GET /v1/admin/doctor`: what the responding node has found.
@@ -28,14 +31,54 @@ pub struct DoctorReport {
     pub checked_at: String,
     /// At least one for each check, including those that passed.
     pub findings: Vec<Finding>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub waiting: Option<WaitingWork>,
+}
+
+/// What waits for an operator's decision.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct WaitingWork {
+    pub abuse_reports: u32,
+    /// Counted up to 100.
+    pub applications: u32,
+}
+
+/// `POST /v1/admin/payments/self_test`. The keys must be for Stripe's test mode, and are not stored.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct SelfTestKeys {
+    /// By default the node's own. With another one, webhooks are not tested.
+    #[schema(format = Password)]
+    pub secret_key: Option<String>,
+    pub publishable_key: Option<String>,
+}
+
+impl std::fmt::Debug for SelfTestKeys {
+    fn fmt(&self, to: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        to.debug_struct("SelfTestKeys").finish_non_exhaustive()
+    }
+}
+
+/// The result of the self-test of payments.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct SelfTestReport {
+    /// The worst status of a step.
+    #[serde(deserialize_with = "super::fallback::or_unknown")]
+    pub status: FindingStatus,
+    /// In the order in which they ran. Those that depend on a failed one are left out.
+    pub steps: Vec<Finding>,
 }
 
 /// A result of one check. Its texts are in English.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[non_exhaustive]
 pub struct Finding {
-    /// One of `gateway`, `webhook`, `relay`, `public_url`, `proxy`, `public_certificate`, `http_certificate`,
-    /// `peer_certificate`, `clock`, `disk`, `legal_pages`, `backup` and `cluster`. More may be added.
+    /// One of `lost_sales`, `gateway`, `keys`, `webhook`, `wallets`, `sellers`, `relay`, `public_url`, `proxy`,
+    /// `public_certificate`, `http_certificate`, `peer_certificate`, `clock`, `disk`, `legal_pages`, `backup` and
+    /// `cluster`, or a step of the self-test. More may be added.
     #[schema(example = "public_url")]
     pub check: String,
     /// The name of the check for people.
@@ -48,6 +91,9 @@ pub struct Finding {
     /// What to do. Present if the status is `unknown`, `warning` or `error`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub advice: Option<String>,
+    /// In the self-test, Stripe's id of the request that failed, or else of the step's last one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub request_id: Option<String>,
 }
 
 /// In ascending order of severity.

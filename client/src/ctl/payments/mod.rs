@@ -1,6 +1,7 @@
 //! `payments`
 
 mod audit;
+mod self_test;
 
 use clap::Subcommand;
 use livedrop_proto::rest::list::Page;
@@ -22,6 +23,8 @@ pub enum Command {
     Ledger(PageFlags),
     /// Check that charged = confirmed + refunded, and list the gateway's charges that no order has (operators)
     Audit(audit::AuditArgs),
+    /// Try payments, refunds and webhooks in Stripe's test mode, without changing the shop (operators)
+    SelfTest(self_test::SelfTestArgs),
 }
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
@@ -30,6 +33,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Open(page) => open(context, page).await,
         Command::Ledger(page) => ledger(context, page).await,
         Command::Audit(args) => audit::run(context, &args).await,
+        Command::SelfTest(args) => self_test::run(context, args).await,
     }
 }
 

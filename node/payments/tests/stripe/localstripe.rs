@@ -19,7 +19,7 @@ use livedrop_harness::wait::{self, GiveUp};
 use livedrop_harness::workload::shop::Shop;
 use livedrop_payments::gateway::{Gateway, GatewayError, IntentState, RefundRequest, RefundState};
 use livedrop_payments::signature::StripeEvent;
-use livedrop_payments::stripe::{Settings, Stripe};
+use livedrop_payments::stripe::{Settings, Stripe, self_test};
 use serde_json::Value;
 
 use super::{ORDER, WEBHOOK_SECRET, charge, create, received_events};
@@ -51,6 +51,7 @@ with_localstripe![
     unknown_objects_are_rejected,
     a_buyer_authenticates_or_fails_to,
     its_webhooks_are_parsed,
+    the_self_test_passes_the_steps_that_it_supports,
     a_cluster_takes_payments_through_it,
     new_orders_are_paid_beside_refused_refunds_and_its_books_agree_in_every_currency,
 ];
@@ -159,6 +160,22 @@ async fn a_payment_is_made_confirmed_once_and_paid_back(localstripe: Localstripe
     assert_eq!(stripe.refund("refund", &id, &request).await.unwrap().state, RefundState::Done);
     let refunds = stripe.refunds(&id, card.amount).await.unwrap();
     assert_eq!((refunds.len(), refunds[0].number, refunds[0].amount), (1, Some(2), 500));
+}
+
+async fn the_self_test_passes_the_steps_that_it_supports(localstripe: Localstripe) {
+    let plan = self_test::Plan {
+        stripe_url: localstripe.url.clone(),
+        secret_key: KEY.to_owned(),
+        publishable_key: String::new(),
+        public_url: "http://127.0.0.1".to_owned(),
+        connect_country: None,
+    };
+    let steps = self_test::run(&plan).await.steps;
+    steps.iter().for_each(|step| println!("{:?} {}: {}", step.status, step.check, step.message));
+    let passed = Vec::from_iter(steps.iter().filter(|step| step.advice.is_none()).map(|step| step.check.as_str()));
+    assert_eq!(passed, ["account", "payment", "decline", "refunds", "wallets"]);
+    let repetition = steps.iter().find(|step| step.check == "repetition").unwrap();
+    assert!(repetition.message.contains("has created a second payment"), "it ignores idempotency keys");
 }
 
 async fn a_cancelled_payment_stays_cancelled(localstripe: Localstripe) {

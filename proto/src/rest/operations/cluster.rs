@@ -69,13 +69,26 @@ operations! {
     /// Check the setup of this node.
     ///
     /// The node asks Stripe, connects to the mail relay, fetches the public URL, and looks at its certificates, clock, disk,
-    /// legal pages and the last backup. It changes nothing. Concurrent requests share one run.
+    /// legal pages and the last backup. Its only change is to register the shop's domain for wallets. Concurrent
+    /// requests share one run.
     ReadDoctorReport {
         GET "/v1/admin/doctor",
         tag: "operations",
         query: doctor::DoctorQuery,
         response: doctor::DoctorReport,
         200: "The findings.",
+    }
+
+    /// Try payments in Stripe's test mode.
+    ///
+    /// Charges, refunds and disputes test cards with made-up orders, and changes nothing in the shop. It never uses live
+    /// keys, and can take two minutes.
+    RunPaymentsSelfTest {
+        POST "/v1/admin/payments/self_test",
+        tag: "operations",
+        body: doctor::SelfTestKeys,
+        response: doctor::SelfTestReport,
+        200: "The result of each step.",
     }
 
     /// Read the OpenAPI document.

@@ -4,7 +4,7 @@ use axum::extract::State;
 use http::HeaderMap;
 use livedrop_proto::rest::doctor as api;
 
-use crate::rest::body::Params;
+use crate::rest::body::{Json, Params};
 use crate::rest::context::Context;
 use crate::rest::middleware::client_address::TrustedProxies;
 use crate::rest::middleware::identity::Operator;
@@ -19,6 +19,15 @@ pub async fn report(
     Params(query): Params<api::DoctorQuery>,
 ) -> Result<ApiResponse<api::DoctorReport>, Problem> {
     Ok(ApiResponse::ok(&state.doctor.as_ref().ok_or_else(disabled)?.report(&query).await))
+}
+
+/// Try payments in Stripe's test mode.
+pub async fn self_test(
+    State(state): State<AppState>,
+    _: Operator,
+    Json(keys): Json<api::SelfTestKeys>,
+) -> Result<ApiResponse<api::SelfTestReport>, Problem> {
+    Ok(ApiResponse::ok(&state.doctor.as_ref().ok_or_else(disabled)?.self_test(keys).await))
 }
 
 /// Show how a request arrives.

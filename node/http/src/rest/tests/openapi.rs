@@ -109,6 +109,7 @@ async fn creating_operations_accept_an_idempotency_key() {
         "/v1/unsubscribe/{token}",
         "/v1/admin/mail/{id}/resend",
         "/v1/admin/mail/test",
+        "/v1/admin/payments/self_test",
         "/v1/me/notifications/read",
         "/v1/orders/{id}/cancel",
         "/v1/withdrawal_notices",

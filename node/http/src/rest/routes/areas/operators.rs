@@ -12,6 +12,7 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::ReadClusterHealth, _>(health::cluster_health);
     routes.add::<op::ReadEcho, _>(doctor::echo);
     routes.add::<op::ReadDoctorReport, _>(doctor::report).wait(Wait::LongPoll);
+    routes.add::<op::RunPaymentsSelfTest, _>(doctor::self_test);
     routes.add::<op::ReadNodeStatus, _>(admin::status);
     routes.add::<op::ReadStateHash, _>(admin::hash).rejects_if(&NOT_FOUND, "the hash is no longer stored.");
     routes.add::<op::ListNodes, _>(admin::nodes::list);

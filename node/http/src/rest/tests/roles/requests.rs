@@ -209,6 +209,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "POST /v1/drops/{id}/refunds" => json!({"order_ids": [world.order], "dry_run": true}),
         "POST /v1/admin/mail/bounces" => json!({"bounced": ["nobody@example.com"]}),
         "POST /v1/me/product_batches" => json!({"items": []}),
+        "POST /v1/admin/payments/self_test" => json!({}),
         "POST /v1/admin/mail/test" => json!({"to": "olga@example.com"}),
         "POST /v1/webhooks/stripe" | "POST /v1/webhooks/stripe/connect" => json!({"id": "evt_1"}),
         "POST /v1/me/seller/onboarding" => json!({"country": "DE"}),

@@ -163,6 +163,7 @@ pub const TABLE: &[Row] = &[
     // These nodes have no configuration to check; the cluster tests have.
     row("GET /v1/cluster/echo", "404 404 404 404 404", ""),
     row("GET /v1/admin/doctor", "401 403 403 403 404", ""),
+    row("POST /v1/admin/payments/self_test", "401 403 403 403 404", ""),
     row("GET /v1/admin/status", "401 403 403 403 200", ""),
     row("GET /v1/admin/hash", "401 403 403 403 200", ""),
     row("GET /v1/admin/nodes", "401 403 403 403 200", ""),

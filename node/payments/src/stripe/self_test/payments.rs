@@ -1,0 +1,182 @@
+//! The self-test's payments, with Stripe's test cards (<https://docs.stripe.com/testing>).
+
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail, ensure};
+use livedrop_consensus::clock;
+use livedrop_domain::{Currency, HOUR_MS, Money, Timestamp};
+use serde_json::Value;
+
+use super::{Report, new_order};
+use crate::gateway::{Charge, Intent, IntentState, RefundRequest, RefundState};
+use crate::stripe::client::ApiResponse;
+use crate::stripe::rate_limit::Endpoint;
+use crate::stripe::{Stripe, parse, types};
+
+/// In minor units. They exceed Stripe's minimum in the currencies of its accounts, and all of those can divide them.
+const AMOUNT: u64 = 100_000;
+const FEE: u64 = 5_000;
+const REFUNDS: [u64; 2] = [30_000, 70_000];
+const GOOD_CARD: &str = "pm_card_visa";
+/// Stripe creates disputes and events a little later.
+const POLLS_MAX: u32 = 20;
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+const ADVICE: &str = "A restricted key needs write access to payment intents, charges and refunds, and read access to \
+                      disputes and events. Stripe's dashboard shows the request under Logs.";
+
+/// Payments on one account.
+struct Till<'a> {
+    stripe: &'a Stripe,
+    currency: Currency,
+    fee: Option<u64>,
+}
+
+/// A payment that was confirmed.
+struct Paid {
+    charge: Charge,
+    intent: Intent,
+}
+
+impl Report {
+    /// Returns whether a payment has succeeded. `is_direct` is whether `stripe` acts on a creator's account.
+    pub(super) async fn payments(&mut self, stripe: &Stripe, currency: Currency, is_direct: bool) -> bool {
+        let till = Till { stripe, currency, fee: is_direct.then_some(FEE) };
+        let first = self.steps.len();
+        let token = self.step(("token", "Card token"), ADVICE, till.token()).await;
+        let method = token.as_deref().unwrap_or(GOOD_CARD);
+        let paid = self.step(("payment", "Payment"), ADVICE, till.payment(method)).await;
+        if let Some(paid) = &paid {
+            self.step(("repetition", "Repetition"), ADVICE, till.repetition(paid)).await;
+            self.step(("decline", "Decline"), ADVICE, till.decline()).await;
+            self.step(("authentication", "3-D Secure"), ADVICE, till.authentication()).await;
+            let is_refunded = self.step(("refunds", "Refunds"), ADVICE, till.refunds(paid)).await.is_some();
+            self.step(("dispute", "Dispute"), ADVICE, till.dispute()).await;
+            self.step(("lists", "Lists"), ADVICE, till.lists(paid, is_refunded)).await;
+        }
+        for step in self.steps[first..].iter_mut().filter(|_| is_direct) {
+            step.check.insert_str(0, "connect_");
+            step.title = format!("Connect {}", step.title.to_lowercase().replace("3-d secure", "3-D Secure"));
+        }
+        paid.is_some()
+    }
+}
+
+fn key(charge: &Charge, call: &str) -> String {
+    format!("ld:{}:{call}", charge.order_id)
+}
+
+impl Till<'_> {
+    fn charge(&self, method: &str) -> Charge {
+        let amount = Money { amount: AMOUNT, currency: self.currency };
+        Charge { order_id: new_order(), amount, method: method.to_owned(), application_fee: self.fee }
+    }
+
+    async fn create_and_confirm(&self, charge: &Charge) -> Result<Intent> {
+        let created = self.stripe.create(&key(charge, "create"), charge).await.context("creating a payment")?;
+        self.stripe.confirm(&key(charge, "confirm"), &created.id, charge).await.context("confirming a payment")
+    }
+
+    /// What the card field would make of a card.
+    async fn token(&self) -> Result<(String, String)> {
+        let (path, form) = ("/v1/test_helpers/confirmation_tokens", [("payment_method", GOOD_CARD.to_owned())]);
+        let key = format!("ld:{}:token", new_order());
+        let response = self.stripe.client.post(Endpoint::Card, path, &key, &form).await;
+        let token: Value = match response.context("creating a confirmation token")? {
+            ApiResponse::Success(body) => types::parse(&body)?,
+            ApiResponse::Error(_) => bail!("creating a confirmation token"),
+        };
+        let id = parse::validate_id(token["id"].as_str().unwrap_or_default())?;
+        let fingerprint = self.stripe.read_fingerprint(&self.charge(id)).await.context("reading the token")?;
+        ensure!(fingerprint.is_some(), "the token's card has no fingerprint, so limits per card would not work");
+        Ok((id.to_owned(), "A confirmation token was created, and its card has a fingerprint.".to_owned()))
+    }
+
+    async fn payment(&self, method: &str) -> Result<(Paid, String)> {
+        let charge = self.charge(method);
+        let intent = self.create_and_confirm(&charge).await?;
+        ensure!(intent.state == IntentState::Succeeded, "a good card led to {}", name(&intent.state));
+        let read = self.stripe.retrieve_for(&intent.id, &charge).await.context("reading the payment")?;
+        ensure!(read == intent, "the payment reads as {} afterwards", name(&read.state));
+        let message = format!("{} was charged{}.", intent.id, if self.fee.is_some() { ", with a fee" } else { "" });
+        Ok((Paid { charge, intent }, message))
+    }
+
+    /// What a new leader does.
+    async fn repetition(&self, Paid { charge, intent }: &Paid) -> Result<((), String)> {
+        let again = self.stripe.create(&key(charge, "create"), charge).await.context("repeating the creation")?;
+        ensure!(again.id == intent.id, "the same idempotency key has created a second payment, {}", again.id);
+        for call in ["confirm", "confirm-again"] {
+            let again = self.stripe.confirm(&key(charge, call), &intent.id, charge).await;
+            let again = again.context("repeating the confirmation")?;
+            ensure!(again == *intent, "a repeated confirmation led to {}", name(&again.state));
+        }
+        Ok(((), "Repeated requests return the same payment.".to_owned()))
+    }
+
+    async fn decline(&self) -> Result<((), String)> {
+        match self.create_and_confirm(&self.charge("pm_card_chargeCustomerFail")).await?.state {
+            IntentState::Declined { code } => Ok(((), format!("A bad card is declined with {code}."))),
+            other => bail!("a bad card led to {}", name(&other)),
+        }
+    }
+
+    async fn authentication(&self) -> Result<((), String)> {
+        let charge = self.charge("pm_card_authenticationRequired");
+        let Intent { id, state, .. } = self.create_and_confirm(&charge).await?;
+        ensure!(matches!(state, IntentState::ActionRequired { .. }), "a 3-D Secure card led to {}", name(&state));
+        let cancelled = self.stripe.cancel(&key(&charge, "cancel"), &id, &charge).await.context("cancelling")?;
+        ensure!(cancelled.state == IntentState::Canceled, "cancelling led to {}", name(&cancelled.state));
+        Ok(((), "The payment waits for the buyer's bank, and can be cancelled meanwhile.".to_owned()))
+    }
+
+    async fn refunds(&self, Paid { charge, intent }: &Paid) -> Result<((), String)> {
+        let (order_id, charged, returns_fee) = (charge.order_id, charge.amount, self.fee.is_some());
+        for (number, amount) in (1..).zip(REFUNDS) {
+            let request = RefundRequest { order_id, number, attempt: 1, charged, amount, returns_fee };
+            let refund = self.stripe.refund(&key(charge, &format!("refund-{number}")), &intent.id, &request).await;
+            if let RefundState::Failed { code } = refund.context("refunding")?.state {
+                bail!("refund {number} has failed with {code}");
+            }
+        }
+        let listed = self.stripe.refunds(&intent.id, charged).await.context("listing refunds")?;
+        let mut listed: Vec<_> = listed.iter().map(|refund| (refund.number, refund.amount)).collect();
+        listed.sort_unstable();
+        ensure!(listed == [(Some(1), REFUNDS[0]), (Some(2), REFUNDS[1])], "the refunds are listed as {listed:?}");
+        Ok(((), "A part and then the rest were refunded, and both are listed.".to_owned()))
+    }
+
+    async fn dispute(&self) -> Result<((), String)> {
+        let charge = self.charge("pm_card_createDispute");
+        let id = self.create_and_confirm(&charge).await?.id;
+        for _ in 0..POLLS_MAX {
+            if self.stripe.dispute(&id, charge.amount).await.context("listing disputes")?.is_some() {
+                return Ok(((), format!("The dispute of {id} is found.")));
+            }
+            tokio::time::sleep(POLL_INTERVAL).await;
+        }
+        bail!("{id} has no dispute after {POLLS_MAX} seconds")
+    }
+
+    async fn lists(&self, Paid { intent, .. }: &Paid, is_refunded: bool) -> Result<((), String)> {
+        let since = Timestamp(clock::now().0.saturating_sub(HOUR_MS));
+        let page = self.stripe.list_charges(since, None, usize::MAX).await.context("listing payments")?;
+        ensure!(page.charges.iter().any(|listed| listed.intent_id == intent.id), "{} is not listed", intent.id);
+        for _ in 0..POLLS_MAX {
+            let changed = self.stripe.changed_intents(since).await.context("listing events")?;
+            if !is_refunded || changed.iter().any(|changed| changed.id == intent.id) {
+                return Ok(((), "Payments and events are listed.".to_owned()));
+            }
+            tokio::time::sleep(POLL_INTERVAL).await;
+        }
+        bail!("no event lists the refunds of {} after {POLLS_MAX} seconds", intent.id)
+    }
+}
+
+/// Without the secret that `ActionRequired` can hold.
+fn name(state: &IntentState) -> String {
+    match state {
+        IntentState::ActionRequired { .. } => "a request for authentication".to_owned(),
+        IntentState::Declined { code } => format!("the decline {code}"),
+        other => format!("the state {other:?}"),
+    }
+}
