@@ -91,12 +91,10 @@ impl Gateways {
         self.stripe.clone()
     }
 
-    /// Registers the shop's domain on creators' accounts. Wallets work only over HTTPS and with a domain name.
+    /// Registers the shop's domain on creators' accounts.
     #[must_use]
     pub fn with_public_url(self, public_url: &str) -> Self {
-        let url = reqwest::Url::parse(public_url).ok().filter(|url| url.scheme() == "https");
-        let domain = url.as_ref().and_then(reqwest::Url::domain).filter(|domain| domain.contains('.'));
-        Gateways { wallet_domain: domain.map(str::to_owned), ..self }
+        Gateways { wallet_domain: wallet_domain(public_url), ..self }
     }
 
     /// The gateway of a payment, acting on the account that the payment belongs to.
@@ -117,6 +115,12 @@ impl Gateways {
             domain::Gateway::Stripe => self.stripe.as_deref(),
         }
     }
+}
+
+/// The domain to register for wallets, which work only over HTTPS and with a domain name.
+pub fn wallet_domain(public_url: &str) -> Option<String> {
+    let url = reqwest::Url::parse(public_url).ok().filter(|url| url.scheme() == "https")?;
+    url.domain().filter(|domain| domain.contains('.')).map(str::to_owned)
 }
 
 /// Verifies the webhooks of Stripe.

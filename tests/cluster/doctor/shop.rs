@@ -66,6 +66,7 @@ impl Services {
             .set("http", "trusted_proxies", r#"["127.0.0.1"]"#)
             .set_text("mail", "server", self.relay.url())
             .set_text("mail", "from", "orders@shop.example")
+            .set_text("sellers", "approval", "required")
             .set_text("shop", "pages", pages.display()))
     }
 

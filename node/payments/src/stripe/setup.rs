@@ -1,14 +1,18 @@
-//! Reads how the shop's own Stripe account is set up. These requests have their own client, so that they neither wait
+//! Checks how the shop's own Stripe account is set up. These requests have their own client, so that they neither wait
 //! behind payments nor pause them.
 
 use std::time::Duration;
 
 use http::header::DATE;
-use reqwest::Client;
+use reqwest::{Client, RequestBuilder};
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, IgnoredAny};
 
 use super::client::API_VERSION;
+use super::parse::validate_id;
+use super::self_test::transcript;
+use super::types::{List, PaymentIntent};
+use livedrop_consensus::backoff::random_u32;
 use livedrop_consensus::clock;
 use livedrop_outbound::http_client;
 use livedrop_outbound::http_response::{error_chain, read_body};
@@ -25,6 +29,9 @@ pub struct SetupClient {
 /// <https://docs.stripe.com/api/accounts/object>
 #[derive(Debug, Deserialize)]
 pub struct OwnAccount {
+    pub id: Option<String>,
+    /// In lower case.
+    pub default_currency: Option<String>,
     /// Whether the account can create live charges.
     pub charges_enabled: Option<bool>,
 }
@@ -37,12 +44,38 @@ pub struct WebhookEndpoint {
     pub status: String,
     /// `*` stands for all events.
     pub enabled_events: Vec<String>,
+    /// The Connect application, if the endpoint gets the events of connected accounts.
+    pub application: Option<String>,
 }
 
 #[derive(Debug, Deserialize)]
 pub struct WebhookEndpoints {
     pub data: Vec<WebhookEndpoint>,
     pub has_more: bool,
+}
+
+/// <https://docs.stripe.com/api/payment_method_domains/object>
+#[derive(Debug, Deserialize)]
+pub struct WalletDomain {
+    pub enabled: bool,
+    pub apple_pay: Option<Wallet>,
+    pub google_pay: Option<Wallet>,
+}
+
+#[derive(Debug, Deserialize)]
+pub struct Wallet {
+    /// `active` or `inactive`.
+    pub status: String,
+}
+
+/// What Stripe makes of a publishable key.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PublishableKey {
+    SameAccount,
+    /// It is valid. There is no payment that would show its account.
+    Accepted,
+    OtherAccount,
+    Rejected,
 }
 
 /// Holds nothing of an error's body, in which Stripe repeats a part of the key.
@@ -84,7 +117,7 @@ impl SetupClient {
 
     /// Whether the key may read payments. Restricted keys often may not read the account.
     pub async fn read_payments(&self) -> Result<(), SetupError> {
-        self.get::<serde::de::IgnoredAny>("/v1/payment_intents?limit=1").await.result.map(drop)
+        self.get::<IgnoredAny>("/v1/payment_intents?limit=1").await.result.map(drop)
     }
 
     /// The endpoints of the key's mode.
@@ -92,11 +125,65 @@ impl SetupClient {
         self.get("/v1/webhook_endpoints?limit=100").await.result
     }
 
+    /// Whether the key may create objects of a kind, such as `refunds`. The request has no parameters, so it creates
+    /// nothing: Stripe refuses it either for the permission or for the parameters.
+    pub async fn may_create(&self, objects: &str) -> Result<bool, SetupError> {
+        match self.post::<IgnoredAny>(&format!("/v1/{objects}"), &[]).await {
+            Ok(_) | Err(SetupError::Status(400 | 404)) => Ok(true),
+            Err(SetupError::Forbidden) => Ok(false),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Whether the key may list objects of a kind, such as `disputes`.
+    pub async fn may_list(&self, objects: &str) -> Result<bool, SetupError> {
+        match self.get::<IgnoredAny>(&format!("/v1/{objects}?limit=1")).await.result {
+            Ok(_) => Ok(true),
+            Err(SetupError::Forbidden) => Ok(false),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Reads the newest payment as a browser does, which only a publishable key of the same account can.
+    pub async fn publishable_key(&self, key: &str) -> Result<PublishableKey, SetupError> {
+        let newest = self.get::<List<PaymentIntent>>("/v1/payment_intents?limit=1").await.result?.data.pop();
+        let known = newest.and_then(|intent| Some((intent.id, intent.client_secret?)));
+        let known = known.filter(|(id, secret)| validate_id(id).is_ok() && validate_id(secret).is_ok());
+        let (id, secret) =
+            known.as_ref().map_or(("pi_0", "pi_0_secret_0"), |(id, secret)| (id.as_str(), secret.as_str()));
+        let request = self.client.get(format!("{}/v1/payment_intents/{id}?client_secret={secret}", self.url));
+        match self.send::<IgnoredAny>(request.bearer_auth(key)).await.result {
+            Ok(_) => Ok(PublishableKey::SameAccount),
+            Err(SetupError::KeyRejected) => Ok(PublishableKey::Rejected),
+            Err(SetupError::Status(400 | 404)) if known.is_none() => Ok(PublishableKey::Accepted),
+            Err(SetupError::Status(404)) => Ok(PublishableKey::OtherAccount),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// The registration of a domain for wallets. It is created if there is none, and left alone if it is disabled.
+    pub async fn wallet_domain(&self, domain: &str) -> Result<WalletDomain, SetupError> {
+        let path = "/v1/payment_method_domains";
+        match self.get::<List<WalletDomain>>(&format!("{path}?domain_name={domain}")).await.result?.data.pop() {
+            Some(registered) => Ok(registered),
+            None => self.post(path, &[("domain_name", domain)]).await,
+        }
+    }
+
     async fn get<T: DeserializeOwned>(&self, path: &str) -> Timed<T> {
-        let request = self.client.get(format!("{}{path}", self.url)).bearer_auth(&self.key);
+        self.send(self.client.get(format!("{}{path}", self.url)).bearer_auth(&self.key)).await
+    }
+
+    async fn post<T: DeserializeOwned>(&self, path: &str, form: &[(&str, &str)]) -> Result<T, SetupError> {
+        let key = format!("ld:setup:{:08x}{:08x}", random_u32(), random_u32());
+        let request = self.client.post(format!("{}{path}", self.url)).bearer_auth(&self.key);
+        self.send(request.header("idempotency-key", key).form(form)).await.result
+    }
+
+    async fn send<T: DeserializeOwned>(&self, request: RequestBuilder) -> Timed<T> {
         let sent_s = clock::since_epoch().as_secs() as i64;
         let response = match request.header("stripe-version", API_VERSION).send().await {
-            Ok(response) => response,
+            Ok(response) => transcript::note(response).await,
             Err(error) => {
                 let error = SetupError::Unreachable(error_chain(&error.without_url()));
                 return Timed { result: Err(error), clock_offset_s: None };

@@ -22,6 +22,8 @@ const SYNC_CLOCK: &str = "Enable NTP on this machine, for example with `timedate
 pub(super) struct StripeSetup {
     /// `None` with the sandbox.
     pub client: Option<SetupClient>,
+    /// For the self-test.
+    pub key: Option<String>,
     shop_webhook: WebhookSetup,
     connect_webhook: WebhookSetup,
 }
@@ -29,11 +31,11 @@ pub(super) struct StripeSetup {
 impl StripeSetup {
     pub fn new(config: &Payments) -> anyhow::Result<Self> {
         let key = read_stripe_key(config)?.filter(|_| config.gateway == PaymentGateway::Stripe);
-        let client = key.map(|key| SetupClient::new(&config.stripe_url, key, REQUEST_TIMEOUT)).transpose()?;
+        let client = key.clone().map(|key| SetupClient::new(&config.stripe_url, key, REQUEST_TIMEOUT)).transpose()?;
         let webhook = |file: &str| WebhookSetup::read(if client.is_some() { file } else { "" });
         let shop_webhook = webhook(&config.stripe_webhook_secrets_file)?;
         let connect_webhook = webhook(&config.stripe_connect_webhook_secrets_file)?;
-        Ok(StripeSetup { client, shop_webhook, connect_webhook })
+        Ok(StripeSetup { client, key, shop_webhook, connect_webhook })
     }
 
     pub fn webhook(&self, kind: WebhookKind) -> &WebhookSetup {

@@ -1,6 +1,6 @@
 //! Whether Stripe sends its events to this shop, and whether their signatures match.
 
-use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
+use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 
 use anyhow::Context;
 use livedrop_config::SellerPayment;
@@ -36,14 +36,14 @@ pub enum WebhookKind {
 }
 
 impl WebhookKind {
-    fn path(self) -> &'static str {
+    pub(super) fn path(self) -> &'static str {
         match self {
             WebhookKind::Shop => "/v1/webhooks/stripe",
             WebhookKind::Connect => "/v1/webhooks/stripe/connect",
         }
     }
 
-    fn option(self) -> &'static str {
+    pub(super) fn option(self) -> &'static str {
         match self {
             WebhookKind::Shop => "payments.stripe_webhook_secrets_file",
             WebhookKind::Connect => "payments.stripe_connect_webhook_secrets_file",
@@ -58,9 +58,10 @@ impl WebhookKind {
 /// What this node knows about the secret of one endpoint.
 #[derive(Default)]
 pub(super) struct WebhookSetup {
-    has_file: bool,
+    pub has_file: bool,
     has_secret: bool,
-    has_matched: AtomicBool,
+    matching: AtomicU64,
+    others: AtomicU64,
     /// Since the last match.
     mismatches: AtomicU32,
 }
@@ -78,11 +79,21 @@ impl WebhookSetup {
 
     pub fn record(&self, is_valid: bool) {
         if is_valid {
-            self.has_matched.store(true, Ordering::Relaxed);
+            self.matching.fetch_add(1, Ordering::Relaxed);
             self.mismatches.store(0, Ordering::Relaxed);
         } else {
+            self.others.fetch_add(1, Ordering::Relaxed);
             self.mismatches.fetch_add(1, Ordering::Relaxed);
         }
+    }
+
+    /// How many signatures have matched since the start, and how many have not.
+    pub fn counts(&self) -> (u64, u64) {
+        (self.matching.load(Ordering::Relaxed), self.others.load(Ordering::Relaxed))
+    }
+
+    fn has_matched(&self) -> bool {
+        self.matching.load(Ordering::Relaxed) > 0
     }
 
     fn problem(&self, kind: WebhookKind) -> Option<Finding> {
@@ -96,7 +107,7 @@ impl WebhookSetup {
             return Some(CHECK.error(format!("{option} contains no signing secret."), advice));
         }
         let mismatches = self.mismatches.load(Ordering::Relaxed);
-        let least = if self.has_matched.load(Ordering::Relaxed) { MISMATCHES_AFTER_A_MATCH } else { 1 };
+        let least = if self.has_matched() { MISMATCHES_AFTER_A_MATCH } else { 1 };
         (mismatches >= least).then(|| {
             CHECK.warning(
                 format!("The signature of the latest event at {path} matched no secret ({mismatches} in a row)."),
@@ -123,7 +134,7 @@ pub(super) async fn check(doctor: &Doctor) -> Vec<Finding> {
             Ok(endpoints) => endpoint_problem(kind, &url, endpoints),
             Err(error) => Some(not_listed(&url, error)),
         };
-        let secret = match setup.has_matched.load(Ordering::Relaxed) {
+        let secret = match setup.has_matched() {
             true => "The secret has matched an event.",
             false => "The secret is untested: no event has reached this node since it started.",
         };
@@ -174,6 +185,14 @@ fn endpoint_problem(kind: WebhookKind, url: &str, endpoints: &WebhookEndpoints) 
             CHECK.error(format!("The webhook endpoint {url} is disabled."), "Enable it in Stripe's dashboard."),
         );
     }
+    let is_for_connect = kind == WebhookKind::Connect;
+    if ours.iter().all(|endpoint| endpoint.application.is_some() != is_for_connect) {
+        let wanted = if is_for_connect { "connected accounts" } else { "your own account" };
+        return Some(CHECK.warning(
+            format!("The webhook endpoint {url} does not listen to events on {wanted}."),
+            format!("Add it again in Stripe's dashboard, for events on {wanted}, and use its new signing secret."),
+        ));
+    }
     let missing: Vec<&str> = events.into_iter().filter(|event| !selected.contains(event)).collect();
     (!selected.contains(&"*") && !missing.is_empty()).then(|| {
         let message = format!("The webhook endpoint {url} does not get {}.", missing.join(", "));
@@ -200,6 +219,7 @@ mod tests {
             url: (*url).to_owned(),
             status: (*status).to_owned(),
             enabled_events: events.iter().map(|event| (*event).to_owned()).collect(),
+            application: (kind == WebhookKind::Connect).then(|| "ca_1".to_owned()),
         };
         let endpoints = WebhookEndpoints { data: endpoints.iter().map(endpoint).collect(), has_more: false };
         endpoint_problem(kind, URL, &endpoints)
@@ -214,6 +234,16 @@ mod tests {
         assert!(partial.message.ends_with("get payment_intent.succeeded, payment_intent.payment_failed."));
         let connect = problem(WebhookKind::Connect, &[(URL, "enabled", &PAYMENT_EVENTS)]).unwrap();
         assert!(connect.message.contains("account.updated"), "{connect:?}");
+    }
+
+    #[test]
+    fn an_endpoint_for_the_wrong_accounts_is_named() {
+        for (kind, application) in [(WebhookKind::Connect, None), (WebhookKind::Shop, Some("ca_1".to_owned()))] {
+            let (status, enabled_events) = ("enabled".to_owned(), vec!["*".to_owned()]);
+            let data = vec![WebhookEndpoint { url: URL.to_owned(), status, enabled_events, application }];
+            let finding = endpoint_problem(kind, URL, &WebhookEndpoints { data, has_more: false }).unwrap();
+            assert!(finding.message.contains("does not listen to events on"), "{finding:?}");
+        }
     }
 
     #[test]

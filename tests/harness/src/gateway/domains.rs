@@ -30,6 +30,12 @@ impl Domains {
         GatewayResponse::ok(domain)
     }
 
+    pub fn list(&self, account: Account, parameters: &Parameters) -> GatewayResponse {
+        let name = text(parameters, "domain_name");
+        let selected = self.of(account).filter(|domain| name.is_none_or(|name| domain["domain_name"] == name));
+        GatewayResponse::page("/v1/payment_method_domains", selected.cloned().collect(), parameters)
+    }
+
     pub fn names(&self, account: Account) -> Vec<String> {
         self.of(account).filter_map(|domain| domain["domain_name"].as_str()).map(str::to_owned).collect()
     }

@@ -1,0 +1,39 @@
+//! Whether the shop's own Stripe account takes money for other people.
+
+use livedrop_config::{PaymentGateway, SellerApproval, SellerPayment};
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::drops;
+use livedrop_proto::rest::doctor::Finding;
+
+use super::Doctor;
+use super::finding::Check;
+
+/// How many of the newest drops show who sells.
+const DROPS_READ: usize = 50;
+
+pub(super) fn check(doctor: &Doctor) -> Finding {
+    let (check, config) = (Check::Sellers, &doctor.config);
+    if config.payments.gateway != PaymentGateway::Stripe {
+        return check.skipped("The sandbox takes no money.");
+    }
+    if config.sellers.payment == SellerPayment::Connect {
+        return check.ok("New drops are paid to their creators' own Stripe accounts.");
+    }
+    let newest = read_state(&*doctor.parts.backend, |view| drops::list(view, Default::default(), None, DROPS_READ));
+    let Ok(newest) = newest else { return check.unknown("The state could not be read.", "See this node's log.") };
+    let who = if newest.value.windows(2).any(|pair| pair[0].creator_id != pair[1].creator_id) {
+        "Several creators sell"
+    } else if config.sellers.approval == SellerApproval::Open {
+        "Anybody can sign up and sell"
+    } else {
+        return check.ok("At most one creator sells, and new ones need approval.");
+    };
+    check.warning(
+        format!(
+            "{who}, and your Stripe account takes their money. Stripe restricts taking payments for other sellers, \
+             and can close the account for it."
+        ),
+        "Set sellers.payment = \"connect\", as docs/sellers.md describes. If only your own business sells, set \
+         sellers.approval = \"required\", and approve nobody else.",
+    )
+}
