@@ -20,6 +20,7 @@ use std::time::Duration;
 use crate::demo::SIGN_INS;
 use anyhow::Context;
 use livedrop_config::NodeConfig;
+use livedrop_domain::event_log;
 use livedrop_store::{EventGroup, Store};
 use tokio::runtime::{Handle, Runtime};
 use tokio_util::sync::CancellationToken;
@@ -117,6 +118,9 @@ async fn serve(
     // Every part that can make this node unready adds its check here.
     let readiness = Readiness::default();
     let Store { log, state_machine: machine, reader, snapshots, incarnation, .. } = store;
+
+    // Before consensus starts, which moves the time on.
+    let data_time = reader.try_read(|view| event_log::meta(view)).context("reading the time of the data")?.clock;
 
     // The peer listener comes first: a starting node must be able to answer the hello of other nodes.
     let peer_listener = listen(config.peer.listen)?;
@@ -264,8 +268,14 @@ async fn serve(
         public_url: public_url.clone(),
         legal_pages: branding.pages(),
     };
+    let doctor = Doctor::new(config, checked)?;
+    tokio::spawn(doctor.clone().watch(stop.clone()));
+    // In a cluster, the other nodes bring an old copy up to date.
+    if let Some(stripe) = stripe_gateway.clone().filter(|_| consensus.members().len() == 1) {
+        doctor.find_lost_sales(stripe, data_time, stop.clone()).await;
+    }
     let state = AppState::new(rest::Parts {
-        doctor: Some(Doctor::new(config, checked)?),
+        doctor: Some(doctor),
         event_hub: feed.clone(),
         backend,
         auth,

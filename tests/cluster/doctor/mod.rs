@@ -1,6 +1,9 @@
 //! `livedropctl doctor` and the operator's checklist name planted mistakes, and nothing in a correct shop.
 
+mod alerts;
+mod lost_sales;
 mod proxy;
+mod self_test;
 mod shop;
 
 use std::fs;
@@ -27,7 +30,9 @@ async fn a_correct_shop_has_no_findings_until_ten_mistakes_are_planted() {
         record_backup(cluster, 3_600)?;
         let report = expect(cluster, 0, &[]).await?;
         let findings = report["nodes"][0]["findings"].as_array().unwrap();
-        ensure!(findings.len() == 12 && findings.iter().all(|finding| finding["status"] == "ok"), "{report}");
+        // Wallets need a domain name.
+        let others = Vec::from_iter(findings.iter().filter(|finding| finding["status"] != "ok"));
+        ensure!(findings.len() == 15 && others.len() == 1 && others[0]["check"] == "wallets", "{report}");
         let (text, _) = run(cluster.livedropctl()?, "table")?;
         println!("{text}");
         ensure!(text.matches("Legal pages").count() == 1 && text.ends_with("No problems found.\n"), "{text}");
@@ -82,6 +87,7 @@ async fn mistakes_in_the_configuration_are_named() {
         .set_text("mail", "server", "")
         .set("http", "trusted_proxies", "[]")
         .set("storage", "reserve_bytes", disk.f_bavail * disk.f_frsize / 10 * 7)
+        .set_text("sellers", "approval", "open")
         .set_text("shop", "pages", "");
     services.gateway.set_webhook_endpoint(&services.webhook_url(), &["payment_intent.succeeded"], true);
     let test = async |cluster: &mut Cluster| {
@@ -91,6 +97,7 @@ async fn mistakes_in_the_configuration_are_named() {
             (1, "gateway", "warning", "no publishable key"),
             (1, "webhook", "warning", "does not get payment_intent.payment_failed, charge.refunded"),
             (1, "webhook", "error", "contains no signing secret"),
+            (1, "sellers", "warning", "Anybody can sign up and sell"),
             (1, "relay", "warning", "no relay"),
             (1, "proxy", "error", "a proxy at 127.0.0.1, which is not trusted"),
             (1, "disk", "warning", "are free on the data disk"),
@@ -118,6 +125,7 @@ async fn a_check_that_cannot_run_says_so() {
         gateway.set_key_access(KeyAccess::Revoked);
         let mistakes = [
             (1, "gateway", "error", "rejects the secret key"),
+            (1, "keys", "unknown", "were not checked"),
             (1, "webhook", "unknown", "could not be listed"),
             (1, "public_url", "error", "leads to another cluster, demo-"),
             (1, "proxy", "unknown", "No request"),
@@ -134,6 +142,7 @@ async fn a_check_that_cannot_run_says_so() {
         proxy.settings().tls = proxy::acceptor(&services.public_certificate(-1)?)?;
         let mistakes = [
             (1, "gateway", "error", "Stripe cannot be reached"),
+            (1, "keys", "unknown", "were not checked"),
             (1, "webhook", "unknown", "could not be listed"),
             (1, "public_url", "error", "cannot fetch"),
             (1, "proxy", "unknown", "No request"),
@@ -143,6 +152,26 @@ async fn a_check_that_cannot_run_says_so() {
         expect(cluster, 1, &mistakes).await.map(drop)
     };
     Cluster::with(services.options(1).unwrap(), test).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_key_that_only_reads_and_a_publishable_key_of_another_account_are_named() {
+    let services = Services::start().await.unwrap();
+    let options = services.options(1).unwrap().set_text("payments", "stripe_publishable_key", "pk_live_other");
+    let test = async |cluster: &mut Cluster| {
+        services.connect(cluster).await?;
+        record_backup(cluster, 0)?;
+        let url = format!("{}/v1/payment_intents", services.gateway.url());
+        let request = reqwest::Client::builder().no_proxy().build()?.post(url).bearer_auth("sk_live_double");
+        request.form(&[("amount", "500"), ("currency", "eur")]).send().await?.error_for_status()?;
+        services.gateway.set_key_access(KeyAccess::ReadOnly);
+        let mistakes = [
+            (1, "keys", "error", "write payment intents, refunds"),
+            (1, "keys", "error", "belongs to another Stripe account"),
+        ];
+        expect(cluster, 1, &mistakes).await.map(drop)
+    };
+    Cluster::with(options, test).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

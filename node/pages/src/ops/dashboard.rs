@@ -11,6 +11,7 @@ use livedrop_proto::rest::cluster::NodeRole;
 use livedrop_proto::rest::health::ClusterHealth;
 use livedrop_proto::rest::operations as op;
 
+use super::attention;
 use super::chart::Chart;
 use super::monitor::ClusterMonitor;
 use crate::error_page::PageError;
@@ -31,6 +32,7 @@ pub struct Dashboard {
     /// The time of day, which stands still when the page gets no updates any more.
     as_of: String,
     health: Health,
+    attention: Vec<attention::Item>,
     nodes: Vec<NodeCard>,
     charts: Vec<Chart>,
     news: Vec<EventView>,
@@ -107,7 +109,7 @@ impl Health {
             (true, _) if seen.nodes.iter().any(|node| !node.alarms.is_empty()) => {
                 ("low", "Purchases work, but a node needs attention. See its alarm.")
             }
-            (true, _) if all > 1 => ("good", "All systems are working."),
+            (true, _) if all > 1 => ("good", "All nodes are working."),
             (true, _) => ("good", "The shop runs on one node. Keep backups, and add two nodes for failover."),
             (false, 0) => ("low", "Purchases still work, but the next failure stops them. Bring a node back."),
             (false, _) => ("low", "Purchases still work. Bring the other nodes back."),
@@ -189,6 +191,7 @@ impl Dashboard {
     pub async fn load(context: &RequestContext, monitor: &ClusterMonitor) -> Result<Self, PageError> {
         let Nodes { nodes } = context.api().get(op::ListNodes::new()).await?;
         let seen = context.api().get(op::ReadClusterHealth::new()).await?;
+        let attention = attention::load(context).await;
         let events = monitor.recent_events(EVENTS_SHOWN).into_iter().map(|event| {
             let at = event.at.to_string();
             EventView { ago: format::ago(context.current_time(), &at), at, what: event.what }
@@ -197,6 +200,7 @@ impl Dashboard {
             frame: context.frame(),
             as_of: context.current_time().strftime("%H:%M:%S UTC").to_string(),
             health: Health::assess(&nodes, &seen),
+            attention,
             nodes: nodes.into_iter().map(|node| NodeCard::new(node, &seen)).collect(),
             charts: monitor.charts(),
             news: events.collect(),

@@ -9,6 +9,7 @@
 
 pub mod accounts;
 pub mod applications;
+mod attention;
 pub mod chart;
 pub mod checklist;
 mod cluster_diff;

@@ -4,8 +4,12 @@ use livedrop_proto::rest::doctor::{Finding, FindingStatus};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Check {
+    LostSales,
     Gateway,
+    Keys,
     Webhook,
+    Wallets,
+    Sellers,
     Relay,
     PublicUrl,
     Proxy,
@@ -20,9 +24,13 @@ pub(super) enum Check {
 }
 
 /// Name and title of each check, in the order of the report.
-const NAMES: [(Check, &str, &str); 13] = [
+const NAMES: [(Check, &str, &str); 17] = [
+    (Check::LostSales, "lost_sales", "Lost sales"),
     (Check::Gateway, "gateway", "Gateway"),
+    (Check::Keys, "keys", "Stripe keys"),
     (Check::Webhook, "webhook", "Webhook"),
+    (Check::Wallets, "wallets", "Wallets"),
+    (Check::Sellers, "sellers", "Sellers"),
     (Check::Relay, "relay", "Mail relay"),
     (Check::PublicUrl, "public_url", "Public URL"),
     (Check::Proxy, "proxy", "Proxy"),
@@ -36,7 +44,44 @@ const NAMES: [(Check, &str, &str); 13] = [
     (Check::Cluster, "cluster", "Cluster"),
 ];
 
+/// Whose problem a finding is, which decides who emails it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Scope {
+    /// Each node reports its own.
+    Node,
+    /// Nodes can differ, and the leader's finding matters most.
+    Leader,
+    /// All nodes find the same.
+    Shop,
+}
+
 impl Check {
+    pub fn all() -> impl Iterator<Item = Check> {
+        NAMES.iter().map(|(check, ..)| *check)
+    }
+
+    pub fn name(self) -> &'static str {
+        self.row().1
+    }
+
+    pub fn title(self) -> &'static str {
+        self.row().2
+    }
+
+    fn row(self) -> (Check, &'static str, &'static str) {
+        *NAMES.iter().find(|(check, ..)| *check == self).expect("every check has a name")
+    }
+
+    pub fn scope(self) -> Scope {
+        match self {
+            Check::LostSales | Check::HttpCertificate | Check::PeerCertificate | Check::Clock | Check::Disk => {
+                Scope::Node
+            }
+            Check::Sellers | Check::LegalPages | Check::Backup | Check::Cluster => Scope::Shop,
+            _ => Scope::Leader,
+        }
+    }
+
     pub fn position_of(finding: &Finding) -> Option<usize> {
         NAMES.iter().position(|(_, name, _)| *name == finding.check)
     }
@@ -71,8 +116,7 @@ impl Check {
     }
 
     fn finding(self, status: FindingStatus, message: String, advice: Option<String>) -> Finding {
-        let (_, name, title) = NAMES.iter().find(|(check, ..)| *check == self).expect("every check has a name");
-        let finding = Finding::builder().check((*name).to_owned()).title((*title).to_owned());
+        let finding = Finding::builder().check(self.name().to_owned()).title(self.title().to_owned());
         finding.status(status).message(message).maybe_advice(advice).build()
     }
 }

@@ -1,16 +1,25 @@
 //! Checks of a shop's setup, for `livedropctl doctor` and the operator's checklist.
 //!
-//! They run only when an operator asks, concurrently, and change nothing. Callers share a run and its results, so that
-//! reloading a page does not repeat the requests to other services.
+//! They run periodically (`watch.rs`), and when an operator asks. Callers share a run and its results, so that reloading a
+//! page does not repeat the requests to other services.
 
+mod alerts;
 mod certificates;
 mod finding;
+mod keys;
 mod legal_pages;
+mod lost_sales;
 mod node;
+mod note_file;
 mod public_url;
+mod self_test;
+mod sellers;
 mod stripe;
+mod waiting;
+mod watch;
 mod webhook;
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -20,14 +29,16 @@ use futures_util::future::{BoxFuture, join_all};
 use livedrop_config::NodeConfig;
 use livedrop_domain::Timestamp;
 use livedrop_proto::rest::doctor::{DoctorQuery, DoctorReport, Finding};
-use tokio::sync::watch;
+use tokio::sync::watch::{Receiver, Sender, channel};
 use tokio::time::{Instant, timeout};
 
 pub use self::webhook::WebhookKind;
 
 use self::finding::Check;
+use self::lost_sales::LostSales;
 use self::public_url::PublicUrl;
 use self::stripe::StripeSetup;
+use self::waiting::Waiting;
 use crate::mail::Mailer;
 use livedrop_consensus::backend::Backend;
 use livedrop_consensus::tls::{HttpTls, PeerTls};
@@ -39,6 +50,8 @@ const GROUP_TIMEOUT: Duration = Duration::from_secs(8);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(6);
 /// How long a caller waits who accepts pending checks.
 const SHORT_WAIT: Duration = Duration::from_secs(1);
+/// The period of the checks that ask no other service.
+const LOCAL_PERIOD: Duration = Duration::from_secs(5);
 const MAX_AGE_DEFAULT_S: u32 = 30;
 const MAX_AGE_MIN_S: u32 = 2;
 
@@ -60,7 +73,11 @@ pub struct Doctor {
     parts: Parts,
     public_url: PublicUrl,
     stripe: StripeSetup,
-    latest: Mutex<Option<watch::Receiver<Run>>>,
+    latest: Mutex<Option<Receiver<Run>>>,
+    /// The latest findings of each group that has run, and when it ended.
+    known: Mutex<BTreeMap<usize, (Vec<Finding>, Instant)>>,
+    lost_sales: LostSales,
+    self_testing: tokio::sync::Mutex<()>,
 }
 
 /// The results of one run so far.
@@ -73,43 +90,81 @@ struct Run {
 /// Checks that need the same requests.
 struct Group {
     checks: &'static [Check],
+    period: Duration,
     run: for<'a> fn(&'a Doctor) -> BoxFuture<'a, Vec<Finding>>,
 }
 
-const GROUPS: [Group; 5] = [
-    Group { checks: &[Check::Gateway, Check::Clock], run: |doctor| stripe::check(doctor).boxed() },
-    Group { checks: &[Check::Webhook], run: |doctor| webhook::check(doctor).boxed() },
-    Group { checks: &[Check::Relay], run: |doctor| node::relay(doctor).boxed() },
+/// The periods keep a node below a thousand reads a month, of the 10,000 that Stripe allows a quiet account.
+const GROUPS: [Group; 6] = [
+    Group { checks: &[Check::Gateway, Check::Clock], period: minutes(60), run: |doctor| stripe::check(doctor).boxed() },
+    Group {
+        checks: &[Check::Keys, Check::Wallets],
+        period: minutes(24 * 60),
+        run: |doctor| keys::check(doctor).boxed(),
+    },
+    Group { checks: &[Check::Webhook], period: minutes(12 * 60), run: |doctor| webhook::check(doctor).boxed() },
+    Group { checks: &[Check::Relay], period: minutes(60), run: |doctor| node::relay(doctor).boxed() },
     Group {
         checks: &[Check::PublicUrl, Check::Proxy, Check::PublicCertificate],
+        period: minutes(10),
         run: |doctor| public_url::check(doctor).boxed(),
     },
     Group {
         checks: &[Check::PeerCertificate, Check::Disk, Check::LegalPages, Check::Backup, Check::Cluster],
+        period: LOCAL_PERIOD,
         run: |doctor| node::check(doctor).boxed(),
     },
 ];
+
+const fn minutes(count: u64) -> Duration {
+    Duration::from_secs(60 * count)
+}
 
 impl Doctor {
     /// Errors: a file with secrets cannot be read, or no HTTP client can be created.
     pub fn new(config: &NodeConfig, parts: Parts) -> anyhow::Result<Arc<Self>> {
         let public_url = PublicUrl::new(&parts.public_url).context("preparing the check of the public URL")?;
         let stripe = StripeSetup::new(&config.payments).context("preparing the check of Stripe")?;
-        Ok(Arc::new(Doctor { config: config.clone(), parts, public_url, stripe, latest: Mutex::default() }))
+        Ok(Arc::new(Doctor {
+            config: config.clone(),
+            parts,
+            public_url,
+            stripe,
+            latest: Mutex::default(),
+            known: Mutex::default(),
+            lost_sales: LostSales::read(&config.node.data_dir),
+            self_testing: Default::default(),
+        }))
     }
 
     /// The results of the current or latest run, or of a new one if those are too old.
     pub async fn report(self: &Arc<Self>, query: &DoctorQuery) -> DoctorReport {
+        if query.cached == Some(true) {
+            let mut findings = node::check(self).await;
+            let known = self.known.lock().unwrap_or_else(PoisonError::into_inner).clone();
+            for (index, group) in GROUPS.iter().enumerate().filter(|(_, group)| group.period != LOCAL_PERIOD) {
+                findings.extend(known.get(&index).map_or_else(|| group.pending(), |(findings, _)| findings.clone()));
+            }
+            return self.to_report(self.parts.backend.now(), findings);
+        }
         let max_age_s = query.max_age_seconds.unwrap_or(MAX_AGE_DEFAULT_S).max(MAX_AGE_MIN_S);
         let mut run = self.current_run(Duration::from_secs(max_age_s.into()));
         let patience = if query.wait == Some(true) { 2 * GROUP_TIMEOUT } else { SHORT_WAIT };
         // What has not ended by then is reported as pending.
         drop(timeout(patience, run.wait_for(|run| run.ended.is_some())).await);
         let run = run.borrow();
-        let mut findings = run.groups.concat();
+        self.to_report(run.began_at, run.groups.concat())
+    }
+
+    fn to_report(&self, checked_at: Timestamp, mut findings: Vec<Finding>) -> DoctorReport {
         findings.sort_by_key(Check::position_of);
         let node_id = self.config.node.id.to_string();
-        DoctorReport::builder().node_id(node_id).checked_at(format::time(run.began_at)).findings(findings).build()
+        let report = DoctorReport::builder().node_id(node_id).checked_at(format::time(checked_at)).findings(findings);
+        report.maybe_waiting(Waiting::read(&*self.parts.backend).map(Waiting::shape)).build()
+    }
+
+    fn known_results(&self) -> Vec<(Vec<Finding>, Instant)> {
+        self.known.lock().unwrap_or_else(PoisonError::into_inner).values().cloned().collect()
     }
 
     pub fn config(&self) -> &NodeConfig {
@@ -121,33 +176,43 @@ impl Doctor {
         self.stripe.webhook(kind).record(is_valid);
     }
 
-    fn current_run(self: &Arc<Self>, max_age: Duration) -> watch::Receiver<Run> {
+    fn current_run(self: &Arc<Self>, max_age: Duration) -> Receiver<Run> {
         let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(run) = &*latest
             && run.borrow().ended.is_none_or(|ended| ended.elapsed() <= max_age)
         {
             return run.clone();
         }
-        let pending = |group: &Group| group.checks.iter().map(|check| check.pending()).collect();
-        let groups = GROUPS.iter().map(pending).collect();
-        let (sender, run) = watch::channel(Run { began_at: self.parts.backend.now(), groups, ended: None });
+        let groups = GROUPS.iter().map(Group::pending).collect();
+        let (sender, run) = channel(Run { began_at: self.parts.backend.now(), groups, ended: None });
         // In a task, so that it goes on after the response.
         tokio::spawn(self.clone().run(sender));
         latest.insert(run).clone()
     }
 
-    async fn run(self: Arc<Self>, run: watch::Sender<Run>) {
-        join_all((0..GROUPS.len()).map(|index| self.run_group(index, &run))).await;
+    async fn run(self: Arc<Self>, run: Sender<Run>) {
+        join_all((0..GROUPS.len()).map(|index| {
+            let run = &run;
+            self.run_group(index).map(move |findings| run.send_modify(|run| run.groups[index] = findings))
+        }))
+        .await;
         run.send_modify(|run| run.ended = Some(Instant::now()));
     }
 
-    async fn run_group(&self, index: usize, run: &watch::Sender<Run>) {
+    async fn run_group(&self, index: usize) -> Vec<Finding> {
         let group = &GROUPS[index];
         let findings = timeout(GROUP_TIMEOUT, (group.run)(self)).await.unwrap_or_else(|_| {
             let message = format!("The check did not finish within {} seconds.", GROUP_TIMEOUT.as_secs());
             let advice = "Check this node's outbound connections, then try again.";
             group.checks.iter().map(|check| check.unknown(&message, advice)).collect()
         });
-        run.send_modify(|run| run.groups[index] = findings);
+        self.known.lock().unwrap_or_else(PoisonError::into_inner).insert(index, (findings.clone(), Instant::now()));
+        findings
+    }
+}
+
+impl Group {
+    fn pending(&self) -> Vec<Finding> {
+        self.checks.iter().map(|check| check.pending()).collect()
     }
 }

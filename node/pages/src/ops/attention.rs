@@ -1,0 +1,47 @@
+//! What needs an operator, on the dashboard: the problems that the periodic checks have found, and waiting work.
+
+use std::cmp::Reverse;
+
+use livedrop_proto::rest::doctor::{DoctorQuery, FindingStatus};
+use livedrop_proto::rest::operations as op;
+
+use crate::format;
+use crate::request_context::RequestContext;
+
+/// One line, which links to the page that has the rest.
+pub struct Item {
+    pub title: String,
+    pub label: &'static str,
+    pub tone: &'static str,
+    pub message: String,
+    pub path: &'static str,
+}
+
+/// Errors, then waiting work, then warnings. Empty if the report cannot be read: the rest of the dashboard is still of use.
+pub async fn load(context: &RequestContext) -> Vec<Item> {
+    let query = DoctorQuery::builder().cached(true).build();
+    let Ok(mut report) = context.api().get(op::ReadDoctorReport::new().with_query(query)).await else {
+        return Vec::new();
+    };
+    report.findings.retain(|finding| finding.status >= FindingStatus::Warning);
+    report.findings.sort_by_key(|finding| Reverse(finding.status));
+    let errors = report.findings.partition_point(|finding| finding.status == FindingStatus::Error);
+    let problems = report.findings.into_iter().map(|finding| {
+        let (label, tone) =
+            if finding.status == FindingStatus::Error { ("Error", "bad") } else { ("Warning", "warning") };
+        Item { title: finding.title, label, tone, message: finding.message, path: "/ops/checklist" }
+    });
+    let mut items: Vec<Item> = problems.collect();
+    let work = report.waiting.into_iter().flat_map(|waiting| {
+        [
+            ("Reports", waiting.abuse_reports, "abuse report", "/ops/reports"),
+            ("Applications", waiting.applications, "application", "/ops/sellers"),
+        ]
+    });
+    let work = work.filter(|(_, count, ..)| *count > 0).map(|(title, count, noun, path)| {
+        let message = format!("{} to decide.", format::count(u64::from(count), noun));
+        Item { title: title.to_owned(), label: "Waiting", tone: "", message, path }
+    });
+    items.splice(errors..errors, work);
+    items
+}

@@ -1,0 +1,111 @@
+//! Runs the checks periodically, and emails the operators what has changed.
+//!
+//! The emails bypass the log and its queue, since they must also leave a cluster that has lost its majority.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use livedrop_consensus::backend::{Backend, read_state};
+use livedrop_domain::FatalError;
+use livedrop_domain::accounts::{self, Account, Role};
+use livedrop_proto::rest::health::{ClusterHealth, NodeHealth};
+use tokio::time::{Instant, sleep};
+use tokio_util::sync::CancellationToken;
+
+use super::alerts::{Alerts, News, PATIENCE, identity};
+use super::waiting::Waiting;
+use super::{Doctor, GROUPS, LOCAL_PERIOD, note_file};
+use crate::mail::Mailer;
+
+const FILE: &str = "alerts.json";
+/// Other services are first asked this long after the start: the proxy may start later, and a node that keeps restarting
+/// must not keep calling them.
+const FIRST_REQUESTS_AFTER: Duration = Duration::from_secs(600);
+/// The pause after an email that has reached nobody.
+const RETRY_AFTER: Duration = Duration::from_secs(600);
+const HOUR: Duration = Duration::from_secs(3_600);
+/// Further changes wait, and share an email.
+const EMAILS_PER_HOUR: usize = 6;
+/// Applying entries waits during a read.
+const ACCOUNTS_PER_READ: usize = 200;
+
+impl Doctor {
+    /// Runs on every node, until stopped.
+    pub async fn watch(self: Arc<Self>, stop: CancellationToken) {
+        let checks = join_all((0..GROUPS.len()).map(|index| self.repeat_group(index)));
+        stop.run_until_cancelled(async { tokio::join!(checks, self.send_alerts()) }).await;
+    }
+
+    async fn repeat_group(&self, index: usize) {
+        let period = GROUPS[index].period;
+        sleep(if period == LOCAL_PERIOD { period } else { FIRST_REQUESTS_AFTER }).await;
+        let mut before = None;
+        loop {
+            let findings = self.run_group(index).await;
+            let problems = Some(Vec::from_iter(findings.iter().filter_map(identity)));
+            // A change is confirmed soon, because only one that lasts is reported.
+            sleep(if problems == before { period } else { period.min(PATIENCE) }).await;
+            before = problems;
+        }
+    }
+
+    async fn send_alerts(&self) {
+        let Some(mailer) = self.parts.mailer.as_ref().filter(|mailer| !mailer.has_outbox()) else { return };
+        let (backend, file) = (&*self.parts.backend, self.config.node.data_dir.join(FILE));
+        let mut alerts = Alerts::new(note_file::read(&file));
+        let mut sent_at: VecDeque<Instant> = VecDeque::new();
+        loop {
+            sleep(LOCAL_PERIOD).await;
+            sent_at.retain(|at| at.elapsed() < HOUR);
+            let (health, before) = (backend.health(), alerts.told.clone());
+            let speaks = speaker(&health) == Some(self.config.node.id.to_string().as_str());
+            let waiting = Waiting::read(backend).unwrap_or_default();
+            let news = alerts.news(&self.known_results(), waiting, speaks, Instant::now());
+            if !news.is_empty() && sent_at.len() < EMAILS_PER_HOUR {
+                if self.send(mailer, &news).await {
+                    alerts.mark_sent(news, Instant::now());
+                    sent_at.push_back(Instant::now());
+                } else {
+                    sleep(RETRY_AFTER).await;
+                }
+            }
+            if alerts.told != before {
+                note_file::write(file.clone(), &alerts.told).await;
+            }
+        }
+    }
+
+    /// Whether the relay has taken the email for any operator.
+    async fn send(&self, mailer: &Mailer, news: &News) -> bool {
+        let subject = news.subject();
+        let mut is_sent = false;
+        for operator in operators(&*self.parts.backend).await.unwrap_or_default() {
+            match mailer.alert_operator(&operator, self.config.node.id, &subject, news.paragraphs()).await {
+                Ok(()) => is_sent = true,
+                Err(reason) => tracing::warn!(reason, account_id = %operator.id, "an operator could not be alerted"),
+            }
+        }
+        is_sent
+    }
+}
+
+/// The node that reports for the cluster: the leader, or without one the first that responds.
+fn speaker(health: &ClusterHealth) -> Option<&str> {
+    let responds = |node: &&NodeHealth| !node.alarms.iter().any(|alarm| alarm.starts_with("unreachable"));
+    health.leader.as_deref().or_else(|| health.nodes.iter().find(responds).map(|node| node.id.as_str()))
+}
+
+/// Reads all accounts, since there is no index by role. That is why emails are limited.
+async fn operators(backend: &dyn Backend) -> Result<Vec<Account>, FatalError> {
+    let (mut operators, mut after) = (Vec::new(), None);
+    loop {
+        let page = read_state(backend, |view| accounts::list(view, after, ACCOUNTS_PER_READ))?.value;
+        let Some(last) = page.last() else { return Ok(operators) };
+        after = Some(last.id);
+        let is_active = |account: &Account| account.role == Role::Operator && account.disabled_at.is_none();
+        operators.extend(page.into_iter().filter(is_active));
+        tokio::task::yield_now().await;
+    }
+}
