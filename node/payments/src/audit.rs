@@ -34,7 +34,9 @@ pub struct ChargePage {
 /// charged, so every charge of this cluster is found then.
 /// `account` is the creator's account that has the charge.
 pub fn compare(view: &dyn View, account: Option<&str>, charge: &ListedCharge) -> Result<ChargeFinding, FatalError> {
-    let Some(order_id) = charge.order_id else { return Ok(ChargeFinding::Foreign) };
+    let Some(order_id) = charge.order_id.filter(|id| !crate::stripe::self_test::is_made_up(*id)) else {
+        return Ok(ChargeFinding::Foreign);
+    };
     Ok(match payments::get(view, order_id)? {
         Some(payment) if payment.account() != account => ChargeFinding::NotRecorded,
         Some(payment) => compare_payment(&payment, charge),

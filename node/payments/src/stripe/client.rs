@@ -16,7 +16,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use http::StatusCode;
-use http::header::{AUTHORIZATION, CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue};
+use http::header::{AUTHORIZATION, HeaderMap, HeaderName, HeaderValue};
 use reqwest::{Client, RequestBuilder, Response, Url};
 
 use super::rate_limit::{ENDPOINTS, Endpoint, RateLimiter};
@@ -30,8 +30,6 @@ use livedrop_outbound::http_response::{self, BodyError, error_chain, excerpt};
 /// `charges` since 2022-11-15, explicit `payment_method_types` since 2023-08-16); nothing here depends on changes of
 /// later versions. Without this header the account's default version would apply, which can change in the dashboard.
 pub(super) const API_VERSION: &str = "2024-06-20";
-/// Accounts are created with API v2, which the version above does not have.
-const API_V2_VERSION: &str = "2026-12-16.endive";
 /// Largest response body that is read.
 const BODY_MAX: usize = 1 << 20;
 /// Upper limit of the connect timeout; the request deadline applies as well.
@@ -84,18 +82,6 @@ impl HttpClient {
         HttpClient { account: Some(account_id.to_owned()), ..self.clone() }
     }
 
-    /// Sends JSON to API v2, with an idempotency key.
-    pub async fn post_v2(&self, path: &str, key: &str, body: &serde_json::Value) -> Result<ApiResponse, GatewayError> {
-        let request = self.client.post(format!("{}{path}", self.origin)).header("stripe-version", API_V2_VERSION);
-        let request = request.header("idempotency-key", key).header(CONTENT_TYPE, "application/json");
-        self.send(Endpoint::Accounts, request.body(body.to_string())).await
-    }
-
-    pub async fn get_v2(&self, path: &str) -> Result<ApiResponse, GatewayError> {
-        let request = self.client.get(format!("{}{path}", self.origin)).header("stripe-version", API_V2_VERSION);
-        self.send(Endpoint::Accounts, request).await
-    }
-
     /// Sends a form with an idempotency key.
     pub async fn post(
         &self,
@@ -129,6 +115,7 @@ impl HttpClient {
             None => request,
         };
         let response = request.send().await.map_err(|error| transport_error(&error))?;
+        let response = super::self_test::transcript::note(response).await;
         let status = response.status();
         if status == StatusCode::TOO_MANY_REQUESTS {
             self.rate_limiter.back_off(endpoint, response.headers());

@@ -12,6 +12,7 @@ mod client;
 mod goods;
 mod parse;
 mod rate_limit;
+pub mod self_test;
 pub mod setup;
 mod types;
 

@@ -18,6 +18,7 @@ mod enqueue;
 pub mod links;
 mod metrics;
 mod notices;
+mod operator_alerts;
 mod outbox;
 mod pace;
 mod payment_account;

@@ -15,7 +15,7 @@ use super::idempotency::Claim;
 use super::recording::Exchange;
 use super::request::{Call, header, text};
 use super::response::GatewayResponse;
-use super::{Inner, State as Known, browser, onboarding};
+use super::{Inner, State as Known, browser, onboarding, test_helpers};
 
 pub(super) fn router(inner: Arc<Inner>) -> Router {
     browser::routes().merge(onboarding::routes()).fallback(handle).with_state(inner)
@@ -48,13 +48,15 @@ async fn handle(
 
 /// The checks that come before idempotency keys and planned faults.
 fn admit(inner: &Inner, method: &Method, uri: &Uri, headers: &HeaderMap, body: &str) -> Result<Call, GatewayResponse> {
-    if header(headers, "authorization").is_none_or(|key| !key.starts_with("Bearer sk_")) {
+    if header(headers, "authorization")
+        .is_none_or(|key| !key.starts_with("Bearer sk_") && !key.starts_with("Bearer pk_"))
+    {
         let message = "You did not provide an API key.";
         return Err(GatewayResponse::invalid(401, "invalid_request_error", "api_key_missing", message));
     }
     let call = Call::parse(method, uri, headers, body)?;
     let mut state = inner.state();
-    state.own_account.admit(&header(headers, "authorization").unwrap_or_default(), call.operation)?;
+    state.own_account.admit(&header(headers, "authorization").unwrap_or_default(), &call)?;
     if !state.limit.admits(Instant::now()) {
         return Err(GatewayResponse::invalid(429, "invalid_request_error", "rate_limit", "Too many requests."));
     }
@@ -84,14 +86,9 @@ async fn perform(inner: Arc<Inner>, call: Call, fault: Option<Fault>) -> Gateway
         };
         let response = match fault {
             Some(Fault::ErrorAfter(status)) => GatewayResponse::internal_error(status),
-            _ => result.clone(),
+            _ => result,
         };
-        // `/v2` repeats what has failed, and never what has succeeded; `/v1` returns its first response again.
-        let stored = match call.operation.is_v2() {
-            true => GatewayResponse { is_idempotent: result.status == 200, ..result },
-            false => response.clone(),
-        };
-        state.keys.complete(&call, &stored);
+        state.keys.complete(&call, &response);
         (response, events)
     };
     inner.publish(events);
@@ -125,7 +122,8 @@ fn execute(state: &mut Known, call: &Call, fault: Option<&Fault>) -> (GatewayRes
         Operation::Create => return intents.create(account, parameters),
         Operation::Confirm => {
             let of_the_card = fault.filter(|fault| matches!(fault, Fault::Decline(_) | Fault::ThreeDSecure));
-            return intents.confirm(account, id, parameters, of_the_card);
+            let result = intents.confirm(account, id, parameters, of_the_card);
+            return test_helpers::dispute_if_asked(intents, result);
         }
         Operation::Cancel => return intents.cancel(account, id),
         Operation::Refund => return intents.refund(account, parameters),
@@ -139,10 +137,12 @@ fn execute(state: &mut Known, call: &Call, fault: Option<&Fault>) -> (GatewayRes
         Operation::CreateDomain => domains.create(account, parameters),
         Operation::RetrieveOwnAccount => own_account.retrieve(),
         Operation::ListWebhookEndpoints => own_account.list_endpoints(parameters),
-        Operation::CreateAccount => accounts.create(&call.json),
-        Operation::RetrieveAccount => accounts.retrieve(id, parameters),
+        Operation::CreateAccount => accounts.create(parameters),
+        Operation::RetrieveAccount => accounts.retrieve(id),
         Operation::ListAccounts => accounts.list(parameters),
-        Operation::CreateAccountLink => accounts.create_link(&call.json, &call.origin),
+        Operation::CreateAccountLink => accounts.create_link(parameters, &call.origin),
+        Operation::ListDomains => domains.list(account, parameters),
+        Operation::CreateTestToken => test_helpers::create_token(intents, account, parameters),
     };
     (response, Vec::new())
 }
@@ -150,6 +150,8 @@ fn execute(state: &mut Known, call: &Call, fault: Option<&Fault>) -> (GatewayRes
 pub(super) fn to_response(from: &GatewayResponse) -> Response {
     let status = StatusCode::from_u16(from.status).expect("tests plan real statuses");
     let mut response = (status, Json(&from.body)).into_response();
+    let request_id = format!("req_double{:08x}", getrandom::u32().expect("the system has random numbers"));
+    response.headers_mut().insert("request-id", request_id.parse().expect("it is ASCII"));
     if from.is_replayed {
         response.headers_mut().insert("idempotent-replayed", HeaderValue::from_static("true"));
     }

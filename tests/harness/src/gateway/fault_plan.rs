@@ -30,10 +30,12 @@ pub enum Operation {
     CreateAccountLink,
     RetrieveOwnAccount,
     ListWebhookEndpoints,
+    ListDomains,
+    CreateTestToken,
 }
 
 impl Operation {
-    pub const ALL: [Operation; 18] = [
+    pub const ALL: [Operation; 20] = [
         Self::Create,
         Self::Confirm,
         Self::Cancel,
@@ -52,16 +54,18 @@ impl Operation {
         Self::CreateAccountLink,
         Self::RetrieveOwnAccount,
         Self::ListWebhookEndpoints,
+        Self::ListDomains,
+        Self::CreateTestToken,
     ];
 
     /// Whether it is read-only.
     pub(super) fn is_read(self) -> bool {
         let is_payment = matches!(self, Self::Create | Self::Confirm | Self::Cancel | Self::Refund);
-        !is_payment && !matches!(self, Self::CreateDomain | Self::CreateAccount | Self::CreateAccountLink)
-    }
-
-    pub(super) fn is_v2(self) -> bool {
-        matches!(self, Self::CreateAccount | Self::RetrieveAccount | Self::ListAccounts | Self::CreateAccountLink)
+        !is_payment
+            && !matches!(
+                self,
+                Self::CreateDomain | Self::CreateAccount | Self::CreateAccountLink | Self::CreateTestToken
+            )
     }
 }
 

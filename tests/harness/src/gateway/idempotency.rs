@@ -4,8 +4,6 @@
 
 use std::collections::HashMap;
 
-use serde_json::Value;
-
 use super::request::Call;
 use super::response::GatewayResponse;
 
@@ -20,7 +18,6 @@ pub struct IdempotencyKeys {
 struct UsedKey {
     endpoint: String,
     parameters: Vec<(String, String)>,
-    json: Value,
     /// None while the request is in progress.
     answer: Option<GatewayResponse>,
 }
@@ -39,11 +36,11 @@ impl IdempotencyKeys {
     pub fn claim(&mut self, call: &Call) -> Claim {
         let Some(key) = scoped_key(call) else { return Claim::First };
         let Some(used) = self.used.get(&key) else {
-            let (endpoint, parameters, json) = (call.endpoint.clone(), call.parameters.clone(), call.json.clone());
-            self.used.insert(key, UsedKey { endpoint, parameters, json, answer: None });
+            let (endpoint, parameters) = (call.endpoint.clone(), call.parameters.clone());
+            self.used.insert(key, UsedKey { endpoint, parameters, answer: None });
             return Claim::First;
         };
-        if used.endpoint != call.endpoint || used.parameters != call.parameters || used.json != call.json {
+        if used.endpoint != call.endpoint || used.parameters != call.parameters {
             let message = "Keys for idempotent requests can only be used with the same endpoint and parameters";
             return Claim::Conflict(GatewayResponse::invalid(
                 400,

@@ -31,6 +31,7 @@ mod request;
 mod response;
 mod server;
 mod set_up;
+mod test_helpers;
 pub mod webhooks;
 
 use std::collections::BTreeSet;

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use axum::http::{HeaderMap, Method, Uri};
 use reqwest::Url;
-use serde_json::Value;
 
 use super::fault_plan::Operation;
 use super::response::GatewayResponse;
@@ -23,10 +22,8 @@ pub struct Call {
     pub endpoint: String,
     /// From `Stripe-Account`.
     pub account: Option<String>,
-    /// The query, and for `/v1` also the form.
+    /// The query and the form.
     pub parameters: Vec<(String, String)>,
-    /// The body of a `POST` to `/v2`, otherwise null.
-    pub json: Value,
     pub key: Option<String>,
     /// The URL at which the client has reached the gateway.
     pub origin: String,
@@ -35,18 +32,9 @@ pub struct Call {
 impl Call {
     pub fn parse(method: &Method, uri: &Uri, headers: &HeaderMap, body: &str) -> Result<Self, GatewayResponse> {
         let (operation, id) = route(method, uri.path()).ok_or_else(|| GatewayResponse::not_found("route"))?;
-        let (mut parameters, mut json) = (decode(uri.query().unwrap_or_default()), Value::Null);
+        let mut parameters = decode(uri.query().unwrap_or_default());
         let content_type = header(headers, "content-type").unwrap_or_default();
-        if operation.is_v2() {
-            // Named versions, such as `2024-09-30.acacia`, began together with `/v2`.
-            if header(headers, "stripe-version").is_none_or(|version| !version.contains('.')) {
-                return Err(GatewayResponse::bad_request("invalid_api_version", "This needs a version that has /v2."));
-            }
-            if method == Method::POST {
-                let parsed = serde_json::from_str(body).ok().filter(|_| content_type.starts_with("application/json"));
-                json = parsed.ok_or_else(|| GatewayResponse::bad_request("invalid_json", "The body must be JSON."))?;
-            }
-        } else if body.is_empty() || content_type.starts_with("application/x-www-form-urlencoded") {
+        if body.is_empty() || content_type.starts_with("application/x-www-form-urlencoded") {
             parameters.extend(decode(body));
         } else {
             return Err(GatewayResponse::bad_request("parameter_missing", "The body must be a form."));
@@ -57,7 +45,6 @@ impl Call {
             endpoint: format!("{method} {}", uri.path()),
             account: header(headers, "stripe-account"),
             parameters,
-            json,
             key: header(headers, "idempotency-key"),
             origin: format!("http://{}", header(headers, "host").unwrap_or_default()),
         })
@@ -82,10 +69,12 @@ pub fn route<'a>(method: &Method, path: &'a str) -> Option<(Operation, &'a str)>
         (&Method::POST, ["v1", "payment_method_domains"]) => (Operation::CreateDomain, ""),
         (&Method::GET, ["v1", "account"]) => (Operation::RetrieveOwnAccount, ""),
         (&Method::GET, ["v1", "webhook_endpoints"]) => (Operation::ListWebhookEndpoints, ""),
-        (&Method::POST, ["v2", "core", "accounts"]) => (Operation::CreateAccount, ""),
-        (&Method::GET, ["v2", "core", "accounts"]) => (Operation::ListAccounts, ""),
-        (&Method::GET, ["v2", "core", "accounts", id]) => (Operation::RetrieveAccount, *id),
-        (&Method::POST, ["v2", "core", "account_links"]) => (Operation::CreateAccountLink, ""),
+        (&Method::GET, ["v1", "payment_method_domains"]) => (Operation::ListDomains, ""),
+        (&Method::POST, ["v1", "test_helpers", "confirmation_tokens"]) => (Operation::CreateTestToken, ""),
+        (&Method::POST, ["v1", "accounts"]) => (Operation::CreateAccount, ""),
+        (&Method::GET, ["v1", "accounts"]) => (Operation::ListAccounts, ""),
+        (&Method::GET, ["v1", "accounts", id]) => (Operation::RetrieveAccount, *id),
+        (&Method::POST, ["v1", "account_links"]) => (Operation::CreateAccountLink, ""),
         _ => return None,
     })
 }

@@ -70,7 +70,11 @@ impl PaymentIntents {
     }
 
     pub fn list_disputes(&self, account: Account, parameters: &Parameters) -> GatewayResponse {
-        let Some(id) = text(parameters, "payment_intent") else { return GatewayResponse::parameter_missing() };
+        let Some(id) = text(parameters, "payment_intent") else {
+            let intents = self.all.values().filter(|intent| intent.account.as_deref() == account);
+            let all = intents.flat_map(|intent| intent.disputes.iter().map(move |dispute| dispute.to_json(intent)));
+            return GatewayResponse::page("/v1/disputes", all.collect(), parameters);
+        };
         let Some(intent) = self.find(account, id) else { return GatewayResponse::not_found("payment_intent") };
         let disputes = intent.disputes.iter().map(|dispute| dispute.to_json(intent));
         GatewayResponse::page("/v1/disputes", disputes.collect(), parameters)
