@@ -5,9 +5,16 @@
 //! send those entries again. The follower must not catch up and go on either, because it may have forgotten votes too,
 //! and because its vote could elect a leader that lacks committed entries. So it stops and is replaced.
 
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use livedrop_store::types::TypeConfig;
+use openraft::errors::Unreachable;
+use openraft::raft::StreamAppendError;
 use tokio::sync::watch;
 use tonic::metadata::MetadataValue;
 use tonic::{Request, Status};
+
+use super::network::{AppendResult, RpcError};
 
 /// Marks an append stream that carries only heartbeats. In other streams a conflict is part of finding the common log.
 const HEARTBEATS_HEADER: &str = "livedrop-heartbeats";
@@ -20,6 +27,30 @@ pub(super) fn as_heartbeats<T>(stream: T) -> Request<T> {
 
 pub(super) fn is_heartbeats<T>(request: &Request<T>) -> bool {
     request.metadata().contains_key(HEARTBEATS_HEADER)
+}
+
+/// On the leader: the number of entries that one follower has acknowledged.
+///
+/// openraft assumes that they stay, and with debug assertions it ends the leader at a conflict among them. The follower
+/// stops by itself, so the leader treats it as unreachable.
+#[derive(Debug, Default)]
+pub(super) struct Acknowledged(AtomicU64);
+
+impl Acknowledged {
+    pub(super) fn check(&self, response: AppendResult) -> AppendResult {
+        match &response {
+            Ok(Ok(Some(matched))) => drop(self.0.fetch_max(matched.index + 1, Ordering::Relaxed)),
+            Ok(Err(StreamAppendError::Conflict(missing))) if missing.index < self.0.load(Ordering::Relaxed) => {
+                return Err(as_unreachable(missing.index));
+            }
+            _ => {}
+        }
+        response
+    }
+}
+
+pub(super) fn as_unreachable(index: u64) -> RpcError {
+    Unreachable::<TypeConfig>::from_string(format!("it has lost entry {index}, which it had acknowledged")).into()
 }
 
 /// An entry that this node has acknowledged to `leader` and does not have.

@@ -23,8 +23,8 @@ use openraft::base::{BoxFuture, BoxStream};
 use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Timeout, Unreachable};
 use openraft::network::{RPCOption, RPCTypes};
 use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, StreamAppendResult, TransferLeaderRequest,
-    TransferLeaderResponse, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, StreamAppendError, StreamAppendResult,
+    TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use openraft::{OptionalSend, RaftNetworkFactory, RaftNetworkV2};
 use tokio::sync::{mpsc, oneshot};
@@ -33,6 +33,7 @@ use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Code, Status, Streaming};
 
 use super::commit_piggyback::coalesce_commits;
+use super::lost_entries::Acknowledged;
 use super::peers::{Link, PeerChannel, Peers};
 use super::workarounds::{drop_foreign_commit, uncommit_pre_vote};
 use super::{convert, lost_entries, snapshot};
@@ -61,7 +62,15 @@ impl RaftNetworkFactory<TypeConfig> for Network {
     async fn new_client(&mut self, target: u64, node: &Member) -> PeerNetwork {
         let link = self.peers.link(target, &node.peer).map_err(|error| error.to_string());
         let own = self.peers.identity().node_id;
-        PeerNetwork { own, target, link, peers: self.peers.clone(), heartbeats_only: false, heartbeats: None }
+        PeerNetwork {
+            own,
+            target,
+            link,
+            peers: self.peers.clone(),
+            heartbeats_only: false,
+            heartbeats: None,
+            acknowledged: Acknowledged::default(),
+        }
     }
 
     async fn new_heartbeat_client(&mut self, target: u64, node: &Member) -> PeerNetwork {
@@ -79,6 +88,7 @@ pub(super) struct PeerNetwork {
     heartbeats_only: bool,
     /// The open heartbeat stream.
     heartbeats: Option<HeartbeatStream>,
+    acknowledged: Acknowledged,
 }
 
 impl PeerNetwork {
@@ -100,7 +110,11 @@ impl PeerNetwork {
         let response = convert::appended_from_pb(response).map_err(network_error)?;
         // After a conflict or a higher vote the peer ends the stream.
         self.heartbeats = response.is_ok().then_some(heartbeats);
-        Ok(response)
+        match response {
+            // A heartbeat names an acknowledged entry.
+            Err(StreamAppendError::Conflict(missing)) => Err(lost_entries::as_unreachable(missing.index)),
+            response => Ok(response),
+        }
     }
 
     fn check_status<T>(&self, response: Result<T, Status>) -> Result<T, RpcError> {
@@ -183,7 +197,10 @@ impl RaftNetworkV2<TypeConfig> for PeerNetwork {
             };
             let timeout_error = self.timeout_error(RPCTypes::AppendEntries, timeout);
             let reading = ResponseReader { responses, unanswered, timeout, timeout_error, _session: session };
-            let responses: BoxStream<'s, AppendResult> = Box::pin(stream::unfold(Some(reading), ResponseReader::next));
+            let acknowledged = &self.acknowledged;
+            let responses = stream::unfold(Some(reading), ResponseReader::next);
+            let responses: BoxStream<'s, AppendResult> =
+                Box::pin(responses.map(|response| acknowledged.check(response)));
             Ok(responses)
         })
     }
