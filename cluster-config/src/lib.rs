@@ -26,6 +26,7 @@ use serde::Serialize;
 pub use error::{ConfigError, ConfigErrors, Origin};
 pub use ip_network::IpNetwork;
 pub use layers::Flags;
+pub use sections::clock::Clock;
 pub use sections::cluster::{Cluster, Member};
 pub use sections::node::Node;
 pub use sections::sellers::{SellerApproval, SellerPayment, Sellers};
@@ -47,6 +48,7 @@ pub struct NodeConfig {
     pub http: Http,
     pub peer: Peer,
     pub raft: Raft,
+    pub clock: Clock,
     pub storage: Storage,
     pub batch: Batch,
     pub limits: Limits,
@@ -209,6 +211,7 @@ impl NodeConfig {
             http: Http::read(reader, &own),
             peer: Peer::read(reader, &own),
             raft: Raft::read(reader, &own),
+            clock: Clock::read(reader, &own),
             storage: Storage::read(reader, &own),
             batch: Batch::read(reader, &own),
             limits: Limits::read(reader, &own),

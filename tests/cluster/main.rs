@@ -5,6 +5,7 @@
 mod accounts;
 mod browser;
 mod certificates;
+mod clocks;
 mod connect;
 mod crowds;
 mod demo;

@@ -1,5 +1,6 @@
 //! The sections of a configuration, in the order of the file. Those with parsing of their own are in files.
 
+pub mod clock;
 pub mod cluster;
 pub mod node;
 pub mod sellers;

@@ -7,6 +7,7 @@ use crate::node::{CrashPoint, Node};
 use crate::rng::SeededRng;
 
 const MS: u64 = 1_000_000;
+const CLOCK_ERRORS_HOURS: [i64; 7] = [0, 1, 24, 9_600, -1, -24, -9_600];
 
 /// The next faults, and the recoveries that are due.
 pub struct Faults {
@@ -95,6 +96,12 @@ impl Faults {
                 let other = self.random.choose(nodes).id;
                 network.reset(id, other);
                 format!("connections of {id} and {other} break")
+            }
+            // Always the same node, so that a majority of the clocks stays right.
+            14 if self.random.chance(500) => {
+                let hours = *self.random.choose(&CLOCK_ERRORS_HOURS);
+                nodes[0].clocks.wall_error = hours * 3_600_000 * MS as i64;
+                format!("clock of {} is {hours} hours off", nodes[0].id)
             }
             14 => {
                 let rate = self.random.in_range(700_000..1_400_000);

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use livedrop_domain::orders::Status;
-use livedrop_domain::{OrderId, Rejection, accounts, idempotency_record as decided_by, invariants, orders, payments};
+use livedrop_domain::{
+    MINUTE_MS, OrderId, Rejection, accounts, event_log, idempotency_record as decided_by, invariants, orders, payments,
+};
 use livedrop_payments::gateway::IntentState;
 use livedrop_store::ReadView;
 
@@ -11,7 +13,7 @@ use crate::clients::Clients;
 use crate::draw;
 use crate::faulty_gateway::GatewayLedger;
 use crate::marketplace;
-use crate::node::Node;
+use crate::node::{Node, wall_clock_ms};
 use crate::request::DecidedRequest;
 
 /// A violated invariant with details.
@@ -103,6 +105,18 @@ impl Invariants {
         self.decided_checked = decided.len();
         Ok(())
     }
+}
+
+/// Checks that the time of entries is no further ahead than fast clocks can explain.
+pub fn check_time(node: &Node, now: u64) -> Result<(), Violation> {
+    let Some(reader) = node.reader() else { return Ok(()) };
+    let meta = reader.try_read(|view| event_log::meta(view));
+    let ahead_ms =
+        meta.or_else(|error| violation("the state can be read", error))?.clock.0.saturating_sub(wall_clock_ms(now));
+    if ahead_ms > MINUTE_MS {
+        return violation("one clock does not move the time", format_args!("node {}: {ahead_ms} ms ahead", node.id));
+    }
+    Ok(())
 }
 
 /// Checks the whole state of a node.

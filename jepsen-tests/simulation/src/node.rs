@@ -13,7 +13,7 @@ use livedrop_consensus::raft::{self, Consensus, ConsensusSettings, PeerServices,
 use livedrop_consensus::readiness::Readiness;
 use livedrop_consensus::telemetry::Telemetry;
 use livedrop_consensus::{clock, join};
-use livedrop_domain::{event_log, members};
+use livedrop_domain::{DAY_MS, event_log, members};
 use livedrop_payments::Gateways;
 use livedrop_payments::gateway::Gateway;
 use livedrop_payments::worker::{self, PaymentWorker};
@@ -62,6 +62,8 @@ pub fn telemetry() -> anyhow::Result<Telemetry> {
 pub struct NodeClocks {
     pub rate: u64,
     pub wall_offset: u64,
+    /// A gross error of the wall clock, in nanoseconds.
+    pub wall_error: i64,
     changed_at: u64,
     steady_at_change: u64,
 }
@@ -69,7 +71,13 @@ pub struct NodeClocks {
 impl Default for NodeClocks {
     fn default() -> Self {
         // No clock starts at zero, which some programs take for "never".
-        NodeClocks { rate: 1_000_000, wall_offset: 0, changed_at: 0, steady_at_change: 1_000_000_000_000 }
+        NodeClocks {
+            rate: 1_000_000,
+            wall_offset: 0,
+            wall_error: 0,
+            changed_at: 0,
+            steady_at_change: 1_000_000_000_000,
+        }
     }
 }
 
@@ -85,7 +93,7 @@ impl NodeClocks {
 
     fn apply(&self, now: u64) {
         let steady = self.steady_time(now);
-        libc_overrides::set_clocks(steady, EPOCH + steady + self.wall_offset);
+        libc_overrides::set_clocks(steady, (EPOCH + steady + self.wall_offset).saturating_add_signed(self.wall_error));
     }
 }
 
@@ -327,7 +335,7 @@ fn start_services(
     };
     let proposer = Proposer::start(consensus.clone(), bounds, Handle::current(), telemetry.clone());
     peer_services.set_proposer(Arc::new(proposer.clone()));
-    let of = clock::RetentionLimits { event_log: Default::default(), audit_ms: 86_400_000 };
+    let of = clock::RetentionLimits { event_log: Default::default(), audit_ms: DAY_MS, deletion_delay_ms: 3 * DAY_MS };
     let keep = clock::RetentionSettings { limits: of, event_log_bytes: 1 << 30 };
     tokio::spawn(clock::run_ticker(consensus.clone(), reader.clone(), proposer.clone(), keep, stop.clone()));
     tokio::spawn(join::join_and_register(None, consensus.clone(), proposer.clone(), incarnation, stop.clone()));

@@ -175,6 +175,7 @@ impl Simulation {
                 *applied = index;
                 self.trace.record(now, format_args!("{} at {index}", node.id));
                 self.invariants.check_applied(node)?;
+                invariants::check_time(node, now)?;
             }
         }
         self.invariants.check_responses(&self.clients)

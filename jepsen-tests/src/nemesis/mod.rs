@@ -81,7 +81,7 @@ pub enum Nemesis {
     FailingDisk,
     /// A node's disk is full.
     FullDisk,
-    /// A node's clock is shifted by up to four minutes.
+    /// A node's clock is shifted by an hour, a day or 400 days.
     Clock,
     /// Leadership is transferred to another node.
     Transfer,
@@ -135,7 +135,7 @@ impl Nemesis {
     /// The cluster options it needs.
     pub fn prepare(self, options: Options) -> Options {
         match self {
-            Nemesis::Clock => options.with_own_clocks(),
+            Nemesis::Clock => options.with_guarded_clocks(),
             Nemesis::Snapshots => options.with_a_short_log(),
             Nemesis::Members => options.with_extra_nodes(JOINING_NODES_MAX),
             // Small buffers, so that there are files of every kind.

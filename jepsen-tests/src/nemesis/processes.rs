@@ -57,8 +57,10 @@ pub async fn cut_power(field: &mut FaultContext<'_>, target: Target) -> Result<I
     Ok(Injection::Done(InjectedFault { what, nodes: victims.clone(), active: ActiveFault::Down(victims) }))
 }
 
-/// The maximum shift in seconds: far more than the holds that expire during a run, and together with the longest round
-/// less than the lifetime of a token.
+/// The shifts in seconds that nodes must ignore.
+const JUMPS_SECONDS: [i64; 6] = [3_600, 86_400, 400 * 86_400, -3_600, -86_400, -400 * 86_400];
+/// The maximum shift in seconds where nodes believe their clocks, so that time really jumps: far more than the holds that
+/// expire during a run, and together with the longest round less than the lifetime of a token.
 const SHIFT_SECONDS_MAX: u64 = 240;
 
 pub async fn shift_clock(field: &mut FaultContext<'_>) -> Result<Injection> {
@@ -70,7 +72,10 @@ pub async fn shift_clock(field: &mut FaultContext<'_>) -> Result<Injection> {
     let Some(victim) = field.choose_nodes(target).await.first().copied() else {
         return Ok(Injection::Skipped("no node runs".to_owned()));
     };
-    let by = i64::try_from(field.rng.below(2 * SHIFT_SECONDS_MAX)).expect("a few minutes") - SHIFT_SECONDS_MAX as i64;
+    let by = match field.cluster.has_guarded_clocks() {
+        true => JUMPS_SECONDS[field.rng.below(JUMPS_SECONDS.len() as u64) as usize],
+        false => i64::try_from(field.rng.below(2 * SHIFT_SECONDS_MAX))? - SHIFT_SECONDS_MAX as i64,
+    };
     field.cluster.move_clock(victim, by)?;
     let what = format!("a clock shifted by {by} s");
     Ok(Injection::Done(InjectedFault { what, nodes: vec![victim], active: ActiveFault::Clock(victim) }))

@@ -134,12 +134,16 @@ impl NodeBackend {
                 let own = self.consensus.status();
                 let health = self.consensus.health();
                 settings.extend(health.settings().map(|digests| (own.node_id, digests.clone())));
-                health.publish(assessor.assess(&Poll {
+                let mut assessment = assessor.assess(&Poll {
                     own: &own,
                     others: &statuses,
                     settings: settings.iter().map(|(id, digests)| (*id, digests)).collect(),
                     elapsed: polled_at.elapsed(),
-                }));
+                });
+                for (id, alarm) in self.consensus.clock().alarms() {
+                    assessment.members.entry(id).and_modify(|member| member.alarms.push(alarm));
+                }
+                health.publish(assessment);
                 polled_at = tokio::time::Instant::now();
                 let voters = own.members.into_iter().filter(|(_, member)| member.voter);
                 let disks = statuses.iter().map(|(id, status)| (*id, status.disk)).collect();
@@ -205,7 +209,7 @@ impl Backend for NodeBackend {
     }
 
     fn now(&self) -> Timestamp {
-        clock::now()
+        self.consensus.clock().now()
     }
 
     fn applied(&self) -> u64 {
@@ -248,7 +252,7 @@ impl Backend for NodeBackend {
         collector::health(&self.consensus.health().latest(), leads, to);
         self.consensus.disk().collect(to);
         if let Ok(state) = read_state(self, collector::backup_status) {
-            collector::backups(state.value.as_ref(), clock::now(), to);
+            collector::backups(state.value.as_ref(), self.now(), to);
         }
     }
 

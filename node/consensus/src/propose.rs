@@ -31,6 +31,7 @@ use metrics::{Counter, Gauge};
 use tokio::runtime::Handle;
 use tokio::sync::{Notify, Semaphore, oneshot};
 use tokio::time::Instant;
+use tokio_util::sync::{CancellationToken, DropGuard};
 
 use self::trace::{BatchFailure, BatchTrace, BatchTracer};
 use crate::clock::EntryClock;
@@ -116,14 +117,16 @@ enum Responder {
 }
 
 impl Proposer {
-    /// Starts the batching task on the current runtime; it ends with the last proposer. `callers` is the runtime of the
-    /// callers, where all outcomes of a batch are delivered together.
+    /// Starts batching and the comparison of clocks on the current runtime; they end with the last proposer. `callers` is
+    /// the runtime of the callers, where all outcomes of a batch are delivered together.
     pub fn start(consensus: Consensus, limits: WritePathLimits, callers: Handle, telemetry: Telemetry) -> Self {
         let (queue, batcher) = queue(limits.queue_commands);
         let (deadline, admission) = (limits.deadline, AdmissionControl::new(limits.queue_wait, limits.batch_commands));
         let (forwarder, disk) = (consensus.forwarder(), consensus.disk().clone());
         let tracer = BatchTracer::new(consensus.clone(), telemetry);
         let clock = EntryClock::default();
+        let stop_watching = CancellationToken::new();
+        tokio::spawn(crate::clock::watch(consensus.clone(), consensus.reader().clone(), stop_watching.clone()));
         let submitter = Arc::new(Submitter {
             consensus,
             forwarder,
@@ -131,6 +134,7 @@ impl Proposer {
             tracer,
             clock: clock.clone(),
             executes_ahead: limits.in_flight == 1,
+            _watching_clocks: stop_watching.drop_guard(),
         });
         tokio::spawn(run_batcher(submitter, batcher, DrainRate::new(admission.clone()), limits));
         Proposer { queue, admission, deadline, disk, clock }
@@ -506,6 +510,7 @@ struct Submitter {
     clock: EntryClock,
     /// With several batches in flight, it is not known which rows the next one will find.
     executes_ahead: bool,
+    _watching_clocks: DropGuard,
 }
 
 /// The result of one attempt.
@@ -542,7 +547,8 @@ impl Submitter {
                 continue;
             }
             let attempt = match known.leader {
-                Some(_) if known.is_leader && known.has_quorum => {
+                // The time of entries never goes back, so a leader first compares its clock with the others.
+                Some(_) if known.is_leader && known.has_quorum && self.consensus.clock().is_checked() => {
                     self.propose_locally(&items, deadline, &mut trace).await
                 }
                 Some(leader) if !known.is_leader => {
@@ -587,7 +593,7 @@ impl Submitter {
         for request in items.iter().flat_map(|item| &item.requests) {
             batch.push(request);
         }
-        let payload = Bytes::from(batch.finish(self.clock.now()));
+        let payload = Bytes::from(batch.finish(self.clock.stamp(self.consensus.clock().now())));
         if self.executes_ahead {
             let (consensus, payload) = (self.consensus.clone(), payload.clone());
             tokio::spawn(async move {

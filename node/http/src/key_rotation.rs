@@ -32,7 +32,8 @@ pub fn run(
         let leadership = consensus.leadership();
         while stop.run_until_cancelled(interval.tick()).await.is_some() {
             let is_leader = leadership.borrow().is_leader;
-            let Some(old) = signing_key(&reader).filter(|key| is_leader && is_old(key, clock::now(), after_ms)) else {
+            let now = consensus.clock().now();
+            let Some(old) = signing_key(&reader).filter(|key| is_leader && is_old(key, now, after_ms)) else {
                 continue;
             };
             let command = Command::RotateSigningKey(RotateSigningKey {
@@ -40,7 +41,7 @@ pub fn run(
                 old_valid_for_ms: auth.options.retired_key_lifetime_ms(),
                 expected_signer: Some(old.id),
             });
-            let request_id = format!("rotate-signing-key-{}", clock::now().0);
+            let request_id = format!("rotate-signing-key-{}", now.0);
             match proposer.propose(Request::new(request_id, command)).await {
                 Ok(outcome) => tracing::info!(index = outcome.index, "replaced the signing key"),
                 Err(unanswered) => tracing::debug!(%unanswered, "could not replace the signing key"),

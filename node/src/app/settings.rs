@@ -61,6 +61,11 @@ pub(super) fn consensus(config: &NodeConfig) -> ConsensusSettings {
         keep_logs: config.raft.keep_entries,
         // A short log is purged in small steps.
         purge_batch: (config.raft.keep_entries / 10).clamp(1, ConsensusSettings::default().purge_batch),
+        clock: clock::ClockSettings {
+            tolerance_ms: config.clock.tolerance_ms,
+            settle: Duration::from_millis(config.clock.settle_ms),
+            reads_uptime: true,
+        },
         ..ConsensusSettings::default()
     }
 }
@@ -98,7 +103,11 @@ pub(super) fn write_path(config: &NodeConfig) -> WritePathLimits {
 /// Retention limits that this node applies while it leads.
 pub(super) fn retention(config: &NodeConfig) -> clock::RetentionLimits {
     let event_log = Retention { entries: config.events.keep_entries, ms: config.events.keep_hours * 3_600_000 };
-    clock::RetentionLimits { event_log, audit_ms: config.audit.keep_days * 86_400_000 }
+    clock::RetentionLimits {
+        event_log,
+        audit_ms: config.audit.keep_days * 86_400_000,
+        deletion_delay_ms: config.clock.deletion_delay_ms,
+    }
 }
 
 pub(super) fn auth(config: &NodeConfig) -> auth::Options {

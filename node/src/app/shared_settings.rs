@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::settings;
 
 /// Whole sections, and single options.
-const SHARED: [&str; 12] = [
+const SHARED: [&str; 13] = [
     "payments",
     "delivery",
     "mail",
@@ -22,6 +22,7 @@ const SHARED: [&str; 12] = [
     "cdn",
     "http.public_url",
     "audit.keep_days",
+    "clock.deletion_delay_ms",
     "events.keep_entries",
     "webhooks.allow_private",
 ];

@@ -10,7 +10,7 @@ use std::time::Duration;
 use anyhow::bail;
 use livedrop_domain::orders::Order;
 use livedrop_domain::shipping::{self, AddressChange, Retain, SEALED_MAX, StoredAddress};
-use livedrop_domain::{FatalError, Feature, View, drops};
+use livedrop_domain::{FatalError, Feature, View, drops, scheduler};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
@@ -65,7 +65,8 @@ async fn apply_retention(keys: &AddressKeys, backend: &dyn Backend, is_leader: b
 /// Renews or deletes all addresses whose key has ended, and destroys these keys.
 async fn delete_due(keys: &AddressKeys, backend: &dyn Backend) -> anyhow::Result<()> {
     loop {
-        let today = backend.now().day();
+        let now = backend.now();
+        let today = read_state(backend, |view| scheduler::deletion_time(view, now))?.value.day();
         let through = today.saturating_sub(1);
         let due = read_state(backend, |view| due_addresses(view, through))?.value;
         if due.is_empty() && keys.earliest_day().is_none_or(|day| day > through) {
@@ -221,6 +222,30 @@ mod tests {
             }
         }
         orders
+    }
+
+    #[tokio::test]
+    async fn after_a_jump_of_the_clock_addresses_and_keys_stay_for_days_of_running_time() {
+        let (backend, keys) = (FakeBackend::at(Timestamp(1_795_000_000_000)), AddressKeys::in_memory());
+        sell(&backend, &keys).await;
+        backend.activate_version(Feature::ClockJumps.version());
+        let tick_after = |ms: u64| {
+            backend.advance(ms);
+            let clock = scheduler::LeaderClock { now: backend.now(), deletion_delay_ms: 3 * DAY_MS };
+            backend.execute(scheduler::Tick::new(1).with_clock(clock));
+        };
+        tick_after(0);
+        backend.advance(400 * DAY_MS);
+        apply_retention(&keys, &backend, true).await.unwrap();
+        assert_eq!(readable(&backend, &keys).await, [PAID, UNPAID], "no tick has recorded the jump yet");
+
+        tick_after(0);
+        (0..71).for_each(|_| tick_after(DAY_MS / 24));
+        apply_retention(&keys, &backend, true).await.unwrap();
+        assert_eq!((readable(&backend, &keys).await, keys.count()), (vec![PAID, UNPAID], 1));
+        tick_after(DAY_MS / 24);
+        apply_retention(&keys, &backend, true).await.unwrap();
+        assert_eq!((readable(&backend, &keys).await, keys.count()), (vec![], 0));
     }
 
     #[tokio::test]

@@ -77,6 +77,8 @@ bugs! {
     SecondBeacon,
     /// Released units still count against their mailbox.
     ClaimKept,
+    /// A node uses its system clock although the others contradict it.
+    UncheckedClock,
 }
 
 /// Whether the fault is active: never, in this build.

@@ -188,6 +188,8 @@ features! {
     GatewayErrors = 5,
     /// A refund that the card cannot receive is not repeated, and is recorded when it was paid in another way.
     UndeliverableRefunds = 5,
+    /// Deletions wait for days of running time after a jump of the clock.
+    ClockJumps = 5,
 }
 
 impl Feature {

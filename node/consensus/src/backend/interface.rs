@@ -41,7 +41,7 @@ pub trait Backend: Send + Sync + 'static {
     /// Reads this node's current state.
     fn read_state(&self, read_fn: ReadFn) -> Result<(), FatalError>;
 
-    /// The time by this node's clock.
+    /// The time that this node uses: see [`NodeClock`](crate::clock::NodeClock).
     fn now(&self) -> Timestamp;
 
     /// The applied log index of this node.

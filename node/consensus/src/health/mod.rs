@@ -12,6 +12,7 @@
 //!  apply         applies no committed entries, or too slowly                  no
 //!  commit        leads, and commits no entries
 //!  settings      differs in options that must be the same on every node
+//!  clock         has a wrong clock; added from `clock/node_clock.rs`
 //! ```
 
 mod progress;

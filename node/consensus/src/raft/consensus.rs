@@ -25,6 +25,7 @@ use super::read_index::{ReadError, ReadIndex};
 use super::settings::ConsensusSettings;
 use super::status::{self, NodeStatus};
 use super::transfer::{self, TransferError};
+use crate::clock::NodeClock;
 use crate::disk::DiskHealth;
 use crate::health::Health;
 
@@ -70,6 +71,7 @@ pub(super) struct Inner {
     pub(super) stopping: Arc<AtomicBool>,
     pub(super) disk: Arc<DiskHealth>,
     pub(super) health: Arc<Health>,
+    pub(super) clock: NodeClock,
     /// The reason, once this node's state was found to have diverged.
     pub(super) diverged: OnceLock<String>,
 }
@@ -77,6 +79,15 @@ pub(super) struct Inner {
 impl Consensus {
     pub fn node_id(&self) -> u64 {
         self.0.identity.node_id
+    }
+
+    /// The time that this node uses for the shop.
+    pub fn clock(&self) -> &NodeClock {
+        &self.0.clock
+    }
+
+    pub(crate) fn reader(&self) -> &Reader {
+        &self.0.reader
     }
 
     pub fn cluster_id(&self) -> &str {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use livedrop_domain::Timestamp;
 use livedrop_proto::admin as admin_pb;
 use livedrop_store::types::{Member, Raft};
 use livedrop_store::{Reader, run_blocking};
@@ -56,6 +57,18 @@ impl Consensus {
         let mut client = self.link(node).ok_or(PeerCallError::NotAMember(node))?.admin();
         let response = call_peer(node, client.status(admin_pb::StatusRequest {})).await?;
         Ok(status::from_pb(response))
+    }
+
+    /// The system clock of another member; `None` if its version does not report it.
+    pub(crate) async fn clock_of(&self, node: u64) -> Result<Option<Timestamp>, PeerCallError> {
+        let mut client = self.link(node).ok_or(PeerCallError::NotAMember(node))?.admin();
+        let call = async {
+            let response = client.status(admin_pb::StatusRequest {}).await?;
+            let header = response.metadata().get(status::CLOCK_HEADER);
+            let time = header.and_then(|header| header.to_str().ok()?.parse().ok()).map(Timestamp);
+            Ok(tonic::Response::new(time))
+        };
+        call_peer(node, call).await
     }
 
     /// The state hash of any member at `index`, queried from that member.

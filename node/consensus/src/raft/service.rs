@@ -197,11 +197,10 @@ impl admin_pb::admin_server::Admin for AdminService {
     ) -> Result<Response<admin_pb::StatusResponse>, Status> {
         self.services.authorize(&request)?;
         let own = self.services.identity();
-        Ok(Response::new(status::to_pb(status::local_status(
-            &self.services.consensus()?.raft,
-            own,
-            self.services.disk(),
-        ))))
+        let status = status::local_status(&self.services.consensus()?.raft, own, self.services.disk());
+        let mut response = Response::new(status::to_pb(status));
+        response.metadata_mut().insert(status::CLOCK_HEADER, crate::clock::now().0.into());
+        Ok(response)
     }
 
     async fn recall(

@@ -3,6 +3,8 @@
 use livedrop_domain::fault_injection::{self, Bug};
 use openraft::{Config, ConfigError, SnapshotPolicy};
 
+use crate::clock::ClockSettings;
+
 /// Times are in milliseconds, the rest are log entries.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConsensusSettings {
@@ -27,6 +29,7 @@ pub struct ConsensusSettings {
     pub entries_per_write: u64,
     /// Timeout for sending and installing a snapshot.
     pub snapshot_ms: u64,
+    pub clock: ClockSettings,
 }
 
 impl Default for ConsensusSettings {
@@ -41,6 +44,7 @@ impl Default for ConsensusSettings {
             entries_per_message: 300,
             entries_per_write: 4096,
             snapshot_ms: 600_000,
+            clock: ClockSettings::default(),
         }
     }
 }

@@ -19,6 +19,7 @@ use super::peer_services::{ConsensusHandles, PeerServices};
 use super::peers::{PeerError, Peers};
 use super::read_index::{ReadIndex, ask_leader_for_index, confirm_quorum};
 use super::settings::ConsensusSettings;
+use crate::clock::NodeClock;
 
 /// Parameters of the start.
 pub struct StartParams {
@@ -134,6 +135,7 @@ impl Consensus {
             lost_entries: services.lost_entries().clone(),
             leader_reads,
             follower_reads,
+            clock: NodeClock::new(settings.clock.clone()),
             settings,
             stopping,
             disk,

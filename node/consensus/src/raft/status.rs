@@ -11,6 +11,10 @@ use openraft::{Instant as _, LogIdOptionExt, ServerState};
 use super::identity::Identity;
 use crate::disk::{DiskAlarms, DiskHealth};
 
+/// Comes with a status: the node's system clock, in milliseconds since the epoch. The message is a released type, which
+/// cannot gain a field.
+pub(super) const CLOCK_HEADER: &str = "livedrop-clock";
+
 /// The consensus status of one node. Indexes are log indexes; they are absent before the first entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NodeStatus {

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use anyhow::bail;
 use livedrop_domain::pictures::{self, Clean, Picture, PictureState};
+use livedrop_domain::scheduler::deletion_time;
 use livedrop_domain::{Feature, PictureId};
 use tokio::sync::watch;
 use tokio::time::sleep;
@@ -146,7 +147,7 @@ impl PictureWorker {
             return Ok(());
         }
         let now = self.backend.now();
-        let due = read_state(&*self.backend, |view| pictures::due(view, now, DUE_MAX))?.value;
+        let due = read_state(&*self.backend, |view| pictures::due(view, deletion_time(view, now)?, DUE_MAX))?.value;
         if due.is_empty() && removed.is_empty() {
             return Ok(());
         }

@@ -11,6 +11,7 @@ mod claims_retention;
 mod creator_indexes;
 mod forget;
 mod guests;
+mod jumps;
 mod release;
 mod tick;
 
@@ -18,6 +19,7 @@ use backfill::BackfillProgress;
 use minicbor::{Decode, Encode};
 
 pub(crate) use creator_indexes::expected_creator_index_keys;
+pub use jumps::{LeaderClock, deletion_time, needs_clock};
 pub(crate) use tick::tick;
 
 pub use crate::event_log::Retention;
@@ -44,6 +46,9 @@ pub struct Tick {
     /// Whether to backfill rows that older versions did not write.
     #[n(4)]
     pub backfill: Option<bool>,
+    /// Without it, deletions go by the time of the entry. Since state version 5.
+    #[n(5)]
+    pub clock: Option<LeaderClock>,
 }
 
 /// Audit records are trimmed when the oldest exceeds the retention by this much, to avoid a tick for each record.
@@ -52,7 +57,14 @@ pub const AUDIT_STEP_MS: u64 = DAY_MS;
 impl Tick {
     /// A tick with the default retention of the event log.
     pub fn new(budget: u32) -> Self {
-        Tick { budget, event_log_entries: None, event_log_ms: None, audit_retention_ms: None, backfill: None }
+        Tick {
+            budget,
+            event_log_entries: None,
+            event_log_ms: None,
+            audit_retention_ms: None,
+            backfill: None,
+            clock: None,
+        }
     }
 
     /// A tick with this retention of the event log.
@@ -73,6 +85,11 @@ impl Tick {
     /// The same tick with backfilling: see [`needs_backfill`].
     pub fn with_backfill(self) -> Self {
         Tick { backfill: Some(true), ..self }
+    }
+
+    /// The same tick with the leader's clock: see [`deletion_time`].
+    pub fn with_clock(self, clock: LeaderClock) -> Self {
+        Tick { clock: Some(clock), ..self }
     }
 
     fn event_log_retention(&self) -> Retention {
@@ -164,12 +181,19 @@ pub fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
 /// Whether a tick at `now` would find due work, except trimming: see [`event_log_needs_trim`] and
 /// [`audit_trail_needs_trim`].
 pub fn is_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
-    Ok(is_due_besides_draws(view, now)? || !draws::due(view, now, 1)?.is_empty())
+    Ok(is_due_besides_draws(view, now, now)? || is_draw_due(view, now)?)
 }
 
-/// The same without the steps of draws, which can wait for purchases.
-pub fn is_due_besides_draws(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
+/// Whether a step of a draw is due. Those can wait for purchases.
+pub fn is_draw_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
+    Ok(!draws::due(view, now, 1)?.is_empty())
+}
+
+/// Whether other work is due, if the [`deletion_time`] is `deleting`.
+pub fn is_due_besides_draws(view: &dyn View, now: Timestamp, deleting: Timestamp) -> Result<bool, FatalError> {
     let progress = sweep_progress(view)?;
+    // A corrected clock can be before the progress.
+    let from = |progress: Option<Timestamp>| progress.unwrap_or_default().min(deleting);
     Ok(!drops::due(view, now, 1)?.is_empty()
         || drops::is_restore_unfinished(view)?
         || sellers::has_work(view)?
@@ -177,18 +201,18 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp) -> Result<bool, Fat
         || !drops::pending_cancellations(view, 1)?.is_empty()
         || !accounts::pending_releases(view, 1)?.is_empty()
         || !waitlist::due(view, 1)?.is_empty()
-        || idempotency::first_due(view, progress.keys, now)?.is_some()
-        || webhooks::first_expired(view, progress.deliveries.unwrap_or_default(), now)?.is_some()
-        || notifications::first_expired(view, progress.notifications.unwrap_or_default(), now)?.is_some()
+        || idempotency::first_due(view, progress.keys.min(deleting), deleting)?.is_some()
+        || webhooks::first_expired(view, from(progress.deliveries), deleting)?.is_some()
+        || notifications::first_expired(view, from(progress.notifications), deleting)?.is_some()
         || messaging::first_expired(view, progress.mails.unwrap_or_default(), now)?.is_some()
         || !webhooks::pending_cleanups(view, 1)?.is_empty()
         || accounts::first_expired(view, progress.sessions.unwrap_or_default(), now)?.is_some()
-        || accounts::first_expired_guest(view, progress.guests.unwrap_or_default(), now)?.is_some()
+        || accounts::first_expired_guest(view, from(progress.guests), deleting)?.is_some()
         || accounts::any_due(view, now)?
-        || reports::first_expired(view, now)?.is_some()
-        || withdrawals::first_expired(view, now)?.is_some()
+        || reports::first_expired(view, deleting)?.is_some()
+        || withdrawals::first_expired(view, deleting)?.is_some()
         || sales::has_changed_buyers(view)?
-        || claims::first_due(view, now)?.is_some()
+        || claims::first_due(view, deleting)?.is_some()
         || accounts::any_signing_key_expired(view, now)?)
 }
 

@@ -1,13 +1,13 @@
 use super::{
-    SweepProgress, Tick, TickReport, backfill, claims_retention, creator_indexes, forget, release, sweep_progress,
-    sweep_progress_key,
+    SweepProgress, Tick, TickReport, backfill, claims_retention, creator_indexes, forget, jumps, release,
+    sweep_progress, sweep_progress_key,
 };
 use crate::event_log::{self, Retention};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
 use crate::{
-    Entry, FatalError, MailId, OrderId, SessionId, Timestamp, accounts, audit, draws, drops, idempotency, messaging,
-    notifications, orders, payments, reports, sales, sellers, waitlist, webhooks, withdrawals,
+    Entry, FatalError, Feature, MailId, OrderId, SessionId, Timestamp, accounts, audit, draws, drops, idempotency,
+    messaging, notifications, orders, payments, reports, sales, sellers, waitlist, webhooks, withdrawals,
 };
 
 /// Each task first gets this fraction of the remaining budget.
@@ -50,7 +50,14 @@ const TASKS: [Task; 20] = [
 pub(crate) fn tick(tx: &mut Tx, entry: &Entry, command: &Tick) -> Result<TickReport, FatalError> {
     let before = sweep_progress(tx)?;
     let (budget, entrants) = (command.budget as usize, ENTRANTS_PER_TICK);
-    let mut sweep = Sweep { tx, entry, budget, reserve: 0, entrants, progress: before };
+    let deleting = match command.clock {
+        Some(clock) if Feature::ClockJumps.is_active(tx)? => {
+            jumps::record(tx, clock)?;
+            jumps::deletion_time(tx, clock.now)?.min(entry.now)
+        }
+        _ => entry.now,
+    };
+    let mut sweep = Sweep { tx, entry, deleting, budget, reserve: 0, entrants, progress: before };
     for work in TASKS {
         let share = sweep.budget.div_ceil(SHARES);
         sweep.reserve = sweep.budget - share;
@@ -71,6 +78,8 @@ pub(crate) fn tick(tx: &mut Tx, entry: &Entry, command: &Tick) -> Result<TickRep
 struct Sweep<'s, 't> {
     tx: &'s mut Tx<'t>,
     entry: &'s Entry,
+    /// The time for deleting what a wrong clock must not destroy. It can be before the progress.
+    deleting: Timestamp,
     /// The remaining budget of the current task.
     budget: usize,
     /// The remaining budget of the other tasks.
@@ -81,6 +90,10 @@ struct Sweep<'s, 't> {
 }
 
 impl Sweep<'_, '_> {
+    fn deleting_entry(&self) -> Entry {
+        Entry { now: self.deleting, ..*self.entry }
+    }
+
     fn drops(&mut self) -> Result<(), FatalError> {
         let restored = drops::finish_restore(self.tx, self.entry, self.budget)?;
         self.spend(restored);
@@ -206,9 +219,8 @@ impl Sweep<'_, '_> {
 
     fn idempotency_keys(&mut self) -> Result<(), FatalError> {
         while self.budget > 0 {
-            let Some((row, at, keys)) = idempotency::first_due(self.tx, self.progress.keys, self.entry.now)? else {
-                break;
-            };
+            let from = self.progress.keys.min(self.deleting);
+            let Some((row, at, keys)) = idempotency::first_due(self.tx, from, self.deleting)? else { break };
             self.progress.keys = at;
             let mut processed = 0;
             for key in idempotency::split_keys(&keys).take(self.budget) {
@@ -233,8 +245,8 @@ impl Sweep<'_, '_> {
 
     fn expired_deliveries(&mut self) -> Result<(), FatalError> {
         while self.budget > 0 {
-            let from = self.progress.deliveries.unwrap_or_default();
-            let Some((row, at, keys)) = webhooks::first_expired(self.tx, from, self.entry.now)? else { break };
+            let from = self.progress.deliveries.unwrap_or_default().min(self.deleting);
+            let Some((row, at, keys)) = webhooks::first_expired(self.tx, from, self.deleting)? else { break };
             self.progress.deliveries = Some(at);
             let mut processed = 0;
             for key in webhooks::split_delivery_keys(&keys).take(self.budget) {
@@ -265,8 +277,8 @@ impl Sweep<'_, '_> {
 
     fn expired_notifications(&mut self) -> Result<(), FatalError> {
         while self.budget > 0 {
-            let from = self.progress.notifications.unwrap_or_default();
-            let Some((row, at, keys)) = notifications::first_expired(self.tx, from, self.entry.now)? else { break };
+            let from = self.progress.notifications.unwrap_or_default().min(self.deleting);
+            let Some((row, at, keys)) = notifications::first_expired(self.tx, from, self.deleting)? else { break };
             self.progress.notifications = Some(at);
             let mut processed = 0;
             for key in notifications::split_keys(&keys).take(self.budget) {
@@ -297,7 +309,7 @@ impl Sweep<'_, '_> {
 
     fn expired_notices(&mut self) -> Result<(), FatalError> {
         for expire in [reports::expire, withdrawals::expire] {
-            while self.budget > 0 && expire(self.tx, self.entry.now)? {
+            while self.budget > 0 && expire(self.tx, self.deleting)? {
                 self.spend(1);
             }
         }
@@ -306,8 +318,8 @@ impl Sweep<'_, '_> {
 
     fn guests(&mut self) -> Result<(), FatalError> {
         while self.budget > 0 {
-            let from = self.progress.guests.unwrap_or_default();
-            let Some((at, id)) = accounts::first_expired_guest(self.tx, from, self.entry.now)? else { break };
+            let from = self.progress.guests.unwrap_or_default().min(self.deleting);
+            let Some((at, id)) = accounts::first_expired_guest(self.tx, from, self.deleting)? else { break };
             self.progress.guests = Some(at);
             super::guests::expire(self.tx, self.entry, at, id)?;
             self.spend(1);
@@ -337,7 +349,7 @@ impl Sweep<'_, '_> {
 
     fn claims(&mut self) -> Result<(), FatalError> {
         while self.budget > 0 {
-            match claims_retention::advance(self.tx, self.entry, self.budget)? {
+            match claims_retention::advance(self.tx, &self.deleting_entry(), self.budget)? {
                 0 => break,
                 done => self.spend(done),
             }
@@ -353,7 +365,7 @@ impl Sweep<'_, '_> {
 
     fn audit(&mut self, audit_ms: Option<u64>) -> Result<(), FatalError> {
         let Some(audit_ms) = audit_ms.filter(|_| self.budget > 0) else { return Ok(()) };
-        let before = Timestamp(self.entry.now.0.saturating_sub(audit_ms));
+        let before = Timestamp(self.deleting.0.saturating_sub(audit_ms));
         let floor = self.progress.audit.unwrap_or_default();
         if let Some(last) = audit::trim(self.tx, self.entry, floor, before, self.budget)? {
             // Numbers have no gaps.
@@ -364,10 +376,11 @@ impl Sweep<'_, '_> {
     }
 
     fn event_log(&mut self, retention: Retention) -> Result<(), FatalError> {
-        if self.budget == 0 || !event_log::needs_trim(self.tx, self.progress.event_log, self.entry.now, retention)? {
+        if self.budget == 0 || !event_log::needs_trim(self.tx, self.progress.event_log, self.deleting, retention)? {
             return Ok(());
         }
-        let expired = event_log::expired_rows(self.tx, self.progress.event_log, self.entry, retention, self.budget)?;
+        let entry = self.deleting_entry();
+        let expired = event_log::expired_rows(self.tx, self.progress.event_log, &entry, retention, self.budget)?;
         for index in &expired.indices {
             event_log::delete(self.tx, *index);
         }

@@ -9,6 +9,7 @@ mod backups;
 mod bounces;
 mod cdn;
 mod claims;
+mod clock;
 mod conduct;
 mod connect;
 mod draws;

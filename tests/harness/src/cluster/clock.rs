@@ -35,6 +35,11 @@ impl Cluster {
         self.clocks.is_some()
     }
 
+    /// Whether its nodes ignore a clock that is wrong.
+    pub fn has_guarded_clocks(&self) -> bool {
+        self.guarded_clocks
+    }
+
     /// Sets the offset of a node's clock to the system's, in seconds, at once.
     pub fn move_clock(&self, id: usize, by_seconds: i64) -> Result<()> {
         // In place: the node has the file mapped, and eight bytes are written at once.

@@ -51,6 +51,7 @@ pub struct Cluster {
     placement: Placement,
     /// The library that gives nodes their own clocks.
     clocks: Option<PathBuf>,
+    guarded_clocks: bool,
     /// The maximum number of nodes.
     nodes_max: usize,
     /// The configuration of nodes that join later, and the flags of those that have joined.
@@ -104,6 +105,7 @@ impl Cluster {
             folder,
             placement: site,
             clocks,
+            guarded_clocks: options.guarded_clocks,
             nodes_max: options.nodes_max(),
             joining_config: joins,
             joined_flags: BTreeMap::new(),
@@ -185,7 +187,9 @@ impl Cluster {
     fn command(&self, id: usize) -> Result<Command> {
         let mut command = self.placement.command(id, &self.binary);
         if let Some(library) = &self.clocks {
-            self.move_clock(id, 0)?;
+            if !(self.guarded_clocks && self.clock_file(id).exists()) {
+                self.move_clock(id, 0)?;
+            }
             clock::use_clock_file(&mut command, library, &self.clock_file(id));
         }
         if let Some(file) = &self.trusted_cas {

@@ -37,6 +37,7 @@ pub struct Options {
     pub(super) topology: Topology,
     /// Whether nodes have clocks that can be changed.
     pub(super) own_clocks: bool,
+    pub(super) guarded_clocks: bool,
     /// Whether disks can be made slow.
     pub(super) slow_disks: bool,
     /// The only CAs that nodes trust for other services; the system's by default.
@@ -62,6 +63,7 @@ impl Options {
             program: None,
             topology: Topology::Loopback,
             own_clocks: false,
+            guarded_clocks: false,
             client_tls: false,
             trusted_cas: None,
             settings: BTreeMap::new(),
@@ -130,9 +132,20 @@ impl Options {
         if self.client_tls { format!("https://{}", site.http(id)) } else { site.url(id) }
     }
 
-    /// Gives each node a clock of its own, if there is a C compiler.
+    /// Gives each node a clock of its own, if there is a C compiler. Nodes believe it at once, so a test can let time
+    /// pass.
     pub fn with_own_clocks(self) -> Self {
-        Self { own_clocks: true, ..self }
+        const TEN_YEARS_MS: u64 = 3_650 * 86_400_000;
+        Self { own_clocks: true, ..self }.set("clock", "tolerance_ms", TEN_YEARS_MS).set(
+            "clock",
+            "deletion_delay_ms",
+            0,
+        )
+    }
+
+    /// The same with the default guards against wrong clocks. A moved clock stays moved when its node starts.
+    pub fn with_guarded_clocks(self) -> Self {
+        Self { own_clocks: true, guarded_clocks: true, ..self }
     }
 
     /// Makes the nodes trust the CAs in a PEM file in place of the system's.

@@ -1,0 +1,162 @@
+//! The task that proposes ticks to the state machine.
+
+use std::time::{Duration, Instant};
+
+use futures_util::future::BoxFuture;
+use livedrop_domain::scheduler::{
+    LeaderClock, Retention, Tick, audit_trail_needs_trim, deletion_time, event_log_needs_trim, is_draw_due,
+    is_due_besides_draws, needs_backfill, needs_clock,
+};
+use livedrop_domain::{Command, FatalError, Feature, Request, Timestamp, event_log};
+use livedrop_store::{ReadView, Reader};
+use tokio_util::sync::CancellationToken;
+
+use super::{NodeClock, interval};
+use crate::propose::Proposer;
+use crate::raft::{Consensus, run_leader_term};
+use crate::retention;
+
+/// Poll interval of the leader: drops open and holds expire at most this much late.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+/// Work per tick, so that applying one stays short even when many holds expire together.
+const TICK_BUDGET: u32 = 1_000;
+/// The pause after each tick of a draw, as a multiple of the time that the tick took.
+const DRAW_PAUSE: u32 = 2;
+/// Every this many polls the leader measures the size of the event log.
+const MEASURE_EVERY_POLLS: u64 = 100;
+/// Every this many polls it also checks the retention limits, which is not urgent.
+const TRIM_EVERY_POLLS: u64 = 10;
+/// How far those polls look ahead, in milliseconds: twice the time to the next one.
+const LOOKAHEAD_MS: u64 = 2 * TRIM_EVERY_POLLS * POLL_INTERVAL.as_millis() as u64;
+
+/// Retention limits and the size limit of the event log.
+#[derive(Debug, Clone, Copy)]
+pub struct RetentionSettings {
+    pub limits: RetentionLimits,
+    /// Approximate maximum size of the event log.
+    pub event_log_bytes: u64,
+}
+
+/// What the leader's ticks keep of the event log and the audit trail.
+#[derive(Debug, Clone, Copy)]
+pub struct RetentionLimits {
+    pub event_log: Retention,
+    /// Retention of audit records, in milliseconds.
+    pub audit_ms: u64,
+    /// The running time after a jump of the clock until deletions follow it.
+    pub deletion_delay_ms: u64,
+}
+
+/// While this node leads, proposes a tick whenever one has something to do. A lost tick is proposed again.
+pub fn run_ticker(
+    consensus: Consensus,
+    reader: Reader,
+    proposer: Proposer,
+    settings: RetentionSettings,
+    stop: CancellationToken,
+) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let mut leadership = consensus.leadership();
+        let ticks = || propose_due_ticks(consensus.clock(), &reader, &proposer, settings);
+        while run_leader_term(&mut leadership, &stop, ticks()).await {
+            proposer.clock().reset();
+        }
+    })
+}
+
+async fn propose_due_ticks(clock: &NodeClock, reader: &Reader, proposer: &Proposer, settings: RetentionSettings) {
+    let mut every = interval(POLL_INTERVAL);
+    let mut limits = settings.limits;
+    let times_in = |ms: u64| {
+        let now = clock.now();
+        let leader = LeaderClock { now: now.after_ms(ms), deletion_delay_ms: settings.limits.deletion_delay_ms };
+        Times { entry: proposer.clock().stamp(now).after_ms(ms), leader }
+    };
+    // No task becomes due after this entry before the next look-ahead.
+    let mut quiet_since = None;
+    for poll in 0_u64.. {
+        every.tick().await;
+        let (applied, trims) = (reader.applied_index(), poll.is_multiple_of(TRIM_EVERY_POLLS));
+        if !clock.is_checked() || (!trims && quiet_since == Some(applied)) {
+            continue;
+        }
+        match reader.try_read(|view| event_log::meta(view)) {
+            Ok(state) => proposer.clock().observe(state.clock, clock.now(), Instant::now()),
+            Err(_) => proposer.clock().reset(),
+        }
+        if poll.is_multiple_of(MEASURE_EVERY_POLLS) {
+            limits.event_log =
+                retention::event_log_retention(reader, settings.limits.event_log, settings.event_log_bytes)
+                    .unwrap_or(limits.event_log);
+        }
+        let trimming = trims.then_some(limits);
+        // A tick that used up its budget leaves work behind, which the next check finds immediately.
+        while is_tick_due(reader, trimming, times_in(0)) {
+            let began = tokio::time::Instant::now();
+            let leader = times_in(0).leader;
+            let mut tick = Tick::with_event_log_retention(TICK_BUDGET, limits.event_log)
+                .with_audit_retention(limits.audit_ms)
+                .with_backfill();
+            if reader.try_read(|view| Feature::ClockJumps.is_active(view)).unwrap_or_default() {
+                tick = tick.with_clock(leader);
+            }
+            let request = Request::new(format!("clock-{}", leader.now.0), Command::Scheduler(tick));
+            if proposer.propose(request).await.is_err() {
+                break;
+            }
+            // A draw among a million takes thousands of ticks. Without pauses purchases would wait for each of them.
+            let can_wait = |view: &ReadView<'_>| {
+                let times = times_in(0);
+                Ok::<_, FatalError>(
+                    is_draw_due(view, times.entry)? && !is_due_besides_draws(view, times.entry, times.deleting(view)?)?,
+                )
+            };
+            if reader.try_read(can_wait).unwrap_or_default() {
+                tokio::time::sleep((began.elapsed() * DRAW_PAUSE).min(POLL_INTERVAL)).await;
+            }
+        }
+        if trims {
+            quiet_since = (!is_tick_due(reader, None, times_in(LOOKAHEAD_MS))).then_some(applied);
+        }
+    }
+}
+
+/// The times that a tick would have.
+#[derive(Clone, Copy)]
+struct Times {
+    entry: Timestamp,
+    leader: LeaderClock,
+}
+
+impl Times {
+    fn deleting(self, view: &ReadView<'_>) -> Result<Timestamp, FatalError> {
+        match Feature::ClockJumps.is_active(view)? {
+            true => deletion_time(view, self.leader.now),
+            false => Ok(self.entry),
+        }
+    }
+}
+
+/// Whether a tick has something to do: a task is due, or more is stored than `trimming` keeps.
+fn is_tick_due(reader: &Reader, trimming: Option<RetentionLimits>, times: Times) -> bool {
+    let due = |view: &ReadView<'_>| {
+        let deleting = times.deleting(view)?;
+        let is_long = |keeping: RetentionLimits| {
+            Ok::<_, FatalError>(
+                event_log_needs_trim(view, deleting, keeping.event_log)?
+                    || audit_trail_needs_trim(view, deleting, keeping.audit_ms)?,
+            )
+        };
+        Ok::<_, FatalError>(
+            trimming.map_or(Ok(false), is_long)?
+                || is_due_besides_draws(view, times.entry, deleting)?
+                || is_draw_due(view, times.entry)?
+                || needs_backfill(view)?
+                || needs_clock(view, times.leader)?,
+        )
+    };
+    reader.try_read(due).unwrap_or_else(|error| {
+        tracing::error!(%error, "could not read the due tasks");
+        false
+    })
+}
