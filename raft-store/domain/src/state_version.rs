@@ -190,6 +190,10 @@ features! {
     UndeliverableRefunds = 5,
     /// Deletions wait for days of running time after a jump of the clock.
     ClockJumps = 5,
+    /// A sign-in code that has ended is replaced without a pause.
+    CodeReplacement = 5,
+    /// The owner of an address inherits no stranger's shipping address, declines or unpaid holds, and stays unsubscribed.
+    HandOver = 5,
 }
 
 impl Feature {

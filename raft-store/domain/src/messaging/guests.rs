@@ -1,10 +1,10 @@
-//! What follows for mails and subscriptions when an account's address is corrected, or a guest is handed over.
+//! What follows for mails and subscriptions when an account's address is corrected, or the account is handed over.
 
 use super::{Kind, Mail, table};
 use crate::accounts::{self, Account, GUEST_FOLLOWING_MAX};
 use crate::orders::{self, Status};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, MailId, follows, sellers};
+use crate::{ApplyError, Entry, FatalError, Feature, MailId, follows, sellers};
 
 /// How many of the newest orders get their receipt again.
 const RECEIPTS_MAX: usize = 10;
@@ -20,22 +20,33 @@ pub(crate) fn apply_to_account(
         accounts::Command::ChangePassword(it) => (accounts::get(tx, it.account_id)?, None),
         _ => (None, None),
     };
+    let is_reset = matches!(&command, accounts::Command::ChangePassword(it) if it.by_mail == Some(true));
     let reply = sellers::apply_to_account(tx, entry, command)?;
     if let (Some(before), accounts::Reply::Changed(after)) = (before, &reply) {
         match mail_id {
             Some(mail_id) if after.email != before.email => mail_again(tx, entry, after, mail_id)?,
-            None if !after.is_guest() => unsubscribe_guest(tx, entry, &before)?,
+            None if !after.is_guest() && (before.is_guest() || is_reset) => hand_over(tx, entry, &before)?,
             _ => {}
         }
     }
     Ok(reply)
 }
 
-/// Deletes the devices and mail settings of a guest that is handed to the reader of its mail. Unless the address was
-/// confirmed, it also unfollows everybody: the reader has not asked for those mails. Does nothing for other accounts.
-pub(super) fn unsubscribe_guest(tx: &mut Tx, entry: &Entry, before: &Account) -> Result<(), ApplyError> {
+/// Forgets what a stranger may have left in a guest or an unconfirmed account that the reader of its mail gets: shipping
+/// addresses to offer, declines and unpaid holds. A guest also loses its devices and mail settings. If its address was
+/// confirmed, it got news and stays unsubscribed from them. Otherwise it unfollows everybody: the reader has not asked for
+/// those mails. Does nothing for other accounts.
+pub(super) fn hand_over(tx: &mut Tx, entry: &Entry, before: &Account) -> Result<(), ApplyError> {
+    if before.is_guest() || before.email_verified_at.is_none() {
+        orders::record_hand_over(tx, entry, before)?;
+    }
     if before.is_guest() {
-        table::put_channels(tx, before.id, &super::Channels::default());
+        let mut channels = super::Channels::default();
+        if before.email_verified_at.is_some() && Feature::HandOver.is_active(tx)? {
+            let news = Kind::Opening.bit() | Kind::Reminder.bit() | Kind::Draw.bit();
+            channels.mail_off = table::channels(tx, before.id)?.mail_off & news;
+        }
+        table::put_channels(tx, before.id, &channels);
     }
     if before.is_unconfirmed_guest() {
         for (creator_id, _) in follows::following(tx, before.id, None, GUEST_FOLLOWING_MAX as usize)? {

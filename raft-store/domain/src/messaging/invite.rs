@@ -106,8 +106,12 @@ fn add_follower(
     };
     ensure(account.disabled_at.is_none(), accounts::Rejection::Disabled)?;
     // A guest's session may be a stranger's, who must not see whom the owner of the mailbox follows.
-    super::guests::unsubscribe_guest(tx, entry, &account)?;
-    let account = if account.is_guest() { accounts::claim_guest(tx, entry, account)? } else { account };
+    let account = if account.is_guest() {
+        super::guests::hand_over(tx, entry, &account)?;
+        accounts::claim_guest(tx, entry, account)?
+    } else {
+        account
+    };
     let follower_id = account.id;
     if is_theirs && account.has_address(&email) {
         // The link was in a mail to this address.

@@ -3,20 +3,24 @@
 use super::{CODE_GUESSES, Kind, Mail, Rejection, Reply, RequestMail, Requests, SignInByCode, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, HOUR_MS, accounts, keys};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, HOUR_MS, accounts, keys};
 
 /// The pause after the first request of a day. It doubles with each one.
 const PAUSE_MS: u64 = 60_000;
 const PAUSE_MAX_MS: u64 = HOUR_MS;
 /// After this many requests of a day, the pause is the same for all addresses that an account wants to have.
 const ADDRESSES_PER_DAY: u32 = 10;
+/// Until this many requests of a day, a code that has ended is replaced without a pause. Each new code allows more
+/// guesses, so there must be a limit.
+const REPLACED_CODES_PER_DAY: u32 = 10;
 
 /// Sends a link or a code to the address of an account, or to the one that it wants to have.
 ///
 /// Rejects: `BadField` (another kind of mail, or an address that is malformed, missing or not needed). The reply tells
 /// nothing else: no mail is created for an account that is missing or disabled, for an address that is confirmed already,
 /// and too soon after the last one. While the secret of the last mail to the same address is valid, the next one has the
-/// same, so that all of them work.
+/// same, so that all of them work. Since state version 5 the first codes of a day have no pause once the last one has
+/// ended: a stranger may have used up its guesses.
 pub(super) fn request_mail(tx: &mut Tx, entry: &Entry, command: RequestMail) -> Result<Reply, ApplyError> {
     let RequestMail { mail_id, account_id, kind, secret, email } = command;
     let is_valid = match &email {
@@ -28,9 +32,12 @@ pub(super) fn request_mail(tx: &mut Tx, entry: &Entry, command: RequestMail) -> 
     let Some(account) = account else { return Ok(Reply::Accepted) };
     let before = table::requests(tx, account_id, kind)?;
     let is_needless = kind == Kind::VerifyEmail && account.reads_mail();
+    let replaces_codes = kind == Kind::SignInCode && Feature::CodeReplacement.is_active(tx)?;
     let is_too_early = before.as_ref().is_some_and(|last| {
         let concerns_it = last.email == email || last.count >= ADDRESSES_PER_DAY;
-        concerns_it && entry.now < last.last_at.after_ms(pause_ms(last.count))
+        let has_ended = replaces_codes && !last.is_valid(kind, &account, entry.now);
+        let is_replaced = has_ended && (last.count < REPLACED_CODES_PER_DAY || last.day != entry.now.day());
+        concerns_it && !is_replaced && entry.now < last.last_at.after_ms(pause_ms(last.count))
     });
     let mail = Mail::new(entry, mail_id, kind, account_id);
     if is_needless || is_too_early || !table::insert(tx, entry, &mail)? {
@@ -89,7 +96,9 @@ pub(super) fn sign_in_by_code(tx: &mut Tx, entry: &Entry, command: SignInByCode)
     let Some((account, requests)) = valid else { return Ok(Reply::WrongCode) };
     let is_right = code == requests.code();
     let guesses_left = if is_right { 0 } else { requests.guesses_left - 1 };
-    table::put_requests(tx, account_id, kind, &Requests { guesses_left, ..requests });
+    // Only the owner knows the code, and should not wait for the next one.
+    let count = if is_right && Feature::CodeReplacement.is_active(tx)? { 0 } else { requests.count };
+    table::put_requests(tx, account_id, kind, &Requests { count, guesses_left, ..requests });
     if !is_right {
         return Ok(Reply::WrongCode);
     }
@@ -97,7 +106,7 @@ pub(super) fn sign_in_by_code(tx: &mut Tx, entry: &Entry, command: SignInByCode)
     let is_own_session = session.is_some_and(|session| account.accepts_session(&session));
     let reply = accounts::sign_in_by_mail(tx, entry, sign_in, is_own_session)?;
     if !is_own_session {
-        super::guests::unsubscribe_guest(tx, entry, &account)?;
+        super::guests::hand_over(tx, entry, &account)?;
     }
     match reply {
         accounts::Reply::SignedIn(session) => Ok(Reply::SignedIn(session)),
@@ -127,7 +136,7 @@ mod tests {
         assert_eq!(minutes, [1, 2, 4, 8, 16, 32, 60, 60, 60]);
         let mut machine = Machine::with_followers(1);
         for minute in 0..24 * 60 {
-            machine.request_mail(minute, 2, Kind::SignInCode);
+            machine.request_mail(minute, 2, Kind::ResetPassword);
             machine.now.0 += 60_000;
         }
         assert_eq!(mail_count(&machine), 29, "a request each minute of a day");
@@ -249,6 +258,25 @@ mod tests {
             assert_eq!(accounts::is_email_verified(&machine.view, CREATOR).ok(), Some(is_good));
             assert_eq!(sign_in(&mut machine, CODE, None), Ok(Reply::WrongCode), "it is used up");
         }
+    }
+
+    #[test]
+    fn code_that_a_stranger_has_used_up_is_replaced_at_once_but_not_without_end() {
+        let mut machine = Machine::with_followers(0);
+        for n in 1..=2 * u128::from(REPLACED_CODES_PER_DAY) {
+            machine.request_mail(n, 1, Kind::SignInCode);
+            for _ in 0..CODE_GUESSES {
+                assert_eq!(sign_in(&mut machine, 1_000_000, None), Ok(Reply::WrongCode));
+            }
+        }
+        assert_eq!(mail_count(&machine), REPLACED_CODES_PER_DAY as usize);
+        machine.now.0 += PAUSE_MAX_MS;
+        machine.request_mail(99, 1, Kind::SignInCode);
+        let stored = requests(&machine.view, CREATOR, Kind::SignInCode).expect("in-memory reads do not fail");
+        let signed_in = sign_in(&mut machine, stored.expect("there was a request").code(), None);
+        assert!(matches!(signed_in, Ok(Reply::SignedIn(_))), "{signed_in:?}");
+        machine.request_mail(100, 1, Kind::SignInCode);
+        assert_eq!(machine.mail(100).kind, Kind::SignInCode, "the owner signs in on another device");
     }
 
     #[test]

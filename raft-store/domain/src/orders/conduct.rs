@@ -1,10 +1,10 @@
 //! What is remembered about an account against unpaid holds and card testing. Since state version 4.
 //!
-//! Only lapses and declines write the row. A purchase reads it only while its drop says that somebody has to wait.
+//! Only lapses, declines and a hand-over write the row. A purchase reads it only while its drop says that somebody has to wait.
 
 use minicbor::{Decode, Encode};
 
-use super::{Order, Rejection};
+use super::{Order, Rejection, Status};
 use crate::drops::{self, Drop};
 use crate::transaction::{self, Tx};
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, HOUR_MS, Timestamp, View, accounts, keys};
@@ -25,6 +25,20 @@ struct Conduct {
     /// The times of the latest declines, oldest first.
     #[n(1)]
     declines: Vec<Timestamp>,
+    /// Since state version 5.
+    #[n(2)]
+    hand_over: Option<HandOver>,
+}
+
+/// When the reader of its mail got an account that a stranger may have used.
+#[derive(Debug, Encode, Decode)]
+struct HandOver {
+    /// The log index.
+    #[n(0)]
+    index: u64,
+    /// Whether the reader had confirmed the address before, as by the link in a receipt.
+    #[n(1)]
+    was_confirmed: bool,
 }
 
 /// Holds that ended unpaid while their variant was sold out.
@@ -133,6 +147,22 @@ pub fn wait_after_declines(view: &dyn View, account: AccountId, now: Timestamp) 
     let declines = get(view, account)?.declines;
     let end = declines.first().filter(|_| declines.len() == DECLINES_PER_HOUR).map(|first| first.after_ms(HOUR_MS));
     Ok(end.filter(|end| *end > now).map(|end| end.since_ms(now)))
+}
+
+/// Forgets what the earlier user of an account has done.
+pub(crate) fn record_hand_over(tx: &mut Tx, entry: &Entry, before: &accounts::Account) -> Result<(), FatalError> {
+    if Feature::HandOver.is_active(tx)? {
+        let hand_over = HandOver { index: entry.index, was_confirmed: before.email_verified_at.is_some() };
+        tx.put(key(before.id), &Conduct { hand_over: Some(hand_over), ..Conduct::default() });
+    }
+    Ok(())
+}
+
+/// Whether somebody else than the present user of its account may have placed an order. That is not assumed of a paid one
+/// whose receipt went to a confirmed address.
+pub(crate) fn may_be_of_stranger(view: &dyn View, order: &Order) -> Result<bool, FatalError> {
+    let Some(HandOver { index, was_confirmed }) = get(view, order.buyer_id)?.hand_over else { return Ok(false) };
+    Ok(order.placed_index <= index && !(was_confirmed && order.status == Status::Confirmed))
 }
 
 /// Deletes the row of a closed account, if `limit` allows it, and returns the number of deleted rows.

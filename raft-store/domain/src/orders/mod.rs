@@ -31,7 +31,9 @@ mod types;
 
 pub(crate) use access::{AccessError, check_access};
 pub use conduct::{DECLINES_PER_HOUR, wait_after_declines};
-pub(crate) use conduct::{ensure_no_wait, forget, is_passed_over, record_decline};
+pub(crate) use conduct::{
+    ensure_no_wait, forget, is_passed_over, may_be_of_stranger, record_decline, record_hand_over,
+};
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
 pub(crate) use limits::{claim_card, forget_claims};
 pub use messages::{Command, Event, OrderSummary, PlaceOrder, Rejection, Reply, Unlock};

@@ -63,10 +63,12 @@ pub fn address(view: &dyn View, order: &Order) -> Result<Option<StoredAddress>, 
 }
 
 /// The address that an account gave last and that still exists: that of its newest order with one. Orders whose address
-/// a seller has corrected are skipped, so that no seller decides where the next order goes.
+/// a seller has corrected, or that a stranger may have placed, are skipped, so that neither decides where the next order
+/// goes.
 pub fn latest_address(view: &dyn View, account: AccountId) -> Result<Option<(OrderId, StoredAddress)>, FatalError> {
     for (order, bytes) in newest_addresses(view, account, LATEST_MAX)? {
-        if super::corrections(view, order)?.iter().all(|correction| correction.kind != CorrectionKind::Address) {
+        let is_corrected = super::corrections(view, order)?.iter().any(|it| it.kind == CorrectionKind::Address);
+        if !is_corrected && !orders::may_be_of_stranger(view, &existing_order(view, order)?)? {
             return Ok(Some((order, codec::decode(&bytes, "an address")?)));
         }
     }

@@ -7,7 +7,7 @@ use crate::messaging::{Kind, RequestMail, SignInByCode};
 use crate::state_machine::testing::{Machine, account, draw_terms, drop};
 use crate::{
     AliasId, ApiKeyId, DAY_MS, MailId, OrderId, Rejection as AnyRejection, Reply as AnyReply, SessionId, draws,
-    follows, messaging, orders,
+    follows, messaging, orders, payments, shipping,
 };
 
 const EMAIL: &str = "kim@example.com";
@@ -62,13 +62,8 @@ fn place(machine: &mut Machine) -> Result<AnyReply, AnyRejection> {
 }
 
 fn buy(machine: &mut Machine) {
-    use crate::payments::{self, Outcome};
     place(machine).expect("there are units");
-    let terms = crate::state_machine::testing::payment_terms();
-    let pay = payments::Pay { order_id: OrderId::from_u128(1), buyer_id: guest(), terms };
-    machine.run(payments::Command::Pay(pay)).expect("it is reserved");
-    machine.report(1, Outcome::Created { intent_id: "pi_1".into() }).expect("the attempt is current");
-    machine.report(1, Outcome::Succeeded).expect("the attempt is current");
+    pay(machine);
 }
 
 fn follow(machine: &mut Machine, creator_id: AccountId) -> Result<AnyReply, AnyRejection> {
@@ -275,4 +270,81 @@ fn a_guest_in_the_checkout_is_kept_for_another_day() {
     machine.now.0 += DAY_MS;
     machine.tick();
     assert!(stored(&machine).closed_at.is_some());
+}
+
+#[test]
+fn a_guest_who_has_unsubscribed_stays_so_and_gets_receipts_again() {
+    use messaging::Channel::Mail;
+    let mut machine = with_guest(Machine::with_creator());
+    confirm(&mut machine, EMAIL).unwrap();
+    let mail_off = 1 << Kind::Opening as u32 | 1 << Kind::Receipt as u32;
+    machine.run(messaging::SetChannels { account_id: guest(), mail_off, push_off: 0 }).unwrap();
+    let command = by_code(&mut machine, None);
+    machine.run(command).unwrap();
+    let channels = messaging::channels(&machine.view, guest()).unwrap();
+    assert_eq!([Kind::Opening, Kind::Receipt].map(|kind| channels.wants(Mail, kind)), [false, true]);
+}
+
+fn set_address(machine: &mut Machine, order: u128) {
+    let address = shipping::SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
+    let (order_id, country) = (OrderId::from_u128(order), "DE".parse().unwrap());
+    machine.run(shipping::SetAddress { order_id, buyer_id: guest(), country, address }).expect("it is reserved");
+}
+
+fn pay(machine: &mut Machine) {
+    let terms = crate::state_machine::testing::payment_terms();
+    let pay = payments::Pay { order_id: OrderId::from_u128(1), buyer_id: guest(), terms };
+    machine.run(payments::Command::Pay(pay)).expect("it is reserved");
+    machine.report(1, payments::Outcome::Created { intent_id: "pi_1".into() }).expect("the attempt is current");
+    machine.report(1, payments::Outcome::Succeeded).expect("the attempt is current");
+}
+
+#[test]
+fn no_address_that_a_stranger_may_have_typed_is_offered_to_the_owner() {
+    let offered = |machine: &Machine| shipping::latest_address(&machine.view, guest()).unwrap().map(|(order, _)| order);
+    for (is_paid, is_confirmed, session, is_kept) in [
+        (false, false, None, false),
+        (true, false, None, false),
+        (false, true, None, false),
+        (true, true, None, true),
+        (false, false, Some(1), true),
+    ] {
+        let mut machine = with_guest(Machine::with_parcels(5));
+        place(&mut machine).unwrap();
+        set_address(&mut machine, 1);
+        if is_paid {
+            pay(&mut machine);
+        }
+        if is_confirmed {
+            confirm(&mut machine, EMAIL).unwrap();
+        }
+        let command = by_code(&mut machine, session);
+        machine.run(command).unwrap();
+        assert_eq!(offered(&machine).is_some(), is_kept, "paid: {is_paid}, confirmed: {is_confirmed}, {session:?}");
+
+        let (order_id, drop_id) = (OrderId::from_u128(2), drop(1).drop_id);
+        let own = orders::PlaceOrder { order_id, buyer_id: guest(), drop_id, sku: None, quantity: 1 };
+        machine.run(orders::Command::Place(own)).expect("there are units");
+        set_address(&mut machine, 2);
+        assert_eq!(offered(&machine), Some(order_id));
+    }
+}
+
+#[test]
+fn the_owner_does_not_wait_for_the_unpaid_holds_of_a_stranger() {
+    let mut machine = with_guest(Machine::with_drop(1));
+    let hold = |machine: &mut Machine, order| {
+        let (order_id, drop_id) = (OrderId::from_u128(order), drop(1).drop_id);
+        let place = orders::PlaceOrder { order_id, buyer_id: guest(), drop_id, sku: None, quantity: 1 };
+        machine.run(orders::Command::Place(place)).is_ok()
+    };
+    for order in [1, 2] {
+        assert!(hold(&mut machine, order));
+        machine.now.0 += drop(1).hold_ms;
+        machine.tick();
+    }
+    assert!(!hold(&mut machine, 3), "it has to wait");
+    let command = by_code(&mut machine, None);
+    machine.run(command).unwrap();
+    assert!(hold(&mut machine, 3));
 }
