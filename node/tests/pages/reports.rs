@@ -38,9 +38,9 @@ async fn mails_to_rita(shop: &Shop) -> Vec<String> {
 #[tokio::test]
 async fn public_pages_link_to_the_form_and_stay_cacheable() {
     let mut visitor = Browser::new(&sample_shop().await);
-    for path in ["/drops/drp_live", "/creators/usr_mira"] {
+    for (path, reported) in [("/drops/drp_live", "/products/prd_live"), ("/creators/usr_mira", "/creators/usr_mira")] {
         let page = visitor.get(path).await;
-        assert!(page.text.contains(&format!("href=\"/report?page={path}\"")), "{}", page.text);
+        assert!(page.text.contains(&format!("href=\"/report?page={reported}\"")), "{}", page.text);
         assert!(page.header(header::CACHE_CONTROL).starts_with("public"), "{path}");
     }
     let form = visitor.get("/report?page=/drops/drp_live").await.text;
@@ -63,6 +63,7 @@ async fn a_report_leads_to_a_takedown_and_the_reporter_hears_of_both() {
     let page = ops.get(url).await.text;
     assert!(page.contains("A copy") && !page.contains("<b>A copy"), "{page}");
     assert!(page.contains("Product: Ceramic Moon Lamp") && page.contains("value=\"usr_mira\""), "{page}");
+    assert!(page.contains("value=\"prd_live\" selected"), "{page}");
     let decision = [("action", "take_down"), ("subject_id", "drp_live"), ("reason", "It copies a registered design.")];
     let refused = ops.submit_form(url, url, &decision).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);

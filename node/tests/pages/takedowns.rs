@@ -120,3 +120,19 @@ async fn an_operator_finds_a_buyer_refunds_an_order_and_disables_a_creator() {
         assert_eq!(fan.get(address).await.status, StatusCode::FORBIDDEN, "{address}");
     }
 }
+
+#[tokio::test]
+async fn buyers_hear_of_a_takedown_and_its_seller_still_finds_their_orders() {
+    let shop = sample_shop().await;
+    let (mut fan, mut mira) = (Browser::signed_in(&shop, "fan").await, Browser::signed_in(&shop, "mira").await);
+    assert!(!fan.get("/orders/ord_low").await.text.contains("Do not pay for it again"));
+    assert!(mira.get("/studio/orders/ord_low").await.text.contains(&livedrop_test_shop::email("fan")));
+    shop.call("ops", "PUT /v1/admin/takedowns/usr_mira", json!({"ground": "illegal", "reason": "Fraud."})).await;
+    assert!(fan.get("/orders/ord_low").await.text.contains("Do not pay for it again"));
+    for address in ["/studio", "/studio/takedowns", "/studio/orders", "/studio/orders/ord_low", "/studio/drops/drp_low"]
+    {
+        let page = mira.get(address).await;
+        assert_eq!(page.status, StatusCode::OK, "{address}");
+        assert!(!page.text.contains(&livedrop_test_shop::email("fan")), "{address}");
+    }
+}

@@ -55,6 +55,8 @@ pub struct Identity {
     pub expires_at: Timestamp,
     /// Of a request with an API key.
     pub key: Option<KeyScope>,
+    /// Whether it is a creator who is taken down. Extractors set this for each request; tokens and caches have `false`.
+    pub is_taken_down: bool,
 }
 
 /// What an API key may do.

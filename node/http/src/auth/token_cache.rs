@@ -133,6 +133,7 @@ mod tests {
             role: Role::Buyer,
             expires_at: Timestamp(1_000),
             key: None,
+            is_taken_down: false,
         }
     }
 

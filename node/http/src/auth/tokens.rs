@@ -60,7 +60,8 @@ pub(super) fn sign(
     };
     let header = Header { typ: Some(TYPE.into()), kid: Some(id.into()), ..Header::new(Algorithm::EdDSA) };
     let token = jsonwebtoken::encode(&header, &claims, key).expect("an accepted key can sign");
-    Some((token, Identity { account_id, session_id, role, expires_at: Timestamp(expires_s * 1_000), key: None }))
+    let expires_at = Timestamp(expires_s * 1_000);
+    Some((token, Identity { account_id, session_id, role, expires_at, key: None, is_taken_down: false }))
 }
 
 /// The identity in a token, if it was signed by one of `keys` for `issuer` and has not expired.
@@ -87,6 +88,7 @@ pub(super) fn verify(token: &str, keys: &KeyRing, issuer: &str, now: Timestamp) 
         role: parse_role(&claims.role).ok_or(TokenError::Invalid)?,
         expires_at: Timestamp(claims.exp.saturating_mul(1_000)),
         key: None,
+        is_taken_down: false,
     };
     if identity.expires_at <= now { Err(TokenError::Expired) } else { Ok(identity) }
 }

@@ -137,7 +137,7 @@ async fn render_report(
     context: &RequestContext,
     id: &str,
     status: StatusCode,
-    typed: DecisionForm,
+    mut typed: DecisionForm,
     errors: FormErrors,
 ) -> Result<Page, PageError> {
     context.require_account()?;
@@ -146,6 +146,12 @@ async fn render_report(
         Some(id) => subjects(context, id).await?,
         None => Vec::new(),
     };
+    // After a takedown of the drop alone, its product would stay public, and could be scheduled again.
+    if typed.subject_id.is_empty()
+        && let Some(product) = subjects.iter().find(|subject| subject.id.starts_with("prd_"))
+    {
+        typed.subject_id.clone_from(&product.id);
+    }
     let page = ReportPage { frame: context.frame(), section: SECTION, report, subjects, typed, errors };
     Page::render_with_status(status, &page)
 }

@@ -71,6 +71,7 @@ pub struct OrderFragment {
     /// Whether it has ended, and the card may still have been charged.
     may_be_charged: bool,
     has_receipt: bool,
+    is_taken_down: bool,
     /// A `mailto:` URL, if the seller has given an email address.
     seller_contact: Option<String>,
     steps: Vec<Step>,
@@ -115,6 +116,7 @@ impl OrderFragment {
             timer: time_left(now, until),
             decline: was_declined.then(|| decline_reason(&order)),
             card_key: context.card_payments().map(CardPayments::key),
+            is_taken_down: drop.as_ref().is_none_or(|drop| drop.taken_down),
             stripe_account: drop.and_then(|drop| drop.stripe_account),
             may_be_charged: may_be_charged(&order),
             has_receipt: has_receipt(&order),

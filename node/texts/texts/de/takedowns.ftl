@@ -4,6 +4,7 @@
 
 problem-taken_down = Gesperrt
 problem-seller_not_approved = Verkäufer nicht freigegeben
+detail-seller-taken-down = Der Betreiber des Shops hat dein Verkaufskonto gesperrt. Du kannst weiterhin Drops beenden und Bestellungen erstatten. Für alles andere wende dich an den Betreiber.
 detail-taken-down = Der Betreiber des Shops hat dieses Angebot gesperrt.
 detail-not-approved = Du kannst Drops planen und Follower einladen, sobald der Shop dich als Verkäufer freigegeben hat.
 detail-cannot-apply = Dieses Konto kann sich nicht als Verkäufer bewerben. Bitte wende dich an den Betreiber des Shops.
@@ -51,7 +52,7 @@ takedown-what =
     { $kind ->
         [drop] Der Betreiber des Shops hat diesen Drop bis auf Weiteres ausgeblendet und den Verkauf gestoppt.
         [product] Der Betreiber des Shops hat dieses Produkt bis auf Weiteres ausgeblendet und alle seine Drops gestoppt.
-       *[creator] Der Betreiber des Shops hat deine Seite und deine Produkte bis auf Weiteres ausgeblendet und alle deine Drops gestoppt.
+       *[creator] Der Betreiber des Shops hat deine Seite und deine Produkte bis auf Weiteres ausgeblendet und alle deine Drops gestoppt. Du kannst Bestellungen erstatten, sie aber nicht versenden und keine Kundenadressen sehen.
     }
 takedown-ground-illegal = Grund: Der Betreiber hält den Inhalt für rechtswidrig.
 takedown-ground-terms = Grund: Der Betreiber sieht darin einen Verstoß gegen die Nutzungsbedingungen.
@@ -62,6 +63,7 @@ takedown-reference = Referenz
 takedown-badge = Gesperrt
 takedown-list-title = Sperren
 takedown-list-empty = Nichts von dir ist gesperrt
+takedown-paid-order = Dieser Artikel wurde aus dem Verkauf genommen. Deine Bestellung bleibt gültig, sofern sie nicht erstattet wird. Bezahle sie nicht noch einmal, egal wer dich dazu auffordert. Kommt sie nicht an, wende dich an den Betreiber des Shops.
 takedown-order = Dieser Artikel wird zurzeit nicht verkauft. Die Bestellung kann deshalb nicht bezahlt werden.
 mail-suspended-text = Der Betreiber des Shops hat dein Konto deaktiviert oder dir die Verkaufserlaubnis entzogen. Deine Seite und deine Produkte sind ausgeblendet und deine Drops bis auf Weiteres gestoppt.
 mail-restored-subject =

@@ -4,6 +4,7 @@
 
 problem-taken_down = Taken down
 problem-seller_not_approved = Seller not approved
+detail-seller-taken-down = The shop's operator has taken down your seller account. You can still end drops and refund orders. For anything else, contact the operator.
 detail-taken-down = The shop's operator has taken this off sale.
 detail-not-approved = You can schedule drops and invite followers once the shop has approved you as a seller.
 detail-cannot-apply = This account cannot apply to sell. Please contact the shop's operator.
@@ -51,7 +52,7 @@ takedown-what =
     { $kind ->
         [drop] The shop's operator has hidden this drop and stopped its sale until further notice.
         [product] The shop's operator has hidden this product and stopped all its drops until further notice.
-       *[creator] The shop's operator has hidden your page and your products, and stopped all your drops until further notice.
+       *[creator] The shop's operator has hidden your page and your products, and stopped all your drops until further notice. You can refund orders, but not ship them or see the addresses of buyers.
     }
 takedown-ground-illegal = Ground: the operator considers the content illegal.
 takedown-ground-terms = Ground: the operator considers it a violation of the shop's terms.
@@ -62,6 +63,7 @@ takedown-reference = Reference
 takedown-badge = Taken down
 takedown-list-title = Takedowns
 takedown-list-empty = Nothing of yours is taken down
+takedown-paid-order = This item has been taken off sale. Your order remains valid unless it is refunded. Do not pay for it again, whoever asks. If it does not arrive, contact the shop's operator.
 takedown-order = This item is currently not for sale, so the order cannot be paid.
 mail-suspended-text = The shop's operator has disabled your account or removed your permission to sell. Your page and your products are hidden, and your drops are stopped until further notice.
 mail-restored-subject =

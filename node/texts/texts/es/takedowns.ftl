@@ -4,6 +4,7 @@
 
 problem-taken_down = Retirado
 problem-seller_not_approved = Vendedor no aprobado
+detail-seller-taken-down = El operador de la tienda ha suspendido tu cuenta de venta. Aún puedes terminar drops y reembolsar pedidos. Para lo demás, contacta con el operador.
 detail-taken-down = El operador de la tienda lo ha retirado de la venta.
 detail-not-approved = Podrás programar drops e invitar a seguidores cuando la tienda te apruebe como vendedor.
 detail-cannot-apply = Esta cuenta no puede solicitar vender. Ponte en contacto con el operador de la tienda.
@@ -51,7 +52,7 @@ takedown-what =
     { $kind ->
         [drop] El operador de la tienda ha ocultado este drop y ha detenido su venta hasta nuevo aviso.
         [product] El operador de la tienda ha ocultado este producto y ha detenido todos sus drops hasta nuevo aviso.
-       *[creator] El operador de la tienda ha ocultado tu página y tus productos, y ha detenido todos tus drops hasta nuevo aviso.
+       *[creator] El operador de la tienda ha ocultado tu página y tus productos, y ha detenido todos tus drops hasta nuevo aviso. Puedes reembolsar pedidos, pero no enviarlos ni ver las direcciones de los compradores.
     }
 takedown-ground-illegal = Motivo: el operador considera que el contenido es ilegal.
 takedown-ground-terms = Motivo: el operador considera que infringe las condiciones de la tienda.
@@ -62,6 +63,7 @@ takedown-reference = Referencia
 takedown-badge = Retirado
 takedown-list-title = Retiradas
 takedown-list-empty = No se ha retirado nada tuyo
+takedown-paid-order = Este artículo se ha retirado de la venta. Tu pedido sigue siendo válido salvo que se reembolse. No vuelvas a pagarlo, te lo pida quien te lo pida. Si no llega, contacta con el operador de la tienda.
 takedown-order = Este artículo no está a la venta en este momento, así que no se puede pagar el pedido.
 mail-suspended-text = El operador de la tienda ha desactivado tu cuenta o te ha retirado el permiso para vender. Tu página y tus productos están ocultos, y tus drops, detenidos hasta nuevo aviso.
 mail-restored-subject =

@@ -4,6 +4,7 @@
 
 problem-taken_down = Retiré
 problem-seller_not_approved = Vendeur non approuvé
+detail-seller-taken-down = L’opérateur de la boutique a suspendu votre compte de vente. Vous pouvez encore terminer vos drops et rembourser des commandes. Pour le reste, contactez l’opérateur.
 detail-taken-down = L’opérateur de la boutique a retiré cette offre de la vente.
 detail-not-approved = Vous pourrez programmer des drops et inviter des abonnés une fois votre compte vendeur approuvé.
 detail-cannot-apply = Ce compte ne peut pas demander à vendre. Contactez l’opérateur de la boutique.
@@ -51,7 +52,7 @@ takedown-what =
     { $kind ->
         [drop] L’opérateur de la boutique a masqué ce drop et arrêté sa vente jusqu’à nouvel ordre.
         [product] L’opérateur de la boutique a masqué ce produit et arrêté tous ses drops jusqu’à nouvel ordre.
-       *[creator] L’opérateur de la boutique a masqué votre page et vos produits, et arrêté tous vos drops jusqu’à nouvel ordre.
+       *[creator] L’opérateur de la boutique a masqué votre page et vos produits, et arrêté tous vos drops jusqu’à nouvel ordre. Vous pouvez rembourser des commandes, mais pas les expédier ni voir les adresses des acheteurs.
     }
 takedown-ground-illegal = Motif : l’opérateur considère le contenu comme illicite.
 takedown-ground-terms = Motif : l’opérateur y voit une violation des conditions de la boutique.
@@ -62,6 +63,7 @@ takedown-reference = Référence
 takedown-badge = Retiré
 takedown-list-title = Retraits
 takedown-list-empty = Aucun de vos contenus n’est retiré
+takedown-paid-order = Cet article a été retiré de la vente. Votre commande reste valable, sauf remboursement. Ne la payez pas une seconde fois, même si on vous le demande. Si elle n’arrive pas, contactez l’opérateur de la boutique.
 takedown-order = Cet article n’est pas en vente actuellement. La commande ne peut donc pas être payée.
 mail-suspended-text = L’opérateur de la boutique a désactivé votre compte ou retiré votre autorisation de vendre. Votre page et vos produits sont masqués, et vos drops arrêtés jusqu’à nouvel ordre.
 mail-restored-subject =

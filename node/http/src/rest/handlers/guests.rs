@@ -14,6 +14,7 @@ use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::KeyDigest;
 use crate::rest::middleware::identity::Caller;
+use crate::rest::middleware::takedown;
 use crate::rest::problem::{Problem, language_of};
 use crate::rest::response::{ApiResponse, IDEMPOTENCY_KEY};
 use crate::rest::validation::Validator;
@@ -80,6 +81,7 @@ pub async fn correct_email(
     // A guest with a mistyped address has no way to sign in again.
     if !load_account(&state, account_id).await?.is_guest() {
         caller.ensure_recent(&state).await?;
+        takedown::ensure_may_leave(&state, account_id).await?;
     }
     state.count_mail_request(context.client).await?;
     ensure_no_legacy_spelling(&state, &email).await?;

@@ -19,6 +19,7 @@ use super::messaging::{link_ended, open_link, propose_mail};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Caller;
+use crate::rest::middleware::takedown;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -55,6 +56,9 @@ pub async fn edit(
         }
         _ => None,
     };
+    if name_keys.is_some() {
+        takedown::ensure_may_leave(&state, account_id).await?;
+    }
     let edit = Edit { account_id, display_name, language };
     let (account, index) = match name_keys {
         Some(name_keys) => {
@@ -80,6 +84,7 @@ pub async fn change_email(
     if super::accounts::load_account(&state, account_id).await?.is_guest() {
         return Err(Rejection::Accounts(accounts::Rejection::Guest).into());
     }
+    takedown::ensure_may_leave(&state, account_id).await?;
     if state.mailer.is_some() {
         state.count_mail_request(context.client).await?;
         return propose_mail(&state, &context, account_id, Kind::NewEmail, Some(email)).await;
@@ -103,6 +108,7 @@ pub async fn confirm_email(
         Ok(requests.and_then(|requests| requests.email).map(|email| (account.id, email)))
     })?;
     let (account_id, email) = read.value.ok_or_else(link_ended)?;
+    takedown::ensure_may_leave(&state, account_id).await?;
     let index = set_email(&state, &context, account_id, email, true).await?;
     Ok(ApiResponse::no_content().at(index))
 }
@@ -167,6 +173,7 @@ pub async fn close(
     context: Context,
 ) -> Result<ApiResponse<()>, Problem> {
     caller.ensure_recent(&state).await?;
+    takedown::ensure_may_leave(&state, caller.account_id()).await?;
     close_account(&state, &context, None, caller.account_id()).await
 }
 

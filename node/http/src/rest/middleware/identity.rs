@@ -10,7 +10,7 @@ use livedrop_texts::text;
 use subtle::ConstantTimeEq;
 use tonic::Status;
 
-use super::rights;
+use super::{rights, takedown};
 use crate::auth::{ApiKeyToken, Identity, KeyScope, TokenError, TokenHash};
 use crate::rest::context::Context;
 use crate::rest::problem::Problem;
@@ -86,7 +86,8 @@ impl FromRequestParts<AppState> for Manager {
         if state.is_operator_token(bearer(&parts.headers)?) {
             return Ok(Manager::Operator(OperatorIdentity::token()));
         }
-        let Identity { account_id, role, .. } = identify_request(state, parts).await?;
+        let identity @ Identity { account_id, role, .. } = identify_request(state, parts).await?;
+        takedown::ensure_allowed(&identity, parts)?;
         match role {
             Role::Creator => Ok(Manager::Creator(account_id)),
             Role::Operator => Ok(Manager::Operator(OperatorIdentity::account(account_id))),
@@ -108,6 +109,7 @@ impl FromRequestParts<AppState> for Seller {
 
     async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Problem> {
         let identity = identify_request(state, parts).await?;
+        takedown::ensure_allowed(&identity, parts)?;
         match identity.role {
             Role::Creator => Ok(Seller(identity.account_id)),
             Role::Buyer | Role::Operator => Err(Problem::new(&error_codes::FORBIDDEN, text("detail-creators-only"))),
@@ -154,7 +156,8 @@ async fn identify_request(state: &AppState, parts: &Parts) -> Result<Identity, P
         None => identify(state, bearer(&parts.headers)?).await?,
     };
     rights::ensure(&identity, &parts.method, parts.extensions.get())?;
-    Ok(identity)
+    let is_taken_down = identity.role == Role::Creator && takedown::is_taken_down(state, identity.account_id)?;
+    Ok(Identity { is_taken_down, ..identity })
 }
 
 /// The identity of a token, from the cache or after verification.
@@ -205,7 +208,14 @@ async fn verify_key(state: &AppState, sent: &str, hash: TokenHash, now: Timestam
     let token = ApiKeyToken::parse(sent).ok_or_else(refused)?;
     let (account_id, key_id) = (token.account_id, token.key_id);
     // The row has the rest of it.
-    let unread = Identity { account_id, session_id: key_id.session(), role: Role::Buyer, expires_at: now, key: None };
+    let unread = Identity {
+        account_id,
+        session_id: key_id.session(),
+        role: Role::Buyer,
+        expires_at: now,
+        key: None,
+        is_taken_down: false,
+    };
     let ticket = state.auth.ticket(account_id, unread.session_id);
     state.backend.linearizable().await?;
     let known = read_state(&*state.backend, |view| accounts::api_key(view, account_id, key_id))?.value;

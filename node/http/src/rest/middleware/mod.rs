@@ -12,4 +12,5 @@ pub mod login_throttle;
 pub mod metrics;
 pub mod rate_limit;
 pub mod rights;
+pub mod takedown;
 pub mod wait_limit;

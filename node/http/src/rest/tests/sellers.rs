@@ -240,3 +240,31 @@ async fn private_followers_are_listed_for_their_creator_only() {
     assert_eq!(items(&node.get(&path).token(&cora).send().await.expect(200).json(), "display_name"), ["bo"]);
     assert_eq!(node.get(&format!("/v1/creators/{id}")).send().await.json()["follower_count"], 1);
 }
+
+#[tokio::test]
+async fn a_creator_who_is_taken_down_can_wind_up_but_neither_reach_buyers_nor_start_again() {
+    let node = shop(SellerPolicy::default());
+    let cora = node.account("cora", "creator").await;
+    let (drop, creator) = (node.drop(&cora, json!({"stock": 5})).await, own_id(&node, &cora).await);
+    take_down(&node, &creator).await.expect(200);
+    let delay = json!({"ships_by": "2099-01-01", "reason": "Pay again."});
+    let product = json!({"name": "Watch", "price": {"amount": 999, "currency": "EUR"}});
+    for (method, path, body) in [
+        ("POST", format!("/v1/drops/{drop}/delay"), delay),
+        ("POST", "/v1/products".to_owned(), product),
+        ("POST", "/v1/me/shipments".to_owned(), json!({"parcels": []})),
+        ("PUT", "/v1/me/email".to_owned(), json!({"email": "other@example.com"})),
+        ("PATCH", "/v1/me".to_owned(), json!({"display_name": "Somebody Else"})),
+    ] {
+        node.call(method, &path).json(body).token(&cora).send().await.expect_problem(409, "taken_down");
+    }
+    for path in ["/v1/me/shipments.csv".to_owned(), format!("/v1/drops/{drop}/shipments.csv")] {
+        node.get(&path).token(&cora).send().await.expect_problem(409, "taken_down");
+    }
+    node.get("/v1/me/earnings").token(&cora).send().await.expect(200);
+    node.call("POST", &format!("/v1/drops/{drop}/cancel")).token(&cora).send().await.expect(200);
+    node.call("DELETE", "/v1/me").token(&cora).send().await.expect_problem(409, "taken_down");
+
+    node.call("DELETE", &format!("/v1/admin/takedowns/{creator}")).token(OPERATOR_TOKEN).send().await.expect(204);
+    node.call("DELETE", "/v1/me").token(&cora).send().await.expect(204);
+}

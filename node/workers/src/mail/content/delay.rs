@@ -18,7 +18,10 @@ pub(super) fn content(view: &dyn View, order: &Order) -> Result<Option<MailConte
     let day = instant(Timestamp(u64::from(ships_by) * DAY_MS)).to_zoned(TimeZone::UTC);
     let mut paragraphs =
         vec![text("mail-delay-text").with("date", livedrop_texts::time(&day, TimeStyle::Date)).to_string()];
-    paragraphs.extend(reason.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned));
+    // The shop does not lend its name to what a seller writes about a drop that is taken down.
+    if !drops::is_taken_down(view, &drop)? {
+        paragraphs.extend(reason.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned));
+    }
     paragraphs.push(t("mail-delay-next").to_owned());
     let (product, reference) = (name(&names::product(view, order)?), order_reference(&order.id.to_string()));
     Ok(Some(MailContent {

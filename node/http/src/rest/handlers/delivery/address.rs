@@ -60,6 +60,7 @@ pub async fn address(
     if !is_paid(&order) && !may_see(&caller.0, &order) {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-address-later")).at(index));
     }
+    let stored = stored.filter(|_| !caller.0.is_taken_down || may_see(&caller.0, &order));
     let address =
         decrypt_with_phone(&state, order.id, stored).await?.ok_or_else(|| Problem::not_found("address").at(index))?;
     Ok(address_response(address, &query).at(index))

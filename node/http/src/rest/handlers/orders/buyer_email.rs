@@ -10,7 +10,7 @@ use crate::rest::middleware::rights;
 /// Whether a caller may see the email addresses of buyers, in orders of a drop that it manages. Keys need the same
 /// scope as for shipping addresses.
 pub fn is_visible_to(caller: &Identity) -> bool {
-    caller.role == Role::Creator && rights::holds(caller, Right::Fulfil)
+    caller.role == Role::Creator && !caller.is_taken_down && rights::holds(caller, Right::Fulfil)
 }
 
 /// The email address of the buyer of a confirmed order, unless the account was closed or disowned.
