@@ -59,6 +59,8 @@ pub enum Policy {
     Address,
     /// The guest accounts that an address creates.
     Guests,
+    /// The mails that an address requests. Each guest may need one, so the rate is the same.
+    Mails,
     /// A key of a program, which has a bucket of its own: a sixth of its requests per minute at once, at least ten.
     Key {
         per_minute: u32,
@@ -149,7 +151,7 @@ impl ClusterLimiter {
         match policy {
             Policy::Account => self.options.account,
             Policy::Address => self.options.address,
-            Policy::Guests => self.options.guests,
+            Policy::Guests | Policy::Mails => self.options.guests,
             Policy::Key { per_minute } => {
                 // The limit of accounts may have been lowered since the key was made.
                 let per_minute = per_minute.min(self.options.account.per_minute);
@@ -311,6 +313,7 @@ fn subject_to_pb(subject: Subject) -> pb::Subject {
         Policy::Account => 1,
         Policy::Address => 2,
         Policy::Guests => 3,
+        Policy::Mails => 4,
         Policy::Key { per_minute } => KEY_POLICY | per_minute,
     };
     pb::Subject { policy, name: Bytes::copy_from_slice(&subject.name.to_be_bytes()) }
@@ -321,6 +324,7 @@ fn subject_from_pb(subject: &pb::Subject) -> Option<Subject> {
         1 => Policy::Account,
         2 => Policy::Address,
         3 => Policy::Guests,
+        4 => Policy::Mails,
         key if key >= KEY_POLICY => Policy::Key { per_minute: key - KEY_POLICY },
         _ => return None,
     };

@@ -50,6 +50,7 @@ pub async fn request_verification(
     context: Context,
 ) -> Result<ApiResponse<()>, Problem> {
     state.ensure_mail()?;
+    state.count_mail_request(context.client).await?;
     propose_mail(&state, &context, caller.account_id(), Kind::VerifyEmail, None).await
 }
 

@@ -8,7 +8,7 @@ use livedrop_proto::input;
 use livedrop_texts::{Text, text};
 use tokio::runtime::Handle;
 
-use super::rate_limit::address_key;
+use super::rate_limit::{address_key, policy_name};
 use crate::limits::{ClusterLimiter, Policy, Step, Subject};
 use crate::rest::AppState;
 use crate::rest::error_codes;
@@ -78,30 +78,26 @@ impl AppState {
         Err(wait_ms)
     }
 
-    /// Counts a request for a mail like a wrong password from this address: both can be sent for many accounts.
+    /// Counts a request for a mail. It is no wrong guess: a crowd on one network must be able to enter its codes.
     ///
     /// Rejects with 429 `too_many_requests` while the address has to wait.
     pub(in crate::rest) async fn count_mail_request(&self, client: IpAddr) -> Result<(), Problem> {
-        let Some(limits) = &self.limits else { return Ok(()) };
-        let address = Subject { policy: Policy::Address, name: address_key(client) };
-        match limits.record_login(Step::Look, address).await {
-            0 => {
-                let _wait_ms = limits.record_login(Step::Wrong, address).await;
-                Ok(())
-            }
-            wait_ms => Err(too_many(text("detail-too-many-mails"), wait_ms)),
-        }
+        self.count_by_address(Policy::Mails, client, text("detail-too-many-mails")).await
     }
 
     /// Counts a request for a guest account. No password is hashed for it, so nothing else slows it down.
     ///
     /// Rejects with 429 `too_many_requests` while the address has to wait.
     pub(in crate::rest) async fn count_new_guest(&self, client: IpAddr) -> Result<(), Problem> {
+        self.count_by_address(Policy::Guests, client, text("detail-too-many-guests")).await
+    }
+
+    async fn count_by_address(&self, policy: Policy, client: IpAddr, detail: Text) -> Result<(), Problem> {
         let Some(limits) = &self.limits else { return Ok(()) };
-        let subject = Subject { policy: Policy::Guests, name: address_key(client) };
+        let subject = Subject { policy, name: address_key(client) };
         let Some(wait_ns) = limits.check(subject, std::time::Instant::now()).await.wait_ns else { return Ok(()) };
-        metrics::counter!("livedrop_limits_refused_total", "policy" => "guests").increment(1);
-        Err(too_many(text("detail-too-many-guests"), wait_ns.div_ceil(1_000_000)))
+        metrics::counter!("livedrop_limits_refused_total", "policy" => policy_name(policy)).increment(1);
+        Err(too_many(detail, wait_ns.div_ceil(1_000_000)))
     }
 
     /// Resets the failures of an account.

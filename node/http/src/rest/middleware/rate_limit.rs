@@ -116,7 +116,7 @@ impl RateLimiter {
         let policy = match policy {
             Policy::Account => self.account.clone(),
             Policy::Address => self.address.clone(),
-            Policy::Key { .. } | Policy::Guests => policy_header(&self.limits, policy),
+            Policy::Key { .. } | Policy::Guests | Policy::Mails => policy_header(&self.limits, policy),
         };
         RateLimitStatus { policy, remaining: left }
     }
@@ -152,11 +152,12 @@ pub fn address_key(client: IpAddr) -> u128 {
     }
 }
 
-fn policy_name(policy: Policy) -> &'static str {
+pub(super) fn policy_name(policy: Policy) -> &'static str {
     match policy {
         Policy::Account => "account",
         Policy::Address => "address",
         Policy::Guests => "guests",
+        Policy::Mails => "mails",
         Policy::Key { .. } => "key",
     }
 }

@@ -204,8 +204,8 @@ async fn known_and_unknown_addresses_have_the_same_answers_and_log_entries() {
 
 #[tokio::test]
 async fn an_address_that_is_asked_for_again_and_again_gets_few_mails() {
-    let failures_per_address = Rate { per_minute: 1, burst: 20 };
-    let (node, _outbox) = with_mail(CallerOptions { failures_per_address, ..caller_limits() });
+    let guests = Rate { per_minute: 1, burst: 20 };
+    let (node, _outbox) = with_mail(CallerOptions { guests, ..caller_limits() });
     node.account("ada", "buyer").await;
     let ask = |client: &'static str| {
         let body = json!({"email": "ada@example.com"});
@@ -224,6 +224,20 @@ async fn an_address_that_is_asked_for_again_and_again_gets_few_mails() {
     node.backend.advance(60_000);
     ask("192.0.2.2").await.expect(202);
     assert_eq!(newest_mails(&node).len(), 2);
+}
+
+#[tokio::test]
+async fn requests_for_mails_have_a_limit_of_their_own() {
+    let rate = |burst| Rate { per_minute: 1, burst };
+    let (node, _outbox) =
+        with_mail(CallerOptions { failures_per_address: rate(2), guests: rate(5), ..caller_limits() });
+    let ada = node.account("ada", "buyer").await;
+    for _ in 0..5 {
+        node.ask("/v1/sign_in_codes", "ada").await.expect(202);
+    }
+    node.ask("/v1/sign_in_codes", "ada").await.expect_problem(429, "too_many_requests");
+    node.call("POST", "/v1/me/email/verify").token(&ada).send().await.expect_problem(429, "too_many_requests");
+    node.sign_in_by_code("ada", &node.code("ada")).await.expect(201);
 }
 
 #[tokio::test]
