@@ -103,12 +103,19 @@ async fn report_bounces(context: &Context, addresses: &[String], are_complaints:
         } else {
             ReportBounces::builder().bounced(addresses.to_vec()).build()
         };
-        let what = format!("the addresses from number {} on cannot be reported", total.addresses + 1);
+        let what = format!(
+            "the addresses from number {} on cannot be reported",
+            total.addresses + total.skipped.len() as u64 + 1
+        );
         let reported = context.signed_in(&what, async |client| client.report_bounces(&report).await).await?;
         total.addresses += reported.addresses;
         total.accounts += reported.accounts;
+        total.skipped.extend(reported.skipped);
     }
-    let fields = vec![("addresses", total.addresses.to_string()), ("accounts", total.accounts.to_string())];
+    let mut fields = vec![("addresses", total.addresses.to_string()), ("accounts", total.accounts.to_string())];
+    if !total.skipped.is_empty() {
+        fields.push(("skipped", total.skipped.join(", ")));
+    }
     context.output.record(&total, fields)?;
     Ok(Exit::Ok)
 }

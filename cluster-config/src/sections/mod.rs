@@ -198,8 +198,8 @@ section! {
         /// Wrong passwords from one IP address, for any accounts, before it is throttled. A tenth of them is restored
         /// every minute.
         sign_in_failures_address: u32 = 100, count("attempts", 10..=1_000_000);
-        /// Guest accounts that one IP address can create at once, across all nodes. A tenth of them is restored every
-        /// minute.
+        /// Guest accounts that one IP address can create at once, across all nodes, and separately the emails that it can
+        /// request, such as sign-in codes. A tenth of them is restored every minute.
         guests_address: u32 = 500, count("accounts", 10..=100_000_000);
     }
 }
@@ -345,6 +345,9 @@ section! {
             allowed: "a header whose name begins with X- on each line, in ASCII, or nothing",
             rule: |text| text.lines().all(is_custom_header),
         };
+        /// The file whose only line is the password with which the relay reports bounces to /v1/webhooks/mail: at least
+        /// 20 characters, the same on all nodes. Without it that route is closed.
+        bounce_secret_file: String = String::new(), FILE;
         /// How many emails the relay allows per second, for the whole cluster.
         per_second: u32 = 10, count("mails", 1..=10_000);
         /// How many emails the relay allows in 24 hours, for the whole cluster. 0 if it has no such quota.

@@ -35,7 +35,8 @@ pub(crate) fn problems(config: &NodeConfig) -> Problems {
     let mut found = Problems { unreadable: Vec::new(), wrong: Vec::new() };
     for (path, checked) in files {
         let Err(error) = checked else { continue };
-        let path = if error.to_string() == "mail.news_password_file" { "mail.news_password_file" } else { path };
+        let other_files = ["mail.news_password_file", "mail.bounce_secret_file"];
+        let path = other_files.into_iter().find(|other| error.to_string() == *other).unwrap_or(path);
         // The mail relay's check also parses the senders, and names the option of a wrong one.
         if let path @ ("mail.from" | "mail.news_from") = error.to_string().as_str() {
             found.wrong.push(ConfigError {

@@ -31,6 +31,10 @@ pub struct BouncesReported {
     pub addresses: u64,
     /// The addresses among them that belong to an account.
     pub accounts: u64,
+    /// Entries that are not email addresses, and were left out.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub skipped: Vec<String>,
 }
 
 /// The delivery results of a creator's invitations since an operator last resumed them.

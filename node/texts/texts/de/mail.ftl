@@ -140,3 +140,7 @@ push-enter = Verlosung von { $product }: jetzt teilnehmen
 push-until = bis { $time } · { $price }
 push-sold-out = { $product } ist ausverkauft
 push-sold-out-text = Du kannst dich auf die Warteliste setzen.
+
+detail-no-bounce-secret = Dieser Shop nimmt keine Webhooks seines Mailservers an: mail.bounce_secret_file ist nicht gesetzt.
+detail-bad-bounce-secret = Sende das Passwort aus mail.bounce_secret_file per HTTP-Basic-Authentifizierung.
+detail-bounce-format = Der Inhalt ist kein Webhook von Postmark, SendGrid oder Amazon SES.

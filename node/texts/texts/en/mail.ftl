@@ -139,3 +139,7 @@ push-enter = The draw for { $product } is open
 push-until = until { $time } · { $price }
 push-sold-out = { $product } is sold out
 push-sold-out-text = You can join the waitlist.
+
+detail-no-bounce-secret = This shop takes no webhooks from its mail relay: mail.bounce_secret_file is not set.
+detail-bad-bounce-secret = Send the password of mail.bounce_secret_file with HTTP Basic authentication.
+detail-bounce-format = The body is not a webhook of Postmark, SendGrid or Amazon SES.

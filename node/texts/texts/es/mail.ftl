@@ -148,3 +148,7 @@ push-enter = Ya puedes participar en el sorteo de { $product }
 push-until = hasta el { $time } · { $price }
 push-sold-out = Agotado: { $product }
 push-sold-out-text = Puedes entrar en la lista de espera.
+
+detail-no-bounce-secret = Esta tienda no acepta webhooks de su servidor de correo: falta mail.bounce_secret_file.
+detail-bad-bounce-secret = Envía la contraseña de mail.bounce_secret_file con autenticación HTTP Basic.
+detail-bounce-format = El cuerpo no es un webhook de Postmark, SendGrid ni Amazon SES.

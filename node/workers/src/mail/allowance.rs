@@ -1,6 +1,10 @@
 //! Whether the relay will take another mail: the daily quota, and a circuit breaker for each sender. While a relay
 //! refuses the shop's account, a single mail asks it again now and then, and the others wait.
+//!
+//! Exim, IONOS and Amazon SES refuse a mistyped domain with the same codes as a blocked account. So each recipient counts
+//! once, and the senders probe with mails that were never refused.
 
+use std::collections::HashSet;
 use std::time::Duration;
 
 use livedrop_domain::Timestamp;
@@ -10,8 +14,10 @@ use tokio::time::Instant;
 use super::pace::Priority;
 use super::relay::Delivery;
 
-/// After so many refusals in a row, they are not about single mails.
+/// After refusals of so many recipients in a row, they are not about single mails.
 const REFUSALS_MAX: u32 = 3;
+/// The number of refused recipients that are remembered.
+const REFUSED_MAX: usize = 10_000;
 /// The pauses between two mails to a relay that is down. They are short, because a sign-in code may be next.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(15);
@@ -49,16 +55,28 @@ pub struct Allowance {
 
 #[derive(Default)]
 struct Breaker {
-    /// Since the last mail that was accepted.
+    /// Hashes of the addresses whose last mail was refused. Another refusal of one says nothing new about the relay.
+    refused: HashSet<blake3::Hash>,
+    /// Recipients that were first refused since the last mail that was accepted.
     refusals: u32,
+    /// Since the relay is down.
+    pauses: u32,
     /// While the relay is down: when it is asked again.
     ask_at: Option<Instant>,
 }
 
 impl Breaker {
     fn pause(&mut self) {
-        let doublings = (self.refusals - REFUSALS_MAX).min(8);
-        self.ask_at = Some(Instant::now() + PAUSE_MAX.min(PAUSE_MIN * (1 << doublings)));
+        self.ask_at = Some(Instant::now() + PAUSE_MAX.min(PAUSE_MIN * (1 << self.pauses.min(8))));
+        self.pauses = self.pauses.saturating_add(1);
+    }
+
+    /// Returns whether the recipient is new.
+    fn remember(&mut self, recipient: blake3::Hash) -> bool {
+        if self.refused.len() == REFUSED_MAX {
+            self.refused.clear();
+        }
+        self.refused.insert(recipient)
     }
 }
 
@@ -86,17 +104,22 @@ impl Allowance {
         }
     }
 
-    pub fn record(&mut self, priority: Priority, delivery: &Delivery, now: Timestamp) {
+    pub fn record(&mut self, priority: Priority, to: &str, delivery: &Delivery, now: Timestamp) {
         if matches!(delivery, Delivery::Accepted(_) | Delivery::Unknown(_)) {
             self.usage.add(now, 1);
         }
         let breaker = self.breaker(priority);
+        let recipient = blake3::hash(to.as_bytes());
         match delivery {
-            Delivery::Accepted(_) => *breaker = Breaker::default(),
+            Delivery::Accepted(_) => {
+                breaker.refused.remove(&recipient);
+                *breaker = Breaker { refused: std::mem::take(&mut breaker.refused), ..Breaker::default() };
+            }
             Delivery::Blocked(answer) => {
-                breaker.refusals = breaker.refusals.saturating_add(1);
-                if breaker.refusals == REFUSALS_MAX {
-                    tracing::error!(answer, "the mail relay rejects every email, so emails are queued");
+                let is_new = breaker.remember(recipient);
+                breaker.refusals = breaker.refusals.saturating_add(is_new.into());
+                if is_new && breaker.refusals == REFUSALS_MAX {
+                    tracing::error!(answer, "the mail relay rejected several recipients in a row, and may be down");
                     breaker.pause();
                 }
             }
@@ -132,7 +155,7 @@ mod tests {
             let send = |_: &u32| {
                 let is_permitted = allowance.permits(priority, now);
                 if is_permitted {
-                    allowance.record(priority, &accepted(), now);
+                    allowance.record(priority, "ada@example.com", &accepted(), now);
                 }
                 is_permitted
             };
@@ -146,13 +169,30 @@ mod tests {
     }
 
     #[test]
+    fn a_recipient_counts_once_until_the_relay_has_accepted_it() {
+        let (mut allowance, blocked) = (Allowance::default(), Delivery::Blocked(String::new()));
+        let mut is_down_after = |recipients: &[&str], delivery: &Delivery| {
+            for to in recipients {
+                allowance.record(Priority::Orders, to, delivery, NOW);
+            }
+            allowance.is_down(Priority::Orders)
+        };
+        assert!(!is_down_after(&["a", "b", "a", "b", "a"], &blocked));
+        assert!(is_down_after(&["c"], &blocked));
+        assert!(!is_down_after(&["d"], &accepted()));
+        assert!(!is_down_after(&["a", "b", "c"], &blocked), "these addresses are wrong");
+        assert!(!is_down_after(&["a", "b", "c"], &accepted()));
+        assert!(is_down_after(&["a", "b", "c"], &blocked), "now they are known to be right");
+    }
+
+    #[test]
     fn a_relay_that_refuses_every_mail_is_asked_by_one_at_a_time() {
         let (mut allowance, blocked) = (Allowance::default(), Delivery::Blocked(String::new()));
-        for delivery in [&blocked, &blocked, &accepted(), &blocked, &blocked] {
-            allowance.record(Priority::News, delivery, NOW);
+        for (to, delivery) in [("a", &blocked), ("b", &blocked), ("c", &accepted()), ("d", &blocked), ("e", &blocked)] {
+            allowance.record(Priority::News, to, delivery, NOW);
         }
         assert!(!allowance.is_down(Priority::News));
-        allowance.record(Priority::Invitations, &blocked, NOW);
+        allowance.record(Priority::Invitations, "f", &blocked, NOW);
         assert!(allowance.is_down(Priority::News) && allowance.permits(Priority::Orders, NOW));
         for _ in 0..20 {
             assert!(allowance.news.ask_at.is_some_and(|at| at <= Instant::now() + PAUSE_MAX));
@@ -161,9 +201,9 @@ mod tests {
             assert!(allowance.permits(Priority::News, NOW));
             allowance.begin(Priority::News);
             assert!(allowance.news.ask_at >= Some(over + PAUSE_MIN), "the next one waits");
-            allowance.record(Priority::News, &blocked, NOW);
+            allowance.record(Priority::News, "f", &blocked, NOW);
         }
-        allowance.record(Priority::News, &accepted(), NOW);
+        allowance.record(Priority::News, "f", &accepted(), NOW);
         assert!(allowance.permits(Priority::News, NOW) && !allowance.is_down(Priority::News));
     }
 }

@@ -336,7 +336,13 @@ impl NewsSender {
         if self.send_at > Instant::now() {
             return POLL_INTERVAL;
         }
-        while let Some(at) = self.ranges.iter().position(|range| range.is_ready(now)) {
+        // A recipient who was refused before may have a wrong address, and so is a poor probe of the relay.
+        let is_probe = self.worker.allowance().is_down(Priority::News);
+        let next_range = |ranges: &[OpenRange]| {
+            let with_fresh = ranges.iter().position(|range| is_probe && range.fresh() > 0);
+            with_fresh.or_else(|| ranges.iter().position(|range| range.is_ready(now)))
+        };
+        while let Some(at) = next_range(&self.ranges) {
             if !self.worker.allowance().permits(Priority::News, now) {
                 return POLL_INTERVAL;
             }
@@ -351,14 +357,14 @@ impl NewsSender {
                 return self.pace.pause();
             }
             let (connection, range) = (self.connections.take(), &mut self.ranges[at]);
-            let Some((connection, (account, tries))) = connection.zip(range.take(now)) else { break };
+            let Some((connection, (account, tries))) = connection.zip(range.take(now, is_probe)) else { break };
             match write(&self.worker, &range.broadcast, account, tries) {
                 Ok(mail) => {
                     self.worker.allowance().begin(Priority::News);
                     let (range, mailer, worker) = (range.id, self.mailer.clone(), self.worker.clone());
                     self.tasks.spawn(async move {
                         let (delivery, connection) = mailer.send(connection, &mail).await;
-                        worker.record_delivery(Priority::News, &delivery);
+                        worker.record_delivery(Priority::News, &mail.to, &delivery);
                         Done::Tried { range, account, tries, delivery, connection }
                     });
                 }

@@ -10,6 +10,7 @@
 //! if that is harmless, as for a code: otherwise a mail whose result is lost becomes `Unknown`, and operators see it.
 
 mod allowance;
+pub mod bounce_events;
 mod broadcasts;
 mod connections;
 mod content;
@@ -25,6 +26,7 @@ mod payment_account;
 mod ranges;
 mod relay;
 mod replies;
+mod unproven;
 mod worker;
 
 use std::io;
@@ -32,6 +34,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
+use anyhow::Context;
 use lettre::address::Envelope;
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, MultiPart};
@@ -52,6 +55,9 @@ use livedrop_schema::format;
 /// The time limit for a test mail.
 const TEST_TIMEOUT: Duration = Duration::from_secs(20);
 
+/// The shortest password of the relay's webhook, in characters. Wrong ones are not throttled.
+const BOUNCE_SECRET_MIN: usize = 20;
+
 /// How mails leave the cluster: by a relay, or, in a demo, into a folder.
 pub struct Mailer {
     transport: Transport,
@@ -60,6 +66,8 @@ pub struct Mailer {
     quota: Quota,
     /// Whether news differ from other mail in their sender, relay, login or headers.
     has_own_news: bool,
+    /// The hash of the password of the relay's webhook. Hashes are compared in constant time.
+    bounce_secret: Option<blake3::Hash>,
 }
 
 /// How the shop presents itself in mails.
@@ -134,6 +142,18 @@ struct OutgoingMail {
     written_at: Timestamp,
 }
 
+fn read_bounce_secret(file: &str) -> anyhow::Result<Option<blake3::Hash>> {
+    if file.is_empty() {
+        return Ok(None);
+    }
+    let secret = relay::read_password(file)?;
+    anyhow::ensure!(
+        secret.chars().count() >= BOUNCE_SECRET_MIN,
+        "{file} has fewer than {BOUNCE_SECRET_MIN} characters"
+    );
+    Ok(Some(blake3::hash(secret.as_bytes())))
+}
+
 impl Mailer {
     /// `None` with neither a relay nor an outbox.
     ///
@@ -154,7 +174,20 @@ impl Mailer {
         let quota = Quota { per_day: config.per_day, reserve_percent: config.reserve_percent };
         let news_options = [&config.news_from, &config.news_server, &config.news_user, &config.news_headers];
         let has_own_news = news_options.iter().any(|option| !option.is_empty());
-        Ok(Some(Arc::new(Mailer { transport, shop, per_second: config.per_second, quota, has_own_news })))
+        let bounce_secret = read_bounce_secret(&config.bounce_secret_file).context("mail.bounce_secret_file")?;
+        Ok(Some(Arc::new(Mailer {
+            transport,
+            shop,
+            per_second: config.per_second,
+            quota,
+            has_own_news,
+            bounce_secret,
+        })))
+    }
+
+    /// Whether this is the password of the relay's webhook. `None` if the shop has none.
+    pub fn is_bounce_secret(&self, password: &[u8]) -> Option<bool> {
+        self.bounce_secret.map(|secret| secret == blake3::hash(password))
     }
 
     /// Errors: as `open`.
@@ -319,7 +352,14 @@ impl Mailer {
     fn unused() -> Arc<Mailer> {
         let transport = Transport::Outbox(Arc::new(Outbox::new(PathBuf::new())));
         let shop = ShopIdentity::new("https://shop.example");
-        Arc::new(Mailer { transport, shop, per_second: 1, quota: Quota::default(), has_own_news: false })
+        Arc::new(Mailer {
+            transport,
+            shop,
+            per_second: 1,
+            quota: Quota::default(),
+            has_own_news: false,
+            bounce_secret: None,
+        })
     }
 }
 

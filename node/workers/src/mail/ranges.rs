@@ -158,8 +158,8 @@ impl OpenRange {
     }
 
     /// The next recipient, and how many tries they have had. Each outcome must be recorded.
-    pub fn take(&mut self, now: Timestamp) -> Option<(AccountId, u32)> {
-        let next = if self.is_due(now) {
+    pub fn take(&mut self, now: Timestamp, prefers_fresh: bool) -> Option<(AccountId, u32)> {
+        let next = if self.is_due(now) && !(prefers_fresh && self.fresh() > 0) {
             self.later.pop_first().map(|(_, account, tries)| (account, tries))
         } else {
             let fresh = self.recipients.get(self.next).map(|account| (*account, 0));

@@ -274,7 +274,7 @@ fn mailbox(text: &str) -> anyhow::Result<Mailbox> {
     Ok(mailbox)
 }
 
-fn read_password(file: &str) -> anyhow::Result<String> {
+pub fn read_password(file: &str) -> anyhow::Result<String> {
     let text = std::fs::read_to_string(file).with_context(|| format!("reading the password file {file}"))?;
     // Some editors begin a file with a byte order mark. Spaces may belong to the password.
     let password = text.trim_start_matches('\u{feff}').trim_end_matches(['\r', '\n']);

@@ -1,5 +1,6 @@
 //! The mail worker with an in-memory backend, and a relay that fails on demand.
 
+mod strangers;
 mod texts;
 
 use anyhow::Context;
@@ -109,6 +110,7 @@ fn config(relay: &Relay, per_second: u32, per_day: u32) -> Config {
         news_password_file: String::new(),
         news_headers: "X-PM-Message-Stream: broadcast".to_owned(),
         per_day,
+        bounce_secret_file: String::new(),
         reserve_percent: 25,
     }
 }

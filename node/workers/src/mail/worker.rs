@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use livedrop_domain::messaging::{self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail};
-use livedrop_domain::{AccountId, FatalError, Feature, MailId, TypedCommand};
+use livedrop_domain::{AccountId, FatalError, Feature, MailId, Timestamp, TypedCommand};
 use quick_cache::sync::Cache;
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::task::{JoinError, JoinSet};
@@ -23,6 +23,7 @@ use super::connections::Connections;
 use super::content::{self, Recipient};
 use super::pace::{Pace, Priority};
 use super::relay::{Delivery, RelayError};
+use super::unproven::UnprovenMailboxes;
 use super::{Connection, Mailer, OutgoingMail, Sender, metrics, notices};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
@@ -34,6 +35,9 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const ENTRY_INTERVAL: Duration = Duration::from_millis(20);
 /// Due mails per read: applying waits while they are read.
 const DUE_MAX: usize = 32;
+/// While the relay is down, a mail that was never refused is searched for among so many, and so often.
+const PROBE_SEARCH_MAX: usize = 4_096;
+const PROBE_SEARCH_INTERVAL: Duration = Duration::from_secs(1);
 /// How long a former leader reports what it has begun: longer than a try.
 const FINISH_TIMEOUT: Duration = Duration::from_secs(110);
 /// Minutes before the second try, the third, and so on.
@@ -41,6 +45,8 @@ const RETRY_MINUTES: [u64; 9] = [1, 5, 15, 60, 120, 240, 480, 960, 1_440];
 /// The pause of a mail that the relay has refused along with all others, and of one that a person waits for.
 pub(super) const BLOCKED_RETRY_MS: u64 = 60_000;
 const BLOCKED_URGENT_RETRY_MS: u64 = 10_000;
+/// The number of such short pauses while the relay takes other mails. Wrong addresses must not use up its rate.
+const URGENT_RETRIES: u32 = 2;
 /// Accounts whose mails are counted.
 const COUNTED_ACCOUNTS: usize = 100_000;
 /// Mails about openings that an account gets on a day, and reminders: neither takes the place of the other.
@@ -61,6 +67,7 @@ pub struct MailWorker {
     allowance: std::sync::Mutex<Allowance>,
     /// The day of the last mail of a kind that is limited, and how many of it the account got on that day.
     counts: Cache<(AccountId, Kind), (u32, u32)>,
+    unproven: UnprovenMailboxes,
     /// Held by the sender of news. One of an earlier term finishes first: both would take the same range.
     news_sender: Arc<Mutex<()>>,
 }
@@ -75,7 +82,18 @@ impl MailWorker {
         metrics::describe();
         let (is_down, counts) = (Default::default(), Cache::new(COUNTED_ACCOUNTS));
         let (news_sender, allowance) = Default::default();
-        Arc::new(MailWorker { backend, mailer, address_keys, node_id, is_down, allowance, counts, news_sender })
+        let unproven = UnprovenMailboxes::new();
+        Arc::new(MailWorker {
+            backend,
+            mailer,
+            address_keys,
+            node_id,
+            is_down,
+            allowance,
+            counts,
+            unproven,
+            news_sender,
+        })
     }
 
     /// Runs whenever this node leads, until stopped.
@@ -128,9 +146,9 @@ impl MailWorker {
     }
 
     /// Counts a try in the metrics, the quota and the circuit breaker.
-    pub(super) fn record_delivery(&self, priority: Priority, delivery: &Delivery) {
+    pub(super) fn record_delivery(&self, priority: Priority, to: &str, delivery: &Delivery) {
         metrics::count(Some(delivery));
-        self.allowance().record(priority, delivery, self.backend.now());
+        self.allowance().record(priority, to, delivery, self.backend.now());
     }
 
     /// Only the leader reports problems.
@@ -221,6 +239,10 @@ impl MailWorker {
                 None => return Ok(None),
             },
         };
+        if !read_state(&*self.backend, |view| self.unproven.admit(view, mail, &to, now))?.value {
+            tracing::info!(mail = %mail.id, "dropped an email: its mailbox got too many without confirming its address");
+            return Ok(None);
+        }
         Ok(Some(OutgoingMail { id: mail.id.to_string(), to, content, written_at: now }))
     }
 }
@@ -236,6 +258,7 @@ struct MailSender {
     connections: Connections,
     tasks: JoinSet<Done>,
     next_entry_at: Instant,
+    next_probe_search_at: Instant,
     /// Mails whose result is not in the log yet.
     open: BTreeSet<MailId>,
     results: Vec<MailResult>,
@@ -266,6 +289,7 @@ impl MailSender {
             connections: Connections::new(),
             tasks: JoinSet::new(),
             next_entry_at: Instant::now(),
+            next_probe_search_at: Instant::now(),
             open: BTreeSet::new(),
             results: Vec::new(),
             refused: Vec::new(),
@@ -328,9 +352,19 @@ impl MailSender {
     fn choose_mails(&mut self) -> Result<Vec<MailId>, FatalError> {
         self.connections.close_unused();
         let (backend, now) = (&*self.worker.backend, self.worker.backend.now());
-        let due = read_state(backend, |view| messaging::due_mails(view, now, DUE_MAX))?.value;
+        let is_down = self.worker.allowance().is_down(self.priority);
+        let mut limit = DUE_MAX;
+        if is_down && self.next_probe_search_at <= Instant::now() {
+            self.next_probe_search_at = Instant::now() + PROBE_SEARCH_INTERVAL;
+            limit = PROBE_SEARCH_MAX;
+        }
+        let due = read_state(backend, |view| messaging::due_mails(view, now, limit))?.value;
         let is_ours = |mail: &Mail| (mail.kind == Kind::Invitation) == (self.priority == Priority::Invitations);
-        let due: Vec<Mail> = due.into_iter().filter(|mail| is_ours(mail) && !self.open.contains(&mail.id)).collect();
+        let mut due: Vec<Mail> =
+            due.into_iter().filter(|mail| is_ours(mail) && !self.open.contains(&mail.id)).collect();
+        if is_down {
+            due.sort_by_key(|mail| mail.tries > 0);
+        }
         if self.priority == Priority::Orders {
             self.worker.report_relay();
             metrics::set_oldest_due(due.iter().filter_map(|mail| mail.due_at).min().map_or(0, |at| now.since_ms(at)));
@@ -347,7 +381,7 @@ impl MailSender {
                 let (id, try_number, state) = (mail.id, mail.tries, MailState::Unknown);
                 let answer = Some("the node that sent it did not report what the relay said".to_owned());
                 self.results.push(MailResult { id, try_number, state, retry_in_ms: 0, answer });
-            } else if needs_connection || is_waiting || !self.worker.allowance().permits(self.priority, now) {
+            } else if needs_connection || is_waiting || !self.is_permitted(&mail, now) {
                 continue;
             } else if begin.len() == self.connections.ready() {
                 needs_connection = true;
@@ -363,6 +397,11 @@ impl MailSender {
             self.connect();
         }
         Ok(begin)
+    }
+
+    /// The first try of a code or a receipt never waits for the circuit breaker, which wrong addresses may have tripped.
+    fn is_permitted(&self, mail: &Mail, now: Timestamp) -> bool {
+        self.priority == Priority::Orders && mail.tries == 0 || self.worker.allowance().permits(self.priority, now)
     }
 
     /// Begins to open another connection, unless there are enough or the relay has refused one a moment ago.
@@ -401,30 +440,32 @@ impl MailSender {
 
 /// Sends a mail that was begun.
 async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Connection, mail: Mail) -> Done {
+    let priority = if mail.kind == Kind::Invitation { Priority::Invitations } else { Priority::Orders };
     let (delivery, connection) = match worker.write(&mail).await {
         Ok(Some(outgoing)) => {
             let (delivery, connection) = mailer.send(connection, &outgoing).await;
+            worker.record_delivery(priority, &outgoing.to, &delivery);
             (Some(delivery), connection)
         }
-        Ok(None) => (None, Some(connection)),
+        Ok(None) => {
+            metrics::count(None);
+            (None, Some(connection))
+        }
         Err(error) => {
             tracing::warn!(mail = %mail.id, error = format!("{error:#}"), "an email could not be composed");
-            (Some(Delivery::Later("the shop could not write it".to_owned())), Some(connection))
+            let delivery = Delivery::Later("the shop could not write it".to_owned());
+            metrics::count(Some(&delivery));
+            (Some(delivery), Some(connection))
         }
     };
-    let priority = if mail.kind == Kind::Invitation { Priority::Invitations } else { Priority::Orders };
-    match &delivery {
-        Some(delivery) => worker.record_delivery(priority, delivery),
-        None => metrics::count(None),
-    }
+    let is_down = worker.allowance().is_down(priority);
     let retry_in_ms = match &delivery {
-        Some(Delivery::Blocked(_)) if mail.kind.urgency() == 0 => BLOCKED_URGENT_RETRY_MS,
+        Some(Delivery::Blocked(_)) if mail.kind.urgency() == 0 => match is_down || mail.tries <= URGENT_RETRIES {
+            true => BLOCKED_URGENT_RETRY_MS,
+            false => retry_in_ms(mail.tries - URGENT_RETRIES),
+        },
         // Before state version 4, quick tries would soon be used up.
-        Some(Delivery::Blocked(_))
-            if worker.allowance().is_down(priority) && worker.backend.is_active(Feature::MailQuota) =>
-        {
-            BLOCKED_RETRY_MS
-        }
+        Some(Delivery::Blocked(_)) if is_down && worker.backend.is_active(Feature::MailQuota) => BLOCKED_RETRY_MS,
         _ => retry_in_ms(mail.tries),
     };
     if let Some(Delivery::Blocked(answer)) = &delivery {
@@ -456,7 +497,6 @@ pub(super) fn retry_in_ms(try_number: u32) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::Timestamp;
     use livedrop_testing::FakeBackend;
 
     use super::*;

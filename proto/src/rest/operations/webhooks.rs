@@ -1,4 +1,4 @@
-//! Webhooks that the shop sends, and those that it receives from Stripe.
+//! Webhooks that the shop sends, and those that it receives from Stripe and the mail relay.
 
 use bytes::Bytes;
 
@@ -17,6 +17,18 @@ operations! {
         body: Bytes as "text/plain",
         response: payments::WebhookTaken,
         200: "The event was handled.",
+    }
+
+    /// Receive bounces and spam complaints from the mail relay.
+    ///
+    /// The body is a webhook of Postmark, SendGrid, or Amazon SES through SNS. The password of HTTP Basic authentication
+    /// must be that of `mail.bounce_secret_file`, with any user name. Temporary failures and other events are ignored.
+    ReceiveMailEvents {
+        POST "/v1/webhooks/mail",
+        tag: "webhooks",
+        body: Bytes as "text/plain",
+        response: crate::rest::bounces::BouncesReported,
+        200: "What the events have changed.",
     }
 
     /// Create a webhook endpoint.

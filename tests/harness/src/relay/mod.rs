@@ -64,6 +64,31 @@ pub enum Fault {
     Barrier(Barrier),
 }
 
+/// A relay that refuses a domain which does not exist without an enhanced status code, so that its reply looks like that
+/// to a blocked account.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Dialect {
+    Exim,
+    Ionos,
+    AmazonSes,
+}
+
+impl Dialect {
+    pub const ALL: [Dialect; 3] = [Dialect::Exim, Dialect::Ionos, Dialect::AmazonSes];
+
+    /// When it refuses such a domain, and how.
+    fn refusal(self) -> (Step, &'static str) {
+        match self {
+            Dialect::Exim => (Step::Recipient, "550 Unrouteable address"),
+            Dialect::Ionos => (
+                Step::Recipient,
+                "550-Requested action not taken: mailbox unavailable\r\n550 invalid DNS MX or A/AAAA resource record",
+            ),
+            Dialect::AmazonSes => (Step::Text, "554 Transaction failed: Invalid domain name"),
+        }
+    }
+}
+
 /// The planned faults: those for one time first, then the permanent ones.
 #[derive(Default)]
 pub struct FaultPlan {
@@ -113,6 +138,8 @@ struct State {
     plan: FaultPlan,
     /// The number of messages after which it refuses all others.
     quota: Option<usize>,
+    /// How it refuses addresses that end with `.invalid`. Without one it takes them.
+    dialect: Option<Dialect>,
     messages: Vec<StoredMessage>,
     /// So far, and those of them that have ended.
     connections: usize,
@@ -144,6 +171,11 @@ impl Relay {
     /// Takes only so many messages in all, and then replies as Gmail does at its daily limit.
     pub fn set_quota(&self, messages: usize) {
         self.inner.state().quota = Some(messages);
+    }
+
+    /// Refuses addresses that end with `.invalid` as this relay does.
+    pub fn refuse_unknown_domains(&self, dialect: Dialect) {
+        self.inner.state().dialect = Some(dialect);
     }
 
     /// The messages that the relay took, oldest first.

@@ -28,8 +28,12 @@ pub(super) async fn serve(client: TcpStream, inner: &Inner) -> Result<()> {
             "DATA" => Some(Step::Data),
             _ => None,
         };
+        if step == Some(Step::Recipient) {
+            let command = String::from_utf8_lossy(&command);
+            recipient = command.split(['<', '>']).nth(1).unwrap_or_default().to_owned();
+        }
         let refusal = match step {
-            Some(step) => inner.apply_fault(step).await?,
+            Some(step) => inner.apply_fault(step).await?.or_else(|| inner.refusal_by_domain(step, &recipient)),
             None => None,
         };
         let answer = match (refusal, step) {
@@ -41,10 +45,6 @@ pub(super) async fn serve(client: TcpStream, inner: &Inner) -> Result<()> {
             }
             (None, _) => server.request(&command).await?,
         };
-        if step == Some(Step::Recipient) {
-            let command = String::from_utf8_lossy(&command);
-            recipient = command.split(['<', '>']).nth(1).unwrap_or_default().to_owned();
-        }
         client.write_all(&answer).await?;
         if verb == "QUIT" {
             return Ok(());
@@ -67,6 +67,11 @@ impl Inner {
         Ok(None)
     }
 
+    fn refusal_by_domain(&self, step: Step, recipient: &str) -> Option<Vec<u8>> {
+        let (at, reply) = self.state().dialect?.refusal();
+        (at == step && recipient.ends_with(".invalid")).then(|| format!("{reply}\r\n").into_bytes())
+    }
+
     fn refusal_by_quota(&self) -> Option<Vec<u8>> {
         let state = self.state();
         let is_used_up = state.quota.is_some_and(|quota| state.messages.len() >= quota);
@@ -75,7 +80,8 @@ impl Inner {
 
     /// Passes a message on, keeps it if the relay took it, and returns the answer for the client.
     async fn pass_message(&self, server: &mut Server, recipient: &str, message: &[u8]) -> Result<Vec<u8>> {
-        if let Some(refusal) = self.apply_fault(Step::Text).await?.or_else(|| self.refusal_by_quota()) {
+        let refusal = self.apply_fault(Step::Text).await?.or_else(|| self.refusal_by_domain(Step::Text, recipient));
+        if let Some(refusal) = refusal.or_else(|| self.refusal_by_quota()) {
             // For the client this mail is over.
             server.request(b"RSET\r\n").await?;
             return Ok(refusal);

@@ -163,7 +163,8 @@ async fn reported_addresses_get_no_invitations_and_their_accounts_no_news() {
     let (ada, fan) = (node.account("ada", "creator").await, node.account("fan", "buyer").await);
     node.verify_email("ada").await;
     let report = |body: Value| node.post("/v1/admin/mail/bounces", body).token(super::OPERATOR_TOKEN).send();
-    report(json!({"bounced": ["eve@example.com", "nonsense"]})).await.expect_invalid_fields(&["/bounced/1"]);
+    let partly = report(json!({"bounced": ["old@example.com", "nonsense"]})).await.expect(200).json();
+    assert_eq!(partly, json!({"addresses": 1, "accounts": 0, "skipped": ["nonsense"]}));
     let reported = report(json!({"bounced": ["Gone@Example.com"], "complained": ["fan@example.com"]})).await;
     assert_eq!(reported.expect(200).json(), json!({"addresses": 2, "accounts": 1}));
 
@@ -173,4 +174,39 @@ async fn reported_addresses_get_no_invitations_and_their_accounts_no_news() {
     let channels = node.get("/v1/me/channels").token(&fan).send().await.expect(200).json();
     let mails = channels["mail"].as_array().expect("it is a list");
     assert!(mails.contains(&json!("receipt")) && !mails.contains(&json!("opening")), "{channels}");
+}
+
+#[tokio::test]
+async fn the_relay_reports_bounces_with_a_password_of_its_own() {
+    use base64::Engine;
+    use livedrop_workers::mail::{Mailer, ShopIdentity};
+
+    const SECRET: &str = "only:the-relay-knows-this";
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("secret");
+    let config = livedrop_config::Mail { bounce_secret_file: file.display().to_string(), ..super::config().mail };
+    let open = |secret: &str| {
+        std::fs::write(&file, format!("{secret}\n")).unwrap();
+        Mailer::open(&config, ShopIdentity::new(super::PUBLIC_URL), Some(folder.path().to_owned()))
+    };
+    assert!(open("short").is_err());
+    let (other, _outbox) = with_mail(caller_limits());
+    other.backend.activate_version(4);
+    other.account("fan", "buyer").await;
+    let (streams, gateway) = (crate::event_streams::Settings::default(), livedrop_domain::payments::Gateway::Sandbox);
+    let node =
+        Node::with_gateway(other.backend.clone(), streams, caller_limits(), (gateway, None), open(SECRET).unwrap());
+
+    let events = json!([{"event": "bounce", "email": "nonsense"}, {"event": "bounce", "email": "Fan@example.com"}]);
+    let send = async |node: &Node, password: &str, body: &Value| {
+        let basic = format!("Basic {}", base64::prelude::BASE64_STANDARD.encode(format!("relay:{password}")));
+        node.post("/v1/webhooks/mail", body.clone()).header("authorization", &basic).send().await
+    };
+    send(&other, SECRET, &events).await.expect_problem(404, "not_found");
+    for wrong in ["", super::OPERATOR_TOKEN] {
+        assert!(send(&node, wrong, &events).await.expect(401).header("www-authenticate").starts_with("Basic "));
+    }
+    send(&node, SECRET, &json!({"hello": 1})).await.expect_problem(400, "bad_request");
+    let reported = send(&node, SECRET, &events).await.expect(200).json();
+    assert_eq!(reported, json!({"addresses": 1, "accounts": 1, "skipped": ["nonsense"]}));
 }

@@ -120,6 +120,7 @@ async fn creating_operations_accept_an_idempotency_key() {
         "/v1/admin/accounts/{id}/enable",
         "/v1/admin/nodes/{id}/lead",
         "/v1/admin/nodes/{id}/promote",
+        "/v1/webhooks/mail",
         "/v1/webhooks/stripe",
         "/v1/webhooks/stripe/connect",
         "/v1/me/seller/onboarding",

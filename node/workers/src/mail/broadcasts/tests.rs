@@ -40,7 +40,7 @@ async fn recipients_who_are_put_off_keep_one_range_open() {
     for _ in 0..5 {
         assert!(sender.use_log().await);
         let range = sender.ranges.last_mut().unwrap();
-        while let Some((account, tries)) = range.take(now) {
+        while let Some((account, tries)) = range.take(now, false) {
             let outcome = if range.fresh() == 0 { put_off(now, tries) } else { Outcome::Sent };
             range.record(account, tries, outcome);
         }
@@ -49,6 +49,17 @@ async fn recipients_who_are_put_off_keep_one_range_open() {
     let seen = read_state(&*backend, |view| messaging::broadcast(view, DROP, Kind::Opening));
     let mail = seen.unwrap().value.unwrap().mail;
     assert_eq!((mail.is_complete, mail.ranges.len(), sender.ranges.len()), (true, 1, 1));
+}
+
+#[tokio::test]
+async fn a_probe_goes_to_a_recipient_who_was_never_refused() {
+    let (backend, mut sender) = opening(3);
+    assert!(sender.use_log().await);
+    let (range, now) = (sender.ranges.last_mut().unwrap(), backend.now());
+    let (refused, _) = range.take(now, false).unwrap();
+    range.record(refused, 0, Outcome::Later(now));
+    let tries = [true; 3].map(|is_probe| range.take(now, is_probe).unwrap().1);
+    assert_eq!(tries, [0, 0, 1]);
 }
 
 #[tokio::test]

@@ -1,21 +1,26 @@
 //! Bounces and spam complaints, and the invitations that they stop.
 
 use axum::extract::{Path, State};
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use http::{HeaderMap, HeaderValue, header};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::messaging::{self, BATCH_MAX, Bounce, ReportBounces, ResumeInvitations};
-use livedrop_domain::{FatalError, View};
+use livedrop_domain::{FatalError, Feature, OperatorIdentity, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::bounces::{self as api, BOUNCES_MAX};
+use livedrop_texts::text;
+use livedrop_workers::mail::bounce_events::BounceEvents;
 use livedrop_workers::mail::links;
 
 use crate::auth::Overloaded;
-use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::handlers::accounts::find_account;
 use crate::rest::middleware::identity::Operator;
-use crate::rest::problem::{Problem, input_detail, list_of};
+use crate::rest::problem::{Problem, list_of};
 use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, error_codes};
 
 /// Report bounces and spam complaints.
 pub async fn report(
@@ -24,7 +29,53 @@ pub async fn report(
     context: Context,
     Json(body): Json<api::ReportBounces>,
 ) -> Result<ApiResponse<api::BouncesReported>, Problem> {
-    let lists = [(normalized(&body.bounced, "/bounced")?, false), (normalized(&body.complained, "/complained")?, true)];
+    for (emails, pointer) in [(&body.bounced, "/bounced"), (&body.complained, "/complained")] {
+        if emails.len() > BOUNCES_MAX {
+            return Err(Problem::field(pointer, list_of(BOUNCES_MAX)));
+        }
+    }
+    record(&state, &context, Some(by), body.bounced, body.complained).await
+}
+
+/// Receive bounces and spam complaints from the mail relay.
+pub async fn receive(
+    State(state): State<AppState>,
+    headers: HeaderMap,
+    context: Context,
+) -> Result<ApiResponse<api::BouncesReported>, Problem> {
+    let password = basic_password(&headers).unwrap_or_default();
+    let is_relay = state.mailer.as_ref().and_then(|mailer| mailer.is_bounce_secret(&password));
+    if !is_relay.ok_or_else(|| Problem::missing("detail-no-bounce-secret"))? {
+        // Amazon SNS sends its password only after this challenge.
+        return Err(Problem::new(&error_codes::UNAUTHENTICATED, text("detail-bad-bounce-secret"))
+            .with(header::WWW_AUTHENTICATE, HeaderValue::from_static("Basic realm=\"livedrop\"")));
+    }
+    state.require(Feature::Bounces)?;
+    let events = BounceEvents::parse(&context.body);
+    let events = events.ok_or_else(|| Problem::new(&error_codes::BAD_REQUEST, text("detail-bounce-format")))?;
+    if let Some(url) = &events.subscribe_url {
+        // A node fetches no URL that a request names.
+        tracing::warn!(?url, "open this URL to confirm the subscription to bounces at Amazon SNS");
+    }
+    record(&state, &context, None, events.bounced, events.complained).await
+}
+
+/// The password of HTTP Basic authentication (RFC 7617).
+fn basic_password(headers: &HeaderMap) -> Option<Vec<u8>> {
+    let (scheme, encoded) = headers.get(header::AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
+    let credentials = BASE64_STANDARD.decode(encoded.trim()).ok().filter(|_| scheme.eq_ignore_ascii_case("basic"))?;
+    credentials.splitn(2, |byte| *byte == b':').nth(1).map(<[u8]>::to_vec)
+}
+
+async fn record(
+    state: &AppState,
+    context: &Context,
+    by: Option<OperatorIdentity>,
+    bounced: Vec<String>,
+    complained: Vec<String>,
+) -> Result<ApiResponse<api::BouncesReported>, Problem> {
+    let mut skipped = Vec::new();
+    let lists = [(normalized(bounced, &mut skipped), false), (normalized(complained, &mut skipped), true)];
     state.backend.linearizable().await?;
     let (mut addresses, mut accounts, mut index) = (0, 0, state.backend.applied());
     for (emails, are_complaints) in lists {
@@ -35,11 +86,14 @@ pub async fn report(
             addresses += bounces.len() as u64;
             accounts += bounces.iter().filter(|bounce| bounce.account_id.is_some()).count() as u64;
             let command = ReportBounces { addresses: bounces, are_complaints };
-            let proposed = state.propose_as(&context.request_id, Some(by.clone()), command).await;
+            let proposed = state.propose_as(&context.request_id, by.clone(), command).await;
             (_, index) = proposed.map_err(|problem| if is_first { problem } else { problem.after_change() })?;
         }
     }
-    Ok(ApiResponse::ok(&api::BouncesReported::builder().addresses(addresses).accounts(accounts).build()).at(index))
+    Ok(ApiResponse::ok(
+        &api::BouncesReported::builder().addresses(addresses).accounts(accounts).skipped(skipped).build(),
+    )
+    .at(index))
 }
 
 /// Resume the invitations of a creator.
@@ -54,15 +108,16 @@ pub async fn resume_invitations(
     Ok(ApiResponse::no_content().at(index))
 }
 
-fn normalized(emails: &[String], pointer: &str) -> Result<Vec<String>, Problem> {
-    if emails.len() > BOUNCES_MAX {
-        return Err(Problem::field(pointer, list_of(BOUNCES_MAX)));
+/// Moves what is no email address to `skipped`: one bad entry must not hold back the others.
+fn normalized(entries: Vec<String>, skipped: &mut Vec<String>) -> Vec<String> {
+    let mut emails = Vec::new();
+    for entry in entries {
+        match input::normalize_email(&entry) {
+            Ok(email) => emails.push(email),
+            Err(_) => skipped.push(entry),
+        }
     }
-    let normalize = |(index, email): (usize, &String)| {
-        input::normalize_email(email)
-            .map_err(|error| Problem::field(format!("{pointer}/{index}"), input_detail(&error)))
-    };
-    emails.iter().enumerate().map(normalize).collect()
+    emails
 }
 
 /// `None` before the cluster has its keys.

@@ -13,7 +13,8 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::RequestEmailVerification, _>(messaging::request_verification)
         .needs(Feature::Mail)
-        .rejects_if(&WRONG_STATUS, "the shop sends no email.");
+        .rejects_if(&WRONG_STATUS, "the shop sends no email.")
+        .rejects_if(&TOO_MANY_REQUESTS, "too many emails were requested.");
     routes
         .add::<op::ReadEmailVerification, _>(messaging::read_verification)
         .rejects_if(&NOT_FOUND, "the link has expired.");
@@ -54,6 +55,12 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the cluster is not at state version 4 yet.");
     routes.add::<op::Unsubscribe, _>(messaging::unsubscribe).rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::ReceiveMailEvents, _>(crate::rest::handlers::admin::bounces::receive)
+        .body_limit(BodyLimit::Table)
+        .rejects_if(&BAD_REQUEST, "the body has none of the formats.")
+        .rejects_if(&UNAUTHENTICATED, "the password is wrong.")
+        .rejects_if(&NOT_FOUND, "`mail.bounce_secret_file` is not set.");
     routes.add::<op::ReadPushKey, _>(messaging::push_key).rejects_if(&NOT_FOUND, "there is none yet.");
     routes.add::<op::ListPushSubscriptions, _>(messaging::devices);
     routes.add::<op::AddPushSubscription, _>(messaging::add_device).needs(Feature::Push).rejects(&[&INVALID_REQUEST]);

@@ -211,6 +211,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "POST /v1/me/product_batches" => json!({"items": []}),
         "POST /v1/admin/payments/self_test" => json!({}),
         "POST /v1/admin/mail/test" => json!({"to": "olga@example.com"}),
+        "POST /v1/webhooks/mail" => json!([]),
         "POST /v1/webhooks/stripe" | "POST /v1/webhooks/stripe/connect" => json!({"id": "evt_1"}),
         "POST /v1/me/seller/onboarding" => json!({"country": "DE"}),
         "PUT /v1/me/seller/sandbox_account" => json!({"status": "active"}),
