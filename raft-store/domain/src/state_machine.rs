@@ -157,6 +157,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
             messaging::apply_to_account(tx, entry, command)?.into()
         }
         Command::Products(command) => {
+            sellers::count_product(tx, entry, &command)?;
             names::keep_product_name(tx, entry, &command)?;
             let reply = products::apply(tx, entry, command, drops::was_in_drop)?;
             if let products::Reply::Created(product) | products::Reply::Edited(product) = &reply {

@@ -194,6 +194,8 @@ features! {
     CodeReplacement = 5,
     /// The owner of an address inherits no stranger's shipping address, declines or unpaid holds, and stays unsubscribed.
     HandOver = 5,
+    /// A creator who is not approved can create a limited number of products.
+    ApplicantQuota = 5,
 }
 
 impl Feature {

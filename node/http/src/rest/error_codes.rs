@@ -64,8 +64,8 @@ pub static SELLER_NOT_APPROVED: ErrorCode = code(
     403,
     named::SELLER_NOT_APPROVED,
     "problem-seller_not_approved",
-    "The creator can prepare products, but cannot schedule drops or invite followers until an operator approves it. \
-     `GET /v1/me/seller_application` has the status.",
+    "Until an operator approves it, the creator can create 100 products, and cannot schedule drops or invite \
+     followers. `GET /v1/me/seller_application` has the status.",
 );
 pub static SIGN_IN_AGAIN: ErrorCode = code(
     403,

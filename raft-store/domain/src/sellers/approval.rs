@@ -3,13 +3,13 @@
 use super::names::{edit_account, ensure_free};
 use super::standing::{follow_account, update};
 use super::{
-    Application, ApplicationState, Apply, CreatorName, Decide, Event, MESSAGE_MAX, REASON_MAX, Register, Rejection,
-    Reply, table,
+    APPLICANT_PRODUCTS_MAX, Application, ApplicationState, Apply, CreatorName, Decide, Event, MESSAGE_MAX, REASON_MAX,
+    Register, Rejection, Reply, table,
 };
 use crate::accounts::{self, Role};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, length};
+use crate::{ApplyError, Entry, Feature, length, products};
 
 /// Registers a creator with a pending application. Registering the same id again returns the existing account.
 ///
@@ -87,4 +87,19 @@ pub(super) fn decide(tx: &mut Tx, entry: &Entry, command: Decide) -> Result<Repl
     })?;
     tx.emit(Event::Decided { account_id: id });
     Ok(Reply::Application(account, seller.application))
+}
+
+/// Counts a new product of a creator who is not approved. Deleting one gives nothing back, since its row stays.
+///
+/// Rejects: `NotApproved`, when the quota is used up.
+pub(crate) fn count_product(tx: &mut Tx, entry: &Entry, command: &products::Command) -> Result<(), ApplyError> {
+    let products::Command::Create(products::Create { creator_id, .. }) = *command else { return Ok(()) };
+    let seller = table::seller(tx, creator_id)?;
+    if seller.is_approved() || !Feature::ApplicantQuota.is_active(tx)? {
+        return Ok(());
+    }
+    let created = seller.unapproved_products.unwrap_or_default();
+    ensure(created < APPLICANT_PRODUCTS_MAX, Rejection::NotApproved)?;
+    update(tx, entry, creator_id, |seller| seller.unapproved_products = Some(created + 1))?;
+    Ok(())
 }

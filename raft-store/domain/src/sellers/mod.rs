@@ -24,6 +24,7 @@ mod takedown;
 mod tests;
 mod types;
 
+pub(crate) use approval::count_product;
 pub(crate) use backfill::{backfill, needs_backfill};
 pub use messages::{
     Apply, CancelDrop, Command, CreatorName, Decide, Event, IndexNames, Register, Rejection, Rename, Reply, Restore,
@@ -38,8 +39,8 @@ pub use table::{pending_applications, seller, takedown, takedowns, unindexed_cre
 pub use takedown::creator_of;
 pub(crate) use takedown::take_down;
 pub use types::{
-    Application, ApplicationState, Ground, MESSAGE_MAX, NAMES_MAX, NameKeys, Position, REASON_MAX, Seller, Subject,
-    Takedown,
+    APPLICANT_PRODUCTS_MAX, Application, ApplicationState, Ground, MESSAGE_MAX, NAMES_MAX, NameKeys, Position,
+    REASON_MAX, Seller, Subject, Takedown,
 };
 
 pub use crate::drops::is_taken_down as is_drop_hidden;

@@ -205,3 +205,25 @@ fn only_approved_creators_hold_a_name() {
     machine.run(Rename { edit, name_keys: [9, 9] }).expect("the name is free");
     sign_up(&mut machine, 4, 7).expect("the former name is free again");
 }
+
+#[test]
+fn an_applicant_has_a_quota_of_products_until_approval() {
+    let (mut machine, most) = (Machine::default(), u128::from(APPLICANT_PRODUCTS_MAX));
+    machine.run(crate::members::ActivateVersion { version: 4 }).expect("the version is supported");
+    sign_up(&mut machine, 2, 7).expect("the name is free");
+    for n in 0..=most {
+        machine.run(product(1_000 + n, 2)).expect("there is no quota yet");
+    }
+    machine.activate_latest_version();
+    machine.run(products::Create { name: String::new(), ..product(1, 2) }).expect_err("it has no name");
+    for n in 1..=most {
+        machine.run(product(n, 2)).expect("it is within the quota");
+    }
+    let products::Create { product_id, creator_id, .. } = product(1, 2);
+    machine.run(products::Retire { product_id, creator_id }).expect("it exists");
+    assert_eq!(machine.run(product(most + 1, 2)), Err(Rejection::NotApproved.into()));
+    decide(&mut machine, 2, 7, false).expect("it is pending");
+    assert_eq!(machine.run(product(most + 1, 2)), Err(Rejection::NotApproved.into()));
+    decide(&mut machine, 2, 7, true).expect("a decline can be reversed");
+    machine.run(product(most + 1, 2)).expect("the creator is approved");
+}

@@ -83,12 +83,17 @@ fn application(state: ApplicationState) -> Application {
 
 #[test]
 fn rows_of_sellers_keep_their_bytes() {
-    let seller =
-        |state| Seller { application: Some(application(state)), is_suspended: true, name_keys: Some(NAME_KEYS) };
+    let seller = |state| Seller {
+        application: Some(application(state)),
+        is_suspended: true,
+        name_keys: Some(NAME_KEYS),
+        unapproved_products: None,
+    };
     let sellers = vec![
         ("pending", seller(ApplicationState::Pending)),
         ("approved", seller(ApplicationState::Approved)),
         ("declined", seller(ApplicationState::Declined)),
+        ("with products", Seller { unapproved_products: Some(3), ..seller(ApplicationState::Pending) }),
     ];
     check("sellers.txt", sellers);
     check("takedowns.txt", vec![("of a product", takedown())]);

@@ -35,6 +35,8 @@ use livedrop_workers::pictures::Converted;
 
 /// How long the address of an upload is valid.
 const UPLOAD_URL_MS: u64 = 900_000;
+/// The storage for the pictures of a creator who is not approved.
+const APPLICANT_QUOTA_BYTES: u64 = 100 << 20;
 /// An id always stands for the same picture.
 const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 
@@ -163,7 +165,9 @@ async fn add(
     (id, creator_id): (PictureId, AccountId),
     file: Option<PictureFile>,
 ) -> Result<u64, Problem> {
-    let command = Add { id, creator_id, file, quota_bytes: state.pictures.quota_bytes() };
+    let seller = read_state(&*state.backend, |view| livedrop_domain::sellers::seller(view, creator_id))?.value;
+    let most = if seller.is_approved() { u64::MAX } else { APPLICANT_QUOTA_BYTES };
+    let command = Add { id, creator_id, file, quota_bytes: state.pictures.quota_bytes().min(most) };
     let (_, index) = state.propose(request_id, command).await?;
     Ok(index)
 }

@@ -66,7 +66,8 @@ pub async fn apply(
 }
 
 fn is_about_item(problem: &Problem) -> bool {
-    matches!(problem.code().status, 404 | 409 | 412) || *problem.code() == error_codes::INVALID_REQUEST
+    matches!(problem.code().status, 404 | 409 | 412)
+        || [&error_codes::INVALID_REQUEST, &error_codes::SELLER_NOT_APPROVED].contains(&problem.code())
 }
 
 /// Returns the log index.

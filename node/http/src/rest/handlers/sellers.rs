@@ -233,7 +233,10 @@ pub fn problem(rejection: &Rejection) -> Problem {
         Rejection::BadField => Problem::field("", text("field-out-of-range")),
         Rejection::NotFound => Problem::missing("detail-no-subject"),
         Rejection::NameTaken => Problem::field("/display_name", text("field-name-taken")),
-        Rejection::NotApproved => Problem::new(&error_codes::SELLER_NOT_APPROVED, text("detail-not-approved")),
+        Rejection::NotApproved => Problem::new(
+            &error_codes::SELLER_NOT_APPROVED,
+            text("detail-not-approved").with("most", u64::from(livedrop_domain::sellers::APPLICANT_PRODUCTS_MAX)),
+        ),
         Rejection::CannotApply => Problem::new(&error_codes::FORBIDDEN, text("detail-cannot-apply")),
         Rejection::AlreadyApproved => Problem::new(&error_codes::WRONG_STATUS, text("detail-already-approved")),
         Rejection::Renamed => Problem::new(&error_codes::WRONG_STATUS, text("detail-applicant-renamed")),

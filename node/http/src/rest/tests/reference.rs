@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use livedrop_config::NodeConfig;
 use livedrop_domain::{
-    accounts, draws, follows, messaging, notifications, orders, payments, pictures, shipping, waitlist, webhooks,
+    accounts, draws, follows, messaging, notifications, orders, payments, pictures, sellers, shipping, waitlist,
+    webhooks,
 };
 use livedrop_proto::input::file::UPLOAD_ROWS_MAX;
 use livedrop_testing::reference::{Page, config_sections, doc_comment};
@@ -140,6 +141,7 @@ async fn page_of_limits_is_up_to_date() {
         payments::REFUNDS_MAX,
         pictures::PENDING_MS,
         pictures::UNUSED_MS,
+        sellers::APPLICANT_PRODUCTS_MAX,
         shipping::SHIPMENTS_MAX,
         waitlist::WAITLIST_MAX,
         waitlist::OFFER_MIN_MS,

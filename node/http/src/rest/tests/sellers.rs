@@ -188,6 +188,22 @@ async fn a_new_creator_is_hidden_and_cannot_sell_until_approved() {
 }
 
 #[tokio::test]
+async fn an_applicant_is_told_the_quota_of_products() {
+    let node = shop(STRICT);
+    node.backend.activate_version(5);
+    sign_up(&node, "Nell").await.expect(201);
+    let nell = node.sign_in("new").await["access_token"].as_str().expect("it is text").to_owned();
+    let most = livedrop_domain::sellers::APPLICANT_PRODUCTS_MAX;
+    let item = json!({"create": {"name": "Mug", "price": {"amount": 100, "currency": "EUR"}}});
+    let batch = json!({"items": vec![item; most as usize + 1]});
+    let done = node.post("/v1/me/product_batches", batch).token(&nell).send().await.expect(200).json();
+    let quota = format!("{most} products");
+    assert_eq!(done["created"], most);
+    assert!(done["failed"][0]["detail"].as_str().is_some_and(|detail| detail.contains(&quota)), "{done}");
+    assert!(livedrop_texts::t("application-pending-text").contains(&quota));
+}
+
+#[tokio::test]
 async fn no_creator_takes_the_name_of_another_or_of_the_shop() {
     let node = shop(STRICT);
     let (_, cora, bo) = (
