@@ -16,6 +16,7 @@ use livedrop_store::{FORMAT, StoreError};
 
 use crate::app::secrets::{self, Problems};
 use crate::app::settings;
+use crate::service_user::{self, ServiceUser};
 use crate::supervise::{EXIT_CONFIGURATION, EXIT_DATA_REFUSED, EXIT_REMOVED};
 use crate::{app, completions, demo, init, offline, supervise};
 use livedrop_consensus::join::JoinSetupError;
@@ -292,11 +293,23 @@ fn run_offline(
 
 /// Prints the effective configuration to standard output and warnings to standard error, or all errors.
 fn check(arguments: &NodeArguments) -> ExitCode {
+    let service = arguments.config.as_deref().and_then(ServiceUser::of);
+    if let Some(service) = &service {
+        let name = service_user::NAME;
+        if let Err(error) = service.assume() {
+            return exit_code(Err(anyhow::Error::new(error).context(format!("becoming the user {name}"))));
+        }
+        eprintln!("livedropd: reading as the service's user; it needs files with `chown root:{name}` and `chmod 640`");
+    }
     match arguments.load_all() {
         Ok(configs) => {
             // All nodes of a file present the shop alike, and have the same secrets.
             let shared = |config| {
-                let Problems { unreadable, wrong } = secrets::problems(config);
+                let Problems { mut unreadable, mut wrong } = secrets::problems(config);
+                // No other machine or user will read them.
+                if service.is_some() {
+                    wrong.append(&mut unreadable);
+                }
                 for problem in unreadable {
                     eprintln!("livedropd: warning: {problem}");
                 }

@@ -9,5 +9,6 @@ pub mod completions;
 pub mod demo;
 pub mod init;
 pub mod offline;
+mod service_user;
 pub mod supervise;
 pub mod systemd;

@@ -2,12 +2,13 @@
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read, Write};
-use std::os::unix::fs::{MetadataExt, OpenOptionsExt};
+use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt, lchown};
 use std::path::{Path, PathBuf};
 
 use crate::authority::CertificateAndKey;
 
 const PRIVATE_MODE: u32 = 0o600;
+const GROUP_MODE: u32 = 0o640;
 const PUBLIC_MODE: u32 = 0o644;
 /// Permissions that a private file must not have. Files of root may be readable by the group, as orchestrators mount
 /// secrets that way.
@@ -54,6 +55,25 @@ pub fn write_pair(location: &CertificateFiles, pair: &CertificateAndKey) -> io::
     File::open(directory.unwrap_or(Path::new(".")))?.sync_all()
 }
 
+/// Lets the service read a pair that root has written into the service's directory. That is the nearest one around the
+/// files that is closed to other users; the files get its owner, or else its group. Elsewhere nothing changes.
+pub fn share_with_service(location: &CertificateFiles) -> io::Result<()> {
+    let key = location.key.canonicalize()?;
+    let mut directories = key.ancestors().skip(1).filter_map(|directory| directory.metadata().ok());
+    let closed = directories.find(|directory| directory.mode() & 0o007 == 0);
+    let is_of_root = location.key.symlink_metadata()?.uid() == 0;
+    let Some(closed) = closed.filter(|_| is_of_root) else { return Ok(()) };
+    for path in [&location.key, &location.certificate] {
+        if closed.uid() != 0 {
+            lchown(path, Some(closed.uid()), Some(closed.gid()))?;
+        } else if closed.gid() != 0 && closed.mode() & 0o010 != 0 {
+            lchown(path, None, Some(closed.gid()))?;
+            fs::set_permissions(path, fs::Permissions::from_mode(GROUP_MODE))?;
+        }
+    }
+    Ok(())
+}
+
 fn write_new(path: &Path, text: &str, mode: u32) -> io::Result<()> {
     let mut file = OpenOptions::new().write(true).create_new(true).mode(mode).open(path)?;
     let written = file.write_all(text.as_bytes()).and_then(|()| file.sync_all());
@@ -94,8 +114,6 @@ pub fn read_private(path: &Path) -> io::Result<String> {
 
 #[cfg(test)]
 mod tests {
-    use std::os::unix::fs::PermissionsExt;
-
     use super::*;
 
     fn pair() -> CertificateAndKey {
@@ -139,6 +157,30 @@ mod tests {
         for mode in [0o600, 0o400] {
             fs::set_permissions(&path, fs::Permissions::from_mode(mode)).expect("the test owns it");
             read_private(&path).expect("it is private now");
+        }
+    }
+
+    #[test]
+    fn a_pair_of_root_is_shared_with_the_service_whose_directory_it_is_in() {
+        for (owner, mode, expected) in [
+            ((0, 4_321), 0o750, (0, 4_321, 0o640)),
+            ((4_321, 4_321), 0o700, (4_321, 4_321, 0o600)),
+            ((0, 4_321), 0o755, (0, 0, 0o600)),
+            ((0, 0), 0o750, (0, 0, 0o600)),
+        ] {
+            let directory = tempfile::tempdir().expect("a directory");
+            if lchown(directory.path(), Some(owner.0), Some(owner.1)).is_err() {
+                return println!("SKIPPED: only root can give files away");
+            }
+            fs::set_permissions(directory.path(), fs::Permissions::from_mode(mode)).expect("root may");
+            let inner = directory.path().join("certificates");
+            fs::create_dir(&inner).expect("root may");
+            fs::set_permissions(&inner, fs::Permissions::from_mode(0o755)).expect("root may");
+            let location = CertificateFiles::in_directory(&inner, "node-1");
+            write_pair(&location, &pair()).and_then(|()| share_with_service(&location)).expect("written");
+            let key = location.key.metadata().expect("it is there");
+            assert_eq!((key.uid(), key.gid(), key.mode() & 0o777), expected, "{owner:?} {mode:o}");
+            read_private(&location.key).expect("a node accepts it");
         }
     }
 }

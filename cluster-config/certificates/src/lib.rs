@@ -19,6 +19,6 @@ mod info;
 
 pub use authority::{CertificateAndKey, CertificateAuthority, Validity};
 pub use error::Error;
-pub use files::{AlreadyExists, CertificateFiles, read_certificate, read_private, write_pair};
+pub use files::{AlreadyExists, CertificateFiles, read_certificate, read_private, share_with_service, write_pair};
 pub use holder::{Holder, InvalidHolder, Role};
 pub use info::{CertificateInfo, Purpose, is_signed_by};

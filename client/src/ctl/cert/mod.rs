@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use clap::{Args, Subcommand};
 use livedrop_certificates::{
     AlreadyExists, CertificateAndKey, CertificateAuthority, CertificateFiles, CertificateInfo, Holder, Role, Validity,
-    write_pair,
+    share_with_service, write_pair,
 };
 use serde::Serialize;
 
@@ -255,6 +255,10 @@ fn write(context: &Context, folder: &FolderArgs, name: &str, pair: &CertificateA
     };
     std::fs::create_dir_all(&folder.dir).map_err(failed)?;
     write_pair(&location, pair).map_err(failed)?;
+    // The backup job uses an operator's certificate. The CA's key must stay out of a node's reach.
+    if name != AUTHORITY {
+        share_with_service(&location).map_err(failed)?;
+    }
     let about = CertificateInfo::from_pem(&pair.certificate).expect("a new certificate is valid");
     let info = ShownCertificate::of(&location.certificate, Some(&location.key), &about, clock::now());
     let fields = vec![
