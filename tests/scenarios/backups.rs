@@ -165,7 +165,7 @@ async fn failures(cluster: &Cluster, job: &Job, bucket: &Bucket, report: &mut Re
         let pack = job.pack_with_content(repository).await?;
         let url = format!("{}/shop/backups/{repository}/data/{}/{pack}", bucket.url(), &pack[..2]);
         flip_bit(&url).await?;
-        job.fails(cluster, RUN, message).await?;
+        job.fails(cluster, &format!("export BACKUP_CHECK_PERCENT=100; {RUN}"), message).await?;
         alerts::expect(cluster, &[FAILED]).await?;
         ensure!(job.list("data", "snapshots").await?.len() == before + 1, "the orders must still be stored");
         flip_bit(&url).await?;
@@ -173,6 +173,16 @@ async fn failures(cluster: &Cluster, job: &Job, bucket: &Bucket, report: &mut Re
         alerts::expect(cluster, &[]).await?;
         report.add_line(format!("one flipped bit in the repository `{repository}` raises {FAILED}"));
     }
+    // A repository in a folder, which is simple to delete.
+    let local = format!("export BACKUP_REPOSITORY=$PWD/local RESTIC_PASSWORD=secret; {RUN}");
+    for _changed_and_then_deleted in 0..2 {
+        job.fails(cluster, &local, "the repository had none of the earlier backups").await?;
+        alerts::expect(cluster, &[FAILED]).await?;
+        ensure!(fs::read_dir(job.folder().join("local/data/snapshots"))?.count() == 1, "the orders must be stored");
+        job.succeeds(cluster, &local).await?;
+        fs::remove_dir_all(job.folder().join("local"))?;
+    }
+    report.add_line(format!("a deleted repository raises {FAILED}, and is created again"));
     Ok(())
 }
 

@@ -171,6 +171,10 @@ fn print_summary(
         "  backup       cluster {}, entry {} of term {}",
         plan.backup_cluster_id, from.index, from.leader_id.term
     )?;
+    if let Some(at) = restored.earlier_backup {
+        // `livedrop-backup` reads this line.
+        writeln!(to, "  previous     backup of {}", livedrop_schema::format::time(at))?;
+    }
     writeln!(to, "  state hash   {}, as in the backup", hex(hash))?;
     writeln!(to, "  log          continues after entry {} of term {}", begins.index, begins.leader_id.term)?;
     writeln!(to, "               ({INDEX_JUMP} further, so that no event id is used twice)")?;

@@ -59,6 +59,8 @@ pub struct RestoreSummary {
     pub paused: PausedDrops,
     /// What the state refers to and the backup does not contain.
     pub needs: BackupNeeds,
+    /// When the last good backup before this one was taken, if one was recorded.
+    pub earlier_backup: Option<livedrop_domain::Timestamp>,
 }
 
 /// Creates the data directory at `path` from the frames of a snapshot. Blocks. If it is interrupted, the directory is
@@ -140,11 +142,12 @@ fn rewrite_metadata(
     let members_removed = restore_marker::reset_membership(&state.rows(), &mut writes, moved)?;
     let paused = restore_marker::pause_drops(&state.rows(), &mut writes, moved)?;
     let needs = backup_needs::read(&state.rows())?;
+    let earlier_backup = livedrop_domain::backups::status(&state.rows())?.last_success;
     state.write(StateChanges { writes: &writes, applied: &to, membership: Some(&membership) })?;
     state.flush()?;
     let expected = StateMetadata { applied: Some(to), membership, hash: label.hash };
     match state.metadata()? == expected {
-        true => Ok(RestoreSummary { from, to, hash: label.hash, members_removed, paused, needs }),
+        true => Ok(RestoreSummary { from, to, hash: label.hash, members_removed, paused, needs, earlier_backup }),
         false => Err(StoreError::corrupt(path.display().to_string(), "it differs from what was written")),
     }
 }
