@@ -23,6 +23,7 @@ pub mod http_cache;
 pub mod interrupted_changes;
 pub mod kubernetes;
 pub mod large_studio;
+pub mod large_uploads;
 pub mod learner;
 pub mod load_balancer;
 pub mod lone_survivor;

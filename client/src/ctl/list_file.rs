@@ -51,6 +51,14 @@ pub fn open(path: &Path, args: &ListArgs, kind: ListKind) -> Result<ImportFile, 
         print_note(&format!("{name} is not Unicode and is read as {guessed}; --encoding names another one"));
     }
     print_columns(&list.columns(kind), kind);
+    match list.ensure_clear_consent(kind) {
+        Ok(()) => {}
+        Err(why) if args.dry_run => print_note(&format!("the import would be refused: {why}")),
+        Err(why) => {
+            let advice = "add --column HEADING=consent, HEADING=unsubscribed or HEADING=ignore";
+            return Err(CommandError::new(Exit::Usage, format!("{name} was not imported"), why.to_string(), advice));
+        }
+    }
     Ok(list)
 }
 

@@ -20,9 +20,22 @@ pub const CSRF_TOKEN_FIELD: &str = "form_token";
 /// The hidden field with an idempotency key: a form that is submitted twice is processed once.
 const IDEMPOTENCY_KEY_FIELD: &str = "press";
 
+/// The field with the list of an import, which alone can be long.
+const TABLE_FIELD: &str = "table";
+/// More than a node reads, unless the text is no UTF-8 and grows when it is repaired.
+const TABLE_BYTES_MAX: usize = 16 << 20;
+/// The names and values of all other fields. Pages copy them several times.
+const TEXT_BYTES_MAX: usize = 1 << 20;
+/// Fields and files. Each takes memory, even if it is empty.
+const FIELDS_MAX: usize = 5_000;
+
 /// The fields and files of a form. Rejects cross-site submissions with `StaleForm`.
+#[derive(Default)]
 pub struct UploadForm {
+    /// All but the table.
     pub fields: Vec<(String, String)>,
+    /// The list of an import.
+    pub table: String,
     pub files: Vec<Bytes>,
 }
 
@@ -63,14 +76,26 @@ impl UploadForm {
     pub async fn read<S: Send + Sync>(request: Request, state: &S) -> Result<Self, PageError> {
         let media_type = request.headers().get(CONTENT_TYPE);
         let has_parts = media_type.is_some_and(|value| value.as_bytes().starts_with(b"multipart/form-data"));
-        Ok(if has_parts {
+        let mut form = if has_parts {
             let parts = Multipart::from_request(request, state).await;
             let parts = parts.map_err(|error| PageError::InvalidForm(error.body_text()))?;
-            read_parts(parts).await.map_err(|error| PageError::InvalidForm(error.body_text()))?
+            read_parts(parts).await?
         } else {
             let body = request.into_body().collect().await.map_err(|error| PageError::Internal(error.to_string()))?;
-            UploadForm { fields: parse(&body.to_bytes())?, files: Vec::new() }
-        })
+            let body = body.to_bytes();
+            if body.iter().filter(|byte| **byte == b'&').count() >= FIELDS_MAX {
+                return Err(too_large());
+            }
+            UploadForm { fields: parse(&body)?, ..UploadForm::default() }
+        };
+        if let Some(at) = form.fields.iter().position(|(name, _)| name == TABLE_FIELD) {
+            form.table = form.fields.remove(at).1;
+        }
+        let text_bytes: usize = form.fields.iter().map(|(name, value)| name.len() + value.len()).sum();
+        if text_bytes > TEXT_BYTES_MAX || form.table.len() > TABLE_BYTES_MAX {
+            return Err(too_large());
+        }
+        Ok(form)
     }
 
     /// Whether the form has the CSRF token of this browser.
@@ -83,12 +108,14 @@ impl UploadForm {
     }
 }
 
-async fn read_parts(mut parts: Multipart) -> Result<UploadForm, MultipartError> {
-    let mut form = UploadForm { fields: Vec::new(), files: Vec::new() };
-    while let Some(part) = parts.next_field().await? {
+async fn read_parts(mut parts: Multipart) -> Result<UploadForm, PageError> {
+    let malformed = |error: MultipartError| PageError::InvalidForm(error.body_text());
+    let mut form = UploadForm::default();
+    for _ in 0..=FIELDS_MAX {
+        let Some(part) = parts.next_field().await.map_err(malformed)? else { return Ok(form) };
         let name = part.name().unwrap_or_default().to_owned();
         let is_unnamed_file = part.file_name().map(str::is_empty);
-        let content = part.bytes().await?;
+        let content = part.bytes().await.map_err(malformed)?;
         match is_unnamed_file {
             None => form.fields.push((name, String::from_utf8_lossy(&content).into_owned())),
             Some(false) => form.files.push(content),
@@ -96,7 +123,11 @@ async fn read_parts(mut parts: Multipart) -> Result<UploadForm, MultipartError> 
             Some(true) => {}
         }
     }
-    Ok(form)
+    Err(too_large())
+}
+
+fn too_large() -> PageError {
+    PageError::InvalidForm(t("form-too-large").to_owned())
 }
 
 impl UploadForm {

@@ -73,12 +73,13 @@ pub use assets::accepts_gzip;
 pub use branding::{Branding, BrandingSources};
 pub use card_payments::CardPayments;
 pub use dispatch::Shortcut;
-pub use form::UnreadForm;
+pub use form::{UnreadForm, UploadForm};
 pub use livedrop_texts::{t, text};
 pub use page_cache::{CacheStats, PageCache};
 pub use placeholder_images::draw_products;
 pub use request_context::{OffersGuests, StoresPhoneNumbers};
 use routing::{Routes, get, post};
+pub use session::session_tokens;
 
 /// Settings from the node that serves the pages.
 #[derive(Debug, Clone, Copy)]

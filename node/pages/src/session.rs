@@ -79,6 +79,11 @@ impl Tokens {
     }
 }
 
+/// The access token and the refresh token in the cookie of a request. Neither is verified.
+pub fn session_tokens(headers: &HeaderMap) -> Option<(String, String)> {
+    Tokens::from_cookie(CookieJar::for_request(headers), headers).map(|tokens| (tokens.access, tokens.refresh))
+}
+
 /// The result of checking a session.
 pub enum RefreshOutcome {
     Unchanged,

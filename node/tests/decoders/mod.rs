@@ -1,8 +1,11 @@
 //! Fuzzes all decoders of external input with mutated valid inputs: they may return errors, but must not panic.
+//! Those of large bodies also get inputs of the largest size, and must stay under a memory cap.
 //!
 //! `make decoders` runs more cases, and adds the result to the ledger.
 
+mod allocations;
 mod cases;
+mod uploads;
 
 use std::panic::catch_unwind;
 
@@ -11,12 +14,23 @@ use livedrop_jepsen::ledger::LedgerEntry;
 use serde_json::json;
 
 use cases::DecoderCase;
+use uploads::{BODY_BYTES, UploadCase};
+
+/// What a decoder may hold for one body. A node sets more aside for the largest (`server/large_bodies.rs`).
+const MEMORY_CAP: usize = 200 << 20;
+/// A large input takes as long as this many small ones.
+const CASES_PER_LARGE_INPUT: u64 = 2_500;
+
+fn case_count() -> u64 {
+    std::env::var("DECODER_CASES").map_or(10_000, |cases| cases.parse().expect("CASES is a whole number"))
+}
 
 #[test]
 fn no_input_makes_a_decoder_panic() {
-    let cases = std::env::var("DECODER_CASES").map_or(10_000, |cases| cases.parse().expect("CASES is a whole number"));
+    let cases = case_count();
     let mut random = SeededRng::for_run(&format!("make decoders CASES={cases}"));
-    let decoders = cases::decoders();
+    let mut decoders = cases::decoders();
+    decoders.extend(uploads::decoders().into_iter().map(|upload| upload.decoder));
     let failed: Vec<String> = decoders.iter().filter_map(|decoder| find_panic(decoder, cases, &mut random)).collect();
     if let Some(ledger) = std::env::var_os("DECODER_LEDGER") {
         let verdict = if failed.is_empty() { "holds" } else { "broken" };
@@ -26,6 +40,42 @@ fn no_input_makes_a_decoder_panic() {
         entry.append(ledger.as_ref()).unwrap();
     }
     assert!(failed.is_empty(), "{}", failed.join("\n"));
+}
+
+#[test]
+fn no_large_input_takes_a_decoder_above_the_memory_cap() {
+    let cases = case_count();
+    let mut random = SeededRng::for_run(&format!("make decoders CASES={cases}"));
+    for UploadCase { decoder, shapes } in uploads::decoders() {
+        let known = shapes.iter().map(|shape| (shape.map(<[u8]>::to_vec), BODY_BYTES));
+        let fuzzed = (0..cases / CASES_PER_LARGE_INPUT).map(|_| {
+            // Smaller inputs pass limits that stop the largest.
+            (random_shape(&decoder, &mut random), BODY_BYTES >> random.below(8))
+        });
+        let mut most = 0;
+        for ([begin, piece, end], bytes) in known.chain(fuzzed) {
+            let times = (bytes - begin.len() - end.len()) / piece.len();
+            let input = [&begin[..], &piece.repeat(times), &end].concat();
+            let peak = allocations::peak_of(|| (decoder.decode)(&input));
+            let [begin, piece, end] = [begin, piece, end].map(|part| part.escape_ascii().to_string());
+            assert!(peak <= MEMORY_CAP, "{}: {} MiB for {begin} + {times} × {piece} + {end}", decoder.name, peak >> 20);
+            most = most.max(peak);
+        }
+        println!("{}: at most {} MiB", decoder.name, most >> 20);
+    }
+}
+
+/// A valid or mutated input, cut into a beginning, a piece to repeat, and an end.
+fn random_shape(decoder: &DecoderCase, random: &mut SeededRng) -> [Vec<u8>; 3] {
+    let mut bytes = choose(&decoder.valid_inputs, random).clone();
+    if random.below(2) == 0 {
+        let other: &Vec<u8> = choose(&decoder.valid_inputs, random);
+        mutate(&mut bytes, other, random);
+        bytes.push(b'\n');
+    }
+    let start = random.below(bytes.len() as u64) as usize;
+    let end = start + 1 + random.below((bytes.len() - start) as u64) as usize;
+    [&bytes[..start], &bytes[start..end], &bytes[end..]].map(<[u8]>::to_vec)
 }
 
 /// The decoder's name and the first input that makes it panic.

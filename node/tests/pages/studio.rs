@@ -235,3 +235,16 @@ async fn only_pages_that_upload_connect_to_the_bucket() {
         assert_eq!((page.text.contains("data-bucket"), allows), (uploads, uploads), "{address}");
     }
 }
+
+#[tokio::test]
+async fn nobody_is_invited_until_an_unknown_column_of_yes_and_no_is_explained() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let (page, form) = ("/studio/followers/invite", "/studio/followers");
+    let table = ("table", "Email,Updates\neve@example.com,yes\nbob@example.com,no\n");
+    let asked = mira.submit_form(page, form, &[table]).await;
+    assert!(asked.text.contains("may say who wants email") && asked.text.contains("name=\"column.Updates\""));
+    assert_eq!((asked.status.as_u16(), shop.count_requests("POST /v1/me/invitations")), (422, 0));
+    mira.submit_form(page, form, &[table, ("column.Updates", "consent")]).await;
+    assert_eq!(shop.count_requests(r#"POST /v1/me/invitations {"people":["eve@example.com"]}"#), 1);
+}

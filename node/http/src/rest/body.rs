@@ -5,7 +5,7 @@ use axum::extract::{FromRequestParts, Query};
 use http::header::{ACCEPT_LANGUAGE, CONTENT_TYPE};
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Uri};
-use livedrop_proto::input::file::{EncodingHint, EntryLocation, ImportFile};
+use livedrop_proto::input::file::{EncodingHint, EntryLocation, ImportFile, exceeds_json_values};
 use livedrop_texts::{Text, text};
 use serde::de::value::{MapDeserializer, SeqDeserializer};
 use serde::de::{DeserializeOwned, IntoDeserializer, MapAccess, Unexpected, Visitor};
@@ -17,6 +17,9 @@ use serde_path_to_error::{Path, Segment};
 use super::context::Context;
 use super::error_codes;
 use super::problem::{Problem, input_detail};
+
+/// Twice what the largest batch of products has. An empty object of three bytes can take 500 when it is parsed.
+const VALUES_MAX: usize = 50_000;
 
 /// A request body of type `T`.
 pub struct Json<T>(pub T);
@@ -34,6 +37,9 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Json<T> {
 /// that is missing, unknown or invalid.
 pub fn parse<'a, T: Deserialize<'a>>(headers: &HeaderMap, body: &'a [u8]) -> Result<T, Problem> {
     ensure_json(headers)?;
+    if exceeds_json_values(body, VALUES_MAX) {
+        return Err(Problem::new(&error_codes::BODY_TOO_LARGE, text("detail-many-values").with("most", VALUES_MAX)));
+    }
     let mut reader = serde_json::Deserializer::from_slice(body);
     let read = serde_path_to_error::deserialize(&mut reader).map_err(|error| unreadable(body, &error))?;
     reader.end().map_err(|error| malformed(&error))?;
@@ -319,6 +325,11 @@ mod tests {
         assert!(
             parse::<NewDrop>(&HeaderMap::new(), body).is_ok_and(|drop| drop.items.is_some_and(|all| all.len() == 1))
         );
+    }
+
+    #[test]
+    fn a_body_has_a_limited_number_of_values() {
+        assert_eq!(wrong(&format!(r#"{{"items":[{}{{}}]}}"#, "{},".repeat(VALUES_MAX))).0, 413);
     }
 
     #[test]

@@ -11,12 +11,14 @@
 mod connection;
 mod error_rewriter;
 mod head;
+mod large_bodies;
 mod request;
 mod timeouts;
+mod uploader;
 
 pub use connection::{Timeouts, serve};
 pub use request::{HttpService, RequestLimits};
 pub(super) use request::{InFlightGuard, take_problem};
 #[cfg(test)]
-pub(super) use request::{LARGE_BODIES, PICTURE_BODIES, PREFETCH_IN_FLIGHT, SESSIONS_AT_ONCE};
+pub(super) use request::{PREFETCH_IN_FLIGHT, SESSIONS_AT_ONCE};
 pub use timeouts::{Connection, ConnectionTimer, Streaming, TimedOut};

@@ -91,6 +91,10 @@ pub async fn provide_context(pages: &Pages, mut request: Request, handler: Handl
         Ok(Authenticated { api, account, has_unread, cookie }) => {
             let context = new_context(api, account, has_unread);
             let response = match unread_form {
+                // Only creators may send a large form.
+                Some(form) if matches!(form.status, StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN) => {
+                    context.require_creator().err().unwrap_or(PageError::StaleForm).into_response()
+                }
                 Some(form) => PageError::UnreadForm(form).into_response(),
                 None if has_escaped_delimiter(context.address()) => {
                     not_found(request.uri().clone(), request.headers().clone()).await

@@ -46,20 +46,27 @@ fn render(
 
 /// Asks all people on the list, in as many requests as the API needs. If one fails, the same list can be sent again: no
 /// person is asked twice.
-pub async fn invite(context: RequestContext, form: UploadForm) -> Result<Page, PageError> {
+pub async fn invite(context: RequestContext, upload: UploadForm) -> Result<Page, PageError> {
     context.require_creator()?;
-    let form = ListForm::new(&form);
-    let table = form.table.clone();
-    let file = match form.read(ListKind::People) {
+    let form = ListForm::new(&upload);
+    let table = upload.table;
+    let file = match form.read(&table, ListKind::People) {
         Ok(file) => file,
         Err(why) => return render(&context, None, table, FieldErrors::at("people", why)),
     };
-    if form.wants_preview {
-        let (preview, errors) =
-            (Some(form.preview(&file, ListKind::People, Defaults::default())), FieldErrors::default());
-        return Page::render(&InvitePage { frame: context.frame(), invited: None, table, preview, errors });
+    let question = file.ensure_clear_consent(ListKind::People).err();
+    if form.wants_preview || question.is_some() {
+        let preview = Some(form.preview(&file, ListKind::People, Defaults::default()));
+        drop(file);
+        let errors = question.map(|why| FieldErrors::at("people", translated(why).to_string())).unwrap_or_default();
+        let status = errors.status();
+        return Page::render_with_status(
+            status,
+            &InvitePage { frame: context.frame(), invited: None, table, preview, errors },
+        );
     }
     let (mut invited, people) = read_people(&file);
+    drop(file);
     let mut errors = FieldErrors::default();
     for people in people.chunks(IMPORT_MAX) {
         let call = context.api().request(op::InvitePeople::new(InvitePeople { people: people.to_vec() }));

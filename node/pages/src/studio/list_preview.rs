@@ -10,13 +10,16 @@ use crate::form::UploadForm;
 
 /// The select of a column is named by this and its heading.
 const COLUMN_PREFIX: &str = "column.";
+/// As many as a preview lists.
+const ASSIGNMENTS_MAX: usize = 300;
 const EXAMPLES_MAX: usize = 5;
+/// The characters of an example or a remark, which may quote a cell of any length.
+const QUOTED_MAX: usize = 600;
 /// The most rows that are named, so that another kind of table makes no endless page.
 pub const REMARKS_MAX: usize = 25;
 
-/// The fields that all import forms have.
+/// The fields that all import forms have beside the table.
 pub struct ListForm {
-    pub table: String,
     /// Otherwise the list is imported.
     pub wants_preview: bool,
     assignments: Vec<Assignment>,
@@ -30,15 +33,14 @@ impl ListForm {
                 .map(|heading| Assignment::new(heading, field))
         };
         ListForm {
-            table: form.field("table").unwrap_or_default().to_owned(),
             wants_preview: form.field("step") == Some("preview"),
-            assignments: form.fields.iter().filter_map(assignment).collect(),
+            assignments: form.fields.iter().filter_map(assignment).take(ASSIGNMENTS_MAX).collect(),
         }
     }
 
     /// The error is a sentence.
-    pub fn read(&self, kind: ListKind) -> Result<ImportFile, String> {
-        let bytes = self.table.as_bytes().to_vec();
+    pub fn read(&self, table: &str, kind: ListKind) -> Result<ImportFile, String> {
+        let bytes = table.as_bytes().to_vec();
         ImportFile::read_list(bytes, EncodingHint::default(), kind, &self.assignments, true).map_err(unreadable)
     }
 
@@ -66,7 +68,7 @@ impl ListForm {
                     preview.ready += 1;
                     if preview.examples.len() < EXAMPLES_MAX {
                         let values: Vec<String> = values.into_iter().filter(|value| !value.is_empty()).collect();
-                        preview.examples.push(values.join(" · "));
+                        preview.examples.push(shortened(&values.join(" · ")));
                     }
                 }
                 Err(why) => preview.skipped.add(row.location, translated(why).to_string()),
@@ -75,6 +77,10 @@ impl ListForm {
         }
         preview
     }
+}
+
+fn shortened(text: &str) -> String {
+    text.chars().take(QUOTED_MAX).collect()
 }
 
 pub fn unreadable(why: InputError) -> String {
@@ -122,7 +128,7 @@ impl Remarks {
     pub fn add(&mut self, location: EntryLocation, remark: String) {
         self.count += 1;
         if self.first.len() < REMARKS_MAX {
-            self.first.push((place(location), remark));
+            self.first.push((place(location), shortened(&remark)));
         }
     }
 

@@ -62,13 +62,13 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
     context.require_creator()?;
     let form = ListForm::new(&fields);
     let mut page = ImportPage {
-        table: form.table.clone(),
         currency: fields.field("currency").unwrap_or_default().trim().to_uppercase(),
         update: fields.field("update").is_some(),
         as_drafts: fields.field("drafts").is_some(),
+        table: fields.table,
         ..ImportPage::new(&context)
     };
-    let file = match form.read(ListKind::Products) {
+    let file = match form.read(&page.table, ListKind::Products) {
         Ok(file) => file,
         Err(why) => {
             page.refused = Some(why);
@@ -78,10 +78,12 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
     let currency = Some(page.currency.as_str()).filter(|code| !code.is_empty());
     if form.wants_preview {
         page.preview = Some(form.preview(&file, ListKind::Products, Defaults::currency(currency)));
+        drop(file);
         return Page::render(&page);
     }
     let existing = own_products(&context).await?;
     let plan = ProductPlan::new(&file.catalog(currency), &existing, page.update, page.as_drafts);
+    drop((file, existing));
     let mut imported = Imported { unchanged: plan.already + plan.different, ..Imported::default() };
     for (location, why) in &plan.invalid {
         imported.failed.add(*location, translated(why.clone()).to_string());
@@ -104,6 +106,7 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
             imported.failed.add(items.get(failed.index).unwrap_or(&items[0]).0, failed.detail);
         }
     }
+    drop(plan);
     if imported.failed.count == 0 && page.refused.is_none() {
         page.table.clear();
     }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::{
     EncodingHint, ImportFile, InputError, Layout, Record, accounts, cell, normalize_column, parcels, people, products,
+    shortened,
 };
 
 /// Marks the name of a column that was assigned by hand. No normalized name contains it.
@@ -50,7 +51,7 @@ impl ListKind {
         self.fields().iter().map(|(_, names)| *names).collect()
     }
 
-    fn field_of(self, name: &str) -> Option<&'static str> {
+    pub(super) fn field_of(self, name: &str) -> Option<&'static str> {
         let name = name.trim_start_matches(ASSIGNED);
         let known = self.fields().iter().find(|(_, names)| names.contains(&name)).map(|(field, _)| *field);
         let has_consent = matches!(self, ListKind::Followers | ListKind::People);
@@ -164,7 +165,8 @@ impl ImportFile {
                 if headings.is_empty() {
                     let is_value = |text: &str| text.contains('@') || text.starts_with("usr_");
                     let first = records.next().filter(|first| !first.values.iter().any(is_value));
-                    headings = first.iter().flat_map(|first| &first.values).map(str::to_owned).collect();
+                    headings =
+                        first.iter().flat_map(|first| &first.values).map(|it| shortened(it).to_owned()).collect();
                 }
                 found.extend(headings.into_iter().take(COLUMNS_MAX).map(|heading| (heading, String::new())));
                 for record in records {
@@ -178,9 +180,10 @@ impl ImportFile {
             Layout::Json(_) => {
                 for object in records.filter_map(|record| record.json) {
                     for (name, value) in object.as_object().into_iter().flatten() {
+                        let name = shortened(name);
                         if found.len() < COLUMNS_MAX && found.iter().all(|(heading, _)| heading != name) {
                             let value = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-                            found.push((name.clone(), example(&value)));
+                            found.push((name.to_owned(), example(&value)));
                         }
                     }
                 }

@@ -13,6 +13,8 @@ use super::{Entry, EntryLocation, ImportFile, InputError, Record, is_known};
 const LINES_MAX: usize = 3;
 /// The most letters that are shown of a cell.
 const CELL_MAX: usize = 40;
+/// How much that is not ASCII is compared between encodings. They were guessed from far less.
+const COMPARED_BYTES: usize = 256 << 10;
 
 /// What of a line is not ASCII.
 struct ForeignLine {
@@ -98,29 +100,34 @@ impl ImportFile {
     /// The encodings that a file may be in. Less likely ones are added, in case the others are wrong. It is read once
     /// in each, so it has at most [`UPLOAD_ROWS_MAX`](super::UPLOAD_ROWS_MAX) rows.
     pub fn encodings(bytes: Vec<u8>, hint: EncodingHint, known: &[&[&str]]) -> Result<EncodingChoice, InputError> {
-        let (mut files, is_certain) = Self::read_all(bytes.clone(), hint, known)?;
+        let (files, is_certain) = Self::read_all(bytes.clone(), hint, known, true)?;
         files[0].ensure_short()?;
         let is_certain = is_certain || ensure_same(&files, known).is_ok();
         let is_unicode = files.iter().all(|file| file.guessed_encoding().is_none());
         let usual = [WINDOWS_1252, WINDOWS_1250, WINDOWS_1254, WINDOWS_1257, MACINTOSH, WINDOWS_1251, WINDOWS_1253];
+        // Each file is dropped before the next one is decoded.
+        let summary = |file: ImportFile| (file.encoding, file.foreign_lines(known));
+        let (mut read, mut lines): (Vec<_>, Vec<_>) = files.into_iter().map(summary).unzip();
         for encoding in usual.into_iter().filter(|_| !is_unicode) {
-            if files.iter().all(|file| file.encoding != encoding) {
-                files.extend(Self::parse(Reading::new(encoding, &bytes), known));
+            if !read.contains(&encoding)
+                && let Ok(file) = Self::parse(Reading::new(encoding, &bytes), known, true)
+            {
+                read.push(encoding);
+                lines.push(file.foreign_lines(known));
             }
         }
-        let lines: Vec<_> = files.iter().map(|file| file.foreign_lines(known)).collect();
         let texts = Doubt::between(&lines).map(|doubt| doubt.texts).unwrap_or_default();
         let mut encodings: Vec<(&'static str, String)> = Vec::new();
-        for (at, file) in files.iter().enumerate() {
+        for (at, encoding) in read.into_iter().enumerate() {
             let text = texts.get(at).cloned().unwrap_or_default();
             if encodings.iter().all(|(_, other)| *other != text) {
-                encodings.push((file.encoding.name(), text));
+                encodings.push((encoding.name(), text));
             }
         }
         Ok(EncodingChoice { is_certain, encodings })
     }
 
-    /// The entries with what is not ASCII in the columns that are read.
+    /// The first entries that are not ASCII in the columns that are read.
     fn foreign_lines(&self, known: &[&[&str]]) -> Vec<ForeignLine> {
         let line = |entry: Entry<Record>| {
             let (EntryLocation::Line(number) | EntryLocation::Entry(number)) = entry.location;
@@ -131,7 +138,13 @@ impl ImportFile {
             let cells: Vec<String> = cells.map(|(_, cell)| cell.chars().take(CELL_MAX).collect()).collect();
             Some(ForeignLine { number, text: cells.join(", ") })
         };
-        self.records().filter_map(line).collect()
+        let mut compared = 0;
+        let fits = |line: &ForeignLine| {
+            let fits = compared < COMPARED_BYTES;
+            compared += line.text.len();
+            fits
+        };
+        self.records().filter_map(line).filter(|line| !line.text.is_empty()).take_while(fits).collect()
     }
 }
 

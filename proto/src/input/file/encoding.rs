@@ -83,7 +83,10 @@ pub fn decode(bytes: Vec<u8>, hint: EncodingHint) -> Result<Decoded, InputError>
 }
 
 fn decode_as(encoding: &'static Encoding, bytes: &[u8]) -> String {
-    encoding.decode_without_bom_handling(bytes).0.into_owned()
+    let mut text = encoding.decode_without_bom_handling(bytes).0.into_owned();
+    // The decoder reserves three times the size.
+    text.shrink_to_fit();
+    text
 }
 
 /// Whether it is UTF-8 with some invalid sequences. Most non-ASCII characters are still valid, which is rare in other

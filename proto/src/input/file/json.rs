@@ -1,78 +1,94 @@
 //! Lists as JSON: one object per line, or one document.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use csv::StringRecord;
-use serde_json::{Map, Value};
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::Value;
+use serde_json::value::RawValue;
 
+use super::limits::ensure_small_entry;
 use super::table::HEADER_SEARCH_ROWS;
 use super::{Entry, EntryLocation, InputError, Record, normalize_column, trim_invisible};
 
-/// The layout of a JSON list.
+/// The layout of a JSON list. Its entries are parsed one at a time: all of them would take a hundred times the memory
+/// of the text.
 pub enum JsonList {
     /// One object per line; a malformed line does not affect the others.
     Lines,
-    /// One document, parsed already.
-    Document(Vec<Value>),
+    /// The place of a valid array in the text.
+    Array(Range<usize>),
+    /// The text is a single entry.
+    Single,
 }
 
 impl JsonList {
     pub fn detect(text: &str) -> Result<Self, InputError> {
         let lines = || text.lines().map(trim_invisible).filter(|line| !line.is_empty());
-        let is_object = |line: &&str| serde_json::from_str::<Map<String, Value>>(line).is_ok();
+        let is_object = |line: &&str| line.starts_with('{') && serde_json::from_str::<IgnoredAny>(line).is_ok();
         if lines().filter(is_object).nth(1).is_some() {
             return Ok(JsonList::Lines);
         }
-        let whole = match serde_json::from_str(trim_invisible(text)) {
-            Ok(whole) => whole,
+        let whole = trim_invisible(text);
+        match serde_json::from_str::<IgnoredAny>(whole) {
+            Ok(_) => {}
             Err(_) if lines().any(|line| is_object(&line)) => return Ok(JsonList::Lines),
             Err(error) => return Err(not_json(&error)),
-        };
-        Ok(match whole {
-            Value::Array(all) => JsonList::Document(all),
-            // `{"items": […]}`, as APIs return lists.
-            Value::Object(fields) if fields.values().any(is_record_list) => {
-                let list = fields.into_iter().map(|(_, value)| value).find(is_record_list);
-                JsonList::Document(list.and_then(|list| list.as_array().cloned()).unwrap_or_default())
-            }
-            _ if lines().count() == 1 => JsonList::Lines,
-            other => JsonList::Document(vec![other]),
+        }
+        let has_objects = |value: &&str| value.starts_with('[') && members(value).any(|one| one.starts_with('{'));
+        // `{"items": […]}`, as APIs return lists.
+        let array = if whole.starts_with('[') { Some(whole) } else { members(whole).find(has_objects) };
+        Ok(match array {
+            Some(array) => JsonList::Array(place_in(text, array)),
+            None if lines().count() == 1 => JsonList::Lines,
+            None => JsonList::Single,
         })
     }
 
     pub fn records<'a>(&'a self, text: &'a str) -> Box<dyn Iterator<Item = Entry<Record>> + 'a> {
+        let entry = move |(json, number): (&str, u64)| Entry {
+            location: EntryLocation::Entry(number),
+            position: place_in(text, json).end,
+            result: record(json),
+        };
         match self {
             JsonList::Lines => Box::new(lines(text)),
-            JsonList::Document(all) => {
-                let read = move |at: usize| (at + 1) * text.len() / all.len();
-                let entry = move |(at, value): (usize, &Value)| Entry {
-                    location: EntryLocation::Entry(at as u64 + 1),
-                    position: read(at),
-                    result: record(value.clone()),
-                };
-                Box::new(all.iter().enumerate().map(entry))
-            }
+            JsonList::Array(place) => Box::new(members(&text[place.clone()]).zip(1..).map(entry)),
+            JsonList::Single => Box::new(std::iter::once(entry((trim_invisible(text), 1)))),
         }
     }
 }
 
-/// Whether JSON begins after other lines, such as a comment or the fence of a code block.
-pub fn begins_later(text: &str) -> bool {
-    let is_list = |value: Value| match value {
-        Value::Object(fields) => !fields.is_empty(),
-        Value::Array(all) => all.iter().any(|one| one.is_object() || one.is_string()),
-        _ => false,
-    };
-    let rests = text.match_indices('\n').take(HEADER_SEARCH_ROWS).map(|(at, _)| text[at..].trim_start());
-    // JSON in a cell of a table is not found, because quotes are doubled there.
-    rests.filter(|rest| rest.starts_with(['{', '['])).any(|rest| {
-        let first = serde_json::Deserializer::from_str(rest).into_iter::<Value>().next();
-        first.is_some_and(|value| value.is_ok_and(is_list))
+/// Where a slice of a text is.
+fn place_in(text: &str, slice: &str) -> Range<usize> {
+    let start = slice.as_ptr().addr() - text.as_ptr().addr();
+    start..start + slice.len()
+}
+
+/// The JSON value that a text begins with.
+fn first_value(text: &str) -> Option<&str> {
+    <&RawValue>::deserialize(&mut serde_json::Deserializer::from_str(text)).ok().map(RawValue::get)
+}
+
+/// The elements of a valid array, or the names and values of a valid object.
+fn members(json: &str) -> impl Iterator<Item = &str> {
+    let mut rest = &json[1..];
+    std::iter::from_fn(move || {
+        rest = rest.trim_start_matches([' ', '\t', '\r', '\n', ',', ':']);
+        let member = first_value(rest)?;
+        rest = &rest[member.len()..];
+        Some(member)
     })
 }
 
-fn is_record_list(value: &Value) -> bool {
-    value.as_array().is_some_and(|all| all.iter().any(Value::is_object))
+/// Whether JSON begins after other lines, such as a comment or the fence of a code block.
+pub fn begins_later(text: &str) -> bool {
+    let is_list = |json: &str| members(json).any(|one| one.starts_with(['{', '"']));
+    let rests = text.match_indices('\n').take(HEADER_SEARCH_ROWS).map(|(at, _)| text[at..].trim_start());
+    // JSON in a cell of a table is not found, because quotes are doubled there.
+    rests.filter(|rest| rest.starts_with(['{', '['])).filter_map(first_value).any(is_list)
 }
 
 fn lines(text: &str) -> impl Iterator<Item = Entry<Record>> + '_ {
@@ -80,8 +96,7 @@ fn lines(text: &str) -> impl Iterator<Item = Entry<Record>> + '_ {
     let entry = move |(at, line): (usize, &str)| {
         read += line.len();
         let line = Some(trim_invisible(line)).filter(|line| !line.is_empty())?;
-        let value = serde_json::from_str(line).map_err(|error| not_json(&error));
-        Some(Entry { location: EntryLocation::Line(at as u64 + 1), position: read, result: value.and_then(record) })
+        Some(Entry { location: EntryLocation::Line(at as u64 + 1), position: read, result: record(line) })
     };
     text.split_inclusive('\n').enumerate().filter_map(entry)
 }
@@ -91,7 +106,9 @@ fn not_json(error: &serde_json::Error) -> InputError {
 }
 
 /// An object as a record: strings and numbers become columns.
-fn record(value: Value) -> Result<Record, InputError> {
+fn record(json: &str) -> Result<Record, InputError> {
+    ensure_small_entry(json)?;
+    let value: Value = serde_json::from_str(json).map_err(|error| not_json(&error))?;
     let Value::Object(fields) = &value else {
         // A plain list of addresses.
         let text =

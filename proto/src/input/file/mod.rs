@@ -14,14 +14,17 @@ mod doubt;
 mod encoding;
 mod html;
 mod json;
+mod limits;
 mod parcels;
 mod people;
 mod preview;
 mod product_plan;
 mod products;
 mod table;
+mod unclear_consent;
 mod words;
 
+use std::borrow::Cow;
 use std::fmt;
 
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
@@ -31,6 +34,7 @@ pub use accounts::{ACCOUNT_COLUMNS, FOLLOWER_COLUMNS};
 pub use columns::{Assignment, Column, ListKind};
 pub use doubt::EncodingChoice;
 pub use encoding::EncodingHint;
+pub use limits::{UPLOAD_ROWS_MAX, exceeds_json_values};
 #[allow(deprecated)]
 pub use parcels::parcels_csv;
 pub use parcels::{PARCEL_COLUMNS, excel_rows, quoted_cell, shipments_csv};
@@ -53,8 +57,8 @@ const NO_TEXT: [(&[u8], &str, &str); 4] = [
     (b"%PDF", "input-file-pdf", "a PDF"),
 ];
 
-/// The most rows of a table that is sent to a node: more tiny ones would keep it busy for seconds.
-pub const UPLOAD_ROWS_MAX: usize = 50_000;
+/// The characters of a heading that are read.
+const HEADING_MAX: usize = 1_000;
 
 /// Decodes a small text file: UTF-8 or UTF-16, with or without a byte order mark, or another encoding that is certain.
 pub fn text(bytes: Vec<u8>) -> Result<String, InputError> {
@@ -67,6 +71,8 @@ pub struct ImportFile {
     encoding: &'static Encoding,
     /// Whether the user has named the encoding.
     is_named: bool,
+    /// Whether it was sent to a node, so that more limits apply.
+    is_upload: bool,
     layout: Layout,
     renames: Renames,
 }
@@ -119,13 +125,13 @@ impl ImportFile {
 
     /// As [`read`](ImportFile::read), with what is known about the encoding.
     pub fn read_in(bytes: Vec<u8>, hint: EncodingHint, known: &[&[&str]]) -> Result<Self, InputError> {
-        Self::choose(Self::read_all(bytes, hint, known)?, hint, known)
+        Self::choose(Self::read_all(bytes, hint, known, false)?, hint, known)
     }
 
     /// As [`read_in`](ImportFile::read_in), for a file that was sent to a node: it has at most [`UPLOAD_ROWS_MAX`]
     /// rows.
     pub fn read_upload(bytes: Vec<u8>, hint: EncodingHint, known: &[&[&str]]) -> Result<Self, InputError> {
-        let read = Self::read_all(bytes, hint, known)?;
+        let read = Self::read_all(bytes, hint, known, true)?;
         read.0[0].ensure_short()?;
         Self::choose(read, hint, known)
     }
@@ -143,14 +149,22 @@ impl ImportFile {
     }
 
     /// The file in each encoding that it may be in, the most likely one first, and whether that one is certain.
-    fn read_all(bytes: Vec<u8>, hint: EncodingHint, known: &[&[&str]]) -> Result<(Vec<Self>, bool), InputError> {
+    fn read_all(
+        bytes: Vec<u8>,
+        hint: EncodingHint,
+        known: &[&[&str]],
+        is_upload: bool,
+    ) -> Result<(Vec<Self>, bool), InputError> {
         if let Some((_, id, what)) = NO_TEXT.into_iter().find(|(begin, ..)| bytes.starts_with(begin)) {
             let english = format!("it is {what}, not text; open it, and save the list as CSV UTF-8");
             return Err(InputError { id, values: Vec::new(), english });
         }
+        if is_upload {
+            limits::ensure_small_file(&bytes)?;
+        }
         let Decoded { first, others, is_certain } = encoding::decode(bytes, hint)?;
-        let mut files = vec![Self::parse(first, known)?];
-        files.extend(others.into_iter().filter_map(|reading| Self::parse(reading, known).ok()));
+        let mut files = vec![Self::parse(first, known, is_upload)?];
+        files.extend(others.into_iter().filter_map(|reading| Self::parse(reading, known, is_upload).ok()));
         // The names of columns are words that are known, as `Währung`.
         let (read, most) = (files.len(), files.iter().map(|file| file.known_columns(known)).max());
         files.retain(|file| Some(file.known_columns(known)) == most);
@@ -158,9 +172,16 @@ impl ImportFile {
         Ok((files, is_certain))
     }
 
-    fn parse(Reading { encoding, text }: Reading, known: &[&[&str]]) -> Result<Self, InputError> {
+    fn parse(Reading { encoding, text }: Reading, known: &[&[&str]], is_upload: bool) -> Result<Self, InputError> {
         // macOS writes `é` as two characters. The same name must not be another one in a second file.
-        let text = ComposingNormalizerBorrowed::new_nfc().normalize(&text).into_owned();
+        let mut text = match ComposingNormalizerBorrowed::new_nfc().normalize(&text) {
+            Cow::Owned(composed) => composed,
+            Cow::Borrowed(_) => text,
+        };
+        text.shrink_to_fit();
+        if is_upload {
+            limits::ensure_small_text(text.len())?;
+        }
         let begin = trim_invisible(&text);
         if begin.is_empty() {
             return Err(invalid!("input-file-empty", "there is nothing in it"));
@@ -173,18 +194,9 @@ impl ImportFile {
                     "its first line is not JSON, but others are; remove that line"
                 ));
             }
-            false => Layout::Table(Table::detect(&text, known)),
+            false => Layout::Table(Table::detect(&text, known)?),
         };
-        Ok(ImportFile { text, encoding, is_named: false, layout, renames: Renames::default() })
-    }
-
-    /// An error if there are more rows than [`UPLOAD_ROWS_MAX`]. Empty ones do not count: spreadsheets write many.
-    fn ensure_short(&self) -> Result<(), InputError> {
-        let most = UPLOAD_ROWS_MAX;
-        match self.records().nth(most) {
-            Some(_) => Err(invalid!("input-file-long", "it has more than {most} rows; send it in parts", most)),
-            None => Ok(()),
-        }
+        Ok(ImportFile { text, encoding, is_named: false, is_upload, layout, renames: Renames::default() })
     }
 
     fn known_columns(&self, known: &[&[&str]]) -> usize {
@@ -216,6 +228,9 @@ impl ImportFile {
     /// All entries in order, without empty rows.
     pub fn records(&self) -> Box<dyn Iterator<Item = Entry<Record>> + '_> {
         match &self.layout {
+            Layout::Table(table) if self.is_upload => {
+                Box::new(table.records(&self.text).map(|entry| entry.and_then(limits::small_row)))
+            }
             Layout::Table(table) => Box::new(table.records(&self.text)),
             Layout::Json(documents) => {
                 Box::new(documents.records(&self.text).map(|entry| entry.and_then(|it| Ok(self.renames.apply_to(it)))))
@@ -298,5 +313,11 @@ fn whole(text: &str) -> Result<&str, InputError> {
 
 /// Normalizes a column name, because programs differ: `E-Mail Address` and `email_address` become `emailaddress`.
 fn normalize_column(name: &str) -> String {
-    name.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+    shortened(name).chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+}
+
+/// The part of a heading that is read and shown.
+fn shortened(heading: &str) -> &str {
+    let heading = trim_invisible(heading);
+    heading.char_indices().nth(HEADING_MAX).map_or(heading, |(end, _)| &heading[..end])
 }

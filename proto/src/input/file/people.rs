@@ -24,6 +24,10 @@ pub(super) const CONSENT: &[&str] = &[
     "globalstatus",
     "liststatus",
     "marketing",
+    "marketingoptin",
+    "marketingpermission",
+    "emailoptin",
+    "emailmarketingoptin",
     "newsletter",
     "optin",
     "subscribedtoemails",
@@ -200,7 +204,7 @@ pub(super) fn field_by_part(column: &str) -> Option<&'static str> {
     }
 }
 
-fn is_about_mail(column: &str) -> bool {
+pub(super) fn is_about_mail(column: &str) -> bool {
     column.contains("mail") || !OTHER_WAYS.iter().any(|part| column.contains(part))
 }
 

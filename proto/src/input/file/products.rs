@@ -64,9 +64,9 @@ pub struct CatalogProduct {
     pub notes: Vec<InputError>,
 }
 
-/// The rows of a product: its own, and what its variants add.
+/// What the rows of a product say together: its own, and those of its variants. The rows themselves are not kept,
+/// since they take many times the memory of their text.
 struct ProductRows {
-    first: Record,
     /// One for each variant that has a price.
     prices: Vec<String>,
     sale_price: Option<String>,
@@ -74,16 +74,19 @@ struct ProductRows {
 }
 
 impl ProductRows {
-    fn new(first: Record) -> Self {
-        let mut rows = ProductRows { first: first.clone(), prices: Vec::new(), sale_price: None, images: Vec::new() };
-        rows.add(&first);
-        rows
+    fn new(record: &Record) -> Self {
+        let get = |names| record.get(names).map(str::to_owned);
+        ProductRows {
+            prices: Vec::from_iter(get(PRICE)),
+            sale_price: get(SALE_PRICE),
+            images: Vec::from_iter(get(IMAGE)),
+        }
     }
 
-    fn add(&mut self, record: &Record) {
-        self.prices.extend(record.get(PRICE).map(str::to_owned));
-        self.sale_price = self.sale_price.take().or_else(|| record.get(SALE_PRICE).map(str::to_owned));
-        self.images.extend(record.get(IMAGE).map(str::to_owned));
+    fn add(&mut self, variant: ProductRows) {
+        self.prices.extend(variant.prices);
+        self.sale_price = self.sale_price.take().or(variant.sale_price);
+        self.images.extend(variant.images);
     }
 }
 
@@ -104,8 +107,13 @@ impl ImportFile {
     /// The products of a list, with all variants merged. `currency` applies to prices without one.
     pub fn catalog(&self, currency: Option<&str>) -> Vec<Entry<CatalogProduct>> {
         let mut grouped = self.grouped_rows();
-        grouped.sort_by_key(|entry| entry.location);
-        grouped.into_iter().map(|entry| entry.and_then(|rows| product(&rows, currency))).collect()
+        grouped.sort_by_key(|entry| entry.position);
+        let mut records = self.records();
+        let with_own_row = |entry: Entry<ProductRows>| {
+            let own = records.find(|record| record.position == entry.position).expect("the same text was read before");
+            entry.and_then(|rows| product(&own.result?, &rows, currency))
+        };
+        grouped.into_iter().map(with_own_row).collect()
     }
 
     /// Whether prices may have a currency of their own.
@@ -120,7 +128,7 @@ impl ImportFile {
         for entry in self.records() {
             let parent = entry.result.as_ref().ok().and_then(|record| parent_key(record, &indexes));
             if let Some(parent) = parent {
-                variants.push((parent, entry));
+                variants.push((parent, entry.and_then(|record| Ok(ProductRows::new(&record)))));
                 continue;
             }
             all.push(entry.and_then(|record| {
@@ -130,13 +138,13 @@ impl ImportFile {
                         indexes.entry(format!("{prefix}{value}")).or_insert(all.len());
                     }
                 }
-                Ok(ProductRows::new(record))
+                Ok(ProductRows::new(&record))
             }));
         }
-        for (parent, entry) in variants {
+        for (parent, Entry { location, position, result }) in variants {
             let index = indexes.get(&parent).or_else(|| indexes.get(&parent.replacen("sku:", "id:", 1)));
-            match (index.map(|index| &mut all[*index].result), &entry.result) {
-                (Some(Ok(rows)), Ok(record)) => rows.add(record),
+            match (index.map(|index| &mut all[*index].result), result) {
+                (Some(Ok(rows)), Ok(variant)) => rows.add(variant),
                 _ => {
                     let parent = parent.split_once(':').map_or("", |(_, name)| name);
                     let orphan = invalid!(
@@ -144,7 +152,7 @@ impl ImportFile {
                         "it is a variant of `{parent}`, which is not in the file",
                         parent
                     );
-                    all.push(entry.and_then(|_| Err(orphan)));
+                    all.push(Entry { location, position, result: Err(orphan) });
                 }
             }
         }
@@ -166,8 +174,7 @@ fn no_name() -> InputError {
     invalid!("input-product-name", "there is no name")
 }
 
-fn product(rows: &ProductRows, currency: Option<&str>) -> Result<CatalogProduct, InputError> {
-    let record = &rows.first;
+fn product(record: &Record, rows: &ProductRows, currency: Option<&str>) -> Result<CatalogProduct, InputError> {
     if let Some(own) = record.json.as_ref().filter(|json| json["price"].is_object()) {
         return own_export::product(own.clone());
     }

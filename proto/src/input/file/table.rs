@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use csv::{Reader, ReaderBuilder, StringRecord};
 
-use super::{Entry, EntryLocation, InputError, Record, is_known, normalize_column, trim_invisible};
+use super::limits::ensure_narrow;
+use super::{Entry, EntryLocation, InputError, Record, is_known, normalize_column, shortened, trim_invisible};
 use crate::input::normalize_email;
 
 /// Column separators: comma, in many countries semicolon, and tab when copied from a spreadsheet.
@@ -16,9 +17,9 @@ pub const HEADER_SEARCH_ROWS: usize = 20;
 /// The layout of a table.
 pub struct Table {
     separator: u8,
-    /// Names normalized by [`normalize_column`]; empty without a header.
+    /// Names normalized by [`normalize_column`], up to the last column that has one; empty without a header.
     pub header: Arc<[String]>,
-    /// The same as the file has them.
+    /// The headings of all columns, as the file has them.
     pub headings: Vec<String>,
     /// The offset of the first row after the header.
     data_offset: usize,
@@ -26,18 +27,24 @@ pub struct Table {
 
 impl Table {
     /// Detects the header, which is the row with most known names, and the separator.
-    pub fn detect(text: &str, known: &[&[&str]]) -> Self {
+    ///
+    /// Errors: a row has too many columns.
+    pub fn detect(text: &str, known: &[&[&str]]) -> Result<Self, InputError> {
         let (named, text_begin) = declared_separator(text);
         let mut best =
             (0, Table { separator: b',', header: Arc::new([]), headings: Vec::new(), data_offset: text_begin });
         for separator in named.map_or(SEPARATORS.to_vec(), |separator| vec![separator]) {
+            if ensure_narrow(&text[text_begin..], separator).is_err() {
+                continue;
+            }
             let mut reader = reader(&text[text_begin..], separator);
             let (mut row, mut most_cells) = (StringRecord::new(), 0);
             for _ in 0..HEADER_SEARCH_ROWS {
                 if !matches!(reader.read_record(&mut row), Ok(true)) {
                     break;
                 }
-                let header: Arc<[String]> = row.iter().map(normalize_column).collect();
+                let mut header: Vec<String> = row.iter().map(normalize_column).collect();
+                header.truncate(header.iter().rposition(|name| !name.is_empty()).map_or(0, |last| last + 1));
                 let names = header.iter().filter(|name| is_known(name, known)).count();
                 let cells = header.iter().filter(|name| !name.is_empty()).count();
                 // Some names are also values, as `subscribed` and `visible`. Values are recognized by an email address,
@@ -47,15 +54,17 @@ impl Table {
                 most_cells = most_cells.max(cells);
                 if names > best.0 && !has_values {
                     let begin = text_begin + reader.position().byte() as usize;
-                    let headings = row.iter().map(|heading| trim_invisible(heading).to_owned()).collect();
-                    best = (names, Table { separator, header, headings, data_offset: begin });
+                    let headings = row.iter().map(|heading| shortened(heading).to_owned()).collect();
+                    best = (names, Table { separator, header: header.into(), headings, data_offset: begin });
                 }
             }
         }
-        match best {
+        let table = match best {
             (0, table) => Table { separator: named.unwrap_or_else(|| likely_separator(&text[text_begin..])), ..table },
             (_, table) => table,
-        }
+        };
+        ensure_narrow(&text[table.data_offset..], table.separator)?;
+        Ok(table)
     }
 
     pub fn records<'a>(&'a self, text: &'a str) -> impl Iterator<Item = Entry<Record>> + 'a {
@@ -93,7 +102,7 @@ impl Table {
         // Numbers and texts have commas. With other separators it is a note beside the table: Excel leaves out the end of
         // the header if the first 16 rows have none.
         let is_moved = !self.header.is_empty() && self.separator == b',';
-        let mut unnamed = values.iter().skip(self.header.len()).map(trim_invisible);
+        let mut unnamed = values.iter().skip(self.headings.len()).map(trim_invisible);
         match unnamed.find(|value| !value.is_empty()).filter(|_| is_moved) {
             Some(value) => {
                 let text: String = value.chars().take(60).collect();
@@ -183,9 +192,13 @@ mod tests {
 
     const KNOWN: &[&[&str]] = &[&["email"], &["name"]];
 
+    fn detect(text: &str) -> Table {
+        Table::detect(text, KNOWN).expect("it has few columns")
+    }
+
     /// Line, address and name of each row.
     fn read(text: &str) -> Vec<(u64, String, String)> {
-        let table = Table::detect(text, KNOWN);
+        let table = detect(text);
         let row = |entry: Entry<Record>| {
             let EntryLocation::Line(line) = entry.location else { panic!("a table has lines") };
             let record = entry.result.expect("it is text");
@@ -217,8 +230,8 @@ mod tests {
 
     #[test]
     fn a_value_below_unknown_headings_does_not_make_a_header() {
-        assert!(Table::detect("Kimlik,Alan,Fiyat\n7,name,20\n8,Ben,30\n", KNOWN).header.is_empty());
-        assert_eq!(Table::detect("Sales by year\nname,2025,2026\nAda,1,2\n", KNOWN).headings, ["name", "2025", "2026"]);
+        assert!(detect("Kimlik,Alan,Fiyat\n7,name,20\n8,Ben,30\n").header.is_empty());
+        assert_eq!(detect("Sales by year\nname,2025,2026\nAda,1,2\n").headings, ["name", "2025", "2026"]);
     }
 
     #[test]
@@ -230,7 +243,7 @@ mod tests {
     #[test]
     fn a_row_without_its_quotation_marks_is_an_error() {
         let text = "name,email\nAda, Countess,ada@a.b\nBen,ben@a.b,\n\"Cleo,cleo@a.b\nDora,dora@a.b\n";
-        let table = Table::detect(text, KNOWN);
+        let table = detect(text);
         let why = |entry: Entry<Record>| entry.result.err().map(|why| why.to_string()).unwrap_or_default();
         let rows: Vec<String> = table.records(text).map(why).collect();
         assert!(rows.len() == 3 && rows[0].starts_with("`ada@a.b` is beyond the last column"), "{rows:?}");
@@ -251,14 +264,14 @@ mod tests {
         let rows = [(2, "ada@a.b", "12\" record"), (4, "ben@a.b", "Best mug")];
         assert_eq!(read(text), rows.map(|(line, email, name)| (line, email.to_owned(), name.to_owned())));
         let text = "name,email\n\"Cleo,cleo@a.b\n\"Dora,dora@a.b\n";
-        let why = Table::detect(text, KNOWN).records(text).next().and_then(|entry| entry.result.err());
+        let why = detect(text).records(text).next().and_then(|entry| entry.result.err());
         assert!(why.is_some_and(|why| why.to_string().starts_with("a quotation mark is missing")));
     }
 
     #[test]
     fn a_table_without_a_header_has_unnamed_values() {
         let text = "\nada@a.b;Ada\nben@a.b;Ben";
-        let table = Table::detect(text, KNOWN);
+        let table = detect(text);
         let rows: Vec<Record> = table.records(text).map(|entry| entry.result.expect("it is text")).collect();
         assert_eq!(rows[0].unnamed_values().collect::<Vec<_>>(), ["ada@a.b", "Ada"]);
         assert_eq!((rows.len(), rows[1].get(&["email"])), (2, None));

@@ -11,7 +11,7 @@ pub(super) fn is_one_of(value: &str, words: &[&str]) -> bool {
 }
 
 /// Other programs write 0 as `0.0`, and WooCommerce writes -1 as `'-1`.
-fn number(value: &str) -> Option<f64> {
+pub(super) fn number(value: &str) -> Option<f64> {
     value.trim_start_matches('\'').replace(',', ".").parse().ok()
 }
 

@@ -175,7 +175,12 @@ impl Cluster {
         resident_bytes(self.process_id(id)?)
     }
 
-    /// The same for all running nodes, in MiB.
+    /// The most that it has had since it started.
+    pub fn peak_resident_bytes(&self, id: usize) -> Result<u64> {
+        status_bytes(self.process_id(id)?, "VmHWM:")
+    }
+
+    /// The resident memory of all running nodes, in MiB.
     pub fn resident_mib(&self) -> Result<Vec<u64>> {
         self.running().into_iter().map(|id| Ok(self.resident_bytes(id)? >> 20)).collect()
     }
@@ -217,9 +222,13 @@ impl Cluster {
 
 /// `VmRSS` of a process.
 fn resident_bytes(process: u32) -> Result<u64> {
+    status_bytes(process, "VmRSS:")
+}
+
+fn status_bytes(process: u32, label: &str) -> Result<u64> {
     let path = format!("/proc/{process}/status");
     let status = std::fs::read_to_string(&path).with_context(|| format!("reading {path}"))?;
-    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
+    let line = status.lines().find_map(|line| line.strip_prefix(label));
     let kib = line.and_then(|line| line.trim().strip_suffix(" kB")).with_context(|| format!("{path}: {line:?}"))?;
     Ok(kib.trim().parse::<u64>()? * 1024)
 }

@@ -13,7 +13,7 @@ use livedrop_domain::messaging::{
     self, AnswerInvitation, INVITATIONS_MAX, Invitation, InvitationStatus, Invite, Kind, NewFollower, NewInvitation,
 };
 use livedrop_domain::{AccountId, FatalError, Feature, InvitationId, Rejection, View, follows};
-use livedrop_proto::input::file::{EntryLocation, PEOPLE_COLUMNS};
+use livedrop_proto::input::file::{EntryLocation, ListKind, PEOPLE_COLUMNS};
 use livedrop_proto::input::{self, InputError};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
@@ -162,6 +162,7 @@ fn read_people(headers: &HeaderMap, context: &Context) -> Result<(api::PeopleInv
     };
     if is_csv(headers) {
         let file = body::parse_table(headers, &context.body, PEOPLE_COLUMNS)?;
+        file.ensure_clear_consent(ListKind::People).map_err(|why| Problem::field("", input_detail(&why)))?;
         file.people().for_each(|row| add(row.location, row.result));
         summary.encoding = file.guessed_encoding().map(str::to_owned);
         return Ok((summary, addresses));

@@ -27,7 +27,7 @@ impl Declaration {
                 Requirement::Header(header) => docs.extracted_headers.push(*header),
             }
         }
-        Declaration { policy: Policy::default(), feature: None, docs }
+        Declaration { policy: Policy { needs_token: docs.needs_token, ..Policy::default() }, feature: None, docs }
     }
 
     /// Rejects requests until the cluster has activated the feature. The problems of extractors take precedence.

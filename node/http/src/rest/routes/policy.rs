@@ -13,6 +13,8 @@ pub struct Policy {
     /// The scope that an API key needs. With `None`, no key may authenticate here.
     pub scope: Option<Right>,
     pub body_limit: BodyLimit,
+    /// Whether the handler authenticates the caller by a bearer token.
+    pub needs_token: bool,
     pub allows_any_origin: bool,
     pub wait: Wait,
     pub is_event_stream: bool,
@@ -32,7 +34,7 @@ pub enum BodyLimit {
     Table,
     /// A creator's followers, as exported by a mail tool with a dozen columns for each.
     Followers,
-    /// Pictures, and the other fields of a form. Fewer of these bodies are read at once than of other large ones.
+    /// Pictures, and the other fields of a form.
     Pictures,
 }
 

@@ -126,6 +126,8 @@ pub fn serve(
         if tokio::time::timeout(timeouts.drain, drained).await.is_err() {
             tracing::warn!(open = connections.len(), "closed connections with unfinished requests");
         }
+        connections.shutdown().await;
+        http_service.large_bodies.wait_until_idle().await;
     })
 }
 

@@ -23,7 +23,9 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 use tower::Service;
 
 use super::head::{has_valid_host, normalize_path};
+use super::large_bodies::{LargeBodies, Reservation, small_bytes};
 use super::timeouts::{Connection, ConnectionTimer};
+use super::uploader::Uploader;
 use crate::auth::TokenHash;
 use crate::rest::context::{Context, RequestId, TRACEPARENT, Traceparent};
 use crate::rest::handlers::{drops, events, orders};
@@ -67,10 +69,6 @@ impl Default for RequestLimits {
 /// Hyper's limit for header fields without an allocation per request.
 const HEADERS_MAX: usize = 100;
 
-/// Bodies above the usual limit that are read at once. Anyone can send them, so they must not fill the memory.
-pub(in crate::rest) const LARGE_BODIES: usize = 64;
-/// The same for bodies with pictures. As many again may wait to be converted.
-pub(in crate::rest) const PICTURE_BODIES: usize = 4;
 /// Requests that open or renew a session at once. When thousands come back for an opening, the others wait in line, and
 /// purchases need not wait behind all of them.
 pub(in crate::rest) const SESSIONS_AT_ONCE: usize = 32;
@@ -82,6 +80,14 @@ const DISCARDED_MAX: usize = 64 << 20;
 
 /// More requests in flight than this are load. Pages that browsers fetch ahead of a click are refused then.
 pub(in crate::rest) const PREFETCH_IN_FLIGHT: usize = 32;
+
+/// The body of a request.
+#[derive(Default)]
+struct ReadBody {
+    bytes: Bytes,
+    /// Of a large one.
+    reservation: Option<Reservation>,
+}
 
 /// What handles a request.
 enum Dispatch<'a> {
@@ -104,8 +110,7 @@ pub struct HttpService {
     /// The routes that are served without the router.
     purchase_route: Route,
     drop_route: Route,
-    large_bodies: Semaphore,
-    picture_bodies: Semaphore,
+    pub(super) large_bodies: LargeBodies,
     pub(in crate::rest) session_slots: Semaphore,
     /// How many requests wait for one of these slots.
     waiting_for_session: AtomicUsize,
@@ -132,8 +137,7 @@ impl HttpService {
             metrics,
             limits,
             rate_limiter,
-            large_bodies: Semaphore::new(LARGE_BODIES),
-            picture_bodies: Semaphore::new(PICTURE_BODIES),
+            large_bodies: LargeBodies::new(),
             session_slots: Semaphore::new(SESSIONS_AT_ONCE),
             waiting_for_session: AtomicUsize::new(0),
         }
@@ -172,7 +176,7 @@ impl HttpService {
             read.or_else(|problem| {
                 let unread = self.unread_form(&parts, policy.body_limit, &problem).ok_or(problem)?;
                 parts.extensions.insert(unread);
-                Ok(Bytes::new())
+                Ok(ReadBody::default())
             })
         });
         let admitted = match admitted {
@@ -180,7 +184,7 @@ impl HttpService {
             Err(problem) => Err(problem),
         };
         let mut response = match admitted {
-            Ok((body, _slot)) => {
+            Ok((ReadBody { bytes: body, reservation }, _slot)) => {
                 let context = Context { request_id: request_id.clone(), body, client, caller, arrived_at };
                 match dispatch {
                     Dispatch::Purchase => orders::purchase(&self.state, &parts.headers, &context).await.into_response(),
@@ -192,7 +196,12 @@ impl HttpService {
                     }
                     Dispatch::Router => match self.pages.cached_response(&parts) {
                         Some(page) => page,
-                        None => self.route(parts, context, timer).await,
+                        None => match reservation {
+                            None => self.route(parts, context, timer).await,
+                            Some(reservation) => {
+                                Box::pin(self.route_large(parts, context, timer, reservation, policy.body_limit)).await
+                            }
+                        },
                     },
                 }
             }
@@ -232,13 +241,23 @@ impl HttpService {
             request.extensions_mut().insert(context);
             return Box::pin(self.pages.serve_shortcut(shortcut, request)).await;
         }
-        let unpacks = livedrop_pages::accepts_gzip(&parts.headers);
-        parts.extensions.insert(context);
-        let Ok(mut response) = self.router.clone().call(Request::from_parts(parts, Body::empty())).await;
-        match compression::should_compress(&mut response) && unpacks {
-            true => Box::pin(compression::compress(response)).await,
-            false => response,
-        }
+        call_router(self.router.clone(), parts, context).await
+    }
+
+    /// Passes a request with a large body to the router, when there is memory for its handler.
+    async fn route_large(
+        &self,
+        mut parts: Parts,
+        context: Context,
+        timer: &Arc<ConnectionTimer>,
+        reservation: Reservation,
+        limit: BodyLimit,
+    ) -> Response {
+        parts.extensions.insert(Connection(timer.clone()));
+        let body_bytes = context.body.len();
+        let handler = Box::pin(call_router(self.router.clone(), parts, context));
+        let handled = self.large_bodies.handle(reservation, limit, body_bytes, handler).await;
+        handled.unwrap_or_else(|overloaded| Problem::from(overloaded).into_response())
     }
 
     /// Finds the route of a request. The two most frequent requests need no lookup.
@@ -260,7 +279,7 @@ impl HttpService {
         timer: &ConnectionTimer,
         incoming: IncomingRequest,
         rate_limit: &mut Option<RateLimitStatus>,
-    ) -> Result<Result<Bytes, Problem>, Problem>
+    ) -> Result<Result<ReadBody, Problem>, Problem>
     where
         B: body::HttpBody<Data = Bytes> + Unpin,
     {
@@ -300,10 +319,13 @@ impl HttpService {
             return Ok(Err(policy.body_limit.exceeded(limits.body_bytes)));
         }
         if body.is_end_stream() {
-            return Ok(Ok(Bytes::new()));
+            return Ok(Ok(ReadBody::default()));
         }
-        let read = self.read_body(&mut body, policy.body_limit, timer).await;
-        if is_read_on && read.is_err() {
+        let read = match declared.is_some_and(|bytes| bytes > body_bytes) {
+            true => Err(policy.body_limit.exceeded(limits.body_bytes)),
+            false => self.read_body(&mut body, parts, policy, timer).await,
+        };
+        if read.is_err() && (is_read_on || policy.body_limit != BodyLimit::Configured) {
             discard(&mut body, timer).await;
         }
         Ok(read)
@@ -320,13 +342,20 @@ impl HttpService {
         Ok(slot.map_err(|_| crate::auth::Overloaded)?.ok())
     }
 
-    async fn read_body<B>(&self, body: &mut B, body_limit: BodyLimit, timer: &ConnectionTimer) -> Result<Bytes, Problem>
+    async fn read_body<B>(
+        &self,
+        body: &mut B,
+        parts: &Parts,
+        policy: Policy,
+        timer: &ConnectionTimer,
+    ) -> Result<ReadBody, Problem>
     where
         B: body::HttpBody<Data = Bytes> + Unpin,
     {
+        let body_limit = policy.body_limit;
         let limit = body_limit.bytes(self.limits.body_bytes);
         timer.body_begins();
-        let (mut first, mut more, mut permit) = (Bytes::new(), BytesMut::new(), None);
+        let (mut first, mut more, mut reservation) = (Bytes::new(), BytesMut::new(), None);
         while let Some(frame) = timer.with_body_timeout(body.frame()).await.map_err(|_| body_timeout())? {
             let broken = |_| Problem::new(&error_codes::BAD_REQUEST, text("detail-body-incomplete"));
             let Ok(data) = frame.map_err(broken)?.into_data() else { continue };
@@ -334,12 +363,13 @@ impl HttpService {
             if bytes > limit {
                 return Err(body_limit.exceeded(self.limits.body_bytes));
             }
-            if bytes > self.limits.body_bytes && permit.is_none() {
-                let slots = if body_limit == BodyLimit::Pictures { &self.picture_bodies } else { &self.large_bodies };
-                permit = Some(slots.try_acquire().map_err(|_full| crate::auth::Overloaded)?);
+            if bytes > small_bytes(body_limit, self.limits.body_bytes) && reservation.is_none() {
+                let whole =
+                    body.size_hint().upper().map_or(limit, |rest| limit.min(bytes.saturating_add(rest as usize)));
+                let uploader = Box::pin(Uploader::of(&self.state, parts, policy)).await?;
+                reservation = Some(self.large_bodies.reserve(uploader, whole)?);
                 // A buffer that grows step by step takes up to twice the memory.
-                let rest = body.size_hint().upper().map_or(limit, |rest| limit.min(rest as usize));
-                more.reserve(bytes + rest);
+                more.reserve(whole - more.len());
             }
             // Another MiB has arrived.
             if bytes >> 20 > (bytes - data.len()) >> 20 {
@@ -355,7 +385,7 @@ impl HttpService {
             }
         }
         timer.body_ends();
-        Ok(if more.is_empty() { first } else { more.freeze() })
+        Ok(ReadBody { bytes: if more.is_empty() { first } else { more.freeze() }, reservation })
     }
 
     /// What a page says of a form whose body was refused. `None` for all other requests, which are answered with the
@@ -363,7 +393,10 @@ impl HttpService {
     fn unread_form(&self, parts: &Parts, body_limit: BodyLimit, problem: &Problem) -> Option<UnreadForm> {
         let status = StatusCode::from_u16(problem.code().status).ok().filter(|_| is_form(parts))?;
         let why = match status {
-            StatusCode::BAD_REQUEST | StatusCode::REQUEST_TIMEOUT => problem.detail().clone(),
+            StatusCode::BAD_REQUEST
+            | StatusCode::UNAUTHORIZED
+            | StatusCode::FORBIDDEN
+            | StatusCode::REQUEST_TIMEOUT => problem.detail().clone(),
             StatusCode::PAYLOAD_TOO_LARGE => {
                 let most = body_limit.bytes(self.limits.body_bytes);
                 let size = if most < 1 << 20 { format!("{} KiB", most >> 10) } else { format!("{} MiB", most >> 20) };
@@ -475,6 +508,16 @@ fn is_form(parts: &Parts) -> bool {
     parts.method == Method::POST
         && !parts.uri.path().starts_with("/v1/")
         && accepted().is_some_and(|accepted| accepted.contains("text/html"))
+}
+
+async fn call_router(mut router: Router, mut parts: Parts, context: Context) -> Response {
+    let unpacks = livedrop_pages::accepts_gzip(&parts.headers);
+    parts.extensions.insert(context);
+    let Ok(mut response) = router.call(Request::from_parts(parts, Body::empty())).await;
+    match compression::should_compress(&mut response) && unpacks {
+        true => Box::pin(compression::compress(response)).await,
+        false => response,
+    }
 }
 
 /// Reads the rest of a refused upload or form.

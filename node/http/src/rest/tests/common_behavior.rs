@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use axum::body::Body;
 use bytes::Bytes;
-use futures_util::future::{FutureExt, select_all};
-use futures_util::stream::{self, StreamExt};
+use futures_util::future::FutureExt;
+use futures_util::stream;
 use serde_json::json;
 
 use super::super::Backend;
-use super::super::server::{LARGE_BODIES, PREFETCH_IN_FLIGHT, RequestLimits, SESSIONS_AT_ONCE};
+use super::super::server::{PREFETCH_IN_FLIGHT, RequestLimits, SESSIONS_AT_ONCE};
 use super::Node;
 use super::sign_in_queue::take_permit;
 use livedrop_consensus::propose::ProposeError;
@@ -60,13 +60,16 @@ async fn unknown_paths_and_methods_are_problems() {
 }
 
 #[tokio::test]
-async fn only_some_large_bodies_are_read_at_once() {
+async fn a_large_body_is_read_only_from_creators_and_operators() {
     let node = Node::new();
-    let begin = Bytes::from(vec![b'x'; 70_000]);
-    let stalled = || Body::from_stream(stream::iter([Ok::<_, Infallible>(begin.clone())]).chain(stream::pending()));
-    let import = || node.call("POST", "/v1/drops/drp_1/shipments").body(stalled()).send().boxed_local();
-    let (refused, ..) = select_all((0..=LARGE_BODIES).map(|_| import())).await;
-    refused.expect_problem(503, "overloaded");
+    let (buyer, creator) = (node.account("bo", "buyer").await, node.account("cora", "creator").await);
+    // Only if it is read does its end show that it is too large.
+    let parts = || [100_000, 2 << 20].map(|bytes| Ok::<_, Infallible>(Bytes::from(vec![b' '; bytes])));
+    let import = || node.call("POST", "/v1/drops/drp_1/shipments").body(Body::from_stream(stream::iter(parts())));
+    import().send().await.expect_problem(401, "unauthenticated");
+    import().token("guess").send().await.expect_problem(401, "unauthenticated");
+    import().token(&buyer).send().await.expect_problem(403, "forbidden");
+    import().token(&creator).send().await.expect_problem(413, "body_too_large");
 }
 
 #[tokio::test]

@@ -91,6 +91,8 @@ async fn who_declines_is_asked_by_no_other_creator() {
     let (ada, oz) = (node.account("ada", "creator").await, node.account("oz", "creator").await);
     node.verify_email("ada").await;
     node.verify_email("oz").await;
+    let unclear = invite(&node, &ada, json!("Email,Updates\neve@example.com,yes\nbob@example.com,no\n")).await;
+    assert!(unclear.expect(422).text.contains("`Updates`"));
     let table = "Email,Accepts Email Marketing\neve@example.com,yes\nbob@example.com,no\nnonsense,yes\n";
     let result = invite(&node, &ada, json!(table)).await.expect(200).json();
     assert_eq!((&result["invited"], &result["skipped"]), (&json!(1), &json!(1)), "{result}");

@@ -235,6 +235,32 @@ async fn a_form_that_is_too_large_or_cut_off_gets_a_page_and_a_script_a_problem(
 }
 
 #[tokio::test]
+async fn a_large_form_is_read_only_from_a_creator_whose_access_token_may_have_expired() {
+    let node = Node::new();
+    node.account("nora", "creator").await;
+    node.account("ada", "buyer").await;
+    let (nora, ada) = (node.sign_in_by_form("nora").await, node.sign_in_by_form("ada").await);
+    let call = |method, cookie: &str| {
+        let call = node.call(method, "/studio/products/import").header("host", "localhost");
+        call.header("accept", "text/html").header("cookie", cookie)
+    };
+    let page = call("GET", &nora).send().await.expect(200).text;
+    let rows = "Mug,1%0A".repeat(10_000);
+    let form =
+        format!("form_token={}&step=preview&currency=EUR&table=name,price%0A{rows}", hidden(&page, "form_token"));
+    let stranger = call("POST", "").body(form.clone()).send().await.expect(403).text;
+    assert!(stranger.contains("then reload this page"), "{stranger}");
+    call("POST", &ada).body(form.clone()).send().await.expect(403);
+
+    let (before, refresh) = (nora.split("livedrop_session=").next().unwrap(), nora.rsplit('~').next().unwrap());
+    let expired = format!("{before}livedrop_session=0~expired~{refresh}");
+    let preview = call("POST", &expired).body(form.clone()).send().await.expect(200).text;
+    assert!(preview.contains("Ready to import: 10,000"));
+    let many = call("POST", &nora).body(form + &"&a".repeat(5_000)).send().await.expect(400).text;
+    assert!(many.contains("too many fields"), "{many}");
+}
+
+#[tokio::test]
 async fn a_form_brings_its_photos_along() {
     let node = Node::new();
     node.backend.activate_version(3);

@@ -14,7 +14,6 @@ use livedrop_domain::{AccountId, PictureId};
 use livedrop_proto::rest::pictures::{UPLOAD_MAX, WIDTHS};
 use serde_json::{Value, json};
 
-use super::super::server::PICTURE_BODIES;
 use super::{Node, TestResponse};
 
 /// A PNG file.
@@ -163,12 +162,16 @@ async fn only_some_pictures_arrive_at_once() {
     let creator = node.account("ada", "creator").await;
     let begin = Bytes::from(vec![b'x'; 70_000]);
     let stalled = || Body::from_stream(stream::iter([Ok::<_, Infallible>(begin.clone())]).chain(stream::pending()));
-    let mut arriving: Vec<_> = (0..PICTURE_BODIES).map(|_| Box::pin(node.upload(&creator, stalled()))).collect();
+    // Without a length each counts as the largest, of which an account may send two.
+    let mut arriving: Vec<_> = (0..2).map(|_| Box::pin(node.upload(&creator, stalled()))).collect();
     for upload in &mut arriving {
         assert!(upload.as_mut().now_or_never().is_none());
     }
-    node.upload(&creator, begin.clone()).await.expect_problem(503, "overloaded");
+    let large = Bytes::from(vec![b'x'; 4 << 20]);
+    node.upload(&creator, large.clone()).await.expect_problem(503, "overloaded");
+    let other = node.account("ben", "creator").await;
+    node.upload(&other, large.clone()).await.expect_problem(422, "invalid_request");
     node.upload(&creator, photo(20, 10)).await.expect(201);
     drop(arriving);
-    node.upload(&creator, begin.clone()).await.expect_problem(422, "invalid_request");
+    node.upload(&creator, large).await.expect_problem(422, "invalid_request");
 }

@@ -77,11 +77,15 @@ pub async fn show_import(context: RequestContext, Query(scope): Query<Scope>) ->
 }
 
 /// The table can have orders of any drop. Importing it again records nothing twice.
-pub async fn import(context: RequestContext, Query(scope): Query<Scope>, form: UploadForm) -> Result<Page, PageError> {
+pub async fn import(
+    context: RequestContext,
+    Query(scope): Query<Scope>,
+    upload: UploadForm,
+) -> Result<Page, PageError> {
     context.require_creator()?;
-    let form = ListForm::new(&form);
-    let mut page = ImportPage { table: form.table.clone(), ..ImportPage::new(&context, scope) };
-    let file = match form.read(ListKind::Shipments) {
+    let form = ListForm::new(&upload);
+    let mut page = ImportPage { table: upload.table, ..ImportPage::new(&context, scope) };
+    let file = match form.read(&page.table, ListKind::Shipments) {
         Ok(file) => file,
         Err(why) => return page.refuse(why),
     };
