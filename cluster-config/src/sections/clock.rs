@@ -1,7 +1,5 @@
 //! How a node treats clocks that differ or jump.
 
-use serde::Serialize;
-
 use crate::parser::section;
 use crate::value::milliseconds;
 

@@ -228,7 +228,7 @@ mod tests {
     async fn after_a_jump_of_the_clock_addresses_and_keys_stay_for_days_of_running_time() {
         let (backend, keys) = (FakeBackend::at(Timestamp(1_795_000_000_000)), AddressKeys::in_memory());
         sell(&backend, &keys).await;
-        backend.activate_version(Feature::ClockJumps.version());
+        backend.activate_version(5);
         let tick_after = |ms: u64| {
             backend.advance(ms);
             let clock = scheduler::LeaderClock { now: backend.now(), deletion_delay_ms: 3 * DAY_MS };

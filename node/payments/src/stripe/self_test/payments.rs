@@ -72,7 +72,8 @@ impl Till<'_> {
     }
 
     async fn create_and_confirm(&self, charge: &Charge) -> Result<Intent> {
-        let created = self.stripe.create(&key(charge, "create"), charge).await.context("creating a payment")?;
+        let created =
+            self.stripe.create_intent(&key(charge, "create"), charge, None).await.context("creating a payment")?;
         self.stripe.confirm(&key(charge, "confirm"), &created.id, charge).await.context("confirming a payment")
     }
 
@@ -103,7 +104,8 @@ impl Till<'_> {
 
     /// What a new leader does.
     async fn repetition(&self, Paid { charge, intent }: &Paid) -> Result<((), String)> {
-        let again = self.stripe.create(&key(charge, "create"), charge).await.context("repeating the creation")?;
+        let again =
+            self.stripe.create_intent(&key(charge, "create"), charge, None).await.context("repeating the creation")?;
         ensure!(again.id == intent.id, "the same idempotency key has created a second payment, {}", again.id);
         for call in ["confirm", "confirm-again"] {
             let again = self.stripe.confirm(&key(charge, call), &intent.id, charge).await;
