@@ -1,26 +1,30 @@
 """The part of Stripe's API that `use-connect` needs. It charges every card."""
+
 import http.server
 import json
 import threading
 import time
 import urllib.parse
 import uuid
+from typing import Any
 
-objects = {}
+objects: dict[str, dict[str, Any]] = {}
 # By account id: the status of its card payments, if they are not active.
-statuses = {}
+statuses: dict[str, str] = {}
 
 
-def create(prefix, **fields):
+def create(prefix: str, **fields: object) -> dict[str, Any]:
     name = f"{prefix}_{uuid.uuid4().hex[:16]}"
     objects[name] = {"id": name, "created": int(time.time()), **fields}
     return objects[name]
 
 
-def respond(method, path, form):
+def respond(method: str, path: str, form: dict[str, str]) -> dict[str, Any] | None:
     """The object to respond with, or None for an unknown route."""
-    metadata = {name.removeprefix("metadata[")[:-1]: value for name, value in form.items() if name.startswith("metadata[")}
-    match method, *path.split("/")[2:]:
+    metadata = {
+        name.removeprefix("metadata[")[:-1]: value for name, value in form.items() if name.startswith("metadata[")
+    }
+    match [method, *path.split("/")[2:]]:
         case "POST", "core", "accounts":
             return create("acct")
         case "POST", "core", "account_links":
@@ -46,10 +50,11 @@ def respond(method, path, form):
             return {"data": refunds, "has_more": False}
         case "GET", "events":
             return {"data": [], "has_more": False}
+    return None
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
-    def do_GET(self):
+    def do_GET(self) -> None:
         path, _, query = self.path.partition("?")
         form = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode() or query
         found = respond(self.command, path, dict(urllib.parse.parse_qsl(form)))
@@ -63,10 +68,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     do_POST = do_GET
 
-    def log_message(self, *_):
+    def log_message(self, format: str, *args: object) -> None:
         pass
 
 
-def start(port):
+def start(port: int) -> None:
     server = http.server.ThreadingHTTPServer(("127.0.0.1", port), Handler)
     threading.Thread(target=server.serve_forever, daemon=True).start()
