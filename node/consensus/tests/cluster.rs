@@ -214,7 +214,7 @@ pub struct Node {
     pub fatal: Arc<Mutex<Vec<String>>>,
     stop: CancellationToken,
     served: tokio::task::JoinHandle<Result<(), tonic::transport::Error>>,
-    directory: TempDir,
+    pub directory: TempDir,
 }
 
 impl Node {

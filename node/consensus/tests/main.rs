@@ -16,5 +16,6 @@ mod peer_auth;
 mod pictures;
 mod proxy;
 mod read;
+mod state_ahead;
 mod unreachable_follower;
 mod write_path;

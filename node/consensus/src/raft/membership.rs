@@ -110,6 +110,8 @@ impl Consensus {
             }
             if self.is_joint_and_committed() {
                 tracing::info!("completing an unfinished membership change");
+                // Safety depends on completing a joint change in the direction in which it began: its first leader may
+                // have appended the final membership already, and a majority of that one need not meet one of the old.
                 let nothing = ChangeMembers::AddVoterIds(BTreeSet::new());
                 match self.write_members(nothing, based_on, deadline).await {
                     // The initiator has completed it meanwhile.

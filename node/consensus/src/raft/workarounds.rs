@@ -1,7 +1,11 @@
-//! Corrections of messages for two bugs of the pinned openraft. Version 0.10.2 fixes both.
+//! Corrections for three bugs of the pinned openraft. Version 0.10.2 fixes them.
+
+use std::io;
 
 use livedrop_store::types::TypeConfig;
+use livedrop_store::{LogStore, StateMachine};
 use openraft::raft::{AppendEntriesRequest, VoteResponse};
+use openraft::storage::{RaftLogStorage, RaftSnapshotBuilder, RaftStateMachine};
 
 /// Removes a commit position that the sender did not reach as the leader.
 ///
@@ -23,6 +27,18 @@ pub(super) fn drop_foreign_commit(mut request: AppendEntriesRequest<TypeConfig>)
 pub(super) fn uncommit_pre_vote(mut response: VoteResponse<TypeConfig>) -> VoteResponse<TypeConfig> {
     response.vote.committed = false;
     response
+}
+
+/// Takes a snapshot of a state that is ahead of the log, before openraft starts.
+///
+/// A leader applies what its followers have synced, so a power cut can leave such a state. openraft then purges the log up
+/// to it, but keeps an older snapshot. A follower that needs the entries in between could never catch up.
+pub(super) async fn cover_state_ahead_of_log(log: &mut LogStore, machine: &mut StateMachine) -> io::Result<()> {
+    let (applied, _) = machine.applied_state().await?;
+    if applied > log.get_log_state().await?.last_log_id {
+        machine.get_snapshot_builder().await.build_snapshot().await?;
+    }
+    Ok(())
 }
 
 #[cfg(test)]
