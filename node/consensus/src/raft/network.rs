@@ -45,6 +45,9 @@ pub(super) type AppendResult = Result<StreamAppendResult<TypeConfig>, RpcError>;
 /// whose disk stalls briefly keeps its stream; a dead peer loses it well within a second.
 const STREAM_TIMEOUT_FACTOR: u32 = 3;
 
+/// A member is logged as silent after this many heartbeats without a response.
+const SILENT_HEARTBEATS: u32 = 5;
+
 /// Creates the clients that openraft asks for.
 pub(super) struct Network {
     peers: Arc<Peers>,
@@ -69,6 +72,7 @@ impl RaftNetworkFactory<TypeConfig> for Network {
             peers: self.peers.clone(),
             heartbeats_only: false,
             heartbeats: None,
+            missed_heartbeats: 0,
             acknowledged: Acknowledged::default(),
         }
     }
@@ -88,6 +92,7 @@ pub(super) struct PeerNetwork {
     heartbeats_only: bool,
     /// The open heartbeat stream.
     heartbeats: Option<HeartbeatStream>,
+    missed_heartbeats: u32,
     acknowledged: Acknowledged,
 }
 
@@ -102,12 +107,20 @@ impl PeerNetwork {
 
     /// Sends one heartbeat; openraft applies the timeout.
     async fn send_heartbeat(&mut self, request: AppendEntriesRequest<TypeConfig>) -> AppendResult {
+        if self.missed_heartbeats == SILENT_HEARTBEATS {
+            tracing::warn!(node = self.target, "a member does not respond");
+        }
+        // Counted first, because a timeout drops this future.
+        self.missed_heartbeats = self.missed_heartbeats.saturating_add(1);
         let mut heartbeats = match self.heartbeats.take() {
             Some(open) => open,
             None => self.check_status(HeartbeatStream::open(self.link()?.raft()).await)?,
         };
         let response = self.check_status(heartbeats.send(convert::append_to_pb(request)).await)?;
         let response = convert::appended_from_pb(response).map_err(network_error)?;
+        if std::mem::take(&mut self.missed_heartbeats) > SILENT_HEARTBEATS {
+            tracing::info!(node = self.target, "a member responds again");
+        }
         // After a conflict or a higher vote the peer ends the stream.
         self.heartbeats = response.is_ok().then_some(heartbeats);
         match response {

@@ -8,6 +8,7 @@ use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{EnvFilter, Layer, fmt};
 
 use super::log_layer::RequestLogLayer;
+use super::repeats::RepeatFilter;
 
 /// Parses the log filter. Errors: it is invalid.
 pub fn parse_filter(log: &Log) -> Result<EnvFilter, ConfigErrors> {
@@ -42,7 +43,8 @@ pub(super) fn start(log: &Log, request_log: RequestLogLayer) -> Result<(), Confi
         }
         LogFormat::Json => written.json().flatten_event(true).with_current_span(true).with_span_list(false).boxed(),
     };
-    tracing_subscriber::registry().with(parse_filter(log)?).with(written).with(request_log).init();
+    let filtered = tracing_subscriber::registry().with(parse_filter(log)?).with(RepeatFilter::default());
+    filtered.with(written).with(request_log).init();
     Ok(())
 }
 

@@ -14,6 +14,7 @@ mod log;
 mod log_layer;
 pub mod otlp;
 mod recent;
+mod repeats;
 mod span;
 pub mod statsd;
 
