@@ -52,13 +52,11 @@ pub async fn edit(
     // Forms send the name although it has not changed.
     let name_keys = match display_name.as_ref().filter(|_| caller.0.role == accounts::Role::Creator) {
         Some(name) if super::accounts::load_account(&state, account_id).await?.display_name != *name => {
+            takedown::ensure_may_leave(&state, account_id).await?;
             super::sellers::required_name_keys(&state, &context, name).await?
         }
         _ => None,
     };
-    if name_keys.is_some() {
-        takedown::ensure_may_leave(&state, account_id).await?;
-    }
     let edit = Edit { account_id, display_name, language };
     let (account, index) = match name_keys {
         Some(name_keys) => {
