@@ -44,7 +44,8 @@ fn counted(code: &str, lines: &mut Lines) {
         let (before, after) = code.split_at(at);
         let (name, after) = after[1..].split_once('"').unwrap_or_default();
         let is_name = name.len() > "livedrop_".len() && name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'_'));
-        if !is_name {
+        // Log filters name these crates.
+        if !is_name || ["livedrop_payments", "livedrop_workers"].contains(&name) {
             continue;
         }
         lines.insert(name.to_owned());

@@ -138,6 +138,7 @@ async fn a_refund_that_the_card_cannot_receive_is_explained_and_recorded_when_it
     submit(&mut mira, &page, ACTION, &[]).await;
     shop.finish_payments().await;
     let order_id = shop.with_ids("ord_1").parse().unwrap();
+    let _worker = shop.run_mail_worker().await;
     let result = RefundOutcome::Failed { code: "expired_or_canceled_card".to_owned() };
     shop.backend().execute(ReportRefund { order_id, number: 1, attempt: 1, result });
     shop.expect_mail(&["A refund failed", "53.90"]).await;

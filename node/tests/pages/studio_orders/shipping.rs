@@ -184,7 +184,7 @@ async fn an_order_with_test_money_is_kept_apart_once_the_shop_is_live() {
         }
         found
     };
-    let parcels = async || shop.get("mira", "/v1/drops/drp_mug/parcels").await["items"].as_array().unwrap().len();
+    let parcels = async || shop.get("mira", "/v1/drops/drp_mug/shipments").await["items"].as_array().unwrap().len();
     assert_eq!((lists_it().await, parcels().await), (vec![(true, false); 3], 1));
 
     shop.backend().execute(Register { node_id: 9, incarnation: [9; 16], secret: None });

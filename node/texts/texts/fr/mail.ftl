@@ -144,6 +144,6 @@ push-until = jusqu'au { $time } · { $price }
 push-sold-out = Épuisé : { $product }
 push-sold-out-text = Vous pouvez rejoindre la liste d'attente.
 
-detail-no-bounce-secret = Cette boutique n'accepte pas les webhooks de son relais : mail.bounce_secret_file n'est pas défini.
+detail-no-bounce-secret = Cette boutique n'accepte pas les webhooks de son relais : mail.bounce_secret_file n'est pas défini.
 detail-bad-bounce-secret = Envoyez le mot de passe de mail.bounce_secret_file par authentification HTTP Basic.
 detail-bounce-format = Le corps n'est pas un webhook de Postmark, SendGrid ou Amazon SES.

@@ -249,7 +249,7 @@ mod tests {
         ] {
             machine.now.0 += 1;
             report(&mut machine, 1, mode, Named);
-            machine.place(order, order, 1).expect("there are five");
+            machine.place(order, 1, 1).expect("there are five");
             machine.run(pay(&machine, order, gateway)).expect("it is the shop's gateway");
             assert_eq!(rehearsals(&machine), expected);
         }

@@ -177,8 +177,11 @@ mod tests {
         let mut machine = Machine { now: Timestamp(START), ..Machine::default() };
         let activate = members::Command::ActivateVersion(members::ActivateVersion { version });
         machine.run_unchecked(activate).expect("the version is supported");
-        let register = members::Register { node_id: 1, incarnation: [1; 16], secret: None };
-        machine.run_unchecked(members::Command::Register(register)).expect("the id is free");
+        // The newest record is never trimmed.
+        for node_id in [1, 2] {
+            let register = members::Register { node_id, incarnation: [node_id as u8; 16], secret: None };
+            machine.run_unchecked(members::Command::Register(register)).expect("the id is free");
+        }
         let mut tick_after = |ms: u64| {
             machine.now.0 += ms;
             let tick = Tick::new(100).with_audit_retention(30 * DAY_MS).with_clock(clock(machine.now.0));

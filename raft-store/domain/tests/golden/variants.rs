@@ -77,7 +77,6 @@ variants! { commands of Command:
     Command::Payments(payments::Command::ReportRefund(_)) => "payments::ReportRefund",
     Command::Payments(payments::Command::ReportDispute(_)) => "payments::ReportDispute",
     Command::Payments(payments::Command::ReportExternalRefunds(_)) => "payments::ReportExternalRefunds",
-    Command::Payments(payments::Command::RecordOutsideRefund(_)) => "payments::RecordOutsideRefund",
     Command::Payments(payments::Command::ReportGateway(_)) => "payments::ReportGateway",
     Command::Sandbox(sandbox::Command::Create(_)) => "sandbox::Create",
     Command::Sandbox(sandbox::Command::Confirm(_)) => "sandbox::Confirm",
@@ -155,6 +154,7 @@ variants! { commands of Command:
     Command::Shipping(shipping::Command::UndoShipment(_)) => "shipping::UndoShipment",
     Command::Shipping(shipping::Command::CorrectAddress(_)) => "shipping::CorrectAddress",
     Command::Payments(payments::Command::ItemizedRefund(_)) => "payments::ItemizedRefund",
+    Command::Payments(payments::Command::RecordOutsideRefund(_)) => "payments::RecordOutsideRefund",
     Command::Backups(livedrop_domain::backups::Command::Record(_)) => "backups::Record",
 }
 
@@ -482,7 +482,6 @@ variants! { events of Event:
     Event::Draws(draws::Event::Closed { .. }) => "draws::Closed",
     Event::Draws(draws::Event::Drawn { .. }) => "draws::Drawn",
     Event::Draws(draws::Event::Failed { .. }) => "draws::Failed",
-    Event::Payments(payments::Event::RefundUndeliverable { .. }) => "payments::RefundUndeliverable",
     Event::Payments(payments::Event::AccountProblem { .. }) => "payments::AccountProblem",
     Event::Sellers(sellers::Event::VisibilityChanged { .. }) => "sellers::VisibilityChanged",
     Event::Sellers(sellers::Event::TakenDown { .. }) => "sellers::TakenDown",
@@ -494,6 +493,7 @@ variants! { events of Event:
     Event::Orders(orders::Event::ShipmentCorrected(_)) => "orders::ShipmentCorrected",
     Event::Orders(orders::Event::ShipmentUndone(_)) => "orders::ShipmentUndone",
     Event::Orders(orders::Event::AddressCorrected(_)) => "orders::AddressCorrected",
+    Event::Payments(payments::Event::RefundUndeliverable { .. }) => "payments::RefundUndeliverable",
 }
 
 variants! { roles of Role:

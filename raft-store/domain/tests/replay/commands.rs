@@ -158,6 +158,7 @@ fn any_schedule() -> impl Strategy<Value = drops::Schedule> {
     (id.prop_flat_map(schedule), owner, 0..20_u8, draw).prop_map(|(mut drop, (creator, product), flaw, draw)| {
         (drop.creator_id, drop.product_id) = (AccountId::from_u128(creator), ProductId::from_u128(product));
         match flaw {
+            19 => drop.main_drop_id = Some(DropId::from_u128(1)),
             0 => drop.items.clear(),
             1 => drop.hold_ms = 1,
             _ => {}

@@ -123,6 +123,7 @@ fn row(view: &MemView, key: &[u8], value: &[u8]) -> Vec<u8> {
         keys::AUDIT_HEAD => map_row(value, |head: Head| Head { hash: [0; 32], ..head }),
         keys::FOLLOWING => map_row(value, edge),
         keys::DRAW => map_row(value, |draw: Draw| Draw { sealed_index: draw.sealed_index.map(|_| 0), ..draw }),
+        keys::CONDUCT => conduct(value),
         keys::DRAW_ENTRANT => map_row(value, entrant),
         // The key of each notification, up to the log index.
         keys::NOTIFICATION_EXPIRY => value.chunks(29).flat_map(|name| &name[..17]).copied().collect(),
@@ -135,6 +136,23 @@ where
     T: for<'b> minicbor::Decode<'b, ()> + minicbor::Encode<()>,
 {
     codec::encode(&change(codec::decode(value, "a row").expect("the stored value is valid")))
+}
+
+/// Without the log index of a hand-over, which begins the third field.
+fn conduct(value: &[u8]) -> Vec<u8> {
+    let mut row = minicbor::Decoder::new(value);
+    let mut find_index = || {
+        if row.array()? != Some(3) {
+            return Ok(0..0);
+        }
+        row.skip()?;
+        row.skip()?;
+        row.array()?;
+        let start = row.position();
+        row.u64().map(|_| start..row.position())
+    };
+    let index = find_index().expect("the stored value is valid");
+    [&value[..index.start], &value[index.end..]].concat()
 }
 
 fn account(account: Account) -> Account {

@@ -107,7 +107,12 @@ pub fn resolve_shipping_target(replica: &Replica, command: &mut shipping::Comman
             }
         }
         shipping::Command::CorrectShipment(it) => {
-            resolve_order(replica, &mut it.parcel.order_id, |order, _| order.is_shipped());
+            let order = resolve_order(replica, &mut it.parcel.order_id, |order, _| order.is_shipped());
+            // Chance alone would rarely repeat the number of another shipment.
+            let last = order.and_then(|order| shipping::shipments(&replica.view, order.id).expect("readable").pop());
+            if let Some(last) = last.filter(|_| it.parcel.number.is_none()) {
+                it.parcel.number = last.number;
+            }
         }
         shipping::Command::UndoShipment(it) => {
             resolve_order(replica, &mut it.order_id, |order, _| order.is_shipped());
