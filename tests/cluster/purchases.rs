@@ -5,8 +5,8 @@ use std::time::Duration;
 use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::gateway::{self, Gateway};
 use livedrop_scenarios::{
-    blackout, catch_up, crash_matrix, failover, payments, quorum, race, rejected_refunds, rolling_restart, sale,
-    sell_out, waitlist, webhooks, wiped_node,
+    blackout, catch_up, crash_matrix, failover, payment_rush, payments, quorum, race, rejected_refunds,
+    rolling_restart, sale, sell_out, waitlist, webhooks, wiped_node,
 };
 
 use crate::seed;
@@ -141,6 +141,16 @@ async fn payments_reconcile_under_leader_crashes_and_gateway_faults() {
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
     let options = gateway::options(&gateway.url(), folder.path()).unwrap();
     let run = async |cluster: &mut Cluster| payments::run(cluster, &gateway, &seed, size).await;
+    Cluster::with(options, run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_buyer_in_a_rush_gets_the_banks_decision() {
+    let seed = seed("every_buyer_in_a_rush_gets_the_banks_decision");
+    let size = payment_rush::Parameters { buyers: size("LIVEDROP_ORDERS", 60), at_the_bank: Duration::from_secs(1) };
+    let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
+    let options = payment_rush::options(Options::three(), &gateway, folder.path()).unwrap();
+    let run = async |cluster: &mut Cluster| payment_rush::run(cluster, &gateway, &seed, size).await;
     Cluster::with(options, run).await.unwrap();
 }
 

@@ -37,6 +37,7 @@ pub mod membership_change;
 pub mod memory_plateau;
 pub mod metrics;
 pub mod opening;
+pub mod payment_rush;
 pub mod payments;
 pub mod picture_uploads;
 pub mod pictures;

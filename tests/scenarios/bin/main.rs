@@ -92,6 +92,14 @@ enum Scenario {
         #[arg(long, default_value_t = 30)]
         outage: u64,
     },
+    /// All buyers pay at once, at Stripe's rate limits, with declines and 3-D Secure.
+    PaymentRush {
+        #[arg(long, default_value_t = 4_000)]
+        buyers: usize,
+        /// How long a buyer takes for 3-D Secure.
+        #[arg(long, default_value_t = 20)]
+        bank_seconds: u64,
+    },
     /// Refunds that the gateway rejects, in twenty currencies, together with new orders; then disputes, and refunds
     /// that fail after they were completed.
     RejectedRefunds {
@@ -470,6 +478,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::LostEntries,
         Scenario::CrashMatrix { times: 5 },
         Scenario::Payments { orders: 5_000, at_once: 32, kills: 10, outage: 30 },
+        Scenario::PaymentRush { buyers: 4_000, bank_seconds: 20 },
         Scenario::RejectedRefunds { orders: 20_000, at_once: 32, calls_per_second: 2_000 },
         Scenario::Sale { orders: 5_000, at_once: 32, kills: 5 },
         Scenario::Addresses,

@@ -17,10 +17,10 @@ use livedrop_scenarios::membership_change::Victim;
 use livedrop_scenarios::{
     Report, addresses, blackout, catch_up, closing, come_back, cpu_starvation, crash_matrix, disk_corruption, draw,
     draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, large_studio, load_balancer,
-    lost_entries, mail, mail_quota, many_followers, many_pages, membership, memory_plateau, opening, payments,
-    pictures, push, quorum, race, rate_limits, reach, rejected_refunds, reseller, restore_mid_sale, retention_limits,
-    rolling_restart, sale, search, search_load, sell_out, sign_in_load, sign_in_rush, slow_disk, streams, upgrade,
-    waitlist, wiped_node,
+    lost_entries, mail, mail_quota, many_followers, many_pages, membership, memory_plateau, opening, payment_rush,
+    payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds, reseller, restore_mid_sale,
+    retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load, sign_in_rush, slow_disk,
+    streams, upgrade, waitlist, wiped_node,
 };
 
 use super::Scenario;
@@ -88,6 +88,13 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 outage: Duration::from_secs(outage),
             };
             let run = async |cluster: &mut Cluster| payments::run(cluster, &gateway, seed, size).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::PaymentRush { buyers, bank_seconds } => {
+            let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+            let options = payment_rush::options(options, &gateway, folder.path())?;
+            let size = payment_rush::Parameters { buyers, at_the_bank: Duration::from_secs(bank_seconds) };
+            let run = async |cluster: &mut Cluster| payment_rush::run(cluster, &gateway, seed, size).await;
             reports.push(Cluster::with(options, run).await?);
         }
         Scenario::RejectedRefunds { orders, at_once, calls_per_second } => {

@@ -11,6 +11,8 @@ use crate::gateway::now_s;
 
 /// Longer than any test.
 const DAYS: u32 = 30;
+/// Further than any clock is moved. A node does not start with a certificate that its clock finds invalid.
+const MOVED_DAYS: u32 = 1_000;
 
 /// A folder with certificates of an authority, of each node, and of an operator.
 pub struct Certificates {
@@ -23,10 +25,19 @@ impl Certificates {
         Self::create_for(CLUSTER, folder, peer_ips)
     }
 
+    /// The same, valid also by clocks that are years off.
+    pub(super) fn create_for_wrong_clocks(folder: PathBuf, peer_ips: &[IpAddr]) -> Result<Self> {
+        let period = Validity::from_days(now_s() - u64::from(MOVED_DAYS) * 86_400, 2 * MOVED_DAYS);
+        Self::issue(CLUSTER, folder, peer_ips, period)
+    }
+
     /// Creates them for a cluster with any name.
     pub fn create_for(cluster: &str, folder: PathBuf, peer_ips: &[IpAddr]) -> Result<Self> {
+        Self::issue(cluster, folder, peer_ips, Validity::from_days(now_s(), DAYS))
+    }
+
+    fn issue(cluster: &str, folder: PathBuf, peer_ips: &[IpAddr], period: Validity) -> Result<Self> {
         std::fs::create_dir_all(&folder)?;
-        let period = Validity::from_days(now_s(), DAYS);
         let place = |name: &str| CertificateFiles::in_directory(&folder, name);
         let (authority, pair) = CertificateAuthority::create(cluster, period)?;
         write_pair(&place("authority"), &pair)?;

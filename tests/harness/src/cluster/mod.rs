@@ -88,8 +88,8 @@ impl Cluster {
         let site = Placement::reserve(options.topology.clone(), options.nodes_max())?;
         let config = folder.path().join("cluster.toml");
         let data = options.folder.clone().unwrap_or_else(|| folder.path().join("data"));
-        let certificates =
-            Certificates::create(folder.path().join("certificates"), &site.peer_ips(options.nodes_max()))?;
+        let create = if options.guarded_clocks { Certificates::create_for_wrong_clocks } else { Certificates::create };
+        let certificates = create(folder.path().join("certificates"), &site.peer_ips(options.nodes_max()))?;
         std::fs::write(&config, options.config_file(&site, &data, &certificates))?;
         let joins = folder.path().join("joining.toml");
         std::fs::write(&joins, options.joining_file(&certificates))?;

@@ -53,7 +53,7 @@ use limit::Limit;
 pub use own_account::KeyAccess;
 use own_account::OwnAccount;
 use payment_intents::PaymentIntents;
-pub use payment_intents::{Balance, Books, Charge};
+pub use payment_intents::{Balance, Books, Charge, ConfirmedPayment};
 use recording::{Recorder, Recording};
 pub use server::Connectivity;
 use server::ListenerControl;
@@ -241,6 +241,11 @@ impl Gateway {
     /// What was recorded since [`Gateway::record`].
     pub fn recording(&self) -> Recording {
         self.inner.state().recording.0.clone().unwrap_or_default()
+    }
+
+    /// The payments that have reached the bank.
+    pub fn confirmed_payments(&self) -> Vec<ConfirmedPayment> {
+        self.inner.state().intents.confirmed()
     }
 
     /// The status of each payment of an order, oldest first.

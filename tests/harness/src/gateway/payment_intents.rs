@@ -69,6 +69,14 @@ struct PaymentIntent {
     disputes: Vec<Dispute>,
 }
 
+/// A payment that has reached the bank.
+pub struct ConfirmedPayment {
+    pub order_id: String,
+    pub intent_id: String,
+    /// Whether it waits for 3-D Secure. Otherwise it was charged or declined.
+    pub requires_action: bool,
+}
+
 impl Default for PaymentIntents {
     fn default() -> Self {
         PaymentIntents {
@@ -202,6 +210,17 @@ impl PaymentIntents {
     /// The metadata of the charged payment of an order.
     pub fn metadata(&self, order_id: &str) -> Result<BTreeMap<String, String>> {
         Ok(self.charged(order_id)?.metadata.clone())
+    }
+
+    pub fn confirmed(&self) -> Vec<ConfirmedPayment> {
+        let is_confirmed =
+            |it: &&PaymentIntent| it.last_error.is_some() || ["requires_action", "succeeded"].contains(&it.status);
+        let describe = |it: &PaymentIntent| ConfirmedPayment {
+            order_id: it.order_id().to_owned(),
+            intent_id: it.id.clone(),
+            requires_action: it.status == "requires_action",
+        };
+        self.all.values().filter(is_confirmed).map(describe).collect()
     }
 
     fn find(&self, account: Account, id: &str) -> Option<&PaymentIntent> {
