@@ -161,7 +161,8 @@ async fn mistakes_are_found(recording: &Recording) -> Result<()> {
 }
 
 fn is_metadata(name: &str) -> bool {
-    ["order_id", "refund_number", "refund_attempt", "creator_id", "request"].contains(&name)
+    ["order_id", "order_reference", "drop_id", "items", "refund_number", "refund_attempt", "creator_id", "request"]
+        .contains(&name)
 }
 
 /// The names of a request's parameters at all levels.
