@@ -102,15 +102,19 @@ pub fn resolve_shipping_target(replica: &Replica, command: &mut shipping::Comman
             set.buyer_id = order.map_or(set.buyer_id, |order| order.buyer_id);
         }
         shipping::Command::Ship(ship) => {
+            // Several parcels go to paid orders, so that some order has more than one.
+            let is_one = ship.parcels.len() == 1;
             for parcel in &mut ship.parcels {
-                resolve_order(replica, &mut parcel.order_id, ships);
+                resolve_order(replica, &mut parcel.order_id, |order, payment| {
+                    ships(order, payment) && (is_one || order.status == Status::Confirmed)
+                });
             }
         }
         shipping::Command::CorrectShipment(it) => {
             let order = resolve_order(replica, &mut it.parcel.order_id, |order, _| order.is_shipped());
             // Chance alone would rarely repeat the number of another shipment.
             let last = order.and_then(|order| shipping::shipments(&replica.view, order.id).expect("readable").pop());
-            if let Some(last) = last.filter(|_| it.parcel.number.is_none()) {
+            if let Some(last) = last.filter(|_| it.parcel.number.as_deref() != Some("1")) {
                 it.parcel.number = last.number;
             }
         }
