@@ -121,7 +121,7 @@ impl Clients {
                 RequestResult::Decided(decided) => {
                     self.max_index = self.max_index.max(decided.outcome.index);
                     self.follow_up(at, &decided);
-                    self.decided.push(decided);
+                    self.decided.push(*decided);
                 }
                 RequestResult::Refused(key) => self.refused.push(key),
             }

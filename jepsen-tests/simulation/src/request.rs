@@ -22,7 +22,7 @@ pub struct DecidedRequest {
 
 /// The result of a request.
 pub enum RequestResult {
-    Decided(DecidedRequest),
+    Decided(Box<DecidedRequest>),
     /// It was refused without an effect, and is not retried.
     Refused(Idempotency),
 }
@@ -69,11 +69,11 @@ impl PendingRequest {
             match answer.try_recv() {
                 Ok(Ok(outcome)) => {
                     let idempotency = self.idempotency.clone();
-                    return Some(RequestResult::Decided(DecidedRequest {
+                    return Some(RequestResult::Decided(Box::new(DecidedRequest {
                         idempotency,
                         min_index: self.min_index,
                         outcome,
-                    }));
+                    })));
                 }
                 Err(TryRecvError::Empty) if *until > now => return None,
                 unanswered => {

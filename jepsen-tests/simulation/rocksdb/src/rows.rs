@@ -81,10 +81,12 @@ impl Iterator for Rows<'_> {
     }
 }
 
+type KeyAndValue = (Box<[u8]>, Box<[u8]>);
+
 /// A raw iterator. The simulation has one thread, so the table does not change during an iteration.
 pub struct DBRawIterator<'a> {
     rows: Rows<'a>,
-    row: Option<(Box<[u8]>, Box<[u8]>)>,
+    row: Option<KeyAndValue>,
 }
 
 impl<'a> DBRawIterator<'a> {
