@@ -21,6 +21,7 @@ mod identity_check;
 mod join_service;
 mod leadership;
 mod limits;
+mod log_filter;
 mod lone_node;
 mod lost_entries;
 mod membership;
@@ -51,6 +52,7 @@ pub use self::identity_check::JoinError;
 pub use self::join_service::{JoinHandler, JoinRequestError, fetch_invitation, request_join};
 pub use self::leadership::{Leadership, OnFatal, abort_process, run_leader_term};
 pub use self::limits::{LeaseProvider, OwnerClient};
+pub(crate) use self::log_filter::RepeatFilter;
 pub use self::membership::{ChangeError, MemberChange, Membership};
 pub use self::operator_auth::{OperatorAuth, OperatorCaller, OperatorRole, bearer_token};
 pub use self::operator_service::{

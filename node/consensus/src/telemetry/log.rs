@@ -8,7 +8,7 @@ use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{EnvFilter, Layer, fmt};
 
 use super::log_layer::RequestLogLayer;
-use super::repeats::RepeatFilter;
+use crate::raft::RepeatFilter;
 
 /// Parses the log filter. Errors: it is invalid.
 pub fn parse_filter(log: &Log) -> Result<EnvFilter, ConfigErrors> {

@@ -14,7 +14,6 @@ mod log;
 mod log_layer;
 pub mod otlp;
 mod recent;
-mod repeats;
 mod span;
 pub mod statsd;
 
