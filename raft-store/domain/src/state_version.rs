@@ -196,6 +196,18 @@ features! {
     HandOver = 5,
     /// A creator who is not approved can create a limited number of products.
     ApplicantQuota = 5,
+    /// An operator can set the time back after the cluster has followed a wrong clock.
+    TimeRepair = 5,
+    /// Products remember their variants, with prices.
+    ProductVariants = 5,
+    /// Drops that one creator opens together are announced to a follower once.
+    CombinedAnnouncements = 5,
+    /// The price of a drop can be corrected until it opens.
+    PriceCorrections = 5,
+    /// A drop can have an end instead of a quantity.
+    TimedEditions = 5,
+    /// A drop can have a message for those who have paid.
+    MessagesAfterPayment = 5,
 }
 
 impl Feature {
