@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use livedrop_proto::input::file::{Defaults, ListKind, ProductPlan};
+use livedrop_proto::input::format_variants;
 use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
 use livedrop_proto::rest::product_batches::ProductBatch;
@@ -172,8 +173,19 @@ pub fn write(context: &Context, file: &Path, bytes: &[u8]) -> Result<(), Command
     })
 }
 
-const COLUMNS: [&str; 9] =
-    ["id", "name", "description", "price", "currency", "tags", "image_url", "safety_information", "draft"];
+const COLUMNS: [&str; 11] = [
+    "id",
+    "name",
+    "description",
+    "price",
+    "currency",
+    "tags",
+    "image_url",
+    "safety_information",
+    "draft",
+    "variants",
+    "more_image_urls",
+];
 
 fn table(products: &[Product]) -> String {
     let mut table = csv::Writer::from_writer(Vec::new());
@@ -188,6 +200,8 @@ fn table(products: &[Product]) -> String {
             product.image_url.clone().unwrap_or_default(),
             escape_formula(product.safety_information.as_deref().unwrap_or_default()),
             product.draft.to_string(),
+            escape_formula(&format_variants(&product.new_variants())),
+            product.more_image_urls.join("\n"),
         ]
     });
     table.write_record(COLUMNS).expect("writing to memory cannot fail");
@@ -207,6 +221,7 @@ fn escape_formula(text: &str) -> String {
 mod tests {
     use livedrop_proto::input::file::{ImportFile, PRODUCT_COLUMNS};
     use livedrop_proto::rest::Money;
+    use livedrop_proto::rest::models::Variant;
 
     use super::*;
 
@@ -233,12 +248,18 @@ mod tests {
         let mut products = [product("prd_1", "=1+1", 18_600), product("prd_2", "Mug; \"glazed\"", 5)];
         products[0].draft = true;
         products[0].safety_information = Some("- Hot.\n- Fragile <3.".to_owned());
+        let variant = |name: &str, price| Variant::builder().name(name).maybe_price(price).build();
+        products[1].variants = vec![variant("+1, red", None), variant("XL", Some(products[0].price.clone()))];
+        products[1].image_url = Some("https://a.example/1".to_owned());
+        products[1].more_image_urls = vec!["https://a.example/2".to_owned(), "https://a.example/3,4".to_owned()];
         let text = table(&products);
         let file = ImportFile::read(text.clone().into_bytes(), PRODUCT_COLUMNS).expect("the file is not empty");
         let read =
             file.catalog(None).into_iter().map(|entry| entry.result.unwrap_or_else(|why| panic!("{why} in {text}")));
         for (before, listed) in products.iter().zip(read) {
             assert_eq!(listed.id.as_ref(), Some(&before.id));
+            assert_eq!(listed.product.variants, before.new_variants());
+            assert_eq!(listed.product.more_image_urls, before.more_image_urls);
             assert_eq!(listed.product.draft, before.draft);
             assert_eq!(listed.product.safety_information, before.safety_information);
         }

@@ -5,8 +5,9 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand, ValueEnum};
+use livedrop_proto::input::parse_variants;
 use livedrop_proto::rest::api_keys::Sites;
-use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
+use livedrop_proto::rest::models::{ChangeProduct, NewProduct, NewVariant, Product, Variant};
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
 use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
 use livedrop_proto::rest::products::ListProducts;
@@ -42,6 +43,13 @@ pub enum Command {
         /// The manufacturer's name and contact, and any warnings; "" removes the text
         text: String,
     },
+    /// Replace the variants of a product; without any it has none (creators)
+    Variants {
+        id: String,
+        /// A name such as "Black / M", or with its own price A1=145.00
+        #[arg(value_name = "VARIANT")]
+        variants: Vec<String>,
+    },
     /// Make a draft public; scheduling a drop does that too (creators)
     Publish { id: String },
     /// Make a product a draft again, unless it has ever had a drop (creators)
@@ -74,9 +82,12 @@ pub struct CreateProductArgs {
     currency: String,
     #[arg(long, default_value = "")]
     description: String,
-    /// The URL of a picture
-    #[arg(long, value_name = "URL")]
-    image_url: Option<String>,
+    /// The URL of a picture; can be repeated, and the first is the main picture
+    #[arg(long = "image-url", value_name = "URL")]
+    image_urls: Vec<String>,
+    /// A name such as "Black / M", or with its own price A1=145.00; can be repeated
+    #[arg(long = "variant", value_name = "VARIANT")]
+    variants: Vec<String>,
     /// A JPEG, PNG or WebP file to upload; can be repeated, and the first is the main picture
     #[arg(long = "picture", value_name = "FILE")]
     pictures: Vec<PathBuf>,
@@ -158,6 +169,12 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Safety { id, text } => {
             let change = ChangeProduct::builder().safety_information(text).build();
             edit(context, &id, &change, &format!("the safety information of {id} cannot be replaced")).await?;
+        }
+        Command::Variants { id, variants } => {
+            let what = format!("the variants of {id} cannot be replaced");
+            let product = context.signed_in(&what, async |client| client.sales().product(&id).await).await?.body;
+            let change = ChangeProduct::builder().variants(read_variants(&variants, &product.price.currency)?).build();
+            edit(context, &id, &change, &what).await?;
         }
         Command::List(ListProductsArgs { creator, tag, page }) => {
             let PageFlags { limit, cursor } = page;
@@ -263,19 +280,39 @@ fn read_picture(file: &Path) -> Result<Vec<u8>, CommandError> {
 }
 
 fn parse_product(args: CreateProductArgs) -> Result<NewProduct, CommandError> {
-    let CreateProductArgs { name, price, currency, description, image_url, tags, safety_information, draft, .. } = args;
+    let CreateProductArgs {
+        name,
+        price,
+        currency,
+        description,
+        image_urls,
+        variants,
+        tags,
+        safety_information,
+        draft,
+        ..
+    } = args;
+    let mut image_urls = image_urls.into_iter();
     let price = money::read(&price, &currency).map_err(|why| {
         CommandError::new(Exit::Usage, "--price is invalid", why, "use a number, for example --price 49.99")
     })?;
     Ok(NewProduct::builder()
         .name(name)
         .description(description)
-        .maybe_image_url(image_url)
+        .maybe_image_url(image_urls.next())
+        .more_image_urls(image_urls.collect())
+        .variants(read_variants(&variants, &price.currency)?)
         .price(price)
         .tags(tags)
         .maybe_safety_information(safety_information)
         .draft(draft)
         .build())
+}
+
+fn read_variants(typed: &[String], currency: &str) -> Result<Vec<NewVariant>, CommandError> {
+    parse_variants(&typed.join("\n"), currency).map_err(|why| {
+        CommandError::new(Exit::Usage, "a variant is invalid", why.to_string(), "write it like M or A1=145.00")
+    })
 }
 
 fn show_sites(context: &Context, sites: &Sites) -> Result<(), CommandError> {
@@ -296,6 +333,11 @@ fn show(context: &Context, product: &Product) -> Result<(), CommandError> {
         ("created at", product.created_at.clone()),
         ("description", product.description.clone()),
     ];
+    fields.extend(product.more_image_urls.iter().map(|url| ("further image", url.clone())));
+    let describe = |variant: &Variant| {
+        format!("{}: {}", variant.name, money::show(variant.price.as_ref().unwrap_or(&product.price)))
+    };
+    fields.extend(product.variants.iter().map(|variant| ("variant", describe(variant))));
     fields.extend(product.safety_information.clone().map(|text| ("safety information", text)));
     fields.extend(product.draft.then(|| ("status", "draft".to_owned())));
     Ok(context.output.record(product, fields)?)

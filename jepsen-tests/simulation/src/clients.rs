@@ -383,6 +383,8 @@ pub fn product(product_id: ProductId, creator_id: AccountId) -> Command {
         pictures: None,
         safety_information: None,
         draft: None,
+        variants: None,
+        more_image_urls: None,
     };
     products::Command::Create(lamp).into()
 }

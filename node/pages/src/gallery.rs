@@ -11,16 +11,17 @@ use crate::product_image::ProductImage;
 #[template(path = "drop/gallery.html")]
 pub struct Gallery<'a> {
     image: ProductImage<'a>,
-    /// A photo on another site, for a product without its own.
-    external_url: Option<&'a str>,
+    /// Photos on other sites, for a product without its own.
+    external_urls: Vec<&'a str>,
 }
 
 impl HtmlSafe for Gallery<'_> {}
 
 impl<'a> Gallery<'a> {
     pub fn new(image: ProductImage<'a>) -> Self {
-        let external_url = image.image_url.filter(|url| image.pictures.is_empty() && is_displayable(url));
-        Gallery { image, external_url }
+        let urls = image.image_url.into_iter().chain(image.more_image_urls.iter().map(String::as_str));
+        let external_urls = urls.filter(|url| image.pictures.is_empty() && is_displayable(url)).collect();
+        Gallery { image, external_urls }
     }
 }
 
@@ -38,6 +39,14 @@ mod tests {
         assert_eq!((html.matches("<li id=\"photo-").count(), html.matches("href=\"#photo-").count()), (3, 3), "{html}");
         assert_eq!(html.matches("fetchpriority=\"high\"").count(), 1, "{html}");
         assert!(html.contains("/pictures/pic_3/1600 1600w") && !html.contains("images.example"), "{html}");
+    }
+
+    #[test]
+    fn photos_on_other_sites_are_slides_too() {
+        let (image_url, more) = (Some("https://images.example/1"), ["https://images.example/2".to_owned()]);
+        let image = ProductImage { image_url, more_image_urls: &more, ..ProductImage::unknown("prd_1") };
+        let html = Gallery::new(image).to_string();
+        assert_eq!((html.matches("<li id=\"photo-").count(), html.matches("href=\"#photo-").count()), (2, 2), "{html}");
     }
 
     #[test]

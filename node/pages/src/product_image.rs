@@ -15,6 +15,7 @@ pub struct ProductImage<'a> {
     pub name: &'a str,
     pub tags: &'a [String],
     pub image_url: Option<&'a str>,
+    pub more_image_urls: &'a [String],
     pub pictures: &'a [String],
 }
 
@@ -27,23 +28,23 @@ struct LargeImage<'a> {
 
 impl<'a> ProductImage<'a> {
     pub fn of(product: &'a Product) -> Self {
-        let Product { id, name, tags, image_url, pictures, .. } = product;
-        ProductImage { id, name, tags, image_url: image_url.as_deref(), pictures }
+        let Product { id, name, tags, image_url, more_image_urls, pictures, .. } = product;
+        ProductImage { id, name, tags, image_url: image_url.as_deref(), more_image_urls, pictures }
     }
 
     pub fn found(product: &'a FoundProduct) -> Self {
         let FoundProduct { id, name, tags, image_url, pictures, .. } = product;
-        ProductImage { id, name, tags, image_url: image_url.as_deref(), pictures }
+        ProductImage { id, name, tags, image_url: image_url.as_deref(), more_image_urls: &[], pictures }
     }
 
     pub fn of_drop(drop: &'a Drop) -> Self {
         let DropProduct { id, name, image_url, pictures, .. } = &drop.product;
-        ProductImage { id, name, tags: &[], image_url: image_url.as_deref(), pictures }
+        ProductImage { id, name, tags: &[], image_url: image_url.as_deref(), more_image_urls: &[], pictures }
     }
 
     /// For a product of which only the id is known.
     pub fn unknown(id: &'a str) -> Self {
-        ProductImage { id, name: "", tags: &[], image_url: None, pictures: &[] }
+        ProductImage { id, name: "", tags: &[], image_url: None, more_image_urls: &[], pictures: &[] }
     }
 
     /// The URL of a picture from elsewhere. Earlier versions accepted some that browsers would block.

@@ -25,6 +25,7 @@ mod number;
 mod sizes;
 mod terms;
 mod time;
+mod variants;
 
 pub use email::{display_email, email_variants, normalize_email};
 pub use image_url::{is_displayable, parse_image_url};
@@ -34,6 +35,7 @@ pub use number::{format_percent, parse_amount, parse_count, parse_percent};
 pub use sizes::{Size, parse_sizes};
 pub use terms::{format_day, parse_day, parse_ships_to};
 pub use time::{find_time_zone, format_timestamp, moment_to_type, moment_with_zone, parse_timestamp, zone};
+pub use variants::{format_variants, parse_variants};
 
 /// Why an input is invalid: a clause without a full stop, which may follow the name of a field. As `Display` it is in
 /// English.

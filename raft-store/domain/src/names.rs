@@ -140,6 +140,8 @@ mod tests {
             pictures: None,
             safety_information: None,
             draft: None,
+            variants: None,
+            more_image_urls: None,
         }))
     }
 

@@ -31,6 +31,8 @@ pub fn product(n: u128, creator: u128) -> Create {
         pictures: None,
         safety_information: None,
         draft: None,
+        variants: None,
+        more_image_urls: None,
     }
 }
 

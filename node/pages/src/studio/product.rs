@@ -49,7 +49,9 @@ struct ProductPage<'a> {
 impl ProductPage<'_> {
     /// Whether one of the rarely used fields has a value. Those with an error have one.
     fn has_details(&self) -> bool {
-        [&self.form.tags, &self.form.safety_information, &self.form.image_url].iter().any(|value| !value.is_empty())
+        let ProductForm { tags, safety_information, image_url, .. } = self.form;
+        [tags, safety_information, image_url].iter().any(|value| !value.is_empty())
+            || !self.form.image_lines().is_empty()
     }
 }
 
@@ -103,6 +105,7 @@ pub async fn show(
 pub async fn change(context: RequestContext, Path(id): Path<String>, upload: UploadForm) -> Result<Page, PageError> {
     let (product, current) = load(&context, &id).await?;
     let (mut form, mut errors) = receive(&context, upload).await?;
+    form.keep_absent(&current);
     let change = form.changes(&current, &mut errors);
     if errors.is_empty() {
         // This includes a form that is submitted for the second time.
@@ -137,10 +140,12 @@ fn saved(id: &str) -> Page {
 }
 
 fn add_refusal(errors: &mut FieldErrors, error: PageError, form: &ProductForm) -> Result<(), PageError> {
+    // A cluster that is being upgraded refuses these in the same way as drafts.
+    let has_lists = !form.variant_lines().is_empty() || !form.image_lines().is_empty();
     match error.code() {
         Some(code::IDEMPOTENCY_KEY_REUSED) => errors.add_general(t("catalog-error-sent-before")),
         // The cluster is being upgraded. The product is not published without the creator's consent.
-        Some(code::WRONG_STATUS) if form.is_draft() => errors.add("status", t("catalog-error-no-drafts")),
+        Some(code::WRONG_STATUS) if form.is_draft() && !has_lists => errors.add("status", t("catalog-error-no-drafts")),
         _ => errors.add_refusal(error, field_of)?,
     }
     Ok(())

@@ -157,3 +157,43 @@ async fn a_product_names_the_drops_that_keep_its_price_and_go_on_after_it_is_del
     assert!(list.contains("Product deleted.") && !list.contains("prd_idle"), "{list}");
     assert!(mira.get("/studio/products/prd_idle").await.text.contains("This product was deleted."));
 }
+
+#[tokio::test]
+async fn the_form_shows_variants_and_images_and_an_edit_keeps_them() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let lists = [("variants", "A4, A3\r\nA1 = 145"), ("more_image_urls", "https://a.example/2\r\n")];
+    assert_eq!(submit(&mut mira, LAMP, &lists).await.status, StatusCode::SEE_OTHER);
+    let page = mira.get(LAMP).await;
+    assert_eq!(value_of(&page, LAMP, "variants"), "A4\nA3\nA1 = 145.00");
+    assert_error(&fill(&mut mira, &page, LAMP, &[("variants", "A1 = much")]).await, "variants", "much");
+
+    // A page that an earlier version has rendered lacks both fields.
+    let version = value_of(&page, LAMP, "version");
+    let older = [("version", version.as_str()), ("name", "Print"), ("price", "30"), ("currency", "CHF")];
+    assert_eq!(mira.post(LAMP, &older).await.status, StatusCode::SEE_OTHER);
+    let product = shop.get("", "/v1/products/prd_live").await;
+    assert_eq!(product["variants"][2], json!({"name": "A1", "price": {"amount": 14_500, "currency": "CHF"}}));
+    assert_eq!(product["more_image_urls"], json!(["https://a.example/2"]));
+}
+
+#[tokio::test]
+async fn the_planner_fills_in_only_the_variants_that_have_the_price_of_the_drop() {
+    let shop = sample_shop().await;
+    let variants =
+        json!([{"name": "A4", "price": euros(3_000)}, {"name": "A1", "price": euros(14_500)}, {"name": "A5"}]);
+    shop.add_product("mira", "prd_print", json!({"name": "Print", "price": euros(3_000), "variants": variants})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let page = mira.get("/studio/drops/new?product=prd_print").await;
+    assert_eq!(["size0", "size1"].map(|name| value_of(&page, PLANNER, name)), ["A4", "A5"]);
+    assert!(page.text.contains("price=145.00\">€145") && !page.text.contains("value=\"A1\""), "{}", page.text);
+    let dearer = mira.get("/studio/drops/new?product=prd_print&price=145.00").await;
+    assert_eq!(["price", "size0"].map(|name| value_of(&dearer, PLANNER, name)), ["145.00", "A1"]);
+    assert!(!dearer.text.contains("name=\"size1\""), "{}", dearer.text);
+    let drop = created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[("units0", "5"), ("ships", "no")]).await).await;
+    assert_eq!((&drop["items"][0]["sku"], drop["items"].get(1)), (&json!("A4"), None));
+
+    shop.call("mira", "PATCH /v1/products/prd_print", json!({"price": euros(14_500)})).await;
+    let copy = mira.get(&format!("{PLANNER}?from={}", drop["id"].as_str().expect("it has an id"))).await;
+    assert!(copy.text.contains("<bdi>A4</bdi>") && !copy.text.contains("value=\"A4\""), "{}", copy.text);
+}

@@ -38,8 +38,12 @@ impl JsonList {
             Err(error) => return Err(not_json(&error)),
         }
         let has_objects = |value: &&str| value.starts_with('[') && members(value).any(|one| one.starts_with('{'));
-        // `{"items": […]}`, as APIs return lists.
-        let array = if whole.starts_with('[') { Some(whole) } else { members(whole).find(has_objects) };
+        // APIs return lists as `{"items": […]}`, but a single product also has lists of objects.
+        let is_product = || members(whole).step_by(2).any(|name| matches!(name, "\"price\"" | "\"variants\""));
+        let array = match whole.starts_with('[') {
+            true => Some(whole),
+            false => members(whole).find(has_objects).filter(|_| !is_product()),
+        };
         Ok(match array {
             Some(array) => JsonList::Array(place_in(text, array)),
             None if lines().count() == 1 => JsonList::Lines,
@@ -120,7 +124,7 @@ fn record(json: &str) -> Result<Record, InputError> {
     Ok(Record { names: names.into(), values: StringRecord::from(values), json: Some(value) })
 }
 
-fn scalar(value: &Value) -> Option<String> {
+pub(super) fn scalar(value: &Value) -> Option<String> {
     match value {
         Value::String(text) => Some(text.clone()),
         Value::Number(number) => Some(number.to_string()),

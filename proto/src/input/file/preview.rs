@@ -1,7 +1,9 @@
 //! What an import would do with each row of a list, before it does anything.
 
 use super::{Entry, EntryLocation, ImportFile, InputError, ListKind};
+use crate::input::format_variants;
 use crate::rest::accounts::Role;
+use crate::rest::models::NewVariant;
 
 /// An entry of a list, as it is understood.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -41,7 +43,8 @@ impl ImportFile {
                 let values = entry.and_then(|listed| {
                     let price = &listed.product.price;
                     let price = format!("{} {}", price.decimal(), price.currency);
-                    Ok(vec![listed.product.name, price, listed.product.tags.join(", ")])
+                    let (tags, variants) = (listed.product.tags.join(", "), first_variants(&listed.product.variants));
+                    Ok([listed.product.name, price, tags].into_iter().chain(variants).collect())
                 });
                 PreviewRow { notes, ..row(values) }
             })),
@@ -64,6 +67,14 @@ impl ImportFile {
 
 fn row(entry: Entry<Vec<String>>) -> PreviewRow {
     PreviewRow { location: entry.location, result: entry.result, notes: Vec::new() }
+}
+
+/// `A4 = 30.00, A1 = 145.00`
+fn first_variants(variants: &[NewVariant]) -> Option<String> {
+    const SHOWN: usize = 4;
+    let first = format_variants(&variants[..variants.len().min(SHOWN)]).replace('\n', ", ");
+    let more = if variants.len() > SHOWN { format!(", +{}", variants.len() - SHOWN) } else { String::new() };
+    (!variants.is_empty()).then(|| first + &more)
 }
 
 fn not_shipped() -> InputError {

@@ -89,15 +89,30 @@ impl ProductPlan {
     }
 }
 
-/// The changes that the file makes to a product. Empty fields change nothing.
+/// The changes that the file makes to a product. Empty fields and prices in doubt change nothing.
 fn difference(before: &Product, listed: &CatalogProduct) -> ChangeProduct {
-    let NewProduct { name, description, image_url, price, tags, safety_information, draft, .. } =
-        listed.product.clone();
+    let NewProduct {
+        name,
+        description,
+        image_url,
+        price,
+        tags,
+        safety_information,
+        draft,
+        variants,
+        more_image_urls,
+        ..
+    } = listed.product.clone();
+    // The product may be public, and then could be scheduled at a wrong price.
+    let (price, variants) =
+        if listed.is_price_in_doubt { (before.price.clone(), Vec::new()) } else { (price, variants) };
     ChangeProduct::builder()
         .maybe_safety_information(safety_information.filter(|new| Some(new) != before.safety_information.as_ref()))
         .maybe_draft(Some(draft).filter(|new| listed.has_status && *new != before.draft))
         .maybe_description(Some(description).filter(|new| !new.is_empty() && *new != before.description))
         .maybe_image_url(image_url.filter(|new| Some(new) != before.image_url.as_ref()))
+        .maybe_more_image_urls(Some(more_image_urls).filter(|new| !new.is_empty() && *new != before.more_image_urls))
+        .maybe_variants(Some(variants).filter(|new| !new.is_empty() && *new != before.new_variants()))
         .maybe_price(Some(price).filter(|new| *new != before.price))
         // Compared as the text of a table cell.
         .maybe_tags(Some(tags).filter(|new| !new.is_empty() && new.join(", ") != before.tags.join(", ")))
@@ -133,6 +148,15 @@ mod tests {
         assert_eq!((updating.already, updating.different, updating.invalid.len()), (1, 0, 1));
         let adding = plan(table, &existing, false);
         assert_eq!((adding.items.len(), adding.different), (1, 2));
+    }
+
+    #[test]
+    fn an_update_adds_variants_but_makes_nothing_free() {
+        let existing = [product("prd_2", "Map"), product("prd_1", "Mug")];
+        let updating = plan("name,price,variants\nMug,1,S;M\nMap,0,\n", &existing, true);
+        let [(_, item)] = &updating.items[..] else { panic!("{updating:?}") };
+        assert_eq!(item.change.as_ref().and_then(|change| change.variants.as_ref()).map(Vec::len), Some(2));
+        assert_eq!(updating.already, 1);
     }
 
     #[test]

@@ -3,7 +3,10 @@
 #![allow(deprecated, reason = "the released `ListedProduct` contains a `CreateProduct`")]
 
 mod columns;
+mod images;
 mod own_export;
+mod prices;
+mod rows;
 mod texts;
 
 use std::collections::HashMap;
@@ -13,14 +16,13 @@ pub use columns::PRODUCT_COLUMNS;
 
 use super::words::{is_no, is_one_of, is_yes};
 use super::{Entry, ImportFile, InputError, Record};
-use crate::input::parse_amount;
-use crate::rest::Money;
 use crate::rest::models::NewProduct;
 use crate::rest::products::CreateProduct;
 use columns::{
-    CURRENCY, DRAFT, HANDLE, ID, IMAGE, NAME, PARENT, PRICE, PUBLISHED, SAFETY_INFORMATION, SALE_PRICE, SKU, STATUS,
-    VISIBILITY,
+    CURRENCY, DRAFT, HANDLE, ID, NAME, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARESPACE, STATUS, VISIBILITY,
 };
+use prices::Prices;
+use rows::ProductRows;
 
 /// What says that everybody can see a product, besides the words for yes. Anything else makes it a draft.
 const PUBLIC: &[&str] = &[
@@ -43,6 +45,9 @@ const PUBLIC: &[&str] = &[
 /// Currencies whose codes are no common words, sizes or initials.
 const CURRENCY_CODES: &str = "AUD BRL CAD CHF CNY CZK DKK EUR GBP HKD HUF INR JPY KRW MXN NOK NZD PLN SEK SGD USD ZAR";
 
+/// The variants of a file that is sent to a node. A short row can list choices that make hundreds.
+const UPLOAD_VARIANTS_MAX: usize = 100_000;
+
 /// A product in a list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ListedProduct {
@@ -60,42 +65,25 @@ pub struct CatalogProduct {
     pub product: NewProduct,
     /// Whether the list says if the product is a draft. If not, `product.draft` is `false`.
     pub has_status: bool,
+    /// Whether a price is zero or unclear. Then it is a draft, and changes no price of a product that exists.
+    pub is_price_in_doubt: bool,
     /// What is imported differently than the list has it.
     pub notes: Vec<InputError>,
 }
 
-/// What the rows of a product say together: its own, and those of its variants. The rows themselves are not kept,
-/// since they take many times the memory of their text.
-struct ProductRows {
-    /// One for each variant that has a price.
-    prices: Vec<String>,
-    sale_price: Option<String>,
-    images: Vec<String>,
-}
-
-impl ProductRows {
-    fn new(record: &Record) -> Self {
-        let get = |names| record.get(names).map(str::to_owned);
-        ProductRows {
-            prices: Vec::from_iter(get(PRICE)),
-            sale_price: get(SALE_PRICE),
-            images: Vec::from_iter(get(IMAGE)),
-        }
-    }
-
-    fn add(&mut self, variant: ProductRows) {
-        self.prices.extend(variant.prices);
-        self.sale_price = self.sale_price.take().or(variant.sale_price);
-        self.images.extend(variant.images);
-    }
-}
-
 impl ImportFile {
-    /// Like [`catalog`](Self::catalog), without safety information and notes. Drafts are errors, so that none is published
-    /// by accident.
+    /// Like [`catalog`](Self::catalog), without variants, further images, safety information and notes. Drafts and
+    /// products with several prices are errors, so that none is published by accident.
     pub fn products(&self, currency: Option<&str>) -> Vec<Entry<ListedProduct>> {
-        let published = |CatalogProduct { id, product, .. }| {
-            let NewProduct { name, description, image_url, price, tags, draft, .. } = product;
+        let published = |CatalogProduct { id, product, is_price_in_doubt, .. }| {
+            let NewProduct { name, description, image_url, price, tags, draft, variants, .. } = product;
+            if let Some(other) = variants.iter().filter_map(|it| it.price.as_ref()).find(|other| **other != price) {
+                let (one, other) = (price.decimal(), other.decimal());
+                return Err(InputError::new(format!("its variants cost {one} and {other}")));
+            }
+            if is_price_in_doubt {
+                return Err(InputError::new("its price is zero or unclear"));
+            }
             if draft {
                 return Err(InputError::new("it is not published in the other shop"));
             }
@@ -104,14 +92,24 @@ impl ImportFile {
         self.catalog(currency).into_iter().map(|entry| entry.and_then(published)).collect()
     }
 
-    /// The products of a list, with all variants merged. `currency` applies to prices without one.
+    /// The products of a list, each with its variants. `currency` applies to prices without one.
     pub fn catalog(&self, currency: Option<&str>) -> Vec<Entry<CatalogProduct>> {
         let mut grouped = self.grouped_rows();
         grouped.sort_by_key(|entry| entry.position);
         let mut records = self.records();
+        let (mut variants, most) = (0, UPLOAD_VARIANTS_MAX);
         let with_own_row = |entry: Entry<ProductRows>| {
             let own = records.find(|record| record.position == entry.position).expect("the same text was read before");
-            entry.and_then(|rows| product(&own.result?, &rows, currency))
+            entry.and_then(|rows| {
+                if self.is_upload && variants >= most {
+                    return Err(invalid!(
+                        "input-product-many-variants",
+                        "the products before it have {most} variants or more; send the file in parts",
+                        most
+                    ));
+                }
+                product(&own.result?, &rows, currency).inspect(|listed| variants += listed.product.variants.len())
+            })
         };
         grouped.into_iter().map(with_own_row).collect()
     }
@@ -123,12 +121,14 @@ impl ImportFile {
 
     /// Merges variants into their products, wherever they are in the list: it may have been sorted.
     fn grouped_rows(&self) -> Vec<Entry<ProductRows>> {
-        let (mut all, mut variants) = (Vec::new(), Vec::new());
+        let (mut all, mut variants) = (Vec::<Entry<ProductRows>>::new(), Vec::new());
         let mut indexes: HashMap<String, usize> = HashMap::new();
         for entry in self.records() {
             let parent = entry.result.as_ref().ok().and_then(|record| parent_key(record, &indexes));
-            if let Some(parent) = parent {
-                variants.push((parent, entry.and_then(|record| Ok(ProductRows::new(&record)))));
+            let follows = |record: &Record| record.has(SQUARESPACE) && record.get(NAME).is_none();
+            let previous = all.len().checked_sub(1).filter(|_| entry.result.as_ref().is_ok_and(follows));
+            if let Some(parent) = parent.map(Parent::Key).or(previous.map(Parent::Index)) {
+                variants.push((parent, entry.and_then(|record| Ok(ProductRows::of_variant(&record)))));
                 continue;
             }
             all.push(entry.and_then(|record| {
@@ -138,14 +138,22 @@ impl ImportFile {
                         indexes.entry(format!("{prefix}{value}")).or_insert(all.len());
                     }
                 }
-                Ok(ProductRows::new(&record))
+                Ok(ProductRows::of_product(&record))
             }));
         }
         for (parent, Entry { location, position, result }) in variants {
-            let index = indexes.get(&parent).or_else(|| indexes.get(&parent.replacen("sku:", "id:", 1)));
-            match (index.map(|index| &mut all[*index].result), result) {
-                (Some(Ok(rows)), Ok(variant)) => rows.add(variant),
-                _ => {
+            let index = match &parent {
+                Parent::Key(key) => indexes.get(key).or_else(|| indexes.get(&key.replacen("sku:", "id:", 1))).copied(),
+                Parent::Index(index) => Some(*index),
+            };
+            match (index.map(|index| &mut all[index].result), result, parent) {
+                (Some(Ok(rows)), Ok(variant), _) => rows.add(variant),
+                (_, _, Parent::Index(_)) => {
+                    let why =
+                        invalid!("input-product-unread-parent", "it is a variant, and a row above it cannot be read");
+                    all.push(Entry { location, position, result: Err(why) });
+                }
+                (_, _, Parent::Key(parent)) => {
                     let parent = parent.split_once(':').map_or("", |(_, name)| name);
                     let orphan = invalid!(
                         "input-product-orphan",
@@ -158,6 +166,12 @@ impl ImportFile {
         }
         all
     }
+}
+
+/// How the product of a variant is found.
+enum Parent {
+    Key(String),
+    Index(usize),
 }
 
 /// The key in `indexes` of the product that a row is a variant of.
@@ -179,7 +193,13 @@ fn product(record: &Record, rows: &ProductRows, currency: Option<&str>) -> Resul
         return own_export::product(own.clone());
     }
     let mut notes = Vec::new();
-    let price = price(rows, &currency_of(record, currency)?, &mut notes)?;
+    let name = texts::name(record)?;
+    let Prices { price, variants, doubt } =
+        prices::read(record, rows, &name, &currency_of(record, currency)?, &mut notes)?;
+    // This shop's own export says what is public, also if it is free.
+    let doubt = doubt.filter(|_| !record.get(DRAFT).is_some_and(is_no));
+    let is_price_in_doubt = doubt.is_some();
+    notes.extend(doubt);
     let is_public = |value: &&str| is_yes(value) || is_one_of(value, PUBLIC);
     let hidden =
         [STATUS, PUBLISHED, VISIBILITY].into_iter().flat_map(|names| record.all(names)).find(|it| !is_public(it));
@@ -188,19 +208,22 @@ fn product(record: &Record, rows: &ProductRows, currency: Option<&str>) -> Resul
         notes.push(invalid!("input-note-draft", "it is imported as a draft, because its status is `{text}`", text));
     }
     let safety_information = record.get(SAFETY_INFORMATION).map(texts::without_formula_guard).transpose()?;
+    let mut urls = images::usable(record, rows, &mut notes).into_iter();
     let product = NewProduct {
-        name: texts::name(record)?,
+        name,
         description: texts::description(record, &mut notes)?,
-        image_url: texts::image_url(&rows.images, &mut notes),
+        image_url: urls.next(),
+        more_image_urls: urls.collect(),
+        variants,
         price,
         tags: texts::tags(record, &mut notes)?,
         pictures: Vec::new(),
         safety_information: safety_information.map(|text| text.replace("\r\n", "\n")),
         // Anything but a clear "no" keeps the product hidden.
-        draft: hidden.is_some() || record.get(DRAFT).is_some_and(|value| !is_no(value)),
+        draft: is_price_in_doubt || hidden.is_some() || record.get(DRAFT).is_some_and(|value| !is_no(value)),
     };
     let id = record.get(ID).filter(|id| id.starts_with("prd_")).map(str::to_owned);
-    Ok(CatalogProduct { id, has_status: record.get(DRAFT).is_some(), product, notes })
+    Ok(CatalogProduct { id, has_status: record.get(DRAFT).is_some(), is_price_in_doubt, product, notes })
 }
 
 fn currency_of(record: &Record, default: Option<&str>) -> Result<String, InputError> {
@@ -219,35 +242,7 @@ fn currency_of(record: &Record, default: Option<&str>) -> Result<String, InputEr
     }
 }
 
-fn price(rows: &ProductRows, currency: &str, notes: &mut Vec<InputError>) -> Result<Money, InputError> {
-    let one = rows.prices.first().ok_or_else(|| invalid!("input-product-price", "there is no price"))?;
-    let price = parse_amount(one, currency)?;
-    for other in &rows.prices[1..] {
-        if parse_amount(other, currency)? != price {
-            return Err(invalid!(
-                "input-product-prices",
-                "its variants cost {one} and {other}, but products have a single price here",
-                one,
-                other
-            ));
-        }
-    }
-    if let count @ 2.. = rows.prices.len() {
-        notes.push(invalid!(
-            "input-note-variants",
-            "its {count} variants become one product; a drop has the sizes",
-            count
-        ));
-    }
-    if let Some(text) = &rows.sale_price {
-        notes.push(invalid!(
-            "input-note-sale",
-            "its regular price is imported, not its sale price of {text}; for that, assign the column to `price`",
-            text
-        ));
-    }
-    Ok(price)
-}
-
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod variant_tests;

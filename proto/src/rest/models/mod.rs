@@ -23,5 +23,8 @@ pub use drop::DropOptions;
 pub use drop::{ChangeDrop, ChangeDropBuilder, Drop, DropBuilder, NewDrop, NewDropBuilder};
 pub use order::{Order, OrderBuilder};
 pub use parcel::{Parcel, ParcelBuilder};
-pub use product::{ChangeProduct, ChangeProductBuilder, NewProduct, NewProductBuilder, Product, ProductBuilder};
+pub use product::{
+    ChangeProduct, ChangeProductBuilder, NewProduct, NewProductBuilder, NewVariant, NewVariantBuilder, Product,
+    ProductBuilder, Variant, VariantBuilder,
+};
 pub use shipping_address::{ShippingAddress, ShippingAddressBuilder};

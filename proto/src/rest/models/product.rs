@@ -45,6 +45,48 @@ pub struct NewProduct {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub draft: bool,
+    /// At most 250, each with another name.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    #[schema(max_items = 250)]
+    pub variants: Vec<NewVariant>,
+    /// The images after `image_url`: at most 24 `https` URLs, each at most 2,000 characters.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    #[schema(max_items = 24)]
+    pub more_image_urls: Vec<String>,
+}
+
+/// A variant in a request.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewVariant {
+    /// 1 to 64 characters without control characters.
+    #[schema(min_length = 1, max_length = 64, example = "Black / M")]
+    pub name: String,
+    /// In the product's currency. Absent if it costs what the product costs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub price: Option<Money>,
+}
+
+/// A size, a colour or a combination of a product. A drop sells all its items at the drop's price, whatever the
+/// variants of the same names cost.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Variant {
+    pub name: String,
+    /// Absent if it costs what the product costs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub price: Option<Money>,
+}
+
+impl From<Variant> for NewVariant {
+    fn from(Variant { name, price }: Variant) -> Self {
+        NewVariant { name, price }
+    }
 }
 
 /// `PATCH /v1/products/{id}` with `If-Match`: what is given changes, the rest stays.
@@ -77,6 +119,12 @@ pub struct ChangeProduct {
     pub safety_information: Option<String>,
     /// `false` publishes a draft. `true` makes a product a draft again, unless it has ever had a drop.
     pub draft: Option<bool>,
+    /// At most 250, each with another name. Replaces all. Needed with a new currency, if a variant has a price.
+    #[schema(max_items = 250)]
+    pub variants: Option<Vec<NewVariant>>,
+    /// At most 24 `https` URLs, each at most 2,000 characters. Replaces all.
+    #[schema(max_items = 24)]
+    pub more_image_urls: Option<Vec<String>>,
 }
 
 /// A product. Its `ETag` is the value for `If-Match`.
@@ -111,4 +159,19 @@ pub struct Product {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub draft: bool,
+    /// Absent without variants.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub variants: Vec<Variant>,
+    /// The images after `image_url`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub more_image_urls: Vec<String>,
+}
+
+impl Product {
+    /// Its variants, as a request names them.
+    pub fn new_variants(&self) -> Vec<NewVariant> {
+        self.variants.iter().cloned().map(NewVariant::from).collect()
+    }
 }

@@ -66,6 +66,8 @@ impl Machine {
                 pictures,
                 safety_information: None,
                 draft: None,
+                variants: None,
+                more_image_urls: None,
             }),
         };
         self.run(command).map(|reply| match reply {

@@ -1,4 +1,6 @@
-use super::{Create, Event, Product, Rejection, Reply, given_pictures, storable_safety_information, table};
+use super::{
+    Create, Event, Product, Rejection, Reply, given_pictures, storable_list, storable_safety_information, table,
+};
 use crate::accounts::{self, Account, Role};
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -25,6 +27,8 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
         pictures: given_pictures(tx, command.pictures)?.filter(|pictures| !pictures.is_empty()),
         safety_information: storable_safety_information(tx, command.safety_information, None)?,
         draft: super::draft::storable(tx, command.draft, None)?,
+        variants: storable_list(tx, command.variants, None)?,
+        more_image_urls: storable_list(tx, command.more_image_urls, None)?,
     };
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;
     ensure(table::get(tx, product.id)?.is_none(), Rejection::IdTaken)?;

@@ -63,6 +63,8 @@ mod tests {
             pictures: None,
             safety_information: None,
             draft: Some(is_draft),
+            variants: None,
+            more_image_urls: None,
         };
         machine.run(Command::Edit(edit)).map(|_| ())
     }

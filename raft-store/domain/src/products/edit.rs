@@ -1,6 +1,6 @@
 use super::{
-    Edit, Event, Product, Rejection, Reply, WasInDrop, draft, for_sale_by, given_pictures, storable_safety_information,
-    table,
+    Edit, Event, Product, Rejection, Reply, WasInDrop, draft, for_sale_by, given_pictures, storable_list,
+    storable_safety_information, table,
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -12,7 +12,18 @@ use crate::{ApplyError, Entry, pictures};
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasInDrop) -> Result<Reply, ApplyError> {
     let before = for_sale_by(tx, command.product_id, command.creator_id)?;
     ensure(before.version == command.expected_version, Rejection::Changed { version: before.version })?;
-    let Product { name, description, image_url, price, tags, pictures, safety_information, .. } = before.clone();
+    let Product {
+        name,
+        description,
+        image_url,
+        price,
+        tags,
+        pictures,
+        safety_information,
+        variants,
+        more_image_urls,
+        ..
+    } = before.clone();
     let product = Product {
         name: command.name.unwrap_or(name),
         description: command.description.unwrap_or(description),
@@ -22,6 +33,8 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasIn
         pictures: given_pictures(tx, command.pictures)?.or(pictures).filter(|pictures| !pictures.is_empty()),
         safety_information: storable_safety_information(tx, command.safety_information, safety_information)?,
         draft: draft::storable(tx, command.draft, before.draft)?,
+        variants: storable_list(tx, command.variants, variants)?,
+        more_image_urls: storable_list(tx, command.more_image_urls, more_image_urls)?,
         version: entry.index,
         ..before
     };
@@ -39,9 +52,9 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasIn
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::products::{Command, Filter, get, list};
+    use crate::products::{Command, Filter, VARIANTS_MAX, Variant, get, list};
     use crate::state_machine::testing::{Machine, product};
-    use crate::{AccountId, PictureId, messages};
+    use crate::{AccountId, Money, PRICE_MAX, PictureId, messages};
 
     fn empty_edit(expected_version: u64) -> Edit {
         Edit {
@@ -56,6 +69,8 @@ mod tests {
             pictures: None,
             safety_information: None,
             draft: None,
+            variants: None,
+            more_image_urls: None,
         }
     }
 
@@ -127,6 +142,52 @@ mod tests {
             .expect("the version is current");
         let product = get(&machine.view, id).expect("in-memory reads do not fail").expect("it exists");
         assert_eq!(product.image_url, None);
+    }
+
+    /// The product after an edit of its current version.
+    fn edited(machine: &mut Machine, edit: Edit) -> Result<Product, crate::Rejection> {
+        let stored = get(&machine.view, edit.product_id).expect("in-memory reads do not fail").expect("it exists");
+        machine.run(Command::Edit(Edit { expected_version: stored.version, ..edit })).map(|reply| match reply {
+            crate::Reply::Products(Reply::Edited(product)) => product,
+            other => panic!("{other:?}"),
+        })
+    }
+
+    fn variant(name: &str, amount: u64) -> Variant {
+        Variant { name: name.to_owned(), price: Some(Money { amount, ..product(1, 1).price }) }
+    }
+
+    #[test]
+    fn variants_and_more_images_are_stored_since_state_version_5_and_outlast_other_edits() {
+        let mut machine = Machine::with_product();
+        let lists = |machine: &mut Machine, edit| edited(machine, edit).map(|it| (it.variants, it.more_image_urls));
+        let (variants, urls) = (Some(vec![variant("A1", 14_500)]), Some(vec!["https://a.example/b".to_owned()]));
+        let edit = Edit { variants: variants.clone(), more_image_urls: urls.clone(), ..empty_edit(0) };
+        assert_eq!(lists(&mut machine, edit.clone()), Ok((None, None)));
+        machine.activate_latest_version();
+        assert_eq!(lists(&mut machine, edit), Ok((variants.clone(), urls.clone())));
+        assert_eq!(lists(&mut machine, empty_edit(0)), Ok((variants, urls)));
+        let removal = Edit { variants: Some(Vec::new()), more_image_urls: Some(Vec::new()), ..empty_edit(0) };
+        assert_eq!(lists(&mut machine, removal), Ok((None, None)));
+    }
+
+    #[test]
+    fn invalid_variants_are_rejected() {
+        let mut machine = Machine::with_product();
+        machine.activate_latest_version();
+        let with = |variants| Edit { variants: Some(variants), ..empty_edit(0) };
+        edited(&mut machine, with(vec![variant("M", 1)])).expect("it is valid");
+        let francs = Money { amount: 1, currency: "CHF".parse().expect("it is a currency") };
+        for invalid in [
+            with(vec![variant("", 1)]),
+            with(vec![variant("a\nb", 1)]),
+            with(vec![variant("M", 1), variant("M", 2)]),
+            with(vec![variant("M", PRICE_MAX + 1)]),
+            with((0..=VARIANTS_MAX).map(|number| variant(&number.to_string(), 1)).collect()),
+            Edit { price: Some(francs), ..empty_edit(0) },
+        ] {
+            assert_eq!(edited(&mut machine, invalid), Err(Rejection::BadField.into()));
+        }
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::Product;
+use super::{Product, Variant};
 use crate::typed::replies;
 use crate::{AccountId, Money, PictureId, ProductId};
 
@@ -42,6 +42,12 @@ pub struct Create {
     /// Since state version 4.
     #[n(9)]
     pub draft: Option<bool>,
+    /// Since state version 5.
+    #[n(10)]
+    pub variants: Option<Vec<Variant>>,
+    /// Since state version 5.
+    #[n(11)]
+    pub more_image_urls: Option<Vec<String>>,
 }
 
 /// Edits a product. Absent fields do not change. Drops keep the price from when they were scheduled.
@@ -74,6 +80,12 @@ pub struct Edit {
     /// `false` publishes the product, `true` makes it a draft again. Since state version 4.
     #[n(10)]
     pub draft: Option<bool>,
+    /// Replaces all. Since state version 5.
+    #[n(11)]
+    pub variants: Option<Vec<Variant>>,
+    /// Replaces all. Since state version 5.
+    #[n(12)]
+    pub more_image_urls: Option<Vec<String>>,
 }
 
 /// Retires a product. Its drops and orders do not change, but show only the first of its pictures.

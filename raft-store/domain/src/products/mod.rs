@@ -26,7 +26,8 @@ pub(crate) use retire::forget;
 pub(crate) use table::all;
 pub use table::{Filter, created_by, get, list};
 pub use types::{
-    DESCRIPTION_MAX, IMAGE_URL_MAX, NAME_MAX, PICTURES_MAX, Product, SAFETY_INFORMATION_MAX, TAG_MAX, TAGS_MAX, is_tag,
+    DESCRIPTION_MAX, IMAGE_URL_MAX, MORE_IMAGES_MAX, NAME_MAX, PICTURES_MAX, Product, SAFETY_INFORMATION_MAX, TAG_MAX,
+    TAGS_MAX, VARIANT_NAME_MAX, VARIANTS_MAX, Variant, is_tag,
 };
 pub(crate) use word_index::{backfill, is_complete as is_word_index_complete, keys_of as word_keys, needs_backfill};
 
@@ -59,6 +60,17 @@ fn storable_safety_information(
 ) -> Result<Option<String>, FatalError> {
     let given = if given.is_some() && !Feature::SafetyInformation.is_active(view)? { None } else { given };
     Ok(given.or(before).filter(|text| !text.is_empty()))
+}
+
+/// The variants or further images to store: `given`, or else `before`. An empty list removes them. Older programs do not
+/// know these fields, so `given` counts only since state version 5.
+fn storable_list<T>(
+    view: &dyn View,
+    given: Option<Vec<T>>,
+    before: Option<Vec<T>>,
+) -> Result<Option<Vec<T>>, FatalError> {
+    let given = if given.is_some() && !Feature::ProductVariants.is_active(view)? { None } else { given };
+    Ok(given.or(before).filter(|list| !list.is_empty()))
 }
 
 /// The product, if it is for sale and belongs to `creator`.

@@ -1,5 +1,7 @@
 //! The stored row and its limits.
 
+use std::collections::BTreeSet;
+
 use minicbor::{Decode, Encode};
 
 use crate::{AccountId, FatalError, Money, PRICE_MAX, PictureId, ProductId, Timestamp, View, length};
@@ -18,6 +20,22 @@ pub const TAGS_MAX: usize = 16;
 pub const TAG_MAX: usize = 64;
 /// The maximum number of pictures of a product.
 pub const PICTURES_MAX: usize = 8;
+/// The maximum number of image URLs of a product, besides the first.
+pub const MORE_IMAGES_MAX: usize = 24;
+/// The maximum number of variants of a product.
+pub const VARIANTS_MAX: usize = 250;
+/// The longest name of a variant, in characters. It fits into the SKU of a drop's item.
+pub const VARIANT_NAME_MAX: usize = 64;
+
+/// A size, a colour or a combination such as `Black / M`. Drops are planned from variants, but do not refer to them.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Variant {
+    #[n(0)]
+    pub name: String,
+    /// In the product's currency. Absent if it costs what the product costs.
+    #[n(1)]
+    pub price: Option<Money>,
+}
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Product {
@@ -52,6 +70,12 @@ pub struct Product {
     /// Absent for `false`. Since state version 4.
     #[n(12)]
     pub draft: Option<bool>,
+    /// Absent for none. Since state version 5.
+    #[n(13)]
+    pub variants: Option<Vec<Variant>>,
+    /// The images after `image_url`. Absent for none. Since state version 5.
+    #[n(14)]
+    pub more_image_urls: Option<Vec<String>>,
 }
 
 impl Product {
@@ -65,6 +89,26 @@ impl Product {
         self.pictures.as_deref().unwrap_or_default()
     }
 
+    pub fn variants(&self) -> &[Variant] {
+        self.variants.as_deref().unwrap_or_default()
+    }
+
+    pub fn more_image_urls(&self) -> &[String] {
+        self.more_image_urls.as_deref().unwrap_or_default()
+    }
+
+    fn has_valid_variants(&self) -> bool {
+        let mut names = BTreeSet::new();
+        let is_price = |price: Money| price.currency == self.price.currency && price.amount <= PRICE_MAX;
+        self.variants().len() <= VARIANTS_MAX
+            && self.variants().iter().all(|Variant { name, price }| {
+                (1..=VARIANT_NAME_MAX).contains(&name.chars().count())
+                    && !name.contains(char::is_control)
+                    && price.is_none_or(is_price)
+                    && names.insert(name)
+            })
+    }
+
     pub(super) fn is_well_formed(&self, view: &dyn View) -> Result<bool, FatalError> {
         let pictures = self.pictures();
         let is_valid = !self.name.is_empty()
@@ -72,6 +116,9 @@ impl Product {
             && self.price.amount <= PRICE_MAX
             && self.tags.len() <= TAGS_MAX
             && self.tags.iter().all(|tag| is_tag(tag))
+            && self.has_valid_variants()
+            && self.more_image_urls().len() <= MORE_IMAGES_MAX
+            && self.more_image_urls().iter().all(|url| (1..=IMAGE_URL_MAX).contains(&url.chars().count()))
             && pictures.len() <= PICTURES_MAX
             && pictures.iter().enumerate().all(|(at, picture)| !pictures[..at].contains(picture));
         Ok(is_valid

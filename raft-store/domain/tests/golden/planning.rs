@@ -3,7 +3,7 @@
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::drop_defaults::{self, DropDefaults, Set};
 use livedrop_domain::drops::Destination;
-use livedrop_domain::products::{self, Create, Edit, Product};
+use livedrop_domain::products::{self, Create, Edit, Product, Variant};
 use livedrop_domain::scheduler::Tick;
 use livedrop_domain::{Command, Currency, MemView, Rejection, Reply, WriteBuffer, accounts, apply, keys, members};
 
@@ -60,4 +60,17 @@ fn defaults_and_drafts_keep_their_bytes() {
     check("drafts.txt", vec![("product", Product { draft: Some(true), ..values::product() })]);
     check("new-drafts.txt", vec![("new product", Create { draft: Some(true), ..values::create() })]);
     check("edits-of-drafts.txt", vec![("edit", Edit { draft: Some(false), ..values::edit_with_pictures() })]);
+}
+
+#[test]
+fn variants_and_more_images_keep_their_bytes() {
+    let variant = |name: &str, price| Variant { name: name.to_owned(), price };
+    let variants = || Some(vec![variant("A4", None), variant("A1", Some(values::product().price))]);
+    let urls = || Some(vec!["https://example.com/side.png".to_owned()]);
+    let product = Product { variants: variants(), more_image_urls: urls(), ..values::product() };
+    check("products-with-variants.txt", vec![("product", product)]);
+    let create = Create { variants: variants(), more_image_urls: urls(), ..values::create() };
+    check("new-products-with-variants.txt", vec![("new product", create)]);
+    let edit = Edit { variants: variants(), more_image_urls: urls(), ..values::edit_with_pictures() };
+    check("edits-of-variants.txt", vec![("edit", edit)]);
 }

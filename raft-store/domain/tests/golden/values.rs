@@ -294,6 +294,8 @@ pub fn create() -> Create {
         pictures: None,
         safety_information: None,
         draft: None,
+        variants: None,
+        more_image_urls: None,
     }
 }
 
@@ -315,6 +317,8 @@ fn edit_product() -> products::Edit {
         pictures: None,
         safety_information: None,
         draft: None,
+        variants: None,
+        more_image_urls: None,
     }
 }
 
@@ -558,6 +562,8 @@ pub fn product() -> Product {
         pictures: None,
         safety_information: None,
         draft: None,
+        variants: None,
+        more_image_urls: None,
     }
 }
 

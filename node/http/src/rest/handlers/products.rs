@@ -3,11 +3,11 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::products::{
-    self, Create, DESCRIPTION_MAX, Edit, Filter, IMAGE_URL_MAX, NAME_MAX, PICTURES_MAX, Product, Retire,
-    SAFETY_INFORMATION_MAX, TAGS_MAX, is_tag,
+    self, Create, DESCRIPTION_MAX, Edit, Filter, IMAGE_URL_MAX, MORE_IMAGES_MAX, NAME_MAX, PICTURES_MAX, Product,
+    Retire, SAFETY_INFORMATION_MAX, TAGS_MAX, VARIANT_NAME_MAX, VARIANTS_MAX, Variant, is_tag,
 };
 use livedrop_domain::sellers::is_product_hidden;
-use livedrop_domain::{AccountId, Feature, PictureId, ProductId, View};
+use livedrop_domain::{AccountId, Currency, Feature, PictureId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::products as api;
@@ -178,6 +178,8 @@ pub(super) fn checked_create(
     let price = validator.price(&body.price, "/price", &state.payments);
     let pictures = checked_pictures(state, &mut validator, &body.pictures)?;
     let safety_information = checked_safety_information(state, &mut validator, body.safety_information)?;
+    let variants = checked_variants(state, &mut validator, body.variants, price.map(|price| price.currency))?;
+    let more_image_urls = checked_more_images(state, &mut validator, &body.more_image_urls)?;
     validator.finish()?;
     if body.draft {
         state.require(Feature::Drafts)?;
@@ -193,6 +195,8 @@ pub(super) fn checked_create(
         pictures: Some(pictures).filter(|pictures| !pictures.is_empty()),
         safety_information,
         draft: body.draft.then_some(true),
+        variants: Some(variants).filter(|variants| !variants.is_empty()),
+        more_image_urls: Some(more_image_urls).filter(|urls| !urls.is_empty()),
     })
 }
 
@@ -211,6 +215,19 @@ pub(super) fn checked_edit(
     let price = body.price.as_ref().and_then(|price| validator.price(price, "/price", &state.payments));
     let pictures = body.pictures.map(|ids| checked_pictures(state, &mut validator, &ids)).transpose()?;
     let safety_information = checked_safety_information(state, &mut validator, body.safety_information)?;
+    // The price and the variants share a currency, so a change of only one depends on what is stored.
+    let mut stored = None;
+    if price.is_some() != body.variants.is_some() {
+        let found = read_state(&*state.backend, |view| products::get(view, product_id))?.value;
+        stored = found.filter(|product| product.creator_id == creator_id && product.version == expected_version);
+    }
+    let currency = price.or(stored.as_ref().map(|product| product.price)).map(|price| price.currency);
+    let kept = stored.iter().filter(|_| body.variants.is_none()).flat_map(Product::variants);
+    let is_mixed = kept.filter_map(|variant| variant.price).any(|price| Some(price.currency) != currency);
+    validator.ensure(!is_mixed, "/variants", text("field-variants-currency"));
+    let variants = body.variants.map(|list| checked_variants(state, &mut validator, list, currency)).transpose()?;
+    let more_image_urls =
+        body.more_image_urls.map(|urls| checked_more_images(state, &mut validator, &urls)).transpose()?;
     validator.finish()?;
     if body.draft == Some(true) {
         state.require(Feature::Drafts)?;
@@ -227,6 +244,8 @@ pub(super) fn checked_edit(
         pictures,
         safety_information,
         draft: body.draft,
+        variants,
+        more_image_urls,
     })
 }
 
@@ -254,6 +273,53 @@ fn validate_image_url(validator: &mut Validator, typed: &str) -> String {
             String::new()
         }
     }
+}
+
+fn checked_more_images(state: &AppState, validator: &mut Validator, typed: &[String]) -> Result<Vec<String>, Problem> {
+    if !typed.is_empty() {
+        state.require(Feature::ProductVariants)?;
+    }
+    validator.ensure(typed.len() <= MORE_IMAGES_MAX, "/more_image_urls", list_of(MORE_IMAGES_MAX));
+    let mut urls = Vec::new();
+    for (place, typed) in typed.iter().take(MORE_IMAGES_MAX).enumerate() {
+        let pointer = format!("/more_image_urls/{place}");
+        match input::parse_image_url(typed) {
+            Ok(url) => {
+                validator.length(&url, 1..=IMAGE_URL_MAX, &pointer);
+                urls.push(url);
+            }
+            Err(why) => validator.ensure(false, &pointer, input_detail(&why)),
+        }
+    }
+    Ok(urls)
+}
+
+/// `currency` is the product's, if that is known.
+fn checked_variants(
+    state: &AppState,
+    validator: &mut Validator,
+    typed: Vec<models::NewVariant>,
+    currency: Option<Currency>,
+) -> Result<Vec<Variant>, Problem> {
+    if !typed.is_empty() {
+        state.require(Feature::ProductVariants)?;
+    }
+    validator.ensure(typed.len() <= VARIANTS_MAX, "/variants", list_of(VARIANTS_MAX));
+    let mut variants: Vec<Variant> = Vec::new();
+    for (place, variant) in typed.into_iter().take(VARIANTS_MAX).enumerate() {
+        let (name, pointer) = (input::trim_invisible(&variant.name).to_owned(), format!("/variants/{place}/name"));
+        validator.line(&name, 1..=VARIANT_NAME_MAX, &pointer);
+        let is_new = variants.iter().all(|other| other.name != name);
+        validator.ensure(is_new, &pointer, text("field-variant-twice"));
+        let pointer = format!("/variants/{place}/price");
+        let price = variant.price.and_then(|price| validator.price(&price, &pointer, &state.payments));
+        if let Some((price, currency)) = price.zip(currency) {
+            let detail = text("field-same-currency").with("currency", currency.to_string());
+            validator.ensure(price.currency == currency, &format!("{pointer}/currency"), detail);
+        }
+        variants.push(Variant { name, price });
+    }
+    Ok(variants)
 }
 
 fn validate_tags(validator: &mut Validator, tags: &[String]) {
@@ -295,6 +361,9 @@ fn checked_safety_information(
 }
 
 pub(super) fn product_shape(product: &Product) -> models::Product {
+    let variant = |variant: &Variant| {
+        models::Variant::builder().name(variant.name.clone()).maybe_price(variant.price.map(format::money)).build()
+    };
     models::Product::builder()
         .id(product.id.to_string())
         .creator_id(product.creator_id.to_string())
@@ -308,5 +377,7 @@ pub(super) fn product_shape(product: &Product) -> models::Product {
         .pictures(product.pictures().iter().map(ToString::to_string).collect())
         .maybe_safety_information(product.safety_information.clone())
         .draft(product.is_draft())
+        .variants(product.variants().iter().map(variant).collect())
+        .more_image_urls(product.more_image_urls().to_vec())
         .build()
 }

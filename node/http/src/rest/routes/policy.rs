@@ -1,7 +1,7 @@
 //! What a route declares about its requests, for the server and the middleware.
 
 use livedrop_domain::accounts::Right;
-use livedrop_domain::products::DESCRIPTION_MAX;
+use livedrop_domain::products::{DESCRIPTION_MAX, IMAGE_URL_MAX, MORE_IMAGES_MAX, VARIANT_NAME_MAX, VARIANTS_MAX};
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
 
 use crate::rest::handlers::pictures;
@@ -44,7 +44,10 @@ impl BodyLimit {
         const OTHER_FIELDS: usize = 64 << 10;
         let needed = match self {
             BodyLimit::Configured => 0,
-            BodyLimit::Product => DESCRIPTION_MAX * r"\ud83d\ude00".len() + OTHER_FIELDS,
+            BodyLimit::Product => {
+                let letters = DESCRIPTION_MAX + VARIANTS_MAX * VARIANT_NAME_MAX;
+                letters * r"\ud83d\ude00".len() + MORE_IMAGES_MAX * IMAGE_URL_MAX + OTHER_FIELDS
+            }
             BodyLimit::Table => 1 << 20,
             BodyLimit::Followers => 15 << 20,
             BodyLimit::Pictures => UPLOAD_MAX + OTHER_FIELDS,

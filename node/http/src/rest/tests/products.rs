@@ -179,6 +179,36 @@ async fn invalid_products_are_rejected_with_every_error() {
 }
 
 #[tokio::test]
+async fn variants_and_more_images_are_checked_and_outlast_other_edits() {
+    let node = Node::new();
+    let creator = node.account("ada", "creator").await;
+    let money = |amount: u64, currency: &str| json!({"amount": amount, "currency": currency});
+    let body = |variants: Value, url: &str| json!({"name": "Print", "price": money(3_000, "EUR"), "variants": variants, "more_image_urls": [url]});
+    let early = node.post("/v1/products", body(json!([{"name": "A4"}]), "https://a.example/b"));
+    early.token(&creator).send().await.expect_problem(409, "wrong_status");
+    node.backend.activate_version(5);
+    let wrong = json!([{"name": " "}, {"name": "A4"}, {"name": "A4 ", "price": money(900, "USD")}]);
+    let fields = ["/variants/0/name", "/variants/2/name", "/variants/2/price/currency", "/more_image_urls/0"];
+    let refused = node.post("/v1/products", body(wrong, "http://a.example/b")).token(&creator).send().await;
+    refused.expect_invalid_fields(&fields);
+
+    let variants = json!([{"name": "A4"}, {"name": "A1", "price": money(14_500, "EUR")}]);
+    let create = node.post("/v1/products", body(variants.clone(), "https://a.example/b"));
+    let path = format!("/v1/products/{}", create.token(&creator).send().await.expect(201).text_at("id"));
+    let edit = async |change: Value| {
+        node.call("PATCH", &path).json(change).token(&creator).header("if-match", "*").send().await
+    };
+    let edited = edit(json!({"price": money(3_500, "EUR")})).await.expect(200).json();
+    assert_eq!((&edited["variants"], &edited["more_image_urls"]), (&variants, &json!(["https://a.example/b"])));
+    edit(json!({"price": money(3_500, "USD")})).await.expect_invalid_fields(&["/variants"]);
+    let dollars = json!([{"name": "A1", "price": money(900, "USD")}]);
+    edit(json!({"variants": dollars})).await.expect_invalid_fields(&["/variants/0/price/currency"]);
+    edit(json!({"variants": dollars, "price": money(3_500, "USD")})).await.expect(200);
+    let emptied = edit(json!({"variants": [], "more_image_urls": []})).await.expect(200).json();
+    assert!(emptied.get("variants").is_none() && emptied.get("more_image_urls").is_none(), "{emptied}");
+}
+
+#[tokio::test]
 async fn accepted_image_urls_are_displayed_by_the_pages() {
     let node = Node::new();
     let creator = node.account("ada", "creator").await;

@@ -2,7 +2,7 @@
 
 use livedrop_proto::input;
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
+use livedrop_proto::rest::models::{ChangeProduct, NewProduct, NewVariant, Product};
 use livedrop_texts::t;
 use serde::Deserialize;
 
@@ -19,6 +19,10 @@ pub struct ProductForm {
     pub currency: String,
     pub tags: String,
     pub image_url: String,
+    /// One per line. Absent in a form of an earlier version, which must not remove them.
+    pub more_image_urls: Option<String>,
+    /// One per line, and absent like `more_image_urls`.
+    pub variants: Option<String>,
     pub safety_information: String,
     /// `draft` or `published`. Empty if the form offers no choice.
     pub status: String,
@@ -40,6 +44,8 @@ impl ProductForm {
             currency: product.price.currency.clone(),
             tags: product.tags.join(", "),
             image_url: product.image_url.clone().unwrap_or_default(),
+            more_image_urls: Some(product.more_image_urls.join("\n")),
+            variants: Some(input::format_variants(&product.new_variants())),
             safety_information: product.safety_information.clone().unwrap_or_default(),
             status: if product.draft { "draft" } else { "published" }.to_owned(),
             pictures: product.pictures.clone(),
@@ -52,11 +58,27 @@ impl ProductForm {
         self.status == "draft"
     }
 
+    pub fn variant_lines(&self) -> &str {
+        self.variants.as_deref().unwrap_or_default()
+    }
+
+    pub fn image_lines(&self) -> &str {
+        self.more_image_urls.as_deref().unwrap_or_default()
+    }
+
+    /// Gives the lists that were not submitted the values of `before`.
+    pub fn keep_absent(&mut self, before: &ProductForm) {
+        self.variants = self.variants.take().or_else(|| before.variants.clone());
+        self.more_image_urls = self.more_image_urls.take().or_else(|| before.more_image_urls.clone());
+    }
+
     /// The new product, unless the price is invalid.
     pub fn request(&self, errors: &mut FieldErrors) -> Option<NewProduct> {
         let product = NewProduct::builder()
             .name(self.name(errors))
+            .variants(self.parsed_variants(errors))
             .price(self.price(errors)?)
+            .more_image_urls(self.image_urls())
             .description(self.description.replace("\r\n", "\n"))
             .maybe_image_url(Some(self.image_url.trim()).filter(|url| !url.is_empty()))
             .tags(self.tags())
@@ -76,7 +98,12 @@ impl ProductForm {
         let has_new_safety = lines(&before.safety_information) != lines(&self.safety_information);
         let has_new_price = is_new(|form| &form.price) || is_new(|form| &form.currency);
         let price = if has_new_price { self.price(errors) } else { None };
+        // Their prices are in the product's currency.
+        let has_new_variants = lines(before.variant_lines()) != lines(self.variant_lines())
+            || is_new(|form| &form.currency) && !self.variant_lines().is_empty();
         ChangeProduct::builder()
+            .maybe_variants(has_new_variants.then(|| self.parsed_variants(errors)))
+            .maybe_more_image_urls(Some(self.image_urls()).filter(|urls| *urls != before.image_urls()))
             .maybe_name(is_new(|form| &form.name).then(|| self.name(errors)))
             .maybe_description(has_new_description.then(|| self.description.replace("\r\n", "\n")))
             .maybe_image_url(is_new(|form| &form.image_url).then(|| self.image_url.trim()))
@@ -103,6 +130,14 @@ impl ProductForm {
         errors.parsed("price", input::parse_amount(&self.price, &self.currency))
     }
 
+    fn parsed_variants(&self, errors: &mut FieldErrors) -> Vec<NewVariant> {
+        errors.parsed("variants", input::parse_variants(self.variant_lines(), &self.currency)).unwrap_or_default()
+    }
+
+    fn image_urls(&self) -> Vec<String> {
+        self.image_lines().lines().map(str::trim).filter(|url| !url.is_empty()).map(str::to_owned).collect()
+    }
+
     fn tags(&self) -> Vec<String> {
         self.tags.split(',').map(str::trim).filter(|tag| !tag.is_empty()).map(str::to_owned).collect()
     }
@@ -110,6 +145,16 @@ impl ProductForm {
 
 /// The field for a JSON pointer of the API.
 pub fn field_of(pointer: &[&str]) -> Option<String> {
-    let fields = ["name", "description", "price", "tags", "image_url", "pictures", "safety_information"];
+    let fields = [
+        "name",
+        "description",
+        "price",
+        "tags",
+        "image_url",
+        "more_image_urls",
+        "variants",
+        "pictures",
+        "safety_information",
+    ];
     pointer.first().filter(|name| fields.contains(name)).map(|name| (*name).to_owned())
 }

@@ -108,6 +108,8 @@ impl TestShop {
             pictures: None,
             safety_information: None,
             draft: None,
+            variants: None,
+            more_image_urls: None,
         }))
         .await
     }
@@ -134,6 +136,8 @@ impl TestShop {
             pictures: None,
             safety_information: None,
             draft: None,
+            variants: None,
+            more_image_urls: None,
         }))
         .await
     }

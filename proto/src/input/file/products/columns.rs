@@ -22,6 +22,7 @@ pub(super) const NAME: &[&str] = &[
 pub(super) const DESCRIPTION: &[&str] = &[
     "description",
     "bodyhtml",
+    "plaindescription",
     "body",
     "beschreibung",
     "descripción",
@@ -57,9 +58,78 @@ pub(super) const IMAGE: &[&str] = &[
     "bild",
     "imágenes",
     "imagen",
+    "hostedimageurls",
+    "media",
+    "image2",
+    "image3",
+    "image4",
+    "image5",
+    "image6",
+    "image7",
+    "image8",
+    "image9",
+    "image10",
+    "moreimageurls",
+    "variantimage",
+    "variantimageurl",
 ];
-/// Identifies a product in Shopify, where each variant has a row.
-pub(super) const HANDLE: &[&str] = &["handle", "urlhandle"];
+/// Identifies a product in Shopify, Wix and Squarespace, where each variant has a row.
+pub(super) const HANDLE: &[&str] = &["handle", "urlhandle", "handleid", "productidnoneditable"];
+/// Only Squarespace has it. Its variants follow their product without naming it.
+pub(super) const SQUARESPACE: &[&str] = &["productidnoneditable"];
+/// Only Wix has it: `Product`, `Variant` or `Media`.
+pub(super) const ROW_TYPE: &[&str] = &["fieldtype"];
+/// What a variant costs more than its product, in Wix. It may be negative.
+pub(super) const SURCHARGE: &[&str] = &["surcharge"];
+/// An amount or a percentage, in Wix.
+pub(super) const DISCOUNT: &[&str] = &["discountvalue"];
+/// Whether the sale price applies, in Squarespace.
+pub(super) const ON_SALE: &[&str] = &["onsale"];
+/// The parts of the name of a row's variant. In the row of a product, Wix and WooCommerce list all choices instead.
+pub(super) const OPTION: &[&str] = &[
+    "option",
+    "option1value",
+    "option2value",
+    "option3value",
+    "optionvalue1",
+    "optionvalue2",
+    "optionvalue3",
+    "optionvalue4",
+    "optionvalue5",
+    "optionvalue6",
+    "productoptiondescription1",
+    "productoptiondescription2",
+    "productoptiondescription3",
+    "productoptiondescription4",
+    "productoptiondescription5",
+    "productoptiondescription6",
+    "productoptionchoices1",
+    "productoptionchoices2",
+    "productoptionchoices3",
+    "productoptionchoices4",
+    "productoptionchoices5",
+    "productoptionchoices6",
+    "attribute1values",
+    "attribute2values",
+    "attribute3values",
+    "attribute4values",
+    "attribut1werte",
+    "attribut2werte",
+    "attribut3werte",
+    "attribut4werte",
+    "valeursdelattribut1",
+    "valeursdelattribut2",
+    "valeursdelattribut3",
+    "valeursdelattribut4",
+    "valoresdelatributo1",
+    "valoresdelatributo2",
+    "valoresdelatributo3",
+    "valoresdelatributo4",
+];
+/// All variants of a product in one cell, as this shop exports them. Etsy has a list for each of two options.
+pub(super) const VARIANTS: &[&str] = &["variants", "variation1values", "variation2values"];
+/// Only Etsy has it.
+pub(super) const ETSY: &[&str] = &["variation1values"];
 /// Identifies a product in WooCommerce, whose variants refer to their product.
 pub(super) const SKU: &[&str] = &["sku", "artikelnummer", "ugs"];
 pub(super) const PARENT: &[&str] = &["parent", "übergeordnet", "übergeordnetesprodukt", "produitparent", "superior"];
@@ -98,6 +168,12 @@ pub const PRODUCT_COLUMNS: &[&[&str]] = &[
     VISIBILITY,
     SAFETY_INFORMATION,
     DRAFT,
+    VARIANTS,
+    OPTION,
+    SURCHARGE,
+    ROW_TYPE,
+    ON_SALE,
+    DISCOUNT,
 ];
 pub(in super::super) const FIELDS: &[Field] = &[
     ("id", ID),
@@ -116,4 +192,10 @@ pub(in super::super) const FIELDS: &[Field] = &[
     ("visibility", VISIBILITY),
     ("safety_information", SAFETY_INFORMATION),
     ("draft", DRAFT),
+    ("variants", VARIANTS),
+    ("option", OPTION),
+    ("surcharge", SURCHARGE),
+    ("row_type", ROW_TYPE),
+    ("on_sale", ON_SALE),
+    ("discount", DISCOUNT),
 ];

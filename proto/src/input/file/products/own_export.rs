@@ -6,7 +6,7 @@ use super::super::{InputError, whole};
 use super::CatalogProduct;
 use crate::input::{is_control, single_line, trim_invisible};
 use crate::rest::Money;
-use crate::rest::models::NewProduct;
+use crate::rest::models::{NewProduct, NewVariant};
 
 pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputError> {
     #[derive(Deserialize)]
@@ -24,25 +24,70 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
         retired: bool,
         safety_information: Option<String>,
         draft: Option<bool>,
+        #[serde(default)]
+        variants: Vec<ApiVariant>,
+        #[serde(default)]
+        more_image_urls: Vec<String>,
     }
+    #[derive(Deserialize)]
+    struct ApiVariant {
+        name: String,
+        price: Option<ApiPrice>,
+    }
+    #[derive(Deserialize)]
+    struct ApiPrice(#[serde(deserialize_with = "minor_units")] Money);
+
     let own: ApiProduct = serde_json::from_value(json).map_err(|error| InputError::new(error.to_string()))?;
     if own.retired {
         return Err(invalid!("input-product-retired", "it was removed from the shop"));
     }
-    let ApiProduct { id, name, description, image_url, price, tags, safety_information, draft, .. } = own;
-    for text in [&name, &description].into_iter().chain(&tags).chain(&safety_information) {
+    let ApiProduct {
+        id,
+        name,
+        description,
+        image_url,
+        price,
+        tags,
+        safety_information,
+        draft,
+        variants,
+        more_image_urls,
+        ..
+    } = own;
+    let variants: Vec<NewVariant> =
+        variants.into_iter().map(|it| NewVariant { name: it.name, price: it.price.map(|price| price.0) }).collect();
+    for text in [&name, &description]
+        .into_iter()
+        .chain(&tags)
+        .chain(&safety_information)
+        .chain(variants.iter().map(|it| &it.name))
+    {
         whole(text)?;
     }
     // Earlier versions stored, and export, names with line breaks.
     let name = if name.contains(is_control) { single_line(&name) } else { name };
     let (has_status, draft, pictures) = (draft.is_some(), draft.unwrap_or_default(), Vec::new());
-    let product = NewProduct { name, description, image_url, price, tags, pictures, safety_information, draft };
-    Ok(CatalogProduct { id, product, has_status, notes: Vec::new() })
+    let product = NewProduct {
+        name,
+        description,
+        image_url,
+        price,
+        tags,
+        pictures,
+        safety_information,
+        draft,
+        variants,
+        more_image_urls,
+    };
+    Ok(CatalogProduct { id, product, has_status, is_price_in_doubt: false, notes: Vec::new() })
 }
 
 /// A price in the smallest unit of its currency, also as other programs write it again: `"2450"`, `2450.0`, `"eur"`.
 fn minor_units<'de, D: serde::Deserializer<'de>>(json: D) -> Result<Money, D::Error> {
     let mut json = serde_json::Value::deserialize(json)?;
+    if !json.is_object() {
+        return Err(serde::de::Error::custom("a price needs an `amount` and a `currency`"));
+    }
     let amount = match &json["amount"] {
         serde_json::Value::String(text) => trim_invisible(text).parse().ok(),
         // Every whole number up to 2^53 has one exact form.

@@ -108,7 +108,7 @@ fn ambiguous_values_are_reported() {
     let errors: Vec<(String, String)> =
         read.into_iter().map(|(place, what)| (place, what.expect_err("it is a guess"))).collect();
     for (at, line, why) in [
-        (0, "line 2", "its variants cost 20.00 and 25.00"),
+        (0, "line 2", "its price is zero or unclear"),
         (1, "line 4", "it is not published"),
         (2, "line 5", "there is no price"),
         (3, "line 6", "`ten`"),
@@ -160,7 +160,8 @@ fn woocommerce_is_read_in_four_languages_and_in_any_order() {
         assert_eq!((product.name.as_str(), product.price.amount), ("Salt & pepper", 2_200));
         assert_eq!(product.description, "By hand.\n\nSee C:\\notes & more");
         assert_eq!(product.tags, ["home, sweet", "tea"]);
-        assert!(notes.contains("2 variants") && notes.contains("sale price of 16"), "{notes}");
+        assert!(notes.contains("sale price of 16"), "{notes}");
+        assert_eq!(product.variants.len(), 2);
     }
 }
 

@@ -1,14 +1,13 @@
-//! The name, description, tags and image of a listed product. What does not fit is left out with a note, since the
+//! The name, description and tags of a listed product. What does not fit is left out with a note, since the
 //! product is still worth importing.
 
 use super::super::{InputError, Record, html, whole};
 use super::columns::{DESCRIPTION, NAME, TAGS, WOOCOMMERCE};
-use crate::input::{parse_image_url, single_line, trim_invisible};
+use crate::input::{single_line, trim_invisible};
 
 /// The limits of the API.
 const NAME_MAX: usize = 200;
 const DESCRIPTION_MAX: usize = 20_000;
-const IMAGE_URL_MAX: usize = 2_000;
 const TAGS_MAX: usize = 16;
 const TAG_MAX: usize = 64;
 
@@ -18,14 +17,14 @@ pub(super) fn without_formula_guard(text: &str) -> Result<&str, InputError> {
 }
 
 /// In any language, its exports begin with an id and an untranslated type, as in `simple, virtual`.
-fn is_woocommerce(record: &Record) -> bool {
+pub(super) fn is_woocommerce(record: &Record) -> bool {
     let has_id = record.values.get(0).is_some_and(|id| id.parse::<u64>().is_ok());
     let kind = record.values.get(1).and_then(|types| types.split(',').next());
     record.has(WOOCOMMERCE) || has_id && matches!(kind, Some("simple" | "variable" | "grouped" | "external"))
 }
 
 /// WooCommerce has entities such as `&amp;` also in names and tags.
-fn line(record: &Record, text: &str) -> String {
+pub(super) fn line(record: &Record, text: &str) -> String {
     single_line(&if is_woocommerce(record) {
         html::to_text(&text.replace('<', "&lt;"), false)
     } else {
@@ -85,31 +84,4 @@ pub(super) fn tags(record: &Record, notes: &mut Vec<InputError>) -> Result<Vec<S
         ));
     }
     Ok(tags)
-}
-
-/// The first image that pages can show. `cells` are those of all rows of the product.
-pub(super) fn image_url(cells: &[String], notes: &mut Vec<InputError>) -> Option<String> {
-    // WooCommerce lists all images in one cell.
-    let lists = cells.iter().flat_map(|cell| cell.split(", "));
-    let all: Vec<&str> = lists.flat_map(split_urls).collect();
-    let usable = |typed: &&str| parse_image_url(typed).ok().filter(|url| url.len() <= IMAGE_URL_MAX);
-    let found = all.iter().find_map(usable);
-    match (&found, all.first()) {
-        (None, Some(first)) => {
-            let text: String = first.chars().take(60).collect();
-            notes.push(invalid!("input-note-image", "its image is left out: `{text}` is not a usable https URL", text));
-        }
-        (Some(_), Some(first)) if all.iter().any(|other| other != first) => {
-            notes.push(invalid!("input-note-images", "only one of its images is imported"));
-        }
-        _ => {}
-    }
-    found
-}
-
-/// Splits at commas that another URL follows. Others are part of a URL.
-fn split_urls(list: &str) -> Vec<&str> {
-    let starts = list.match_indices(",http").map(|(at, _)| at + 1);
-    let starts: Vec<usize> = std::iter::once(0).chain(starts).chain([list.len() + 1]).collect();
-    starts.windows(2).map(|range| &list[range[0]..range[1] - 1]).collect()
 }

@@ -1,0 +1,165 @@
+//! Variants, their prices and images, as each shop exports them.
+
+use super::super::{Defaults, ListKind};
+use super::*;
+use crate::input::format_variants;
+
+fn entries(text: &str) -> Vec<Result<CatalogProduct, InputError>> {
+    let file = ImportFile::read(text.into(), PRODUCT_COLUMNS).expect("there is something in it");
+    file.catalog(Some("EUR")).into_iter().map(|entry| entry.result).collect()
+}
+
+fn read(text: &str) -> Vec<CatalogProduct> {
+    entries(text).into_iter().map(|entry| entry.expect("it is complete")).collect()
+}
+
+/// The price and the variants of each product.
+fn prices(text: &str) -> Vec<String> {
+    let describe = |CatalogProduct { product, .. }: CatalogProduct| {
+        let variants = format_variants(&product.variants).replace('\n', "|");
+        format!("{}{}: {variants}", if product.draft { "draft " } else { "" }, product.price.decimal())
+    };
+    read(text).into_iter().map(describe).collect()
+}
+
+fn images(text: &str) -> Vec<String> {
+    let product = read(text).remove(0).product;
+    product.image_url.into_iter().chain(product.more_image_urls).collect()
+}
+
+fn notes(text: &str) -> Vec<String> {
+    read(text).iter().flat_map(|listed| &listed.notes).map(ToString::to_string).collect()
+}
+
+#[test]
+fn shopify_has_rows_for_variants_and_images() {
+    let text = "Handle,Title,Option1 Value,Option2 Value,Variant SKU,Variant Price,Image Src,Variant Image\n\
+                tee,Tee,Black,XL,T1,32.00,https://a.b/1.jpg,https://a.b/3.jpg\n\
+                tee,,Black,M,T2,30.00,https://a.b/2.jpg,https://a.b/1.jpg\n\
+                tee,,,,,,https://a.b/3.jpg,\n\
+                cap,Cap,Default Title,,C1,15.00,,\n\
+                sock,Sock,S,,S1,9.00,,\nsock,,M,,S2,9.00,,\n";
+    assert_eq!(prices(text), ["30.00: Black / XL = 32.00|Black / M = 30.00", "15.00: ", "9.00: S|M"]);
+    assert_eq!(images(text), ["https://a.b/1.jpg", "https://a.b/2.jpg", "https://a.b/3.jpg"]);
+    let file = ImportFile::read(text.into(), PRODUCT_COLUMNS).expect("there is something in it");
+    let previewed = file.preview(ListKind::Products, Defaults::currency(Some("EUR"))).last().map(|row| row.result);
+    assert_eq!(previewed, Some(Ok(["Sock", "9.00 EUR", "", "S, M"].map(str::to_owned).to_vec())));
+    let released: Vec<bool> = file.products(Some("EUR")).iter().map(|entry| entry.result.is_ok()).collect();
+    assert_eq!(released, [false, true, true], "the released reader has one price for a product");
+}
+
+#[test]
+fn woocommerce_lists_attributes_that_are_no_variants() {
+    let text = "ID,Type,Name,Published,Regular price,Parent,Attribute 1 value(s)\n\
+                1,simple,Mug,1,9,,Clay\n2,variable,Tee,1,,,\"S, M, L\"\n\
+                3,variation,Tee - S,1,20,id:2,S\n4,variation,Tee - M,1,22,id:2,M\n5,variation,Tee - L,0,5,id:2,L\n";
+    assert_eq!(prices(text), ["9.00: ", "20.00: S = 20.00|M = 22.00"]);
+}
+
+#[test]
+fn wix_adds_surcharges_and_names_its_images() {
+    let text = "handleId,fieldType,name,productImageUrl,price,surcharge,visible,discountValue,\
+                productOptionDescription1,productOptionDescription2\n\
+                a,Product,Cards,7ee6d5_1~mv2.jpg;7ee6d5_2~mv2.png,0.0,,true,0.0,25;50;75,\n\
+                a,Variant,,,,48.0,true,,25,\na,Variant,,,,85.0,true,,50,\na,Variant,,,,,false,,75,\n\
+                b,Product,Tee,,20.0,,true,10.0,#000000:Black,S;M\n\
+                b,Variant,,,,-2.5,true,,#000000:Black,S\nb,Variant,,,,,true,,#000000:Black,M\n\
+                c,Product,Bag,,15.0,,true,,\"rgb(0,0,0):Black;#fff:White\",S;L\n";
+    let bag = "15.00: Black / S|Black / L|White / S|White / L";
+    assert_eq!(prices(text), ["48.00: 25 = 48.00|50 = 85.00", "17.50: Black / S = 17.50|Black / M = 20.00", bag]);
+    let url = |name| format!("https://static.wixstatic.com/media/{name}");
+    assert_eq!(images(text), ["7ee6d5_1~mv2.jpg", "7ee6d5_2~mv2.png"].map(url));
+    assert_eq!(notes(text), ["hidden variants are left out: 1", "its regular price is imported, without its discount"]);
+
+    let newer = "handle,fieldType,name,media,price,productOptionChoices1\n\
+                 a,PRODUCT,Tee,,,S;M\na,VARIANT,,,20,S\na,VARIANT,,,22,M\na,MEDIA,,7ee6d5_1~mv2.jpg,,\n";
+    assert_eq!(prices(newer), ["20.00: S = 20.00|M = 22.00"]);
+    assert_eq!(images(newer), [url("7ee6d5_1~mv2.jpg")]);
+}
+
+#[test]
+fn squarespace_has_variants_below_their_product() {
+    let header = "Product ID [Non Editable],Title,Option Value 1,Price,Sale Price,On Sale,Hosted Image URLs\n";
+    let text = format!(
+        "{header}1,Print,A4,30.00,0.00,No,https://a.b/1.jpg https://a.b/2.jpg\n,,A1,145.00,99.00,No,\n2,Jug,,52.00,0.00,No,\n"
+    );
+    assert_eq!(prices(&text), ["30.00: A4 = 30.00|A1 = 145.00", "52.00: "]);
+    assert_eq!(images(&text), ["https://a.b/1.jpg", "https://a.b/2.jpg"]);
+    assert_eq!(notes(&text), [""; 0]);
+
+    let broken = entries(&format!("{header}1,Jug,,52,,,\n2,Print,A4,30,,,,beyond\n,,A1,145,,,\n"));
+    assert!(broken[0].as_ref().is_ok_and(|jug| jug.product.variants.is_empty()), "{broken:?}");
+    assert!(broken[1].is_err() && broken[2].is_err(), "{broken:?}");
+}
+
+#[test]
+fn an_empty_fraction_is_read_in_a_currency_that_has_none() {
+    assert_eq!(prices("Name,Price,Currency\nCup,1500.0,JPY\nBowl,900.00,JPY\n"), ["1500: ", "900: "]);
+}
+
+#[test]
+fn big_cartel_has_options_and_images_in_json() {
+    let text = r#"[{"id":1,"name":"LP","price":25.0,"status":"active",
+        "options":[{"name":"Black","price":25.0},{"name":"Clear","price":30.5}],
+        "images":[{"url":"https://a.b/1.jpg?w=1000"},{"url":"http://a.b/2.jpg","secure_url":"https://a.b/2.jpg"}]},
+        {"id":2,"name":"Pin","price":4.0,"status":"active","options":[{"name":"Pin","price":4.0}],"images":[]}]"#;
+    assert_eq!(prices(text), ["25.00: Black = 25.00|Clear = 30.50", "4.00: "]);
+    assert_eq!(images(text), ["https://a.b/1.jpg?w=1000", "https://a.b/2.jpg"]);
+}
+
+#[test]
+fn etsy_lists_choices_without_prices() {
+    let text = "TITLE,PRICE,IMAGE1,IMAGE2,VARIATION 1 VALUES,VARIATION 2 VALUES\n\
+                Tee,20,https://a.b/1.jpg,https://a.b/2.jpg,\"Red,Blue\",M\n";
+    assert_eq!(prices(text), ["20.00: Red / M|Blue / M"]);
+    assert_eq!(images(text).len(), 2);
+    assert!(notes(text)[0].contains("no prices for its variants"));
+}
+
+#[test]
+fn a_single_exported_product_is_no_list_of_variants() {
+    let text = r#"{"name":"Print","price":{"amount":3000,"currency":"EUR"},"more_image_urls":["https://a.b/2.jpg"],
+        "variants":[{"name":"A4"},{"name":"A1","price":{"amount":14500,"currency":"EUR"}}]}"#;
+    assert_eq!(prices(text), ["30.00: A4|A1 = 145.00"]);
+    assert_eq!(images(text), ["https://a.b/2.jpg"]);
+}
+
+#[test]
+fn a_price_that_is_zero_or_in_doubt_makes_a_draft() {
+    for (rows, expected) in [
+        ("a,Mug,,0,", "draft 0.00: "),
+        ("a,Mug,S,0,\na,,M,5,", "draft 5.00: S = 0.00|M = 5.00"),
+        ("a,Mug,,5,\na,,,6,", "draft 5.00: "),
+        ("a,Mug,S,5,\na,,S,6,", "draft 5.00: S = 5.00"),
+        ("a,Mug,S,5,\na,,M,6,\na,,L,,", "draft 5.00: S = 5.00|M = 6.00|L"),
+        ("a,Gift,,0,false", "0.00: "),
+    ] {
+        let text = format!("Handle,Title,Option1 Value,Price,Draft\n{rows}\n");
+        assert_eq!(prices(&text), [expected], "{rows}");
+        assert_eq!(notes(&text).len(), usize::from(expected.starts_with("draft")), "{rows}");
+    }
+}
+
+#[test]
+fn variants_and_images_beyond_the_limits_are_left_out_with_a_note() {
+    let long = "ö".repeat(70);
+    let rows: Vec<String> = (0..300).map(|at| format!("a,Mug,{long}{at},5,https://a.b/{at}.jpg")).collect();
+    let text = format!("Handle,Title,Option1 Value,Price,Image Src\n{}\n", rows.join("\n"));
+    let product = read(&text).remove(0).product;
+    assert_eq!((product.variants.len(), product.more_image_urls.len()), (250, 24));
+    assert!(product.variants.iter().all(|variant| variant.name.chars().count() == 64));
+    let notes = notes(&text).join("; ");
+    for note in ["first 250 variants", "are shortened", "first 25 images"] {
+        assert!(notes.contains(note), "{notes}");
+    }
+}
+
+#[test]
+fn combinations_of_choices_cannot_fill_the_memory_of_a_node() {
+    let choices = "\"a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p\"";
+    let text = "Title,Price,Variation 1 Values,Variation 2 Values\n".to_owned()
+        + &format!("Tee,5,{choices},{choices}\n").repeat(401);
+    let file = ImportFile::read_upload(text.into(), Default::default(), PRODUCT_COLUMNS).expect("it is small");
+    let read = file.catalog(Some("EUR"));
+    assert!(read[399].result.is_ok() && read[400].result.is_err());
+}
