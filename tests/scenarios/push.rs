@@ -66,6 +66,7 @@ pub async fn check(
     for opening in ["second", "third"] {
         let (drop_id, _) = schedule_drop(&shop, lead).await?;
         buy_beside(wait_notified(&shop, &drop_id, "push"), &shop, &other_drop, opening, PAUSE).await?;
+        end_drop(&shop, &drop_id).await?;
         let asked = service.gone_requests();
         ensure!(asked == 1, "after the {opening} opening, a device that was gone has got {asked} messages");
     }
@@ -141,6 +142,7 @@ async fn notify_during_failover(
         format!("the last device heard after {slowest:?}; the limit is {DELIVERY_MAX:?}"),
     );
 
+    end_drop(&shop, &drop_id).await?;
     service.take_requests();
     service.gone(&devices[0]);
     Ok((shop, other_drop))
@@ -154,6 +156,13 @@ pub(super) async fn schedule_drop(shop: &Shop, lead: Duration) -> Result<(String
     let new = json!({ "product_id": shop.product(), "stock": 1_000, "starts_at": starts_at });
     let drop_id = shop.open_drop_with(new).await?;
     Ok((drop_id, Instant::now() + Duration::from_secs(opens).saturating_sub(since_epoch())))
+}
+
+/// Ends a drop, since the next one would share its announcement.
+async fn end_drop(shop: &Shop, drop_id: &str) -> Result<()> {
+    let url = format!("{}/v1/drops/{drop_id}/end", shop.urls[0]);
+    shop.api.post(&url, Some(&shop.creator), json!({})).await?.expect_status(200, "ending a drop")?;
+    Ok(())
 }
 
 /// Waits until all followers were notified of an opening by mail or push, and returns how many took it.
@@ -265,6 +274,7 @@ async fn around_opening<T>(
     let during = measure(shop, "during").await?;
     ensure!(service.count() > 0, "there was no opening beside the purchases");
     wait_notified(shop, &drop_id, "push").await?;
+    end_drop(shop, &drop_id).await?;
     service.take_requests();
     Ok((before, during))
 }

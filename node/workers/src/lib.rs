@@ -3,6 +3,7 @@
 //! part of the latency of a purchase.
 
 pub mod address_retention;
+mod announcements;
 pub mod cdn;
 mod creator_alerts;
 pub mod doctor;

@@ -100,6 +100,7 @@ mail-invitation-reason = Du erhältst diese E-Mail nur einmal, weil { $creator }
 
 news-soon = { $product } startet bald
 news-live = { $product } ist im Verkauf
+news-with-more = { $news } – und mehr von { $creator }
 news-early = Der Vorabzugang zu { $product } läuft
 mail-soon-text = { $product } von { $creator } startet am { $time }. Der Preis: { $price }.
 mail-live-text = Du kannst { $product } von { $creator } jetzt für { $price } kaufen.
@@ -109,7 +110,9 @@ mail-enter-subject = Die Verlosung von { $product } läuft
 mail-enter-text = { $creator } verlost { $product }. Du kannst bis { $time } teilnehmen.
 mail-enter-price = Wenn du gewinnst, kannst du für { $price } kaufen.
 mail-news-button = Drop ansehen
+mail-news-button-all = Alle Drops ansehen
 mail-news-reason = Du erhältst diese E-Mail, weil du { $creator } folgst.
+mail-news-others = Zur selben Zeit gibt es von { $creator } unter anderem: { $products }
 
 ## Wie eine Verlosung läuft
 

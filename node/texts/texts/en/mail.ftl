@@ -99,6 +99,7 @@ mail-invitation-reason = You are receiving this one-time email because { $creato
 
 news-soon = { $product } opens soon
 news-live = { $product } is live
+news-with-more = { $news }, with more from { $creator }
 news-early = Early access to { $product } is open
 mail-soon-text = { $product } by { $creator } opens on { $time }, for { $price }.
 mail-live-text = { $product } by { $creator } is on sale now for { $price }.
@@ -108,7 +109,9 @@ mail-enter-subject = The draw for { $product } is open
 mail-enter-text = You can enter the draw for { $product } by { $creator } until { $time }.
 mail-enter-price = If you win, you can buy it for { $price }.
 mail-news-button = View the drop
+mail-news-button-all = View all drops
 mail-news-reason = You are receiving this email because you follow { $creator }.
+mail-news-others = Other drops from { $creator } at this time include: { $products }
 
 ## How a draw goes
 

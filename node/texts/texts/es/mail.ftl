@@ -101,6 +101,7 @@ mail-invitation-reason = Recibes este correo una sola vez, porque { $creator } t
 
 news-soon = Pronto empieza el drop de { $product }
 news-live = { $product } ya está a la venta
+news-with-more = { $news }, y hay más de { $creator }
 news-early = Ya hay acceso anticipado a { $product }
 mail-soon-text = El drop de { $product } empieza el { $time }. Lo vende { $creator }, por { $price }.
 mail-live-text = Ya puedes comprar { $product } de { $creator }, por { $price }.
@@ -110,7 +111,9 @@ mail-enter-subject = Ya puedes participar en el sorteo de { $product }
 mail-enter-text = Puedes participar en el sorteo de { $product } de { $creator } hasta el { $time }.
 mail-enter-price = Si te toca, podrás comprar por { $price }.
 mail-news-button = Ver el drop
+mail-news-button-all = Ver todos los drops
 mail-news-reason = Recibes este correo porque sigues a { $creator }.
+mail-news-others = A la vez hay otros drops de { $creator }, entre ellos: { $products }
 
 ## Cómo va un sorteo
 

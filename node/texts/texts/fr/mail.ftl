@@ -100,6 +100,7 @@ mail-invitation-reason = Vous recevez cet e-mail une seule fois : { $creator } 
 
 news-soon = Le drop { $product } ouvre bientôt
 news-live = { $product } est en vente
+news-with-more = { $news }, avec d’autres nouveautés de { $creator }
 news-early = L'accès anticipé à { $product } est ouvert
 mail-soon-text = Le drop { $product } par { $creator } ouvre le { $time }. Prix : { $price }.
 mail-live-text = { $product } par { $creator } est maintenant en vente, à { $price }.
@@ -109,7 +110,9 @@ mail-enter-subject = Le tirage au sort pour { $product } est ouvert
 mail-enter-text = Vous pouvez participer au tirage au sort pour { $product } par { $creator } jusqu'au { $time }.
 mail-enter-price = Si le sort vous désigne, vous pourrez acheter à { $price }.
 mail-news-button = Voir le drop
+mail-news-button-all = Voir tous les drops
 mail-news-reason = Vous recevez cet e-mail parce que vous suivez { $creator }.
+mail-news-others = Au même moment, { $creator } propose notamment : { $products }
 
 ## Le déroulement d'un tirage au sort
 

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use livedrop_domain::drops::{self, Drop};
+use livedrop_domain::drops::Drop;
 use livedrop_domain::messaging::{self, Advance, Broadcast, FinishedRange, Kind, RANGES_MAX};
 use livedrop_domain::{AccountId, FatalError, Timestamp, View};
 use tokio::sync::Notify;
@@ -29,7 +29,8 @@ use super::ranges::{self, BroadcastKey, OpenRange, Outcome, Range};
 use super::relay::{Delivery, RelayError};
 use super::worker::{BLOCKED_RETRY_MS, MailWorker, retry_in_ms};
 use super::{Connection, Mailer, OutgoingMail, Sender, content, metrics};
-use crate::push::{Relevance, read_relevance, relevance};
+use crate::announcements::Subject;
+use crate::push::{Relevance, read_relevance};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::backoff::Backoff;
 
@@ -462,8 +463,8 @@ fn connections_max(per_second: u32) -> usize {
 fn read_open(view: &dyn View, now: Timestamp) -> Result<Vec<Seen>, FatalError> {
     let mut open = Vec::new();
     for broadcast in messaging::open_broadcasts(view, BROADCASTS_MAX)? {
-        let (relevance, rank) = match drops::get(view, broadcast.drop_id)? {
-            Some(drop) => (relevance(&drop, &broadcast, now), rank(&drop, broadcast.kind, now)),
+        let (relevance, rank) = match Subject::read(view, &broadcast, now)? {
+            Some(Subject { drop, relevance }) => (relevance, rank(&drop, broadcast.kind, now)),
             None => (Relevance::Over, 0),
         };
         open.push(Seen { broadcast, relevance, rank });
@@ -500,7 +501,7 @@ fn write(worker: &MailWorker, broadcast: &Broadcast, account: AccountId, tries: 
     }
     let (to, content) = news.ok_or(Outcome::Skipped)?;
     // The limit is for news that people have not asked for.
-    if tries == 0 && broadcast.kind != Kind::Draw && !worker.count_mail(account, broadcast.kind) {
+    if tries == 0 && broadcast.kind != Kind::Draw && !worker.count_news(account, broadcast) {
         return Err(Outcome::Skipped);
     }
     // A draw can have two: when it is closed, and when it fails.

@@ -22,12 +22,15 @@ use livedrop_texts::{Language, Text, TimeStyle, t, text};
 use self::order_mails::about_order;
 use super::ShopIdentity;
 use super::links::{self, Purpose};
-use crate::push::{Relevance, relevance};
+use crate::announcements::Subject;
+use crate::push::Relevance;
 use crate::wording::{self, instant, language_of, money};
 use livedrop_schema::format;
 
 /// The longest name in a subject or greeting, in characters.
 const NAME_MAX: usize = 60;
+/// The other drops that an announcement names.
+const OTHERS_MAX: usize = 5;
 
 /// A mail, for both templates.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -358,14 +361,17 @@ fn write_news(
     account: &Account,
     now: Timestamp,
 ) -> Result<Option<(String, MailContent)>, FatalError> {
-    let is_true = |drop: &Drop| matches!(relevance(drop, broadcast, now), Relevance::Until(_));
-    let Some(drop) = drops::get(view, broadcast.drop_id)?.filter(is_true) else { return Ok(None) };
+    let is_true = |about: &Subject| matches!(about.relevance, Relevance::Until(_));
+    let Some(about) = Subject::read(view, broadcast, now)?.filter(is_true) else { return Ok(None) };
+    let others = about.others(view, broadcast, now, OTHERS_MAX)?;
+    let shared_page = about.shared_page().filter(|_| !others.is_empty());
+    let drop = about.drop;
     let (product, creator) = (products::get(view, drop.product_id)?, accounts::get(view, drop.creator_id)?);
     let (Some(product), Some(creator)) = (product, creator) else { return Ok(None) };
     let (product, creator) = (name(&product.name), name(&creator.display_name));
     let price = money(&format::money(drop.unit_price));
     let say = |id: &'static str| text(id).with("product", &product).with("creator", &creator).with("price", &price);
-    let (subject, paragraphs) = match (broadcast.kind, drop.draw.as_ref().filter(|_| drop.awaits_draw())) {
+    let (mut subject, mut paragraphs) = match (broadcast.kind, drop.draw.as_ref().filter(|_| drop.awaits_draw())) {
         (Kind::Draw, _) => match about_draw(view, &drop, (broadcast, account.id), &say)? {
             Some(written) => written,
             None => return Ok(None),
@@ -381,6 +387,21 @@ fn write_news(
         _ if drop.is_early_access() => (say("news-early"), vec![say("mail-early-text"), say("mail-early-who")]),
         _ => (say("news-live"), vec![say("mail-live-text")]),
     };
+    if drop.is_timed_edition() {
+        paragraphs.push(say("mail-edition-text").with("time", moment(drop.ends_at, &drop)));
+    }
+    if !others.is_empty() {
+        let mut names = Vec::new();
+        for other in &others {
+            names.extend(products::get(view, other.product_id)?.map(|product| name(&product.name)));
+        }
+        subject = say("news-with-more").with("news", subject.to_string());
+        paragraphs.push(say("mail-news-others").with("products", names.join(" · ")));
+    }
+    let button = match shared_page {
+        Some(page) => (t("mail-news-button-all"), page),
+        None => (t("mail-news-button"), format!("/drops/{}", drop.id)),
+    };
     let reason = match broadcast.kind {
         Kind::Draw => say("mail-draw-reason"),
         _ => say("mail-news-reason"),
@@ -390,7 +411,7 @@ fn write_news(
         subject: subject.to_string(),
         greeting: greeting(account),
         paragraphs: paragraphs.iter().map(Text::to_string).collect(),
-        button: Some((t("mail-news-button"), format!("/drops/{}", drop.id))),
+        button: Some(button),
         reason: reason.to_string(),
         leave,
         ..MailContent::default()

@@ -13,6 +13,7 @@ use tokio::time::Instant;
 
 use super::worker::MailWorker;
 use super::{delays, metrics};
+use crate::announcements::Leads;
 use crate::{CURSOR_INTERVAL_ENTRIES, ENTRIES_PER_READ, creator_alerts, push};
 use livedrop_consensus::backend::{Backend, EventLogPage, read_event_log, read_state};
 use livedrop_consensus::clock;
@@ -22,6 +23,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const REMINDER_INTERVAL: Duration = Duration::from_secs(10);
 /// Drops of the next day per search, the earliest first.
 const REMINDERS_MAX: usize = 1_000;
+/// A search ends between two start times, so it also takes so many drops that start with its last one.
+const SAME_START_MAX: usize = 10_000;
 
 /// What follows from the next events.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -46,11 +49,11 @@ impl MailWorker {
             interval.tick().await;
         }
         let (mut seen, mut idle_since, mut remind_at) = (0, None, Instant::now());
-        let mut searched_for_shipments = None;
+        let (mut searched_for_reminders, mut searched_for_shipments) = (None, None);
         loop {
             interval.tick().await;
             if remind_at <= Instant::now() {
-                self.enqueue_reminders().await;
+                searched_for_reminders = self.enqueue_reminders(searched_for_reminders).await;
                 searched_for_shipments = self.enqueue_due_shipments(searched_for_shipments).await;
                 remind_at = Instant::now() + REMINDER_INTERVAL;
             }
@@ -127,17 +130,23 @@ impl MailWorker {
         }
     }
 
-    async fn enqueue_reminders(&self) {
+    /// Searches the drops that start after `after`, and returns where to continue next time.
+    async fn enqueue_reminders(&self, after: Option<Timestamp>) -> Option<Timestamp> {
         let (now, by_mail) = (self.backend.now(), self.mailer.is_some());
-        let read = |view: &dyn View| Ok((messaging::cursor(view)?, due_reminders(view, now, by_mail)?));
+        let read =
+            |view: &dyn View| Ok((messaging::cursor(view)?, due_reminders(view, &self.leads, after, now, by_mail)?));
         match read_state(&*self.backend, read).map(|seen| seen.value) {
-            Ok((Some(cursor), broadcasts)) if !broadcasts.is_empty() => {
+            Ok((Some(cursor), (broadcasts, next))) if !broadcasts.is_empty() => {
                 let command = Enqueue { from: Some(cursor), through: cursor, mails: vec![], broadcasts };
                 // Otherwise they are found again.
                 self.enqueue(vec![command]).await;
+                next
             }
-            Ok(_) => {}
-            Err(fault) => tracing::error!(%fault, "drops could not be read for reminders"),
+            Ok((_, (_, next))) => next,
+            Err(fault) => {
+                tracing::error!(%fault, "drops could not be read for reminders");
+                None
+            }
         }
     }
 }
@@ -192,8 +201,11 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
     let through = records.last().map_or(start, |(index, _)| *index);
     // The end of a pause is announced like an opening.
     let has_news = sells_again || !broadcasts.is_empty();
+    let now = backend.now();
+    if !broadcasts.is_empty() {
+        broadcasts = read_state(backend, |view| worker.leads.combine(view, broadcasts, now))?.value;
+    }
     if !sold.is_empty() && backend.is_active(Feature::CreatorAlerts) {
-        let now = backend.now();
         broadcasts.extend(read_state(backend, |view| creator_alerts::after_sales(view, &sold, now))?.value);
     }
     Ok(MessageBatch {
@@ -304,13 +316,31 @@ fn has_failed_draw(view: &dyn View, drop: DropId) -> Result<bool, FatalError> {
 }
 
 /// Reminders of drops that open within a day, and were scheduled earlier. People are reminded again of a drop that was
-/// moved to another day.
-fn due_reminders(view: &dyn View, now: Timestamp, by_mail: bool) -> Result<Vec<NewBroadcast>, FatalError> {
+/// moved to another day. Also returns the start after which the next search goes on, so that the many drops of one creator
+/// hide no others.
+fn due_reminders(
+    view: &dyn View,
+    leads: &Leads,
+    after: Option<Timestamp>,
+    now: Timestamp,
+    by_mail: bool,
+) -> Result<(Vec<NewBroadcast>, Option<Timestamp>), FatalError> {
+    let (after, until) = (after.map_or(now, |after| after.max(now)), now.after_ms(DAY_MS));
+    let mut starting = drops::starting(view, after.min(until), until, REMINDERS_MAX)?;
+    let next = starting.get(REMINDERS_MAX - 1).map(|last| last.starts_at);
+    if let Some(last) = next {
+        starting.retain(|drop| drop.starts_at < last);
+        starting.extend(drops::starting(view, Timestamp(last.0 - 1), last, SAME_START_MAX)?);
+    }
     let mut reminders = Vec::new();
-    for drop in drops::starting(view, now, now.after_ms(DAY_MS), REMINDERS_MAX)? {
+    for drop in starting {
         let is_early = drop.starts_at.since_ms(drop.created_at) > DAY_MS;
         let last = messaging::broadcast(view, drop.id, Kind::Reminder)?;
-        if !is_early || last.is_some_and(|last| !last.is_of_earlier_start(drop.starts_at)) {
+        if last.is_some_and(|last| !last.is_of_earlier_start(drop.starts_at)) {
+            leads.remember(&drop, Kind::Reminder);
+            continue;
+        }
+        if !is_early {
             continue;
         }
         // Without this, the drop of a disabled creator would cause a command at every search.
@@ -320,8 +350,9 @@ fn due_reminders(view: &dyn View, now: Timestamp, by_mail: bool) -> Result<Vec<N
             reminders.push(NewBroadcast { drop_id, creator_id, kind: Kind::Reminder, by_mail });
         }
     }
+    let mut reminders = leads.combine(view, reminders, now)?;
     reminders.truncate(BATCH_MAX);
-    Ok(reminders)
+    Ok((reminders, next))
 }
 
 #[cfg(test)]
@@ -412,6 +443,31 @@ mod tests {
         }
     }
 
+    fn due(backend: &FakeBackend, after: Option<Timestamp>, now: Timestamp) -> (Vec<NewBroadcast>, Option<Timestamp>) {
+        read_state(backend, |view| due_reminders(view, &Leads::default(), after, now, true)).unwrap().value
+    }
+
+    #[test]
+    fn many_drops_with_one_start_have_one_reminder_and_hide_no_later_drop() {
+        let now = Timestamp(1_800_000_000_000);
+        let backend = FakeBackend::at(now);
+        backend.activate_version(4);
+        backend.add_product();
+        let (start, later) = (now.after_ms(2 * DAY_MS), REMINDERS_MAX as u128 + 10);
+        for id in 1..=later {
+            let starts_at = Some(if id == later { start.after_ms(3_600_000) } else { start });
+            backend.execute(drops::Command::Schedule(Schedule { starts_at, ..livedrop_testing::drop(id) }));
+        }
+        let now = now.after_ms(DAY_MS + DAY_MS / 2);
+        let (broadcasts, next) = due(&backend, None, now);
+        assert_eq!((broadcasts.len(), next), (1, Some(start)));
+        backend.advance(DAY_MS + DAY_MS / 2);
+        backend.execute(Enqueue { from: None, through: 9, mails: vec![], broadcasts });
+        assert_eq!(due(&backend, None, now).0, [], "also under a new leader");
+        let (broadcasts, next) = due(&backend, next, now);
+        assert_eq!((broadcasts[0].drop_id, next), (DropId::from_u128(later), None));
+    }
+
     #[test]
     fn a_drop_that_was_scheduled_early_has_a_reminder_on_the_day_before() {
         let now = Timestamp(1_800_000_000_000);
@@ -423,15 +479,13 @@ mod tests {
             backend.execute(drops::Command::Schedule(Schedule { starts_at, ..livedrop_testing::drop(id) }));
         }
         let reminded = |after_ms| -> Vec<DropId> {
-            let due = read_state(&backend, |view| due_reminders(view, now.after_ms(after_ms), true)).unwrap().value;
-            due.into_iter().map(|reminder| reminder.drop_id).collect()
+            due(&backend, None, now.after_ms(after_ms)).0.into_iter().map(|reminder| reminder.drop_id).collect()
         };
         assert_eq!(reminded(0), [], "one opens within a day, but that is no news");
         assert_eq!(reminded(2 * DAY_MS - 1), []);
         assert_eq!(reminded(2 * DAY_MS), [DropId::from_u128(2)]);
         backend.advance(2 * DAY_MS);
-        let broadcasts =
-            read_state(&backend, |view| due_reminders(view, now.after_ms(2 * DAY_MS), true)).unwrap().value;
+        let broadcasts = due(&backend, None, now.after_ms(2 * DAY_MS)).0;
         backend.execute(Enqueue { from: None, through: 9, mails: vec![], broadcasts });
         assert_eq!(reminded(2 * DAY_MS), [], "once is enough");
 

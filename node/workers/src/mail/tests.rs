@@ -353,25 +353,60 @@ async fn each_follower_hears_once_of_an_opening() {
 async fn reminders_take_the_place_of_no_opening() {
     let backend = backend(1);
     follow(&backend, 1);
-    // One more of each than a person gets on a day.
-    let (soon, live) =
-        ([10, 11, 12, 13, 14, 15].map(DropId::from_u128), [20, 21, 22, 23, 24, 25].map(DropId::from_u128));
+    // One more of each than a person gets of one creator on a day.
+    let (soon, live) = ([10, 11, 12].map(DropId::from_u128), [20, 21, 22].map(DropId::from_u128));
     for drop_id in soon {
         let starts_at = Some(NOW.after_ms(3_600_000));
         backend.execute(drops::Command::Schedule(Schedule { drop_id, starts_at, ..livedrop_testing::drop(1) }));
     }
-    announce(&backend, &soon.map(|drop| (drop, CREATOR, Kind::Reminder)));
+    live.into_iter().for_each(|drop| backend.add_drop(drop, 5));
+    let (reminders, openings) =
+        (soon.map(|drop| (drop, CREATOR, Kind::Reminder)), live.map(|drop| (drop, CREATOR, Kind::Opening)));
+    announce(&backend, &[reminders, openings].concat());
     let shop = Shop::start(backend).await;
-    let count_sent = async |drops: [DropId; 6], kind| {
+    let count_sent = async |drops: [DropId; 3], kind| {
         let mut sent = 0;
         for drop in drops {
             sent += shop.finished(drop, kind).await.mail.sent;
         }
         sent
     };
-    assert_eq!(count_sent(soon, Kind::Reminder).await, 5);
-    live.into_iter().for_each(|drop| shop.backend.add_drop(drop, 5));
-    assert_eq!(count_sent(live, Kind::Opening).await, 5);
+    assert_eq!(count_sent(soon, Kind::Reminder).await, 2);
+    assert_eq!(count_sent(live, Kind::Opening).await, 2);
+}
+
+#[test]
+fn a_follower_gets_two_openings_of_a_creator_and_five_of_all_on_a_day() {
+    let backend = Arc::new(backend(0));
+    announce(&backend, &[(DROP, CREATOR, Kind::Opening)]);
+    let opening = read_state(&*backend, |view| messaging::broadcast(view, DROP, Kind::Opening)).unwrap().value.unwrap();
+    let worker = MailWorker::new(backend.clone(), None, AddressKeys::in_memory(), 1);
+    let sent = |creator| {
+        let broadcast = Broadcast { creator_id: AccountId::from_u128(creator), ..opening.clone() };
+        (0..9).filter(|_| worker.count_news(buyer(1), &broadcast)).count()
+    };
+    assert_eq!([1, 2, 3, 4].map(sent), [2, 2, 1, 0]);
+    backend.advance(livedrop_domain::DAY_MS);
+    assert_eq!(sent(1), 2);
+}
+
+#[test]
+fn an_announcement_names_the_drops_that_open_with_it() {
+    let backend = backend(1);
+    backend.execute(products::Command::Create(livedrop_testing::product(2, 1)));
+    let product_id = ProductId::from_u128(2);
+    backend.execute(drops::Command::Schedule(Schedule { product_id, ..livedrop_testing::drop(2) }));
+    announce(&backend, &[(DROP, CREATOR, Kind::Opening)]);
+    let write = |view: &dyn livedrop_domain::View| {
+        let opening = messaging::broadcast(view, DROP, Kind::Opening)?.unwrap();
+        content::news(view, &opening, buyer(1), NOW)
+    };
+    let (_, mail) = read_state(&backend, write).unwrap().value.unwrap();
+    assert_eq!(mail.subject, "Lamp is live, with more from Ada");
+    assert!(mail.paragraphs.last().unwrap().contains("Product 2"), "{mail:?}");
+    assert_eq!(mail.button.unwrap().1, format!("/creators/{CREATOR}"));
+    backend.pause_drop(DROP);
+    assert_eq!(read_state(&backend, write).unwrap().value.unwrap().1.subject, "Product 2 is live");
 }
 
 #[tokio::test]

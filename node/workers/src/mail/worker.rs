@@ -25,6 +25,7 @@ use super::pace::{Pace, Priority};
 use super::relay::{Delivery, RelayError};
 use super::unproven::UnprovenMailboxes;
 use super::{Connection, Mailer, OutgoingMail, Sender, metrics, notices};
+use crate::announcements::Leads;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
@@ -51,6 +52,8 @@ const URGENT_RETRIES: u32 = 2;
 const COUNTED_ACCOUNTS: usize = 100_000;
 /// Mails about openings that an account gets on a day, and reminders: neither takes the place of the other.
 const NEWS_PER_DAY: u32 = 5;
+/// So many of them may be of one creator: enough for early access and the drop for all.
+const NEWS_PER_CREATOR: u32 = 2;
 /// Mails about changes of how an account signs in that it gets on a day. Each change causes one, so without a limit
 /// anybody could fill the mailbox of a stranger, and take up the rate of the relay.
 const CHANGES_PER_DAY: u32 = 10;
@@ -67,6 +70,9 @@ pub struct MailWorker {
     allowance: std::sync::Mutex<Allowance>,
     /// The day of the last mail of a kind that is limited, and how many of it the account got on that day.
     counts: Cache<(AccountId, Kind), (u32, u32)>,
+    /// The same for the news of each creator: follower, creator and kind.
+    news_counts: Cache<(AccountId, AccountId, Kind), (u32, u32)>,
+    pub(super) leads: Leads,
     unproven: UnprovenMailboxes,
     /// Held by the sender of news. One of an earlier term finishes first: both would take the same range.
     news_sender: Arc<Mutex<()>>,
@@ -91,6 +97,8 @@ impl MailWorker {
             is_down,
             allowance,
             counts,
+            news_counts: Cache::new(COUNTED_ACCOUNTS),
+            leads: Leads::default(),
             unproven,
             news_sender,
         })
@@ -208,6 +216,17 @@ impl MailWorker {
             self.counts.insert(key, (today, before + 1));
         }
         before < max
+    }
+
+    /// Counts an announcement. Returns `false` if the follower has got enough of them today, of this creator or of all.
+    pub(super) fn count_news(&self, follower: AccountId, broadcast: &messaging::Broadcast) -> bool {
+        let (key, today) = ((follower, broadcast.creator_id, broadcast.kind), self.backend.now().day());
+        let before = self.news_counts.get(&key).filter(|(day, _)| *day == today).map_or(0, |(_, count)| count);
+        let is_allowed = before < NEWS_PER_CREATOR && self.count_mail(follower, broadcast.kind);
+        if is_allowed {
+            self.news_counts.insert(key, (today, before + 1));
+        }
+        is_allowed
     }
 
     /// How many mails about changes of how it signs in an account can still get today.

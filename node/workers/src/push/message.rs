@@ -4,12 +4,13 @@ use http::header::{CONTENT_ENCODING, CONTENT_TYPE};
 use http::{HeaderMap, HeaderName, HeaderValue};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{Broadcast, Kind};
-use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View, products};
+use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View, accounts, products};
 use livedrop_proto::input::single_line;
 use livedrop_schema::format;
 use livedrop_texts::{Language, TimeStyle, t, text};
 use serde_json::{Value, json};
 
+use crate::announcements::Subject;
 use crate::creator_alerts;
 use crate::wording::{moment, money};
 
@@ -33,8 +34,11 @@ impl Message {
     }
 
     fn write(view: &dyn View, broadcast: &Broadcast, now: Timestamp) -> Result<Option<Self>, FatalError> {
-        let Some(drop) = drops::get(view, broadcast.drop_id)? else { return Ok(None) };
-        let Relevance::Until(end) = relevance(&drop, broadcast, now) else { return Ok(None) };
+        let Some(subject) = Subject::read(view, broadcast, now)? else { return Ok(None) };
+        let Relevance::Until(end) = subject.relevance else { return Ok(None) };
+        let has_others = !subject.others(view, broadcast, now, 1)?.is_empty();
+        let shared_page = subject.shared_page().filter(|_| has_others);
+        let drop = subject.drop;
         if Kind::FOR_CREATORS.contains(&broadcast.kind) {
             let Some(alert) = creator_alerts::write(view, &drop, broadcast.kind, single_line)? else { return Ok(None) };
             let tag = format!("studio-{}", drop.id);
@@ -59,13 +63,17 @@ impl Message {
                 (say(title), say("push-left").with("count", left), "high")
             }
         };
-        let (title, body) = (title.to_string(), body.to_string());
+        let (mut title, body) = (title.to_string(), body.to_string());
+        if has_others && let Some(creator) = accounts::get(view, drop.creator_id)? {
+            let creator = single_line(&creator.display_name);
+            title = text("news-with-more").with("news", title).with("creator", creator).to_string();
+        }
         // The tag makes a later message replace this one on the screen. It is also announced to the push service, which
         // then keeps only the last one for a device that is off.
-        let id = drop.id.to_string();
+        let id = broadcast.drop_id.to_string();
+        let url = shared_page.unwrap_or_else(|| format!("/drops/{}", drop.id));
         let silent = broadcast.kind == Kind::SoldOut;
-        let content =
-            json!({ "title": title, "body": body, "url": format!("/drops/{id}"), "tag": id, "silent": silent });
+        let content = json!({ "title": title, "body": body, "url": url, "tag": id, "silent": silent });
         let mut message = Message::new(&content, end.since_ms(now).div_ceil(1_000), urgency);
         let topic = id.rsplit('_').next().unwrap_or_default();
         message.headers.insert(HeaderName::from_static("topic"), topic.parse().expect("an id is ASCII"));
@@ -104,8 +112,7 @@ pub enum Relevance {
 
 /// Reads whether a broadcast may be sent now.
 pub fn read_relevance(view: &dyn View, broadcast: &Broadcast, now: Timestamp) -> Result<Relevance, FatalError> {
-    let drop = drops::get(view, broadcast.drop_id)?;
-    Ok(drop.map_or(Relevance::Over, |drop| relevance(&drop, broadcast, now)))
+    Ok(Subject::read(view, broadcast, now)?.map_or(Relevance::Over, |subject| subject.relevance))
 }
 
 /// Whether a broadcast about this drop may be sent now.

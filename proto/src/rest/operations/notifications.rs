@@ -134,7 +134,7 @@ operations! {
 
     /// Count the notifications sent about a drop.
     ///
-    /// The drop must be the caller's own.
+    /// The drop must be the caller's own. Drops that open together share one announcement, which counts for the first.
     ReadDropAlerts(id: "`drp_…`") {
         GET "/v1/drops/{id}/alerts",
         tag: "drops",
