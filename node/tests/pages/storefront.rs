@@ -39,7 +39,7 @@ async fn the_home_page_has_what_everybody_can_buy_now_and_next() {
 }
 
 #[tokio::test]
-async fn followed_creators_come_first_however_many_others_sell() {
+async fn followed_creators_come_first_and_no_creator_fills_the_home_page() {
     let shop = sample_shop().await;
     shop.add_account("noor", "creator").await;
     for number in 0..20 {
@@ -49,10 +49,11 @@ async fn followed_creators_come_first_however_many_others_sell() {
     }
     shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
     let public = Browser::new(&shop).get("/").await.text;
-    assert!(cards(&public).len() == 12 && !public.contains("Mira"), "{public}");
+    assert_eq!(cards(&public)[..6], ["now19", "live", "now18", "low", "now17", "now16"]);
+    assert_eq!(public.matches("/search?creator_id=usr_noor").count(), 2, "{public}");
     let personal = Browser::signed_in(&shop, "ada").await.get("/").await.text;
     let shown = cards(&personal);
-    assert_eq!((&shown[..3], &shown[8..10]), (&["live", "low", "now19"][..], &["soon", "next0"][..]));
+    assert_eq!((&shown[..3], &shown[6..8]), (&["live", "low", "now19"][..], &["soon", "next0"][..]));
 }
 
 #[tokio::test]

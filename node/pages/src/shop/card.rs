@@ -27,6 +27,9 @@ pub struct ProductCard {
     pub name_html: Option<String>,
     /// Empty on the creator's own page.
     pub creator: String,
+    pub creator_id: String,
+    /// The URL of the creator's other products, if the page has no room for them.
+    pub more: Option<String>,
     pub price: String,
     pub picture: String,
     pub url: String,
@@ -56,6 +59,8 @@ impl ProductCard {
             name: format::shorten(&found.name, NAME_MAX),
             name_html: found.highlights.name.clone().filter(|html| html.len() <= 2 * NAME_MAX),
             creator: format::shorten(&found.creator_name, CREATOR_MAX),
+            creator_id: found.creator_id.clone(),
+            more: None,
             price: format::money(drop.as_ref().map_or(&found.price, |drop| &drop.price)),
             picture: ProductImage::found(found).url(480),
             url,
@@ -71,6 +76,8 @@ impl ProductCard {
             name: format::shorten(&drop.product.name, NAME_MAX),
             name_html: None,
             creator: String::new(),
+            creator_id: drop.creator_id.clone(),
+            more: None,
             price: format::money(&drop.product.price),
             picture: ProductImage::of_drop(drop).url(480),
             url: format!("/drops/{}", drop.id),

@@ -1,10 +1,10 @@
-//! The home page: what is on sale, then what opens next, each with followed creators first.
+//! The home page: what is on sale, then what opens next, each with followed creators first. Creators take turns.
 
 use askama::Template;
 use askama::filters::Safe;
 use livedrop_proto::rest::drops::{DropStage, DropStatus, ListDrops};
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::search::{FoundStatus, SearchProducts, SearchSort};
+use livedrop_proto::rest::search::{FoundStatus, SearchAlso, SearchProducts, SearchSort};
 
 use super::card::{self, CARDS_BYTES, ProductCard};
 use crate::error_page::PageError;
@@ -17,6 +17,8 @@ use crate::request_context::RequestContext;
 const CARDS_MAX: usize = 12;
 /// Upcoming drops get this many of the cards, if there are as many.
 const UPCOMING_MIN: usize = 4;
+/// The cards of one creator on a shelf that has others too.
+const PER_CREATOR_MAX: usize = 4;
 
 #[derive(Template)]
 #[template(path = "shop/home.html")]
@@ -47,7 +49,9 @@ impl Storefront {
             // More than are shown, since restricted drops are left out.
             let limit = Some(CARDS_MAX as u32 + 4);
             let query = SearchProducts { status: Some(status), sort: Some(sort), limit, ..SearchProducts::default() };
-            context.api().get(op::SearchProducts::new().with_query(query))
+            context
+                .api()
+                .get(op::SearchProducts::new().with_query(query).with_extra_query(SearchAlso::mixing_creators()))
         };
         let found = tokio::try_join!(
             search(FoundStatus::Live, SearchSort::Newest),
@@ -87,13 +91,30 @@ async fn followed_cards(context: &RequestContext) -> Vec<ProductCard> {
     }
 }
 
+/// Leaves each creator a share of a shelf. The last card of one who has more links to the rest.
+fn share_out(all: impl IntoIterator<Item = ProductCard>, status: &str) -> Vec<ProductCard> {
+    let all = card::fit(all, usize::MAX, &mut { usize::MAX });
+    if all.iter().all(|card| card.creator_id == all[0].creator_id) {
+        return all;
+    }
+    let mut cards: Vec<ProductCard> = Vec::new();
+    for card in all {
+        match cards.iter_mut().filter(|own| own.creator_id == card.creator_id).nth(PER_CREATOR_MAX - 1) {
+            Some(last) => last.more = Some(format!("/search?creator_id={}&status={status}", card.creator_id)),
+            None => cards.push(card),
+        }
+    }
+    cards
+}
+
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
     let storefront = context.shared(Subject::Home, context.min_index_before(), Storefront::load).await?;
     let (Storefront { preview, cards }, followed) = (&*storefront, followed_cards(&context).await);
     let has = |card: &ProductCard, status| card.drop.as_ref().is_some_and(|drop| drop.status == status);
     let (on_sale, others): (Vec<_>, Vec<_>) =
         followed.into_iter().chain(cards.iter().cloned()).partition(|card| has(card, DropStatus::Live));
-    let upcoming = others.into_iter().filter(|card| has(card, DropStatus::Upcoming));
+    let on_sale = share_out(on_sale, "live");
+    let upcoming = share_out(others.into_iter().filter(|card| has(card, DropStatus::Upcoming)), "upcoming");
     let upcoming = card::fit(upcoming, CARDS_MAX, &mut { CARDS_BYTES });
     let mut bytes = CARDS_BYTES;
     let on_sale = card::fit(on_sale, CARDS_MAX - upcoming.len().min(UPCOMING_MIN), &mut bytes);

@@ -3,10 +3,10 @@
 //! Sort keys depend on the documents' content only, never on their position in the index. So two indexes of the same
 //! products return the same pages, however they were built.
 
-use std::collections::BinaryHeap;
+use std::collections::{BinaryHeap, HashMap};
 use std::sync::Arc;
 
-use livedrop_domain::ProductId;
+use livedrop_domain::{AccountId, ProductId};
 use tantivy::collector::{Collector, SegmentCollector};
 use tantivy::{DocId, Score, SegmentOrdinal, SegmentReader};
 
@@ -36,6 +36,8 @@ pub(super) struct PageCollector {
     pub after: Option<SortKey>,
     pub limit: usize,
     pub count_facets: bool,
+    /// Whether creators take turns.
+    pub mix_creators: bool,
 }
 
 /// The collected results.
@@ -47,14 +49,18 @@ pub(super) struct Page {
     pub counts: Counts,
 }
 
+/// The best results of a segment for each creator, or for `None` if creators take no turns.
+type Groups = Vec<(Option<AccountId>, Vec<SortKey>)>;
+
 /// The results of one segment.
 pub(super) struct SegmentPage {
     sort: Sort,
     after: Option<SortKey>,
     limit: usize,
     columns: Arc<SegmentColumns>,
-    /// A max-heap: the last of the best results is on top.
-    keys: BinaryHeap<SortKey>,
+    mix_creators: bool,
+    /// Max-heaps, with the last of the best results on top: one for each creator if they take turns, else one for all.
+    keys: Vec<BinaryHeap<SortKey>>,
     total: u64,
     counts: Option<SegmentCounts>,
 }
@@ -72,7 +78,8 @@ impl Collector for PageCollector {
             sort: self.sort,
             after: self.after,
             limit: self.limit,
-            keys: BinaryHeap::with_capacity(self.limit + 1),
+            mix_creators: self.mix_creators,
+            keys: vec![BinaryHeap::new(); if self.mix_creators { columns.creator_ids.len() } else { 1 }],
             total: 0,
             counts: self.count_facets.then(|| SegmentCounts::new(columns.clone())),
             columns,
@@ -83,15 +90,23 @@ impl Collector for PageCollector {
         self.sort == Sort::Relevance
     }
 
-    fn merge_fruits(&self, segments: Vec<Page>) -> tantivy::Result<Page> {
+    fn merge_fruits(&self, segments: Vec<(Groups, u64, Counts)>) -> tantivy::Result<Page> {
         let mut all = Page::default();
-        for segment in segments {
-            all.keys.extend(segment.keys);
-            all.total += segment.total;
-            all.counts.add(segment.counts);
+        let mut merged: HashMap<Option<AccountId>, Vec<SortKey>> = HashMap::new();
+        for (groups, total, counts) in segments {
+            for (creator, keys) in groups {
+                merged.entry(creator).or_default().extend(keys);
+            }
+            all.total += total;
+            all.counts.add(counts);
         }
-        all.keys.sort_unstable();
-        all.keys.truncate(self.limit);
+        let mut turns: Vec<(usize, SortKey)> = Vec::new();
+        for mut keys in merged.into_values() {
+            keys.sort_unstable();
+            turns.extend(keys.into_iter().take(self.limit).enumerate());
+        }
+        turns.sort_unstable();
+        all.keys = turns.into_iter().take(self.limit).map(|(_, key)| key).collect();
         Ok(all)
     }
 }
@@ -114,7 +129,7 @@ impl SegmentPage {
 }
 
 impl SegmentCollector for SegmentPage {
-    type Fruit = Page;
+    type Fruit = (Groups, u64, Counts);
 
     fn collect(&mut self, doc: DocId, score: Score) {
         self.total += 1;
@@ -125,17 +140,21 @@ impl SegmentCollector for SegmentPage {
         if self.after.is_some_and(|after| key <= after) {
             return;
         }
-        if self.keys.len() < self.limit {
-            self.keys.push(key);
-        } else if let Some(mut last) = self.keys.peek_mut()
+        let group = if self.mix_creators { self.columns.creators[doc as usize] as usize } else { 0 };
+        let keys = &mut self.keys[group];
+        if keys.len() < self.limit {
+            keys.push(key);
+        } else if let Some(mut last) = keys.peek_mut()
             && key < *last
         {
             *last = key;
         }
     }
 
-    fn harvest(self) -> Page {
+    fn harvest(self) -> Self::Fruit {
         let counts = self.counts.map(SegmentCounts::finish).unwrap_or_default();
-        Page { keys: self.keys.into_vec(), total: self.total, counts }
+        let creator = |group: usize| self.mix_creators.then(|| self.columns.creator_ids[group]);
+        let groups = self.keys.into_iter().enumerate().filter(|(_, keys)| !keys.is_empty());
+        (groups.map(|(group, keys)| (creator(group), keys.into_vec())).collect(), self.total, counts)
     }
 }

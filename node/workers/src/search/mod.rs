@@ -95,4 +95,6 @@ pub struct Filters {
     pub currency: Option<Currency>,
     /// Whether a unit can be bought now.
     pub in_stock: Option<bool>,
+    /// Takes the first result of each creator, then the second of each, and so on. Only for a first page.
+    pub mix_creators: bool,
 }

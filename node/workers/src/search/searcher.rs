@@ -220,6 +220,7 @@ fn answer(snapshot: &IndexSnapshot, parsed: &ParsedQuery, request: &SearchReques
             // One more result shows whether there is another page.
             limit: limit + 1,
             count_facets: after.is_none(),
+            mix_creators: filters.mix_creators,
         };
         search(snapshot, &*query(&snapshot.fields, parsed, filters, reading), &collector)
     };
@@ -231,7 +232,7 @@ fn answer(snapshot: &IndexSnapshot, parsed: &ParsedQuery, request: &SearchReques
         page = ask(MatchMode::Fuzzy)?;
     }
     let Page { keys: mut places, total, counts } = page;
-    let more = places.len() > *limit;
+    let more = places.len() > *limit && !filters.mix_creators;
     places.truncate(*limit);
     Ok(CachedPage { keys: places, more, fuzzy, total, facets: counts.facets() })
 }
@@ -239,7 +240,8 @@ fn answer(snapshot: &IndexSnapshot, parsed: &ParsedQuery, request: &SearchReques
 fn suggest(snapshot: &IndexSnapshot, text: &str, limit: usize) -> tantivy::Result<(Vec<ProductId>, u64)> {
     let parsed = ParsedQuery::parse(text);
     let columns = snapshot.columns.clone();
-    let collector = PageCollector { columns, sort: Sort::Relevance, after: None, limit, count_facets: false };
+    let collector =
+        PageCollector { columns, sort: Sort::Relevance, after: None, limit, count_facets: false, mix_creators: false };
     let mut page = Page::default();
     for reading in [MatchMode::Exact, MatchMode::Fuzzy] {
         page = search(snapshot, &*suggestions(&snapshot.fields, &parsed, reading), &collector)?;

@@ -14,7 +14,7 @@ use livedrop_proto::rest::search as api;
 use livedrop_texts::text;
 
 use crate::rest::AppState;
-use crate::rest::body::{Params, split_params};
+use crate::rest::body::{Params, parse_pairs};
 use crate::rest::consistency;
 use crate::rest::error_codes;
 use crate::rest::pagination::{PageRequest, next_link};
@@ -40,7 +40,9 @@ pub async fn find(
     OriginalUri(uri): OriginalUri,
     headers: HeaderMap,
 ) -> Result<ApiResponse<api::SearchPage>, Problem> {
-    let (query, also): (api::SearchProducts, api::SearchAlso) = split_params(&uri, "currency")?;
+    let is_extra = |pair: &&str| matches!(pair.split('=').next(), Some("currency" | "mix_creators"));
+    let (also, query): (Vec<&str>, Vec<&str>) = uri.query().unwrap_or_default().split('&').partition(is_extra);
+    let (query, also): (api::SearchProducts, api::SearchAlso) = (parse_pairs(&query)?, parse_pairs(&also)?);
     let search = search_index(&state)?;
     let page_request = PageRequest::<SearchCursor>::new(query.limit, query.cursor.as_deref())?;
     let read = ParsedSearch::new(&query, &also, page_request.after.as_ref())?;

@@ -200,3 +200,22 @@ async fn the_cache_distinguishes_all_parameters() {
         assert_ne!(run_search(&follower.search, other.clone()).await.keys, first, "{other:?}");
     }
 }
+
+#[tokio::test]
+async fn mixed_creators_take_turns_on_one_page() {
+    let shop = TestShop::full().await;
+    let root = tempfile::tempdir().unwrap();
+    let (follower, _kept) = shop.build_index(root.path());
+    let newest = SearchRequest { sort: Sort::Newest, limit: 30, ..request_for("") };
+    let filters = Filters { mix_creators: true, ..Filters::default() };
+    let mixed = run_search(&follower.search, SearchRequest { filters, ..newest.clone() }).await;
+    let mut turns = Vec::new();
+    for (creator, _) in mixed.facets.unwrap().creators {
+        let filters = Filters { creator: Some(creator), ..Filters::default() };
+        let own = run_search(&follower.search, SearchRequest { filters, ..newest.clone() }).await;
+        turns.extend(own.keys.into_iter().enumerate());
+    }
+    turns.sort_unstable();
+    let expected: Vec<_> = turns.into_iter().take(30).map(|(_, key)| key).collect();
+    assert_eq!((mixed.keys, mixed.more), (expected, false));
+}

@@ -1,8 +1,10 @@
 //! What the creators whom an account follows are selling. Read from the state, without the search index.
 
+use std::collections::HashMap;
+
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::drops::{self, Stage, Status};
+use livedrop_domain::drops::{self, Drop, Stage, Status};
 use livedrop_domain::{AccountId, FatalError, View, follows};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::search::{FollowedProducts, FoundProduct, FoundStatus};
@@ -46,9 +48,14 @@ fn in_stage(view: &dyn View, creators: &[AccountId], stage: Stage) -> Result<Vec
     if stage == Stage::Live {
         open.reverse();
     }
+    // Creators take turns, so that one with many drops leaves room for the others.
+    let mut turns: HashMap<AccountId, usize> = HashMap::new();
+    let with_turn = |drop: Drop| (*turns.entry(drop.creator_id).and_modify(|turn| *turn += 1).or_default(), drop);
+    let mut open: Vec<(usize, Drop)> = open.into_iter().map(with_turn).collect();
+    open.sort_by_key(|(turn, _)| *turn);
     let mut products = Vec::new();
     // Twice as many, because some are hidden or are not the drop that their product shows.
-    for drop in open.iter().take(2 * PRODUCTS_PER_STAGE) {
+    for (_, drop) in open.iter().take(2 * PRODUCTS_PER_STAGE) {
         let product = load_details(view, drop.product_id)?.map(|details| details.shape(None));
         let is_shown = |product: &FoundProduct| {
             product.drop.as_ref().is_some_and(|shown| shown.status == status && shown.id == drop.id.to_string())

@@ -45,7 +45,11 @@ impl ParsedSearch {
             price_max: query.price_max,
             currency,
             in_stock: query.in_stock,
+            mix_creators: also.mix_creators.unwrap_or_default(),
         };
+        if filters.mix_creators && after.is_some() {
+            return Err(Problem::new(&error_codes::BAD_REQUEST, text("detail-other-search")));
+        }
         let sort = sort(query.sort.unwrap_or_default());
         let typed = query.q.clone().unwrap_or_default();
         let fingerprint = fingerprint(&typed, &filters, sort);
@@ -63,7 +67,7 @@ impl ParsedSearch {
 /// During an upgrade, nodes of two releases serve pages of one search. So the fingerprint of a search without a
 /// currency must stay the same as in releases without that filter.
 fn fingerprint(text: &str, filters: &Filters, sort: Sort) -> [u8; 8] {
-    let Filters { creator, tag, status, price_min, price_max, currency, in_stock } = filters;
+    let Filters { creator, tag, status, price_min, price_max, currency, in_stock, mix_creators: _ } = filters;
     let mut canonical = format!(
         "{text:?} Filters {{ creator: {creator:?}, tag: {tag:?}, status: {status:?}, price_min: {price_min:?}, \
          price_max: {price_max:?}, in_stock: {in_stock:?} }} {sort:?}"
@@ -135,6 +139,7 @@ mod tests {
         assert_eq!(SearchCursor::from_bytes(&place.to_bytes()), Some(place.clone()));
         assert!(ParsedSearch::new(&query, &also, Some(&place)).is_ok());
         assert!(ParsedSearch::new(&query, &SearchAlso::in_currency("EUR"), Some(&place)).is_err());
+        assert!(ParsedSearch::new(&query, &SearchAlso::mixing_creators(), Some(&place)).is_err());
         let other = SearchProducts { q: Some("posters".into()), ..query };
         assert!(ParsedSearch::new(&other, &also, Some(&place)).is_err());
         assert_eq!(SearchCursor::from_bytes(&place.to_bytes()[1..]), None);
