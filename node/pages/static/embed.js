@@ -2,18 +2,21 @@
 //
 //   <script async src="https://shop.example/embed.js" data-drop="drp_…"></script>
 //
-// The visitor selects a size, types an email address and presses once. That opens a window of the shop, which reserves
-// the unit and shows the checkout. This page never learns about the order or the visitor's account.
+// The visitor selects a size and a quantity, types an email address and presses once. That opens a window of the shop, which reserves
+// the units and shows the checkout. This page never learns about the order or the visitor's account.
 (() => {
   /**
    * @typedef {{ amount: number, currency: string }} Money
    * @typedef {object} Drop
    * @property {{ name: string, price: Money, pictures?: string[], image_url: string | null }} product
-   * @property {{ sku: string, available: number }[]} items
+   * @property {{ sku: string, stock: number, available: number, sold: number }[]} items
+   * @property {boolean} [timed_edition]
+   * @property {number} per_customer_limit
    * @property {{ postage: Money }[]} [ships_to]
    * @property {{ status: string }} [draw]
    * @property {string} status
    * @property {string} starts_at
+   * @property {string} ends_at
    * @property {string} server_time
    */
 
@@ -28,6 +31,8 @@
     ...["open", "stock", "drop.live", "drop.sold_out", "drop.restocked", "drop.paused", "drop.edited"],
     ...["drop.ended", "drop.cancelled", "draw.closed", "draw.drawn", "draw.failed"],
   ];
+  // The most units that the shop accepts for an order.
+  const ORDER_MAX = 1_000;
   const STYLES = `
     :host { display: block; max-width: 22rem; min-height: 1px; }
     img { display: block; width: 100%; margin-bottom: .75rem; border-radius: .75rem; }
@@ -80,10 +85,12 @@
   const shipping = create("small");
   const sizes = create("select", { required: true });
   const sizeField = create("label", {}, t("embed-size"), sizes);
+  const quantity = create("input", { type: "number", inputMode: "numeric", min: "1", value: "1", required: true });
+  const quantityField = create("label", {}, t("embed-quantity"), quantity);
   const email = create("input", { type: "email", name: "email", autocomplete: "email", required: true });
   const emailField = create("label", {}, t("embed-email"), email);
   const button = create("button");
-  const form = create("form", {}, picture, name, price, stock, shipping, sizeField, emailField, button);
+  const form = create("form", {}, picture, name, price, stock, shipping, sizeField, quantityField, emailField, button);
 
   const root = create("div").attachShadow({ mode: "open" });
   const style = new CSSStyleSheet();
@@ -115,11 +122,18 @@
     return t(isFlat ? "embed-shipping" : "embed-shipping-from", money(rates[0]));
   };
 
-  const describeOpening = (/** @type {number} */ at) => {
+  const describeTime = (/** @type {number} */ at, isEnd = false) => {
     const left = Math.max(0, at - now());
-    if (left < 86_400_000) return t("embed-opens-in", new Date(left).toISOString().slice(11, 19).replace(/^00:/, ""));
+    if (left < 86_400_000)
+      return t(
+        isEnd ? "embed-ends-in" : "embed-opens-in",
+        new Date(left).toISOString().slice(11, 19).replace(/^00:/, ""),
+      );
     const day = /** @type {const} */ ({ weekday: "short", day: "numeric", month: "short" });
-    return t("embed-opens", new Date(at).toLocaleString(language, { ...day, hour: "numeric", minute: "2-digit" }));
+    return t(
+      isEnd ? "embed-ends" : "embed-opens",
+      new Date(at).toLocaleString(language, { ...day, hour: "numeric", minute: "2-digit" }),
+    );
   };
 
   const isOnSale = () => drop?.status === "live" && !["open", "closed"].includes(drop.draw?.status ?? "");
@@ -147,14 +161,25 @@
     price.textContent = money(product.price);
     const left = items.reduce((sum, { available }) => sum + available, 0);
     stock.textContent = isOnSale() ? t("embed-left", left.toLocaleString(language)) : "";
+    if (drop.timed_edition && isOnSale()) {
+      const sold = items.reduce((sum, item) => sum + item.sold, 0).toLocaleString(language);
+      stock.textContent = `${t("embed-sold", sold)} · ${describeTime(Date.parse(drop.ends_at), true)}`;
+    }
     shipping.textContent = describeShipping(drop);
     showSizes(drop);
     // Everything but buying happens on the drop's page.
+    const most = Math.min(
+      drop.per_customer_limit || ORDER_MAX,
+      ORDER_MAX,
+      Math.max(...items.map((item) => item.stock)),
+    );
+    quantity.max = String(most);
+    quantityField.hidden = quantity.disabled = !isOnSale() || most < 2;
     emailField.hidden = !isOnSale();
     form.noValidate = !isOnSale();
     button.disabled = ["paused", "ended", "cancelled"].includes(status);
     if (button.disabled) button.textContent = t(status === "paused" ? "embed-paused" : "embed-ended");
-    else if (status === "upcoming") button.textContent = describeOpening(Date.parse(drop.starts_at));
+    else if (status === "upcoming") button.textContent = describeTime(Date.parse(drop.starts_at));
     else if (status === "sold_out") button.textContent = t("embed-sold-out");
     else button.textContent = t(isOnSale() ? "embed-reserve" : "embed-draw");
     if (!root.firstChild) root.append(form);
@@ -181,7 +206,7 @@
     // Caches may respond with what was true a moment before the change.
     if (!drop || Date.parse(drop.server_time) < changedAt) read();
     else if (drop.status === "upcoming" && Date.parse(drop.starts_at) <= now()) read();
-    else if (drop.status === "upcoming") show(drop);
+    else if (drop.status === "upcoming" || (drop.timed_edition && isOnSale())) show(drop);
   }, 1_000);
 
   // The stream is open only while the drop is in view, since browsers open few connections to a server.
@@ -209,7 +234,10 @@
     // A double click is one press.
     if (performance.now() - pressedAt < 1_000) return;
     pressedAt = performance.now();
-    const query = sizeField.hidden || !sizes.value ? "" : `?${new URLSearchParams({ sku: sizes.value })}`;
+    const choice = new URLSearchParams();
+    if (!sizeField.hidden && sizes.value) choice.set("sku", sizes.value);
+    if (!quantity.disabled && quantity.valueAsNumber > 1) choice.set("quantity", String(quantity.valueAsNumber));
+    const query = String(choice) && `?${choice}`;
     const opened = isOnSale()
       ? open(`${page}/express${query}`, "_blank", "popup,width=480,height=800")
       : open(page + query, "_blank");

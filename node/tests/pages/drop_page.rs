@@ -98,6 +98,21 @@ async fn strangers_share_one_page_with_sizes_an_email_field_and_no_token() {
 }
 
 #[tokio::test]
+async fn quantities_reach_the_limit_or_the_stock_and_many_are_typed() {
+    for (limit, stock, offered) in [
+        (10, 40, "<option selected>7</option><option>8</option><option>9</option><option>10</option>"),
+        (50, 900, "max=\"50\""),
+        (0, 40, "max=\"40\""),
+        (0, 5_000, "max=\"1000\""),
+        (0, 1, "type=\"hidden\" name=\"quantity\" value=\"1\""),
+    ] {
+        let shop = shop_with_terms(json!({"stock": stock, "per_customer_limit": limit})).await;
+        let page = stranger(&shop).get("/drops/drp_live?quantity=7").await.text;
+        assert!(page.contains(offered), "{offered} in\n{page}");
+    }
+}
+
+#[tokio::test]
 async fn a_link_preselects_size_and_quantity() {
     let shop = shop_with_terms(sizes()).await;
     let page = stranger(&shop).get("/drops/drp_live?sku=M+%26+L&quantity=2").await.text;

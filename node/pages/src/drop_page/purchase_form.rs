@@ -12,8 +12,11 @@ use crate::shop::actions::needs_confirmed_email;
 use crate::shop::feedback::{Action, Feedback};
 use crate::text;
 
-/// The most units that can be selected at once.
-const QUANTITY_MAX: u32 = 5;
+/// The most units that the API accepts for an order, and for a place on a waitlist or in a draw.
+const ORDER_MAX: u32 = 1_000;
+const PLACE_MAX: u32 = 10;
+/// Up to so many, the quantity is selected from a list. Longer lists are awkward on a phone, so it is typed.
+const LIST_MAX: u32 = 20;
 
 #[derive(Template)]
 #[template(path = "drop/purchase_form.html")]
@@ -21,8 +24,8 @@ pub struct PurchaseForm<'a> {
     feedback: &'a Feedback,
     url: String,
     sizes: Option<Safe<String>>,
-    /// The quantities to choose from, and whether each is selected; empty if there is no choice.
-    quantities: Vec<(u32, bool)>,
+    /// `None` if there is no choice.
+    quantity: Option<Quantity>,
     asks_for_email: bool,
     buttons: Vec<Button>,
     /// Whether to say that the form can be filled in before the opening.
@@ -38,6 +41,30 @@ pub struct PurchaseForm<'a> {
 }
 
 impl HtmlSafe for PurchaseForm<'_> {}
+
+struct Quantity {
+    chosen: u32,
+    most: u32,
+}
+
+impl Quantity {
+    /// The quantities to choose from, and whether each is selected; empty if it is typed.
+    fn options(&self) -> Vec<(u32, bool)> {
+        let last = if self.most <= LIST_MAX { self.most } else { 0 };
+        (1..=last).map(|quantity| (quantity, quantity == self.chosen)).collect()
+    }
+}
+
+/// The most units that one press can ask for. Stock counts rather than what is left, which changes while the page is open.
+fn most_units(drop: &Drop, view: &DropView) -> u32 {
+    let takes_places = match view.class() {
+        "upcoming" | "entering" => drop.draw.is_some(),
+        status => status == "sold-out",
+    };
+    let stock = drop.items.iter().map(|item| u32::try_from(item.stock).unwrap_or(u32::MAX)).max().unwrap_or(1);
+    let limit = if drop.per_customer_limit == 0 { u32::MAX } else { drop.per_customer_limit };
+    limit.min(stock).min(if takes_places { PLACE_MAX } else { ORDER_MAX })
+}
 
 struct Button {
     /// The CSS classes of the statuses in which it is visible.
@@ -58,26 +85,23 @@ impl<'a> PurchaseForm<'a> {
     ) -> Self {
         let action = feedback.code.as_ref().map_or(Action::Buy, |step| step.action);
         let has_choice = action != Action::Unlock;
-        let most = if drop.per_customer_limit == 0 { QUANTITY_MAX } else { drop.per_customer_limit.min(QUANTITY_MAX) };
-        let chosen = feedback.choice.quantity.unwrap_or(1);
-        let quantities: Vec<_> = match most > 1 && has_choice && !visitor.is_creator {
-            true => (1..=most).map(|quantity| (quantity, quantity == chosen)).collect(),
-            false => Vec::new(),
-        };
+        let most = most_units(drop, view);
+        let chosen = feedback.choice.quantity.unwrap_or(1).clamp(1, most.max(1));
+        let quantity = (most > 1 && has_choice && !visitor.is_creator).then_some(Quantity { chosen, most });
         let sizes = (view.has_sizes() && has_choice).then(|| Safe(view.sizes_html(feedback.choice.sku.as_deref())));
         let is_signed_in = context.account().is_some();
         let asks_for_email = !is_signed_in && context.offers_guests() && feedback.code.is_none();
         let mut hidden = hidden_fields(context, feedback);
-        if quantities.is_empty() {
+        if quantity.is_none() {
             hidden.push(("quantity", "1".to_owned()));
         }
         let buttons = if visitor.is_creator { Vec::new() } else { buttons(context, drop, view, visitor) };
-        let has_fields = sizes.is_some() || asks_for_email || !quantities.is_empty();
+        let has_fields = sizes.is_some() || asks_for_email || quantity.is_some();
         PurchaseForm {
             feedback,
             url: action.url(&drop.id),
             sizes,
-            quantities,
+            quantity,
             asks_for_email,
             can_prepare: has_fields && !visitor.is_creator && view.class() == "upcoming",
             buttons,
@@ -124,7 +148,11 @@ fn buttons(context: &RequestContext, drop: &Drop, view: &DropView, visitor: &Vis
     let minutes = text("drop-minutes").with("minutes", drop.hold_seconds.div_ceil(60).to_string());
     let mut buttons = vec![button("live in-stock", Action::Buy, "drop-reserve", format!("{limit}{minutes}"))];
     if visitor.waiting.is_none() {
-        buttons.push(button("sold-out waitlist", Action::Wait, "drop-wait", crate::t("drop-wait-order").to_owned()));
+        let mut note = crate::t("drop-wait-order").to_owned();
+        if most_units(drop, view) > PLACE_MAX {
+            note = format!("{note} {}", text("drop-wait-most").with("count", PLACE_MAX));
+        }
+        buttons.push(button("sold-out waitlist", Action::Wait, "drop-wait", note));
     }
     if drop.draw.is_some() {
         let note = text("drop-pay-if-drawn").with("price", view.price_text()).to_string();

@@ -136,6 +136,7 @@ drop-send-link = Neuen Link schicken
 
 drop-wait = Auf die Warteliste
 drop-wait-order = Wird etwas frei, bieten wir es der Reihe nach an.
+drop-wait-most = Du kannst auf höchstens { $count } Stück warten.
 drop-waiting = Du stehst auf der Warteliste.
 drop-waiting-as = Du stehst an { $place } Stelle der Warteliste.
 drop-at-your-turn = Wenn du dran bist, reservieren wir für dich und sagen dir Bescheid.
@@ -417,6 +418,7 @@ handle-label = Nutzername
 home-on-sale = Jetzt im Verkauf
 home-upcoming = Demnächst
 home-view-all = Alle ansehen
+card-more-of-creator = Mehr von diesem Creator
 home-browse = Alle Produkte ansehen
 card-restricted = Vorabzugang
 card-not-on-sale = Nicht im Verkauf

@@ -139,6 +139,7 @@ drop-send-link = Resend link
 
 drop-wait = Join the waitlist
 drop-wait-order = If one becomes available, it's offered to the next in line.
+drop-wait-most = You can wait for up to { $count } items.
 drop-waiting = You're on the waitlist.
 drop-waiting-as = You're on the waitlist, { $place } in line.
 drop-at-your-turn = When it's your turn, we'll reserve your items and notify you.
@@ -423,6 +424,7 @@ handle-label = Handle
 home-on-sale = On sale now
 home-upcoming = Coming soon
 home-view-all = View all
+card-more-of-creator = More from this creator
 home-browse = Browse all products
 card-restricted = Early access
 card-not-on-sale = Not on sale

@@ -165,6 +165,7 @@ drop-send-link = Enviar el enlace otra vez
 
 drop-wait = Entrar en lista de espera
 drop-wait-order = Lo que queda libre se ofrece por orden.
+drop-wait-most = Puedes esperar hasta { $count } unidades.
 drop-waiting = Estás en la lista de espera.
 drop-waiting-as = Estás en la lista de espera, en el puesto { $place }.
 drop-at-your-turn = Cuando sea tu turno, te reservaremos las unidades y te avisaremos.
@@ -468,6 +469,7 @@ handle-label = Nombre de usuario
 home-on-sale = A la venta ahora
 home-upcoming = Próximamente
 home-view-all = Ver todo
+card-more-of-creator = Más de este creador
 home-browse = Ver todos los productos
 card-restricted = Acceso anticipado
 card-not-on-sale = No está a la venta

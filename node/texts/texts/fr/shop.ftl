@@ -155,6 +155,7 @@ drop-send-link = Renvoyer le lien
 
 drop-wait = Rejoindre la liste d'attente
 drop-wait-order = Ce qui se libère est proposé dans l'ordre d'arrivée.
+drop-wait-most = Vous pouvez attendre jusqu’à { $count } unités.
 drop-waiting = Vous êtes sur la liste d'attente.
 drop-waiting-as = Votre rang sur la liste d'attente : { $place }.
 drop-at-your-turn = Quand ce sera votre tour, nous réserverons vos exemplaires et vous préviendrons.
@@ -451,6 +452,7 @@ handle-label = Nom d'utilisateur
 home-on-sale = En vente maintenant
 home-upcoming = Bientôt disponible
 home-view-all = Tout voir
+card-more-of-creator = Plus de ce créateur
 home-browse = Voir tous les produits
 card-restricted = Accès anticipé
 card-not-on-sale = Pas en vente

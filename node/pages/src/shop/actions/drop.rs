@@ -75,8 +75,8 @@ async fn submit(
 ) -> Result<Page, PageError> {
     let field = |name| form.fields.field(name).map(str::to_owned);
     let (key, code) = (field("key").unwrap_or_default(), field("code").unwrap_or_default());
-    let quantity = form.fields.field("quantity").map(str::parse::<u32>).transpose();
-    let quantity = quantity.map_err(|error| PageError::InvalidForm(error.to_string()))?;
+    // The API refuses 0, so that what is no number gets the same message beside the form.
+    let quantity = form.fields.field("quantity").map(|typed| typed.trim().parse::<u32>().unwrap_or(0));
     let choice = Choice { sku: field("sku"), quantity };
     let credentials = Credentials { email: field("email"), email_code: field("email_code"), resend: field("resend") };
     let key = match form.is_personal && !key.is_empty() {
