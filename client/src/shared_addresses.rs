@@ -17,6 +17,18 @@ impl Client {
         Ok(self.with_longer_timeout(FILE_TIMEOUT).execute(call).await?.body)
     }
 
+    /// The same for the unshipped orders of all this account's drops.
+    pub async fn own_shared_addresses(&self, page: &Page) -> Result<List<SharedAddress>, Error> {
+        let mut call = Call::new(op::ListOwnSharedAddresses::new().with_query(page.clone()));
+        call.request.answer_max = FILE_MAX;
+        Ok(self.with_longer_timeout(FILE_TIMEOUT).execute(call).await?.body)
+    }
+
+    /// As [`refund_orders`](Client::refund_orders), for orders of any of this account's drops. They must have one currency.
+    pub async fn refund_sales(&self, request: &BulkRefundRequest) -> Result<BulkRefund, Error> {
+        Ok(self.execute(Call::new(op::RefundSales::new(request.clone())).idempotent()).await?.body)
+    }
+
     /// Refunds orders of this account's drop in full and restocks their units, or says what that would cost. Orders that
     /// are shipped or already refunded are skipped, so it can be repeated.
     ///

@@ -20,7 +20,7 @@ use super::error::{CommandError, Exit};
 use super::list_file::ListArgs;
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
-use super::{catalog, money, order, prompt};
+use super::{catalog, money, order, prompt, shared_addresses};
 use crate::IdempotencyKey;
 
 #[derive(Debug, Subcommand)]
@@ -71,6 +71,10 @@ pub enum Command {
     },
     /// Refund units, the shipping cost or any amount; without flags, all that is left
     Refund(RefundArgs),
+    /// List unshipped orders of all your drops that go to the same address, largest group first
+    SharedAddresses(PageFlags),
+    /// Refund orders in full and restock their units, after showing the amount; exit code 1 if one is skipped
+    RefundOrders(shared_addresses::Selection),
 }
 
 #[derive(Debug, Args)]
@@ -230,6 +234,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             print::sale(context, &sale.await?)?;
         }
         Command::Refund(args) => refund(context, args).await?,
+        Command::SharedAddresses(page) => return shared_addresses::list_of(context, None, page).await,
+        Command::RefundOrders(orders) => return shared_addresses::refund_of(context, None, orders).await,
     }
     Ok(Exit::Ok)
 }

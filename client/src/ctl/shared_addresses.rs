@@ -1,4 +1,4 @@
-//! `drop shared-addresses` and `drop refund`.
+//! `drop shared-addresses` and `drop refund`, and the same for all drops: `sales shared-addresses` and `sales refund-orders`.
 
 use clap::Args;
 use livedrop_proto::rest::list::Page;
@@ -22,7 +22,13 @@ pub struct SharedAddressesArgs {
 pub struct RefundOrdersArgs {
     /// The drop
     id: String,
-    /// At most 200 orders of this drop
+    #[command(flatten)]
+    selection: Selection,
+}
+
+#[derive(Debug, Args)]
+pub struct Selection {
+    /// The ids of at most 200 orders
     #[arg(required = true, value_name = "ORDER")]
     orders: Vec<String>,
     /// Only show what would be refunded
@@ -34,9 +40,19 @@ pub async fn list(
     context: &Context,
     SharedAddressesArgs { id, page }: SharedAddressesArgs,
 ) -> Result<Exit, CommandError> {
+    list_of(context, Some(&id), page).await
+}
+
+/// Without a drop, the unshipped orders of all.
+pub async fn list_of(context: &Context, drop: Option<&str>, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
-    let what = format!("the shared addresses of {id} cannot be listed");
-    let list = context.signed_in(&what, async |client| client.shared_addresses(&id, &page).await).await?;
+    let what = format!("the shared addresses of {} cannot be listed", drop.unwrap_or("your drops"));
+    let list = context
+        .signed_in(&what, async |client| match drop {
+            Some(id) => client.shared_addresses(id, &page).await,
+            None => client.own_shared_addresses(&page).await,
+        })
+        .await?;
     let mut rows = Vec::new();
     for (number, group) in (1..).zip(&list.items) {
         for order in &group.orders {
@@ -50,21 +66,32 @@ pub async fn list(
                 if order.shipped_at.is_some() { "yes" } else { "no" }.to_owned(),
                 address.name.clone(),
                 format!("{}{line2}, {} {}, {}", address.line1, address.postal_code, address.city, address.country),
+                order.product_name.clone().unwrap_or_default(),
             ]);
         }
         if group.order_count > group.orders.len() as u64 {
             print_note(&format!("Group {number} has {} orders; {} are listed.", group.order_count, group.orders.len()));
         }
     }
-    context.output.list(&list, &["GROUP", "ORDER", "BUYER", "UNITS", "SHIPPED", "NAME", "ADDRESS"], rows)?;
+    context.output.list(&list, &["GROUP", "ORDER", "BUYER", "UNITS", "SHIPPED", "NAME", "ADDRESS", "PRODUCT"], rows)?;
     print_next_cursor(list.next_cursor.as_deref());
     Ok(Exit::Ok)
 }
 
 pub async fn refund(context: &Context, args: RefundOrdersArgs) -> Result<Exit, CommandError> {
-    let what = format!("the orders of {} cannot be refunded", args.id);
+    refund_of(context, Some(&args.id), args.selection).await
+}
+
+/// Without a drop, the orders may be of any.
+pub async fn refund_of(context: &Context, drop: Option<&str>, args: Selection) -> Result<Exit, CommandError> {
+    let what = format!("the orders of {} cannot be refunded", drop.unwrap_or("your drops"));
     let send = async |request: BulkRefundRequest| {
-        let refund = context.signed_in(&what, async |client| client.refund_orders(&args.id, &request).await).await?;
+        let refund = context
+            .signed_in(&what, async |client| match drop {
+                Some(id) => client.refund_orders(id, &request).await,
+                None => client.refund_sales(&request).await,
+            })
+            .await?;
         for order in &refund.skipped {
             print_note(&format!("{} is skipped: {}", order.order_id, order.detail));
         }

@@ -21,7 +21,7 @@ async fn a_creator_refunds_one_of_two_orders_to_an_address_after_seeing_the_amou
     }
     let mut mira = Browser::signed_in(&shop, "mira").await;
     assert!(mira.get("/studio/shipping").await.text.contains("href=\"/studio/shipping/shared-addresses\""));
-    assert!(mira.get("/studio/shipping/shared-addresses").await.text.contains(PAGE));
+    assert!(mira.get("/studio/shipping/shared-addresses").await.text.contains("2 orders from 2 accounts"));
     let page = mira.get(PAGE).await;
     assert!(page.text.contains("2 orders from 2 accounts") && !page.text.contains("7 Main"), "{}", page.text);
     let token = page.hidden(PAGE, "form_token");

@@ -1,4 +1,4 @@
-//! Orders of a drop that go to the same address, and refunding several orders at once.
+//! Orders that go to the same address, and refunding several orders at once.
 
 use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
@@ -38,9 +38,15 @@ pub struct SharedAddressOrder {
     pub shipped_at: Option<String>,
     /// As the buyer wrote it.
     pub address: Address,
+    /// `drp_…`; absent in responses of older releases.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub drop_id: Option<String>,
+    /// As it was when the order was placed; absent in responses of older releases.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub product_name: Option<String>,
 }
 
-/// Orders of one drop that are to be refunded in full, with their units going back into stock.
+/// Orders that are to be refunded in full, with their units going back into stock.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

@@ -133,7 +133,7 @@ impl<P: Cursor> PageRequest<P> {
 pub struct Paged<P> {
     pub request: PageRequest<P>,
     pub headers: HeaderMap,
-    consistency: Option<Consistency>,
+    pub consistency: Option<Consistency>,
     uri: Uri,
 }
 

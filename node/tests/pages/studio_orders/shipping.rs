@@ -96,7 +96,8 @@ async fn full_lists_with_long_names_are_paged_and_stay_within_the_budget() {
     let selection = format!("{BULK}?drop=drp_long0{ticked}");
     let shared = "/studio/drops/drp_long0/shared-addresses";
     let group = format!("{shared}?group=ord_1");
-    for url in ["/studio/orders", "/studio/shipping?drop=drp_long0", &selection, shared, &group] {
+    let all = "/studio/shipping/shared-addresses?group=ord_1";
+    for url in ["/studio/orders", "/studio/shipping?drop=drp_long0", &selection, shared, &group, all] {
         let page = mira.get(url).await;
         assert!(page.status == 200 && page.size <= PAGE_BYTES, "{url}: {}, {} bytes", page.status, page.size);
     }
@@ -190,4 +191,38 @@ async fn an_order_with_test_money_is_kept_apart_once_the_shop_is_live() {
     shop.backend().execute(Register { node_id: 9, incarnation: [9; 16], secret: None });
     shop.backend().execute(ReportGateway { node_id: 9, mode: GatewayMode::StripeLive, source: SettingSource::Named });
     assert_eq!((lists_it().await, parcels().await), (vec![(false, false), (true, true), (true, true)], 0));
+}
+
+#[tokio::test]
+async fn orders_to_one_address_are_found_and_refunded_across_drops() {
+    const PAGE: &str = "/studio/shipping/shared-addresses";
+    let (shop, mut mira) = shop_that_ships(4).await;
+    for (order, drop) in [("ord_old", "drp_mug"), ("ord_1", "drp_mug"), ("ord_2", "drp_tee")] {
+        buy(&shop, "ada", order, drop, 1, address("Ada Lind")).await;
+    }
+    super::ship(&shop, "ord_old", "1").await;
+    let page = mira.get(PAGE).await;
+    for part in ["2 orders from one account", "<bdi>Heron Mug</bdi>", "<bdi>Heron Tee</bdi>", "ship?order=ord_1"] {
+        assert!(page.text.contains(part), "{part} in\n{}", page.text);
+    }
+
+    shop.add_account("otto", "creator").await;
+    assert_eq!(shop.get("otto", "/v1/me/shared_addresses").await["items"], json!([]));
+    let foreign = json!({"order_ids": ["ord_1"], "dry_run": true});
+    assert_eq!(shop.try_call("otto", "POST /v1/me/refunds", foreign).await.0, 422);
+
+    let token = page.hidden(PAGE, "form_token");
+    let review = mira.post(PAGE, &[("form_token", &token), ("order", "ord_1"), ("order", "ord_2")]).await;
+    assert_eq!(review.hidden(PAGE, "amount"), "10780");
+    let form = review.form(PAGE);
+    let fields: Vec<_> = form.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+    let done = mira.post(PAGE, &fields).await.text;
+    assert!(done.contains("have been started") && done.contains("No shared addresses found"), "{done}");
+}
+
+#[tokio::test]
+async fn during_an_upgrade_shared_addresses_are_those_of_the_newest_drop() {
+    let (_shop, mut mira) = shop_that_ships(3).await;
+    let page = mira.get("/studio/shipping/shared-addresses").await;
+    assert!(page.status == 200 && !page.text.contains("All drops"), "{}", page.text);
 }

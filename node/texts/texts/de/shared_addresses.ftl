@@ -11,6 +11,7 @@ shared-partial-list = Nur { $count } dieser Bestellungen sind aufgeführt. Weite
 shared-select-all = Alle auswählen
 shared-more = Weitere Bestellungen an diese Adresse
 shared-review = Ausgewählte erstatten …
+shared-ship = Als verschickt markieren …
 shared-the-selection = Die Auswahl
 shared-none = Keine gemeinsamen Adressen gefunden
 shared-none-note = Keine Bestellung, die noch zu verschicken ist, passt zur Adresse einer anderen.
@@ -27,7 +28,9 @@ shared-skipped = Übersprungene Bestellungen
 
 field-no-orders = muss mindestens eine Bestellung enthalten
 field-max-amount = ist nötig, wenn dry_run nicht true ist
+field-orders-one-currency = darf keine Währungen mischen; erstatte jede Währung einzeln
 field-order-of-drop = muss eine Bestellung dieses Drops nennen
+field-own-order = muss eine Bestellung eines deiner Drops nennen
 detail-refunds-more = Die Erstattungen würden { $amount } betragen, mehr als bestätigt wurde. Es wurde nichts erstattet.
 detail-refunds-shipped = Die Bestellung ist verschickt, daher können ihre Stücke hier nicht zurück in den Bestand.
 detail-refunds-changed = Für die Bestellung gab es gerade eine andere Erstattung. Versuche es noch einmal.

@@ -11,6 +11,7 @@ shared-partial-list = Only { $count } of these orders are listed. More appear as
 shared-select-all = Select all
 shared-more = More orders to this address
 shared-review = Refund selected orders…
+shared-ship = Mark as shipped…
 shared-the-selection = The selection
 shared-none = No shared addresses found
 shared-none-note = No order that is waiting to be shipped matches the address of another one.
@@ -27,7 +28,9 @@ shared-skipped = Skipped orders
 
 field-no-orders = must include at least one order
 field-max-amount = is required unless dry_run is true
+field-orders-one-currency = must not mix currencies; refund each currency separately
 field-order-of-drop = must name an order of this drop
+field-own-order = must name an order of one of your drops
 detail-refunds-more = The refunds would total { $amount }, which is more than was confirmed. Nothing was refunded.
 detail-refunds-shipped = The order has been shipped, so its units cannot be restocked here.
 detail-refunds-changed = The order has just had another refund. Try again.

@@ -11,6 +11,7 @@ shared-partial-list = Solo se muestran { $count } de estos pedidos. Aparecerán 
 shared-select-all = Seleccionar todos
 shared-more = Más pedidos a esta dirección
 shared-review = Reembolsar los seleccionados…
+shared-ship = Marcar como enviados…
 shared-the-selection = La selección
 shared-none = No se han encontrado direcciones compartidas
 shared-none-note = Ningún pedido pendiente de envío coincide con la dirección de otro.
@@ -27,7 +28,9 @@ shared-skipped = Pedidos omitidos
 
 field-no-orders = debe incluir al menos un pedido
 field-max-amount = es obligatorio salvo que dry_run sea true
+field-orders-one-currency = no puede mezclar monedas; reembolsa cada moneda por separado
 field-order-of-drop = debe indicar un pedido de este drop
+field-own-order = debe indicar un pedido de uno de tus drops
 detail-refunds-more = Los reembolsos sumarían { $amount }, más de lo confirmado. No se ha reembolsado nada.
 detail-refunds-shipped = El pedido ya se ha enviado, así que sus unidades no se pueden reponer aquí.
 detail-refunds-changed = El pedido acaba de recibir otro reembolso. Inténtalo de nuevo.

@@ -11,6 +11,7 @@ shared-partial-list = Seules { $count } de ces commandes sont affichées. D’au
 shared-select-all = Tout sélectionner
 shared-more = Autres commandes à cette adresse
 shared-review = Rembourser la sélection…
+shared-ship = Marquer comme expédiées…
 shared-the-selection = La sélection
 shared-none = Aucune adresse partagée trouvée
 shared-none-note = Aucune commande à expédier ne correspond à l’adresse d’une autre.
@@ -27,7 +28,9 @@ shared-skipped = Commandes ignorées
 
 field-no-orders = doit contenir au moins une commande
 field-max-amount = est requis sauf si dry_run vaut true
+field-orders-one-currency = ne doit pas mélanger les devises ; remboursez chaque devise séparément
 field-order-of-drop = doit désigner une commande de ce drop
+field-own-order = doit désigner une commande de l’un de vos drops
 detail-refunds-more = Les remboursements s’élèveraient à { $amount }, soit plus que le montant confirmé. Rien n’a été remboursé.
 detail-refunds-shipped = La commande a été expédiée, ses unités ne peuvent donc pas être remises en stock ici.
 detail-refunds-changed = La commande vient de recevoir un autre remboursement. Réessayez.

@@ -17,6 +17,30 @@ operations! {
         200: "A page.",
     }
 
+    /// List the addresses to which several unshipped orders of any of the caller's drops go.
+    ///
+    /// Orders are grouped and sorted as for one drop. Shipped orders are left out, so a returning customer is no group.
+    /// Linearizable, unless `consistency` is `local`.
+    ListOwnSharedAddresses {
+        GET "/v1/me/shared_addresses",
+        tag: "orders",
+        query: Page,
+        response: List<shared_addresses::SharedAddress>,
+        200: "A page.",
+    }
+
+    /// Refund and restock several orders of any of the caller's drops.
+    ///
+    /// As `POST /v1/drops/{id}/refunds`. The orders must have one currency.
+    RefundSales {
+        POST "/v1/me/refunds",
+        tag: "orders",
+        body: shared_addresses::BulkRefundRequest,
+        response: shared_addresses::BulkRefund,
+        200: "A dry run: what would be refunded.",
+        202: "The refunds that were requested.",
+    }
+
     /// Refund and restock several orders of a drop.
     ///
     /// Each order is refunded in full, and its units go back into stock when the refund is completed. Send it with `dry_run`

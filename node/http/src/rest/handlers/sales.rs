@@ -139,7 +139,7 @@ fn parse_id(id: &str) -> Result<OrderId, Problem> {
 }
 
 /// Waits until this node is fresh enough, and returns its log index. Rejects while older orders are not indexed yet.
-async fn catch_up(
+pub async fn catch_up(
     state: &AppState,
     headers: &HeaderMap,
     requested: Option<Consistency>,

@@ -18,7 +18,7 @@ pub fn routes() -> Routes {
         .route("/studio/shipping/slips", get(slips::show))
         .route("/studio/shipping/export", get(files::export))
         .route("/studio/shipping/import", get(files::show_import).post(files::import))
-        .route("/studio/shipping/shared-addresses", get(shared_addresses::show))
+        .route("/studio/shipping/shared-addresses", get(shared_addresses::show).post(shared_addresses::refund))
         .route("/studio/orders/{id}/ship", get(shipment::show_new).post(shipment::create))
         .route("/studio/orders/{id}/shipments/{shipment}", get(shipment::show).post(shipment::correct))
         .route("/studio/orders/{id}/shipments/{shipment}/undo", post(shipment::undo))
@@ -27,6 +27,6 @@ pub fn routes() -> Routes {
         .route("/studio/drops/{id}/slips", get(slips::show_of_drop))
         .route(
             "/studio/drops/{id}/shared-addresses",
-            get(shared_addresses::show_of_drop).post(shared_addresses::refund),
+            get(shared_addresses::show_of_drop).post(shared_addresses::refund_of_drop),
         )
 }

@@ -1,4 +1,5 @@
-//! The orders of a drop that go to the same address, and refunding the chosen ones after a page that shows the amount.
+//! The orders that go to the same address, of one drop or of all, and refunding the chosen ones after a page that shows
+//! the amount.
 
 use askama::Template;
 use axum::extract::{Path, Query};
@@ -17,7 +18,7 @@ use crate::form::{UploadForm, refusal};
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::studio::orders::drop_picker::DropPicker;
-use crate::studio::orders::query::{given, url};
+use crate::studio::orders::query::{given, unless_upgrading, url};
 use crate::studio::orders::row::fit;
 use crate::{address, format, t, text};
 
@@ -42,6 +43,8 @@ pub struct GroupsParams {
 struct GroupsPage {
     frame: Frame,
     picker: DropPicker,
+    /// Whether orders can only be listed by drop.
+    is_upgrading: bool,
     groups: Vec<Group>,
     more: Option<String>,
     /// The refunds that were just requested.
@@ -65,17 +68,26 @@ struct Group {
     listed_only: Option<usize>,
 }
 
+impl Group {
+    fn ship_url(&self) -> String {
+        let orders: Vec<(&str, &str)> = self.rows.iter().map(|row| ("order", row.id.as_str())).collect();
+        url("/studio/shipping/ship", &orders)
+    }
+}
+
 struct Row {
     id: String,
     name: String,
     /// The address without its name, in one line.
     place: String,
+    /// Empty in the list of one drop.
+    product: String,
     detail: String,
     is_shipped: bool,
 }
 
 impl Row {
-    fn new(order: &SharedAddressOrder, now: Timestamp) -> Self {
+    fn new(order: &SharedAddressOrder, names_product: bool, now: Timestamp) -> Self {
         let units = text("sales-units").with("count", order.quantity).to_string();
         let mut details = vec![order_reference(&order.order_id), units, format::ago(now, &order.ordered_at)];
         details.extend(order.shipped_at.as_ref().map(|_| t("sales-status-shipped").to_owned()));
@@ -85,6 +97,7 @@ impl Row {
             id: order.order_id.clone(),
             name: order.address.name.clone(),
             place: lines.join(", "),
+            product: order.product_name.clone().filter(|_| names_product).unwrap_or_default(),
             detail: details.join(" · "),
             is_shipped: order.shipped_at.is_some(),
         }
@@ -106,11 +119,15 @@ struct Confirmation {
     currency: Option<String>,
 }
 
+/// An empty id stands for all drops.
 fn path(drop_id: &str) -> String {
-    format!("/studio/drops/{}/shared-addresses", format::percent_encode(drop_id))
+    match drop_id {
+        "" => "/studio/shipping/shared-addresses".to_owned(),
+        _ => format!("/studio/drops/{}/shared-addresses", format::percent_encode(drop_id)),
+    }
 }
 
-/// For the drop in the query, or else the newest one that is shipped.
+/// For the drop in the query, or else for all.
 pub async fn show(context: RequestContext, Query(params): Query<GroupsParams>) -> Result<Page, PageError> {
     Page::render(&groups_page(&context, params).await?)
 }
@@ -126,13 +143,21 @@ pub async fn show_of_drop(
 async fn groups_page(context: &RequestContext, params: GroupsParams) -> Result<GroupsPage, PageError> {
     let mut picker = DropPicker::load(context, &params.drop).await?;
     picker.keep_those_that_ship();
-    picker.select_one();
-    let (mut found, mut more, path) = (Vec::new(), None, path(&picker.selected_id));
-    if let Some(drop) = picker.selected() {
-        let page = ListPage { cursor: given(&params.cursor), ..ListPage::first(GROUPS) };
-        let list = context.api().get(op::ListSharedAddresses::new(&drop.id).with_query(page)).await?;
-        (found, more) = (list.items, list.next_cursor.map(|cursor| url(&path, &[("cursor", &cursor)])));
+    let page = ListPage { cursor: given(&params.cursor), ..ListPage::first(GROUPS) };
+    let mut list = None;
+    if params.drop.is_empty() {
+        list = unless_upgrading(context.api().get(op::ListOwnSharedAddresses::new().with_query(page.clone())).await)?;
     }
+    let is_of_all = list.is_some();
+    if !is_of_all {
+        picker.select_one();
+    }
+    if let Some(drop) = picker.selected() {
+        list = Some(context.api().get(op::ListSharedAddresses::new(&drop.id).with_query(page)).await?);
+    }
+    let path = path(&picker.selected_id);
+    let (mut found, cursor) = list.map(|list| (list.items, list.next_cursor)).unwrap_or_default();
+    let mut more = cursor.map(|cursor| url(&path, &[("cursor", &cursor)]));
     let is_chosen = |shared: &SharedAddress| shared.orders.iter().any(|order| order.order_id == params.group);
     let is_single = found.iter().any(is_chosen);
     if is_single {
@@ -148,7 +173,13 @@ async fn groups_page(context: &RequestContext, params: GroupsParams) -> Result<G
         Group {
             order_count: shared.order_count,
             account_count: shared.account_count,
-            rows: shared.orders.iter().skip(skip).take(shown).map(|order| Row::new(order, context.now())).collect(),
+            rows: shared
+                .orders
+                .iter()
+                .skip(skip)
+                .take(shown)
+                .map(|order| Row::new(order, is_of_all, context.now()))
+                .collect(),
             more: next
                 .map(|next| url(&path, &[("cursor", &params.cursor), ("group", &next.order_id), ("skip", &next_skip)])),
             listed_only: is_partial.then_some(shared.orders.len()),
@@ -156,12 +187,21 @@ async fn groups_page(context: &RequestContext, params: GroupsParams) -> Result<G
     };
     let mut groups: Vec<Group> = found.into_iter().map(group).collect();
     let rows = groups.iter_mut().flat_map(|group| &mut group.rows);
-    fit(rows.flat_map(|row| [&mut row.name, &mut row.place]), NAMES_BYTES);
-    Ok(GroupsPage { frame: context.frame().with_linked_styles(), picker, groups, more, done: None, refused: None })
+    fit(rows.flat_map(|row| [&mut row.name, &mut row.place, &mut row.product]), NAMES_BYTES);
+    let (frame, is_upgrading) = (context.frame().with_linked_styles(), params.drop.is_empty() && !is_of_all);
+    Ok(GroupsPage { frame, picker, is_upgrading, groups, more, done: None, refused: None })
+}
+
+pub async fn refund(context: RequestContext, form: UploadForm) -> Result<Page, PageError> {
+    refund_of_drop(context, Path(String::new()), form).await
 }
 
 /// Shows what refunding the chosen orders costs, or refunds them once that amount is confirmed.
-pub async fn refund(context: RequestContext, Path(id): Path<String>, form: UploadForm) -> Result<Page, PageError> {
+pub async fn refund_of_drop(
+    context: RequestContext,
+    Path(id): Path<String>,
+    form: UploadForm,
+) -> Result<Page, PageError> {
     context.require_creator()?;
     let Confirmation { amount, currency } = form.parse()?;
     let orders = form.fields.into_iter().filter(|(name, _)| name == "order").map(|(_, id)| id).collect();
@@ -170,7 +210,11 @@ pub async fn refund(context: RequestContext, Path(id): Path<String>, form: Uploa
         None => BulkRefundRequest::dry_run(orders),
     };
     let is_dry_run = request.dry_run;
-    let (status, done, refused) = match context.api().request(op::RefundOrders::new(&id, request)).send().await {
+    let result = match id.is_empty() {
+        true => context.api().request(op::RefundSales::new(request)).send().await,
+        false => context.api().request(op::RefundOrders::new(&id, request)).send().await,
+    };
+    let (status, done, refused) = match result {
         Ok(refund) if is_dry_run => {
             let frame = context.frame().with_linked_styles();
             return Page::render(&ConfirmPage { frame, list_url: path(&id), refund });

@@ -90,6 +90,15 @@ pub fn register(routes: &mut Registry) {
         .scope(Right::Fulfil)
         .needs(Feature::Shipping)
         .rejects(&[&NOT_FOUND]);
+    routes.add::<op::ListOwnSharedAddresses, _>(drops::shared_addresses::list_own).scope(Right::Fulfil);
+    routes
+        .add::<op::RefundSales, _>(drops::refunds::refund_own)
+        .scope(Right::Sell)
+        .rejects_if(&WRONG_STATUS, "the sum is more than `max_amount`. Nothing was refunded.")
+        .rejects_with(
+            422,
+            "`invalid_request`, also for another creator's order or two currencies. Nothing was refunded.",
+        );
     routes
         .add::<op::RefundOrders, _>(drops::refunds::refund)
         .scope(Right::Sell)

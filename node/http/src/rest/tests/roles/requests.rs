@@ -174,6 +174,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "POST /v1/drops/{id}/shipments" | "POST /v1/me/shipments" => json!({"parcels": []}),
         "PUT /v1/orders/{id}/address" | "PUT /v1/me/sales/{id}/address" => address(),
         "PUT /v1/orders/{id}/outside_refund" => json!({"amount": 1}),
+        "POST /v1/admin/clock" => json!({"time": "2001-01-01T00:00:00Z"}),
         "POST /v1/orders/{id}/refunds" => json!({}),
         "POST /v1/orders/{id}/shipments" | "PUT /v1/me/sales/{id}/shipments/{shipment}" => json!({"carrier": "DHL"}),
         "POST /v1/drops/{id}/restock" => json!({"sku": "default", "quantity": 1}),
@@ -206,7 +207,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "POST /v1/admin/creators/{id}/payouts" => {
             json!({"amount": {"amount": 1, "currency": "EUR"}, "reference": "TX-1", "allow_overpayment": true})
         }
-        "POST /v1/drops/{id}/refunds" => json!({"order_ids": [world.order], "dry_run": true}),
+        "POST /v1/drops/{id}/refunds" | "POST /v1/me/refunds" => json!({"order_ids": [world.order], "dry_run": true}),
         "POST /v1/admin/mail/bounces" => json!({"bounced": ["nobody@example.com"]}),
         "POST /v1/me/product_batches" => json!({"items": []}),
         "POST /v1/admin/payments/self_test" => json!({}),

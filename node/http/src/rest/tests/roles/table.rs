@@ -135,6 +135,8 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/me/sales/changes", "401 403 200 200 403", ""),
     row("GET /v1/me/sales/summary", "401 403 200 200 403", ""),
     row("POST /v1/me/shipments", "401 403 200 200 403", ""),
+    row("GET /v1/me/shared_addresses", "401 403 200 200 403", ""),
+    row("POST /v1/me/refunds", "401 403 200 422 403", ""),
     row("GET /v1/me/shipments.csv", "401 403 200 200 403", ""),
     row("GET /v1/me/sales/{id}", "401 403 200 404 403", "401 403 404 404 403"),
     row("PUT /v1/me/sales/{id}/address", "401 403 409 404 403", "401 403 404 404 403"),
@@ -164,6 +166,7 @@ pub const TABLE: &[Row] = &[
     // These nodes have no configuration to check; the cluster tests have.
     row("GET /v1/cluster/echo", "404 404 404 404 404", ""),
     row("GET /v1/admin/doctor", "401 403 403 403 404", ""),
+    row("POST /v1/admin/clock", "401 403 403 403 422", ""),
     row("POST /v1/admin/payments/self_test", "401 403 403 403 404", ""),
     row("GET /v1/admin/status", "401 403 403 403 200", ""),
     row("GET /v1/admin/hash", "401 403 403 403 200", ""),
