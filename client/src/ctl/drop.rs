@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use clap::builder::RangedI64ValueParser;
 use clap::{Arg, ArgGroup, Args, Subcommand, ValueEnum};
 use livedrop_proto::input::{InputError, format_timestamp, moment_with_zone, parse_count, parse_timestamp};
+use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::LedgerFile;
-use livedrop_proto::rest::delivery::Destination;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::{DelayDrop, DropStage, DropStatus, Item, ListDrops, NewItem, Restock, Withdraw};
 use livedrop_proto::rest::models::{ChangeDrop, Drop, DropOptions, NewDrop};
@@ -21,6 +21,8 @@ use super::product::{PageFlags, print_next_cursor};
 use super::{checks, delivery, draw, money, prompt, shared_addresses};
 
 const HOUR_SECONDS: u32 = 3_600;
+/// Stands for the units of a timed edition.
+pub(super) const UNLIMITED: &str = "unlimited";
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
@@ -30,12 +32,17 @@ pub enum Command {
     Duplicate(Box<super::duplicate::DuplicateDropArgs>),
     /// Show a drop and its stock
     #[command(aliases = ["s", "sh"])]
-    Show { id: String },
+    Show {
+        id: String,
+        /// Include the message after payment (its creator)
+        #[arg(long)]
+        private: bool,
+    },
     /// List drops
     // The aliases in this list are abbreviations that were unique in the release.
     #[command(alias = "l")]
     List(ListDropsArgs),
-    /// Change a drop; its start time cannot change once it is live (its creator)
+    /// Change a drop; its start time and price cannot change once it is live (its creator)
     Edit(EditDropArgs),
     /// Add units (its creator)
     Restock(UnitsArgs),
@@ -48,7 +55,7 @@ pub enum Command {
         /// The new ship-by date
         #[arg(long, value_name = "DATE")]
         ships_by: String,
-        /// The reason, which buyers see
+        /// The reason, which is sent to buyers and is public on the drop's page
         #[arg(long, value_name = "TEXT")]
         reason: String,
     },
@@ -85,11 +92,17 @@ pub struct CreateDropArgs {
     #[arg(long, value_name = "ID")]
     product: String,
     /// Units of a product with a single variant
-    #[arg(long, conflicts_with = "items", required_unless_present = "items")]
+    #[arg(long, conflicts_with = "items", required_unless_present_any = ["items", "timed_edition"])]
     stock: Option<u64>,
     /// A variant and its units; can be repeated
     #[arg(long = "item", value_name = "SKU=UNITS", value_parser = parse_item)]
     items: Vec<NewItem>,
+    /// Sell any number of units until --ends-at
+    #[arg(long, conflicts_with_all = ["stock", "items", "draw_at", "low_stock_threshold"])]
+    timed_edition: bool,
+    /// A variant of a timed edition; can be repeated
+    #[arg(long = "sku", value_name = "SKU", conflicts_with_all = ["stock", "items"])]
+    skus: Vec<String>,
     /// The start time, in RFC 3339 or as 2027-06-15T18:00[Europe/Berlin] [default: now]
     #[arg(long, value_name = "TIME")]
     starts_at: Option<String>,
@@ -120,7 +133,7 @@ pub struct CreateDropArgs {
     /// The tax rate included in price and shipping, in percent, such as 19
     #[arg(long, value_name = "PERCENT")]
     tax: Option<String>,
-    /// The seller's name, address and tax number, for receipts [default: your display name]
+    /// The seller's name, address and tax number, for receipts and the drop's public page [default: your display name]
     #[arg(long, value_name = "TEXT")]
     seller: Option<String>,
     /// Sell only to accounts with a confirmed email address; a limit then also applies per mailbox
@@ -180,16 +193,26 @@ struct OptionFlags {
     /// How long each new waitlist offer lasts, up to a week; initially a day, if the shop sends email
     #[arg(long, value_name = "HOURS", value_parser = hours_within(DropOptions::OFFER_SECONDS))]
     offer_hours: Option<u32>,
+    /// The unit price, such as 49.99, in the product's currency; initially the product's, and fixed once the drop opens
+    #[arg(long, value_name = "AMOUNT")]
+    price: Option<String>,
+    /// A text that only buyers who have paid can read, such as a pickup address; "" removes it
+    #[arg(long, value_name = "TEXT")]
+    message_after_payment: Option<String>,
 }
 
-impl From<OptionFlags> for DropOptions {
-    fn from(flags: OptionFlags) -> Self {
-        let OptionFlags { hold_seconds, offer_hours } = flags;
-        DropOptions {
+impl OptionFlags {
+    fn into_options(self, currency: &str) -> Result<DropOptions, CommandError> {
+        let OptionFlags { hold_seconds, offer_hours, price, message_after_payment } = self;
+        let price = price.map(|typed| money::read(&typed, currency)).transpose();
+        let advice = "use the format --price 49.99";
+        Ok(DropOptions {
+            price: price.map_err(|why| CommandError::new(Exit::Usage, "--price is invalid", why, advice))?,
+            message_after_payment,
             hold_seconds,
             offer_seconds: offer_hours.map(|hours| hours * HOUR_SECONDS),
             ..DropOptions::default()
-        }
+        })
     }
 }
 
@@ -245,7 +268,14 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .await?
         }
         Command::Duplicate(args) => super::duplicate::run(context, *args).await?,
-        Command::Show { id } => {
+        Command::Show { id, private: true } => {
+            let what = format!("the drop {id} cannot be shown");
+            let query = OwnDrops::builder().q(id.as_str()).consistency(Consistency::Linearizable).build();
+            let own = context.signed_in(&what, async |client| client.own_drops(&query).await).await?;
+            let missing = || CommandError::new(Exit::NotFound, what, "it is not one of yours", "leave out --private");
+            own.items.into_iter().find(|drop| drop.id == id).ok_or_else(missing)?
+        }
+        Command::Show { id, private: false } => {
             context
                 .public(&format!("the drop {id} cannot be shown"), async |client| client.sales().drop(&id, None).await)
                 .await?
@@ -254,7 +284,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::List(args) => return list(context, args).await,
         Command::Edit(EditDropArgs { id, starts_at, ends_at, per_customer_limit, options, protected, open }) => {
             let what = format!("the drop {id} cannot be changed");
-            let zone = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body.time_zone;
+            let Drop { time_zone: zone, product, .. } =
+                context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
             let sent =
                 |typed: Option<String>, flag| typed.map(|typed| planned(typed, zone.as_deref(), flag)).transpose();
             let (starts_at, ends_at) = (sent(starts_at, "--starts-at")?, sent(ends_at, "--ends-at")?);
@@ -267,7 +298,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .maybe_per_customer_limit(per_customer_limit)
                 .maybe_protected((protected || open).then_some(protected))
                 .build()
-                .with_options(options.into());
+                .with_options(options.into_options(&product.price.currency)?);
             context.signed_in(&what, async |client| client.sales().edit_drop(&id, &change).await).await?
         }
         Command::Restock(UnitsArgs { id, quantity, sku }) => {
@@ -369,13 +400,14 @@ async fn list(context: &Context, args: ListDropsArgs) -> Result<Exit, CommandErr
     };
     let row = |drop: &Drop| {
         let sum = |count: fn(&Item) -> u64| -> String { drop.items.iter().map(count).sum::<u64>().to_string() };
+        let units = |count: fn(&Item) -> u64| if drop.is_timed_edition() { UNLIMITED.to_owned() } else { sum(count) };
         vec![
             drop.id.clone(),
             drop.product.name.clone(),
             status_word(drop.status).to_owned(),
             money::show(&drop.product.price),
-            sum(|item| item.available),
-            sum(|item| item.stock),
+            units(|item| item.available),
+            units(|item| item.stock),
             drop.starts_at.clone(),
         ]
     };
@@ -409,7 +441,11 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(drop.draw.iter().map(|draw| ("draw", draw::status_words(draw))));
     fields.extend(drop.draw.iter().map(|draw| ("entries close", draw.draw_at.clone())));
     fields.extend(drop.time_zone.iter().map(|zone| ("time zone", zone.clone())));
-    fields.extend(drop.items.iter().map(stock_field));
+    let edition_field =
+        |item: &Item| ("stock", format!("{}: {UNLIMITED}, {} held, {} sold", item.sku, item.held, item.sold));
+    fields.extend(
+        drop.items.iter().map(|item| if drop.is_timed_edition() { edition_field(item) } else { stock_field(item) }),
+    );
     fields.extend(drop.set_aside.map(|units| ("set aside", units.to_string())));
     fields.extend(drop.early_drop_id.iter().map(|id| ("early access", id.clone())));
     fields.extend(drop.main_drop_id.iter().map(|id| ("main drop", id.clone())));
@@ -420,6 +456,8 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(drop.tax_percent.iter().map(|percent| ("tax", format!("{percent} % included"))));
     fields.extend(drop.seller_details.iter().flat_map(super::seller_details::fields));
     fields.extend(drop.seller.iter().map(|seller| ("seller", seller.clone())));
+    let message = drop.message_after_payment.iter().flat_map(|message| message.lines());
+    fields.extend(message.map(|line| ("after payment", line.to_owned())));
     Ok(context.output.record(drop, fields)?)
 }
 
@@ -458,9 +496,16 @@ pub(super) fn parse_item(text: &str) -> Result<NewItem, String> {
 
 impl CreateDropArgs {
     async fn into_request(self, context: &Context) -> Result<NewDrop, CommandError> {
+        // Amounts are in the currency of the product.
+        let currency = if self.ships_to.is_some() || self.options.price.is_some() {
+            let what = "the drop cannot be created";
+            context.public(what, async |client| client.sales().product(&self.product).await).await?.body.price.currency
+        } else {
+            String::new()
+        };
         let ships_to = match &self.ships_to {
             Some(typed) => {
-                let mut rates = destinations(context, typed, &self.product).await?;
+                let mut rates = super::shipping_rates::parse(typed, &currency)?;
                 super::shipping_rates::set_taxes(&mut rates, &self.country_tax)?;
                 Some(rates)
             }
@@ -472,6 +517,8 @@ impl CreateDropArgs {
             .maybe_ends_at(self.ends_at)
             .maybe_items(Some(self.items).filter(|items| !items.is_empty()))
             .maybe_stock(self.stock)
+            .maybe_timed_edition(self.timed_edition.then_some(true))
+            .maybe_skus(Some(self.skus).filter(|skus| !skus.is_empty()))
             .per_customer_limit(self.per_customer_limit)
             .low_stock_threshold(self.low_stock_threshold)
             .maybe_ships_to(ships_to)
@@ -487,13 +534,6 @@ impl CreateDropArgs {
             .maybe_main_drop_id(self.main_drop)
             .maybe_use_defaults(self.defaults.then_some(true))
             .build()
-            .with_options(self.options.into()))
+            .with_options(self.options.into_options(&currency)?))
     }
-}
-
-/// Postage is in the currency of the product.
-async fn destinations(context: &Context, typed: &str, product: &str) -> Result<Vec<Destination>, CommandError> {
-    let product =
-        context.public("the drop cannot be created", async |client| client.sales().product(product).await).await?.body;
-    super::shipping_rates::parse(typed, &product.price.currency)
 }

@@ -277,6 +277,8 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
     if let Some(payment) = &order.payment {
         fields.push(("payment", payment_words(payment)));
     }
+    let message = order.message_after_payment.iter().flat_map(|message| message.lines());
+    fields.extend(message.map(|line| ("seller's message", line.to_owned())));
     fields.push(("log index", order.log_index.to_string()));
     Ok(context.output.record(order, fields)?)
 }

@@ -61,3 +61,22 @@ async fn a_drop_starts_from_the_defaults_and_is_duplicated() {
     assert_eq!(shell.run("defaults clear --yes --token ada").await.code, 0);
     assert!(shell.run("defaults show --token ada").await.stderr.contains("you have no defaults"));
 }
+
+#[tokio::test]
+async fn a_timed_edition_gets_a_price_and_a_private_message() {
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
+    shell.run("product create --token ada --name Heron --price 5").await;
+    let times = "--starts-at 2040-01-01T00:00:00Z --ends-at 2040-01-03T00:00:00Z";
+    let create = format!("drop create --token ada --product prd_1 --timed-edition --sku A4 --price 9 {times}");
+    let created = shell.run(&create).await;
+    assert!(created.stdout.contains("9.00 EUR") && created.stdout.contains("A4: unlimited, 0 held"), "{created:?}");
+    assert_eq!(shell.run(&format!("{create} --stock 5")).await.code, 2);
+    assert_eq!(shell.run("drop edit drp_1 --token ada --price much").await.code, 2);
+    let edited = shell.run("drop edit drp_1 --token ada --price 90 --message-after-payment Orchard").await;
+    assert!(edited.stdout.contains("90.00 EUR"), "{edited:?}");
+    for (flag, is_shown) in [("", false), (" --private", true)] {
+        let shown = shell.run(&format!("drop show drp_1 --token ada{flag}")).await;
+        assert_eq!((shown.code, shown.stdout.contains("Orchard")), (0, is_shown), "{shown:?}");
+    }
+}

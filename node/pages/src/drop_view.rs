@@ -24,6 +24,8 @@ pub struct DropView {
     pub starts_at: String,
     pub ends_at: Option<String>,
     pub items: Vec<Item>,
+    /// It has an end instead of a quantity, so only its sold and held units mean something.
+    pub is_edition: bool,
     /// Absent if those who come first get the units.
     pub draw: Option<DrawView>,
     now: Timestamp,
@@ -45,6 +47,13 @@ pub struct DrawView {
 #[derive(Template)]
 #[template(path = "fragments/state.html")]
 struct StateFragment<'a> {
+    drop: &'a DropView,
+}
+
+/// The price, which can be corrected while visitors watch the countdown.
+#[derive(Template)]
+#[template(path = "fragments/price.html")]
+struct PriceFragment<'a> {
     drop: &'a DropView,
 }
 
@@ -93,6 +102,7 @@ impl DropView {
             starts_at: drop.starts_at.clone(),
             ends_at: drop.ends_at.clone(),
             items: drop.items.clone(),
+            is_edition: drop.is_timed_edition(),
             draw: drop.draw.as_ref().map(DrawView::new),
             now,
         }
@@ -117,7 +127,8 @@ impl DropView {
             round_at: String::new(),
             entrants: 0,
         });
-        Some(DropView { is_taken_down: false, id, status, price, starts_at, ends_at, items, draw, now })
+        let is_edition = ends_at.is_some() && draw.is_none() && items.iter().all(|item| item.stock == Item::UNLIMITED);
+        Some(DropView { is_taken_down: false, id, status, price, starts_at, ends_at, items, is_edition, draw, now })
     }
 
     /// The status as a CSS class.
@@ -186,11 +197,11 @@ impl DropView {
         format::countdown(self.now, &self.starts_at)
     }
 
-    /// The end and a countdown to it, if it ends within two days.
+    /// The end and a countdown to it, if it is a timed edition or ends within two days.
     pub fn ends_in(&self) -> Option<(String, String)> {
         let end = self.ends_at.as_ref().filter(|_| self.is_open())?;
         let near = format::parse_time(end)?.as_second() - self.now.as_second() < 172_800;
-        near.then(|| (end.clone(), format::countdown(self.now, end)))
+        (near || self.is_edition).then(|| (end.clone(), format::countdown(self.now, end)))
     }
 
     /// The status for screen readers, which `shop.js` announces when it changes. It is part of every update, because a
@@ -215,6 +226,10 @@ impl DropView {
 
     pub fn state_html(&self) -> String {
         render(&StateFragment { drop: self })
+    }
+
+    pub fn price_html(&self) -> String {
+        render(&PriceFragment { drop: self })
     }
 
     pub fn stock_html(&self) -> String {

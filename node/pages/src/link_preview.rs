@@ -105,7 +105,11 @@ impl LinkPreview {
         let view = DropView::new(drop, now);
         let (name, stock) = (&drop.product.name, view.stock());
         let creator = creator.map_or(t("creator-former"), |creator| creator.display_name.as_str());
-        let pieces = text("preview-pieces").with("count", stock).with("creator", creator);
+        let pieces = match drop.ends_at.as_ref().filter(|_| view.is_edition) {
+            Some(end) => text("edition-preview").with("time", moment(drop, end, now)),
+            None => text("preview-pieces").with("count", stock),
+        };
+        let pieces = pieces.with("creator", creator);
         let named = |id| text(id).with("name", name).to_string();
         let priced = format!("{name} · {}", format::money(&drop.product.price));
         // `PreOrder` would claim that it can be ordered now.

@@ -42,7 +42,9 @@
     const html = await (await fetch(`/drops/${id}`, { cache: "no-store" })).text();
     const page = new DOMParser().parseFromString(html, "text/html");
     if (!countdown()) return;
-    for (const part of page.querySelectorAll(".state, .stock")) document.getElementById(part.id)?.replaceWith(part);
+    for (const part of page.querySelectorAll(".state, .price, .stock")) {
+      document.getElementById(part.id)?.replaceWith(part);
+    }
   };
 
   const watch = async () => {

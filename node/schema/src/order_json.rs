@@ -1,7 +1,7 @@
 //! The JSON of orders, their payments and receipts.
 
 use bytes::Bytes;
-use livedrop_domain::orders::Order;
+use livedrop_domain::orders::{Order, Status};
 use livedrop_domain::payments::{CardCheck, Dispute, Payment, Refund, Stage};
 use livedrop_domain::shipping::Shipment;
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
@@ -71,11 +71,24 @@ pub fn embedded_order(order: &Order, payment: Option<&Payment>) -> Box<RawValue>
 
 /// An order with the email address of its buyer, which purchases never need.
 pub fn order_for_creator(order: &Order, payment: Option<&Payment>, buyer_email: Option<&str>) -> Box<RawValue> {
+    order_with_texts(order, payment, &[("buyer_email", buyer_email)])
+}
+
+/// An order with further fields, by name, as far as they have a value.
+pub fn order_with_texts(order: &Order, payment: Option<&Payment>, texts: &[(&str, Option<&str>)]) -> Box<RawValue> {
     let mut json = String::from_utf8(write_order(order, payment).into()).expect("JSON is text");
-    if let Some(email) = buyer_email {
-        json.insert_str(json.len() - 1, &format!(r#","buyer_email":{}"#, serde_json::Value::from(email)));
+    for (name, text) in texts.iter().filter_map(|(name, text)| Some((name, (*text)?))) {
+        json.insert_str(json.len() - 1, &format!(r#","{name}":{}"#, serde_json::Value::from(text)));
     }
     RawValue::from_string(json).expect("an order is written as JSON")
+}
+
+/// The drop's message after payment, if this order is paid or free, and neither refunded in full nor charged back.
+pub fn message_of(view: &dyn View, order: &Order, payment: Option<&Payment>) -> Result<Option<String>, FatalError> {
+    if order.status != Status::Confirmed || payment.is_some_and(|payment| payment.dispute == Some(Dispute::Lost)) {
+        return Ok(None);
+    }
+    drops::get(view, order.drop_id)?.map_or(Ok(None), |drop| drops::message_for(view, &drop))
 }
 
 fn payment_shape(payment: &Payment) -> api::Payment {

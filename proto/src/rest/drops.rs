@@ -84,7 +84,7 @@ pub struct DelayDrop {
     /// Later than the day that was promised before.
     #[schema(format = Date, example = "2027-03-14")]
     pub ships_by: String,
-    /// For the buyers, 1 to 500 characters.
+    /// Sent to the buyers, and public as the drop's `delay_reason`. 1 to 500 characters.
     #[schema(min_length = 1, max_length = 500, example = "The glass arrived broken.")]
     pub reason: String,
 }
@@ -109,7 +109,7 @@ pub struct DropProduct {
     /// Null without a picture.
     #[schema(required)]
     pub image_url: Option<String>,
-    /// The unit price when the drop was scheduled.
+    /// The drop's unit price, which is fixed once it opens.
     pub price: Money,
     /// `pic_…`, the first is the main picture.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -127,6 +127,11 @@ pub struct Item {
     /// Held for orders that are not paid.
     pub held: u64,
     pub sold: u64,
+}
+
+impl Item {
+    /// The `stock` of each variant of a timed edition.
+    pub const UNLIMITED: u64 = 1_000_000_000;
 }
 
 /// `GET /v1/drops/{id}/stats`: how a drop sells.

@@ -57,7 +57,7 @@ pub struct NewDropDefaults {
     /// The tax that prices include, in percent, for countries without a rate of their own.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
-    /// A text about the seller for receipts, after the creator's seller details.
+    /// A public text about the seller, for drop pages and receipts, after the creator's seller details.
     #[schema(max_length = 500)]
     pub seller: Option<String>,
 }
@@ -87,7 +87,7 @@ pub struct DuplicateDrop {
     /// In the past or absent: live at once.
     #[schema(format = DateTime)]
     pub starts_at: Option<String>,
-    /// After `starts_at`; absent: never.
+    /// After `starts_at`; absent: never. Required for a timed edition, unless `items` gives the new drop quantities.
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
     /// When entries close. Required exactly if the original is a draw.

@@ -471,6 +471,9 @@ fn drop(rejection: drops::Rejection) -> Problem {
         NotLater => Problem::field("/ships_by", text("field-later-day")),
         BadTerms => Problem::field("/ships_to", text("field-is-out-of-range")),
         BadEarlyAccess => Problem::field("/main_drop_id", text("field-early-access")),
+        BadEdition => Problem::field("/timed_edition", text("field-edition")),
+        NoQuantity => Problem::new(&error_codes::WRONG_STATUS, text("detail-edition-no-quantity")),
+        WrongCurrency => Problem::field("/price/currency", text("field-price-currency")),
         BadDraw => Problem::field("/draw_at", text("field-draw-at")),
         TakenDown => Problem::new(&error_codes::TAKEN_DOWN, text("detail-taken-down")),
     }

@@ -22,6 +22,7 @@ mod invitations;
 mod keys;
 mod late_backend;
 mod messaging;
+mod offers;
 mod openapi;
 mod operations;
 mod orders;

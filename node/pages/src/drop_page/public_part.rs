@@ -97,7 +97,10 @@ impl PublicPart {
             listing,
             drop: &view,
             seller: SellerView::of(drop),
-            quantity: quantity.with("count", view.stock()),
+            quantity: match view.is_edition {
+                true => quantity.with("count", livedrop_texts::t("edition-name")),
+                false => quantity.with("count", view.stock()),
+            },
             set_aside: drop.set_aside.unwrap_or_default(),
             shipping: sale_terms::postage_list(&drop.ships_to),
             ships_by: drop.ships_by.as_ref().map(|day| format::day(now, day)),

@@ -153,12 +153,12 @@ fn pause(pages: usize) -> Duration {
     PAUSE_PER_PAGE.saturating_mul(u32::try_from(pages).unwrap_or(u32::MAX)).min(PAUSE_MAX)
 }
 
-/// Whether visitors can do the same as before, at the same times.
+/// Whether visitors can do the same as before, at the same times and price.
 fn has_same_terms(before: &DropView, now: &DropView) -> bool {
     let terms = |drop: &DropView| {
         let sizes_on_sale: Vec<bool> = drop.items.iter().map(|item| item.available > 0).collect();
         let draw = drop.draw.as_ref().map(|draw| (draw.status, draw.closes_at.clone()));
-        (drop.class(), drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
+        (drop.class(), drop.price.amount, drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
     };
     terms(before) == terms(now)
 }

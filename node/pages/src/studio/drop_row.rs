@@ -27,6 +27,7 @@ pub struct DropRow {
     pub when: String,
     pub sold: u64,
     pub stock: u64,
+    pub is_edition: bool,
     /// Absent while the cluster is being upgraded.
     pub revenue: Option<String>,
 }
@@ -77,6 +78,7 @@ impl DropRow {
             when: if view.class() == "upcoming" { text("drops-opens").with("day", day).to_string() } else { day },
             sold: view.sold(),
             stock: view.stock(),
+            is_edition: view.is_edition,
             revenue: summary.map(|summary| revenue::total_of_drop(&summary, &drop.product.price.currency)),
         })
     }

@@ -96,7 +96,7 @@ async fn a_drop_that_sells_offers_only_its_rules() {
     let sent =
         r#"PATCH /v1/drops/drp_live {"ends_at":"2026-11-23T18:00:00Z[UTC]","per_customer_limit":4,"hold_seconds":900}"#;
     assert_eq!(shop.count_requests(sent), 1, "{:?}", shop.requests());
-    assert_eq!(mira.get("/studio/drops/drp_over/edit").await.location(), "/studio/drops/drp_over");
+    assert_eq!(mira.get("/studio/drops/drp_off/edit").await.location(), "/studio/drops/drp_off");
 }
 
 #[tokio::test]

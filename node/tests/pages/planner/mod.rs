@@ -3,6 +3,7 @@
 mod create;
 mod defaults;
 mod edit;
+mod offers;
 mod products;
 
 use http::StatusCode;

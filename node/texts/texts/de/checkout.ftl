@@ -12,7 +12,7 @@ checkout-withdrawal = So widerrufst du
 ## The studio.
 
 seller-form-title = Verkäuferangaben
-seller-form-lead = Diese Angaben sind öffentlich. Käufer sehen sie bei deinen Drops, vor dem Bezahlen und auf Belegen.
+seller-form-lead = Diese Angaben sind öffentlich. Alle können sie bei deinen Drops lesen, Käufer auch auf Belegen.
 seller-form-saved = Gespeichert. Neue Drops zeigen diese Angaben, geplante Drops, sobald du sie bearbeitest. Gestartete Drops behalten ihre Angaben.
 seller-form-kind = Ich verkaufe
 seller-form-trader = Gewerblich
@@ -20,11 +20,11 @@ seller-form-private = Privat
 seller-form-kind-hint = Wer regelmäßig Dinge herstellt oder einkauft, um sie zu verkaufen, handelt in der Regel gewerblich.
 seller-form-choose-kind = Wähle, ob du gewerblich oder privat verkaufst.
 seller-form-name = Vollständiger Name oder Firma
-seller-form-address = Anschrift
+seller-form-address = Postanschrift (öffentlich)
 seller-form-address-hint = Mit Land. Pflicht für gewerbliche Verkäufer.
-seller-form-email = E-Mail-Adresse für Käufer
+seller-form-email = E-Mail-Adresse für Käufer (öffentlich)
 seller-form-email-hint = Antworten auf Bestellmails gehen an diese Adresse.
-seller-form-phone = Telefonnummer (optional)
+seller-form-phone = Telefonnummer (öffentlich, optional)
 seller-form-registration = USt-IdNr. und Handelsregisternummer (optional)
 
 ## Errors of the API.

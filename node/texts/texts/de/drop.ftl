@@ -51,8 +51,24 @@ ledger-back = Zurück zum Drop
 
 embed-email = E-Mail
 embed-select = Auswählen…
+embed-quantity = Anzahl
 embed-size-sold-out = { $size } (ausverkauft)
 embed-shipping = Zzgl. { $price } Versand
 embed-shipping-from = Versand ab { $price }
 embed-free-shipping = Kostenloser Versand
 embed-some-free-shipping = Kostenloser Versand in manche Länder
+
+## Timed editions, and the message after payment
+
+edition-name = Zeitlich limitierte Edition
+edition-stock = Zeitlich limitierte Edition · <strong>{ $count }</strong> verkauft
+edition-sold = { $count } verkauft
+edition-badge = { $count } verkauft · noch { $time }
+edition-how = Es gibt keine feste Stückzahl: Verkauft wird, bis der Drop endet.
+edition-preview = Eine zeitlich limitierte Edition von { $creator }. Ende: { $time }.
+embed-sold = { $count } verkauft
+embed-ends-in = endet in { $time }
+embed-ends = Ende: { $time }
+mail-edition-text = Das ist eine zeitlich limitierte Edition ohne feste Stückzahl. Ende: { $time }.
+order-message = Nachricht vom Verkäufer
+mail-receipt-message = Der Verkäufer hat diese Nachricht für dich. Spätere Änderungen stehen auf der Seite deiner Bestellung.

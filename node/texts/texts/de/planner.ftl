@@ -14,7 +14,7 @@ planner-save = Speichern
 planner-edit-main = Limit, Schutz und Ende folgen dem Haupt-Drop
 planner-edit-early = Vorabzugang bearbeiten
 
-planner-step-stock = Bestand
+planner-step-stock = Preis und Bestand
 planner-has-sizes = Dieses Produkt hat Größen oder Varianten
 planner-size = Größe
 planner-quantity = Menge
@@ -52,7 +52,7 @@ planner-start-later = Später, mit Countdown
 planner-starts = Startzeitpunkt
 planner-end = Ende festlegen
 planner-ends = Endzeitpunkt
-planner-ends-hint = Sonst läuft er, bis du ihn beendest.
+planner-ends-hint = Sonst läuft er, bis du ihn beendest. Eine zeitlich limitierte Edition braucht ein Ende.
 planner-zone = Zeitzone
 planner-zone-hint = Zum Beispiel Europe/Berlin
 
@@ -89,11 +89,11 @@ planner-hold-hint = Unbezahltes geht danach zurück in den Verkauf.
 planner-offer = Wartelisten-Angebot gilt (Stunden)
 planner-offer-day = Leer bedeutet 24 Stunden.
 planner-offer-hold = Leer bedeutet wie die Zeit zum Bezahlen.
-planner-receipts = Belege
-planner-receipt-note = Verkäuferhinweis auf Belegen (optional)
-planner-receipt-note-hint = Steht nach deinen Verkäuferangaben, ohne sie statt deines Namens.
+planner-receipts = Öffentlicher Verkäuferhinweis
+planner-receipt-note = Öffentlicher Hinweis auf Drop-Seite und Belegen (optional)
+planner-receipt-note-hint = Steht nach deinen Verkäuferangaben, ohne sie statt deines Namens. Alle können ihn lesen: Eine Abholadresse gehört in die Nachricht nach der Zahlung.
 planner-rules = Verkaufsregeln
-planner-rules-hint = Dieser Drop ist gestartet, daher stehen Preis, Versand und Steuer fest. Den Bestand änderst du auf seiner Seite.
+planner-rules-hint = Dieser Drop ist gestartet, daher stehen Preis, Versand und Steuer fest. Hat er eine Stückzahl, änderst du sie auf seiner Seite.
 
 planner-summary-units = { $count } Stück
 planner-summary-early = { $count } für den Vorabzugang
@@ -183,7 +183,7 @@ catalog-photo = Foto { $number }
 catalog-photo-keep = Behalten
 catalog-price = Preis
 catalog-currency = Währung
-catalog-price-hint = Ein neuer Preis gilt für neue Drops. Diese behalten ihren:
+catalog-price-hint = Ein neuer Preis gilt für neue Drops. Den Preis eines Drops kannst du bis zum Start dort korrigieren. Diese behalten ihren:
 catalog-more-drops = Alle Drops ansehen
 catalog-details = Tags, Sicherheitshinweise und mehr
 # As in English
@@ -213,4 +213,29 @@ field-draft-in-drop = ist nicht möglich, weil das Produkt schon einen Drop hatt
 field-one-currency = muss bei allen Versandkosten gleich sein
 field-defaults-currency = ist nötig, weil die vorgegebenen Versandkosten in { $currency } sind und das Produkt nicht
 detail-duplicate-early-access = Das ist der Vorabzugang von { $drop }. Dupliziere stattdessen diesen Drop.
-detail-duplicate-currency = Das Produkt hat jetzt eine andere Währung, daher lassen sich die Versandkosten nicht kopieren. Erstelle einen neuen Drop.
+detail-duplicate-currency = Das Produkt hat jetzt eine andere Währung, daher lassen sich Preis und Versandkosten nicht kopieren. Erstelle einen neuen Drop.
+
+## A drop's price, timed editions and the message after payment
+
+planner-price = Preis in { $currency }
+planner-price-hint = Für diesen Drop. Ab dem Start steht er fest.
+planner-edition = Zeitlich limitiert: keine Stückzahl, Verkauf bis zu einem Enddatum
+planner-message = Nachricht nach der Zahlung
+planner-message-label = Private Nachricht für Käufer (optional)
+planner-message-hint = Etwa eine Abholadresse oder ein Link. Sichtbar nach der Zahlung, in einem kostenlosen Drop für alle, die bestellen.
+planner-message-early = Ist sie leer, gilt die Nachricht des Haupt-Drops.
+planner-message-change = Bisherige Käufer sehen Änderungen bei ihrer Bestellung, werden aber nicht benachrichtigt.
+planner-error-price = Gib einen Preis ein, oder 0 für einen kostenlosen Drop.
+planner-error-edition-end = Eine zeitlich limitierte Edition braucht ein Enddatum.
+planner-error-edition-draw = Eine zeitlich limitierte Edition können alle kaufen. Schalte die Verlosung aus.
+planner-error-edition-sizes = Gib mindestens eine Größe ein.
+planner-error-ended = Nichts wurde gespeichert: Dieser Drop ist inzwischen beendet, daher lässt sich nur seine Nachricht ändern.
+field-edition = braucht ein Ende und darf weder Verlosung noch Schwelle für knappen Bestand haben. Gib zum Ausschalten die Varianten mit Stückzahlen an
+field-edition-end = ist für eine zeitlich limitierte Edition nötig
+field-not-in-edition = muss entfallen, weil eine zeitlich limitierte Edition keine Stückzahl hat
+field-only-in-edition = gilt nur für eine zeitlich limitierte Edition
+field-price-currency = muss die Währung des Drops sein, also die seines Produkts beim Erstellen
+field-price-in = muss { $currency } sein, weil sich die Währung eines Drops nicht ändern lässt
+field-with-shipping = zusammen mit den Versandkosten { $why }
+field-message-control = darf außer Zeilenumbrüchen und Tabulatoren keine Steuerzeichen enthalten
+detail-edition-no-quantity = Dieser Drop ist eine zeitlich limitierte Edition und hat keine Stückzahl, die sich ändern ließe.

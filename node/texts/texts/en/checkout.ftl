@@ -12,7 +12,7 @@ checkout-withdrawal = How to withdraw
 ## The studio.
 
 seller-form-title = Seller details
-seller-form-lead = These details are public. Buyers see them on your drops, before they pay, and on receipts.
+seller-form-lead = These details are public. Anyone can read them on your drops, and buyers also on receipts.
 seller-form-saved = Saved. New drops show these details, and upcoming drops do once you edit them. Drops that have opened keep theirs.
 seller-form-kind = I sell as
 seller-form-trader = A business (trader)
@@ -20,11 +20,11 @@ seller-form-private = A private person
 seller-form-kind-hint = If you regularly make or buy things to sell them, you usually count as a business.
 seller-form-choose-kind = Choose whether you sell as a business or as a private person.
 seller-form-name = Legal name
-seller-form-address = Postal address
+seller-form-address = Postal address (public)
 seller-form-address-hint = With the country. Required for businesses.
-seller-form-email = Email address for buyers
+seller-form-email = Email address for buyers (public)
 seller-form-email-hint = Replies to order emails go here.
-seller-form-phone = Phone number (optional)
+seller-form-phone = Phone number (public, optional)
 seller-form-registration = VAT ID and trade register number (optional)
 
 ## Errors of the API.

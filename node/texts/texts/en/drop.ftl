@@ -50,8 +50,24 @@ ledger-back = Back to the drop
 
 embed-email = Email
 embed-select = Select…
+embed-quantity = Quantity
 embed-size-sold-out = { $size } (sold out)
 embed-shipping = Plus { $price } shipping
 embed-shipping-from = Shipping from { $price }
 embed-free-shipping = Free shipping
 embed-some-free-shipping = Free shipping to some countries
+
+## Timed editions, and the message after payment
+
+edition-name = Timed edition
+edition-stock = Timed edition · <strong>{ $count }</strong> sold
+edition-sold = { $count } sold
+edition-badge = { $count } sold · { $time } left
+edition-how = There is no fixed quantity: it is on sale until the drop ends.
+edition-preview = A timed edition by { $creator }. Ends { $time }.
+embed-sold = { $count } sold
+embed-ends-in = ends in { $time }
+embed-ends = ends { $time }
+mail-edition-text = This is a timed edition, without a fixed quantity. It ends { $time }.
+order-message = Message from the seller
+mail-receipt-message = The seller has this message for you. Your order page shows any later changes.

@@ -14,7 +14,7 @@ planner-save = Save
 planner-edit-main = Limit, protection and end follow the main drop
 planner-edit-early = Edit early access
 
-planner-step-stock = Stock
+planner-step-stock = Price and stock
 planner-has-sizes = This product has sizes or variants
 planner-size = Size
 planner-quantity = Quantity
@@ -52,7 +52,7 @@ planner-start-later = Later, with a countdown
 planner-starts = Start date and time
 planner-end = Set an end date
 planner-ends = End date and time
-planner-ends-hint = Without one, it runs until you end it.
+planner-ends-hint = Without one, it runs until you end it. A timed edition needs one.
 planner-zone = Time zone
 planner-zone-hint = For example Europe/London
 
@@ -89,11 +89,11 @@ planner-hold-hint = Unpaid units then go back on sale.
 planner-offer = Waitlist offer expires after (hours)
 planner-offer-day = 24 hours if empty.
 planner-offer-hold = Same as the time to pay if empty.
-planner-receipts = Receipts
-planner-receipt-note = Seller note on receipts (optional)
-planner-receipt-note-hint = Follows your seller details, or replaces your name if you have none.
+planner-receipts = Public seller note
+planner-receipt-note = Public note on the drop page and receipts (optional)
+planner-receipt-note-hint = Follows your seller details, or replaces your name if you have none. Anyone can read it: put a pickup address in the message after payment.
 planner-rules = Sale rules
-planner-rules-hint = This drop has opened, so its price, shipping and tax are fixed. Change its stock on the drop's page.
+planner-rules-hint = This drop has opened, so its price, shipping and tax are fixed. If it has a quantity, change that on the drop's page.
 
 planner-summary-units = { $count ->
     [one] { $count } unit
@@ -184,7 +184,7 @@ catalog-photo = Photo { $number }
 catalog-photo-keep = Keep
 catalog-price = Price
 catalog-currency = Currency
-catalog-price-hint = A new price applies to new drops. These keep theirs:
+catalog-price-hint = A new price applies to new drops. Edit a drop to correct its price before it opens. These keep theirs:
 catalog-more-drops = View all drops
 catalog-details = Tags, safety information and more
 catalog-tags = Tags
@@ -213,4 +213,29 @@ field-draft-in-drop = cannot be set, because the product has had a drop
 field-one-currency = must be the same in all shipping rates
 field-defaults-currency = is needed, because the default shipping rates are in { $currency } and the product is not
 detail-duplicate-early-access = This is the early access of { $drop }. Duplicate that drop instead.
-detail-duplicate-currency = The product has another currency now, so the shipping rates cannot be copied. Create a new drop instead.
+detail-duplicate-currency = The product has another currency now, so the price and the shipping rates cannot be copied. Create a new drop instead.
+
+## A drop's price, timed editions and the message after payment
+
+planner-price = Price in { $currency }
+planner-price-hint = For this drop. Fixed once it opens.
+planner-edition = Timed edition: no quantity, on sale until an end date
+planner-message = Message after payment
+planner-message-label = Private message for buyers (optional)
+planner-message-hint = Such as a pickup address or a link. Shown once an order is paid; in a free drop, to anyone who orders.
+planner-message-early = If it is empty, buyers get the main drop's message.
+planner-message-change = Earlier buyers see changes on their order page, but aren't notified.
+planner-error-price = Enter a price, or 0 for a free drop.
+planner-error-edition-end = A timed edition needs an end date.
+planner-error-edition-draw = Everyone can buy a timed edition, so turn off the draw.
+planner-error-edition-sizes = Enter at least one size.
+planner-error-ended = Nothing was saved: this drop has ended in the meantime, so only its message can change.
+field-edition = needs an end, and cannot have a draw or a low-stock threshold. To turn it off, give the variants with their quantities
+field-edition-end = is needed for a timed edition
+field-not-in-edition = must be left out, because a timed edition has no quantity
+field-only-in-edition = is only for a timed edition
+field-price-currency = must be the currency of the drop, which is that of its product when it is created
+field-price-in = must be { $currency }, because the currency of a drop cannot change
+field-with-shipping = together with a shipping rate { $why }
+field-message-control = must have no control characters other than line breaks and tabs
+detail-edition-no-quantity = This drop is a timed edition, so it has no quantity to change.

@@ -12,7 +12,7 @@ checkout-withdrawal = Cómo desistir
 ## The studio.
 
 seller-form-title = Datos del vendedor
-seller-form-lead = Estos datos son públicos. Los compradores los ven en tus drops, antes de pagar y en los recibos.
+seller-form-lead = Estos datos son públicos. Cualquiera puede leerlos en tus drops, y los compradores también en los recibos.
 seller-form-saved = Guardado. Los drops nuevos muestran estos datos, y los programados, en cuanto los edites. Los que ya han empezado conservan los suyos.
 seller-form-kind = Vendo como
 seller-form-trader = Profesional o empresa
@@ -20,11 +20,11 @@ seller-form-private = Particular
 seller-form-kind-hint = Si fabricas o compras cosas con regularidad para venderlas, normalmente cuentas como profesional.
 seller-form-choose-kind = Elige si vendes como profesional o como particular.
 seller-form-name = Nombre completo o razón social
-seller-form-address = Dirección postal
+seller-form-address = Dirección postal (pública)
 seller-form-address-hint = Con el país. Obligatoria para profesionales.
-seller-form-email = Correo electrónico para los compradores
+seller-form-email = Correo para compradores (público)
 seller-form-email-hint = Aquí llegan las respuestas a los correos de los pedidos.
-seller-form-phone = Teléfono (opcional)
+seller-form-phone = Teléfono (público, opcional)
 seller-form-registration = NIF y datos del Registro Mercantil (opcional)
 
 ## Errors of the API.

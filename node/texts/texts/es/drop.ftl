@@ -50,8 +50,24 @@ ledger-back = Volver al drop
 
 embed-email = Correo electrónico
 embed-select = Elegir…
+embed-quantity = Cantidad
 embed-size-sold-out = { $size } (agotada)
 embed-shipping = Más { $price } de envío
 embed-shipping-from = Envío desde { $price }
 embed-free-shipping = Envío gratis
 embed-some-free-shipping = Envío gratis a algunos países
+
+## Timed editions, and the message after payment
+
+edition-name = Edición por tiempo limitado
+edition-stock = Edición por tiempo limitado · ventas: <strong>{ $count }</strong>
+edition-sold = Vendido: { $count }
+edition-badge = Ventas: { $count } · fin en { $time }
+edition-how = No hay una cantidad fija: está a la venta hasta que termine el drop.
+edition-preview = Una edición por tiempo limitado de { $creator }. Fin: { $time }.
+embed-sold = Vendido: { $count }
+embed-ends-in = termina en { $time }
+embed-ends = termina el { $time }
+mail-edition-text = Es una edición por tiempo limitado, sin cantidad fija. Fin: { $time }.
+order-message = Mensaje del vendedor
+mail-receipt-message = El vendedor tiene este mensaje para ti. Si cambia, lo verás en la página de tu pedido.

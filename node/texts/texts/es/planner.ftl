@@ -14,7 +14,7 @@ planner-save = Guardar
 planner-edit-main = El límite, la protección y el final siguen al drop principal
 planner-edit-early = Editar el acceso anticipado
 
-planner-step-stock = Existencias
+planner-step-stock = Precio y existencias
 planner-has-sizes = Este producto tiene tallas o variantes
 planner-size = Talla
 planner-quantity = Cantidad
@@ -52,7 +52,7 @@ planner-start-later = Más tarde, con cuenta atrás
 planner-starts = Fecha y hora de inicio
 planner-end = Fijar una fecha de fin
 planner-ends = Fecha y hora de fin
-planner-ends-hint = Si no, sigue hasta que lo termines.
+planner-ends-hint = Si no, sigue hasta que lo termines. Una edición por tiempo limitado necesita un fin.
 planner-zone = Zona horaria
 planner-zone-hint = Por ejemplo, Europe/Madrid
 
@@ -89,11 +89,11 @@ planner-hold-hint = Lo no pagado vuelve después a la venta.
 planner-offer = La oferta de la lista de espera dura (horas)
 planner-offer-day = Vacío equivale a 24 horas.
 planner-offer-hold = Vacío equivale al tiempo para pagar.
-planner-receipts = Recibos
-planner-receipt-note = Nota del vendedor en los recibos (opcional)
-planner-receipt-note-hint = Va tras tus datos de vendedor o, si no tienes, en lugar de tu nombre.
+planner-receipts = Nota pública del vendedor
+planner-receipt-note = Nota pública en la página del drop y los recibos (opcional)
+planner-receipt-note-hint = Va tras tus datos de vendedor o, si no tienes, en lugar de tu nombre. Cualquiera puede leerla: pon la dirección de recogida en el mensaje tras el pago.
 planner-rules = Reglas de venta
-planner-rules-hint = Este drop ya empezó, así que precio, envío e impuestos son fijos. Cambia las existencias en su página.
+planner-rules-hint = Este drop ya empezó, así que precio, envío e impuestos son fijos. Si tiene una cantidad, cámbiala en su página.
 
 planner-summary-units = { $count ->
     [one] { $count } unidad
@@ -184,7 +184,7 @@ catalog-photo = Foto { $number }
 catalog-photo-keep = Conservar
 catalog-price = Precio
 catalog-currency = Moneda
-catalog-price-hint = Un precio nuevo se aplica a los drops nuevos. Estos conservan el suyo:
+catalog-price-hint = Un precio nuevo se aplica a los drops nuevos. Edita un drop para corregir su precio antes de que empiece. Estos conservan el suyo:
 catalog-more-drops = Ver todos los drops
 catalog-details = Etiquetas, seguridad y más
 catalog-tags = Etiquetas
@@ -213,4 +213,29 @@ field-draft-in-drop = no es posible, porque el producto ya tuvo un drop
 field-one-currency = debe ser la misma en todas las tarifas de envío
 field-defaults-currency = es necesario, porque las tarifas predeterminadas están en { $currency } y el producto no
 detail-duplicate-early-access = Este es el acceso anticipado de { $drop }. Duplica ese drop.
-detail-duplicate-currency = El producto tiene ahora otra moneda, así que las tarifas de envío no se pueden copiar. Crea un drop nuevo.
+detail-duplicate-currency = El producto tiene ahora otra moneda, así que el precio y las tarifas de envío no se pueden copiar. Crea un drop nuevo.
+
+## A drop's price, timed editions and the message after payment
+
+planner-price = Precio en { $currency }
+planner-price-hint = Para este drop. Queda fijo al empezar.
+planner-edition = Por tiempo limitado: sin cantidad, a la venta hasta una fecha
+planner-message = Mensaje tras el pago
+planner-message-label = Mensaje privado para compradores (opcional)
+planner-message-hint = Como una dirección de recogida o un enlace. Se ve tras pagar; en un drop gratis, la ve quien haga un pedido.
+planner-message-early = Si está vacío, se muestra el mensaje del drop principal.
+planner-message-change = Quienes ya compraron ven los cambios en su pedido, pero no reciben un aviso.
+planner-error-price = Escribe un precio, o 0 para un drop gratis.
+planner-error-edition-end = Una edición por tiempo limitado necesita una fecha de fin.
+planner-error-edition-draw = Todos pueden comprar una edición por tiempo limitado, así que desactiva el sorteo.
+planner-error-edition-sizes = Escribe al menos una talla.
+planner-error-ended = No se ha guardado nada: este drop ya ha terminado, así que solo se puede cambiar su mensaje.
+field-edition = necesita un fin y no admite sorteo ni umbral de pocas existencias. Para desactivarla, indica las variantes con sus cantidades
+field-edition-end = es necesario en una edición por tiempo limitado
+field-not-in-edition = debe omitirse, porque una edición por tiempo limitado no tiene cantidad
+field-only-in-edition = solo sirve para una edición por tiempo limitado
+field-price-currency = debe ser la moneda del drop, que es la de su producto al crearlo
+field-price-in = debe ser { $currency }, porque la moneda de un drop no se puede cambiar
+field-with-shipping = junto con una tarifa de envío: { $why }
+field-message-control = no debe tener caracteres de control, salvo saltos de línea y tabulaciones
+detail-edition-no-quantity = Este drop es una edición por tiempo limitado, así que no tiene una cantidad que cambiar.

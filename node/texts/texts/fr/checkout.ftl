@@ -12,7 +12,7 @@ checkout-withdrawal = Comment se rétracter
 ## The studio.
 
 seller-form-title = Coordonnées du vendeur
-seller-form-lead = Ces informations sont publiques. Les acheteurs les voient sur vos drops, avant de payer et sur les reçus.
+seller-form-lead = Ces informations sont publiques. Tout le monde peut les lire sur vos drops, et les acheteurs aussi sur les reçus.
 seller-form-saved = Enregistré. Les nouveaux drops affichent ces informations, et les drops à venir dès que vous les modifiez. Les drops déjà ouverts conservent les leurs.
 seller-form-kind = Je vends en tant que
 seller-form-trader = Professionnel
@@ -20,11 +20,11 @@ seller-form-private = Particulier
 seller-form-kind-hint = Si vous fabriquez ou achetez régulièrement des objets pour les vendre, vous êtes en général un professionnel.
 seller-form-choose-kind = Indiquez si vous vendez en tant que professionnel ou particulier.
 seller-form-name = Nom complet ou raison sociale
-seller-form-address = Adresse postale
+seller-form-address = Adresse postale (publique)
 seller-form-address-hint = Avec le pays. Obligatoire pour les professionnels.
-seller-form-email = Adresse e-mail pour les acheteurs
+seller-form-email = Adresse e-mail pour les acheteurs (publique)
 seller-form-email-hint = Les réponses aux e-mails de commande arrivent à cette adresse.
-seller-form-phone = Numéro de téléphone (facultatif)
+seller-form-phone = Numéro de téléphone (public, facultatif)
 seller-form-registration = Numéros de TVA et SIREN (facultatif)
 
 ## Errors of the API.

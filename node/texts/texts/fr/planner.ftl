@@ -15,7 +15,7 @@ planner-edit-main = La limite, la protection et la fin suivent le drop principal
 planner-edit-early = Modifier l'accès anticipé
 
 # As in English
-planner-step-stock = Stock
+planner-step-stock = Prix et stock
 planner-has-sizes = Ce produit a des tailles ou des variantes
 planner-size = Taille
 planner-quantity = Quantité
@@ -53,7 +53,7 @@ planner-start-later = Plus tard, avec compte à rebours
 planner-starts = Date et heure de début
 planner-end = Définir une date de fin
 planner-ends = Date et heure de fin
-planner-ends-hint = Sinon, il dure jusqu'à ce que vous le terminiez.
+planner-ends-hint = Sinon, il dure jusqu'à ce que vous le terminiez. Une édition limitée dans le temps doit avoir une fin.
 planner-zone = Fuseau horaire
 planner-zone-hint = Par exemple Europe/Paris
 
@@ -90,11 +90,11 @@ planner-hold-hint = Les unités impayées sont ensuite remises en vente.
 planner-offer = Durée d'une offre de liste d'attente (heures)
 planner-offer-day = 24 heures si vide.
 planner-offer-hold = Comme le délai de paiement si vide.
-planner-receipts = Reçus
-planner-receipt-note = Mention du vendeur sur les reçus (facultatif)
-planner-receipt-note-hint = Suit vos informations de vendeur ou, à défaut, remplace votre nom.
+planner-receipts = Mention publique du vendeur
+planner-receipt-note = Mention publique sur la page du drop et les reçus (facultatif)
+planner-receipt-note-hint = Suit vos informations de vendeur ou, à défaut, remplace votre nom. Tout le monde peut la lire : mettez l’adresse de retrait dans le message après le paiement.
 planner-rules = Règles de vente
-planner-rules-hint = Ce drop est ouvert : son prix, sa livraison et ses taxes sont fixés. Modifiez le stock sur sa page.
+planner-rules-hint = Ce drop est ouvert : son prix, sa livraison et ses taxes sont fixés. S’il a une quantité, modifiez-la sur sa page.
 
 planner-summary-units = { $count ->
     [one] { $count } unité
@@ -184,7 +184,7 @@ catalog-photo = Photo { $number }
 catalog-photo-keep = Garder
 catalog-price = Prix
 catalog-currency = Devise
-catalog-price-hint = Un nouveau prix vaut pour les nouveaux drops. Ceux-ci gardent le leur :
+catalog-price-hint = Un nouveau prix vaut pour les nouveaux drops. Modifiez un drop pour corriger son prix avant l’ouverture. Ceux-ci gardent le leur :
 catalog-more-drops = Voir tous les drops
 catalog-details = Tags, sécurité et plus
 # As in English
@@ -214,4 +214,29 @@ field-draft-in-drop = n'est pas possible, car le produit a déjà eu un drop
 field-one-currency = doit être la même dans tous les tarifs de livraison
 field-defaults-currency = est nécessaire, car les tarifs par défaut sont en { $currency } et pas le produit
 detail-duplicate-early-access = Ceci est l'accès anticipé de { $drop }. Dupliquez plutôt ce drop.
-detail-duplicate-currency = Le produit a maintenant une autre devise, les tarifs de livraison ne peuvent donc pas être copiés. Créez un nouveau drop.
+detail-duplicate-currency = Le produit a maintenant une autre devise, le prix et les tarifs de livraison ne peuvent donc pas être copiés. Créez un nouveau drop.
+
+## A drop's price, timed editions and the message after payment
+
+planner-price = Prix en { $currency }
+planner-price-hint = Pour ce drop. Fixé dès l’ouverture.
+planner-edition = Limitée dans le temps : sans quantité, en vente jusqu’à une date
+planner-message = Message après le paiement
+planner-message-label = Message privé pour les acheteurs (facultatif)
+planner-message-hint = Une adresse de retrait ou un lien, par exemple. Visible après le paiement ; dans un drop gratuit, par quiconque commande.
+planner-message-early = S’il est vide, le message du drop principal s’applique.
+planner-message-change = Les acheteurs voient les modifications sur leur commande, mais n’en sont pas avertis.
+planner-error-price = Saisissez un prix, ou 0 pour un drop gratuit.
+planner-error-edition-end = Une édition limitée dans le temps a besoin d’une date de fin.
+planner-error-edition-draw = Tout le monde peut acheter une édition limitée dans le temps : désactivez le tirage au sort.
+planner-error-edition-sizes = Saisissez au moins une taille.
+planner-error-ended = Rien n’a été enregistré : ce drop s’est terminé entre-temps, seul son message peut changer.
+field-edition = a besoin d’une fin et n’admet ni tirage au sort ni seuil de stock bas. Pour la désactiver, indiquez les variantes et leurs quantités
+field-edition-end = est nécessaire pour une édition limitée dans le temps
+field-not-in-edition = doit être omis, car une édition limitée dans le temps n’a pas de quantité
+field-only-in-edition = ne vaut que pour une édition limitée dans le temps
+field-price-currency = doit être la devise du drop, celle de son produit à sa création
+field-price-in = doit être { $currency }, car la devise d’un drop ne peut pas changer
+field-with-shipping = avec un tarif de livraison : { $why }
+field-message-control = ne doit contenir aucun caractère de contrôle, hormis les sauts de ligne et les tabulations
+detail-edition-no-quantity = Ce drop est une édition limitée dans le temps : il n’a pas de quantité à modifier.

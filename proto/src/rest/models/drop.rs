@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use crate::rest::Money;
 use crate::rest::checks::DropChecks;
 use crate::rest::delivery::Destination;
 use crate::rest::draws::{DropDraw, DropMode};
@@ -35,6 +36,18 @@ pub struct NewDrop {
     /// Units of a single variant, whose sku is `default`; 1 to 1,000,000,000. Either this or `items`.
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
+    /// `true`: it sells any number of units until `ends_at`, which it needs. Leave out `stock`, `items`,
+    /// `low_stock_threshold` and `draw_at`.
+    pub timed_edition: Option<bool>,
+    /// The variants of a timed edition, each once; one variant, `default`, when absent.
+    #[schema(min_items = 1, max_items = 100)]
+    pub skus: Option<Vec<String>>,
+    /// The unit price, in the product's currency. When absent, the product's price; for early access, the one that its
+    /// main drop was given.
+    pub price: Option<Money>,
+    /// A text that only buyers who have paid can read, such as a pickup address or a link.
+    #[schema(max_length = 2000)]
+    pub message_after_payment: Option<String>,
     /// The maximum number of units that one customer may hold and buy; 0, the default, is no limit.
     #[serde(default)]
     #[builder(default)]
@@ -57,7 +70,8 @@ pub struct NewDrop {
     /// The tax that the price includes, in percent, as in `19`.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
-    /// A text about the seller for receipts, after the creator's seller details. Without both, receipts name the creator.
+    /// A public text about the seller, for the drop's page and receipts, after the creator's seller details. Without
+    /// both, receipts name the creator.
     #[schema(max_length = 500)]
     pub seller: Option<String>,
     /// How long an offer of the waitlist lasts, in seconds, 600 to 604,800. When absent, a day in a shop that sends
@@ -93,7 +107,7 @@ pub struct NewDrop {
 /// `PATCH /v1/drops/{id}`: what is given changes, the rest stays. Bounds as in [`NewDrop`].
 ///
 /// While the drop sells, `ends_at`, `hold_seconds`, `offer_seconds` and `low_stock_threshold` can change, and
-/// `per_customer_limit` can be raised.
+/// `per_customer_limit` can be raised. `message_after_payment` can change then, and on its own also after the end.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
@@ -108,6 +122,16 @@ pub struct ChangeDrop {
     /// Replaces all variants.
     #[schema(min_items = 1, max_items = 100)]
     pub items: Option<Vec<NewItem>>,
+    /// `true` removes the quantities. `false` needs `items`.
+    pub timed_edition: Option<bool>,
+    /// Replaces all variants of a timed edition.
+    #[schema(min_items = 1, max_items = 100)]
+    pub skus: Option<Vec<String>>,
+    /// In the drop's currency. Early access follows it, unless that has opened or has a price of its own.
+    pub price: Option<Money>,
+    /// An empty text removes it. Buyers see the new text with their orders, and are not notified.
+    #[schema(max_length = 2000)]
+    pub message_after_payment: Option<String>,
     pub per_customer_limit: Option<u32>,
     #[schema(minimum = 1, maximum = 86_400)]
     pub hold_seconds: Option<u32>,
@@ -122,7 +146,7 @@ pub struct ChangeDrop {
     /// `0` removes it.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
-    /// An empty text removes it.
+    /// Public. An empty text removes it.
     #[schema(max_length = 500)]
     pub seller: Option<String>,
     /// For later offers.
@@ -159,6 +183,13 @@ pub struct Drop {
     pub ends_at: Option<String>,
     /// In the order in which they were given.
     pub items: Vec<Item>,
+    /// `true` if it sells any number of units until `ends_at`; absent otherwise. Each variant then has a `stock` of
+    /// 1,000,000,000: show `sold` and the time left, and not `available`.
+    pub timed_edition: Option<bool>,
+    /// `true` if `product.price` was given for this drop, and so is copied to a duplicate; absent otherwise.
+    pub own_price: Option<bool>,
+    /// Only for its creator: in `GET /v1/me/drops`, and in the responses to scheduling and changing it.
+    pub message_after_payment: Option<String>,
     /// The maximum number of units that one customer may hold and buy; 0 is no limit.
     pub per_customer_limit: u32,
     /// How long units are held for an order, in seconds.
@@ -223,6 +254,13 @@ pub struct Drop {
     pub server_time: String,
 }
 
+impl Drop {
+    /// Whether it has an end instead of a quantity.
+    pub fn is_timed_edition(&self) -> bool {
+        self.timed_edition == Some(true)
+    }
+}
+
 /// Declares [`DropOptions`]. The patterns have no `..`, so a new field of a request does not compile until it is listed.
 macro_rules! drop_options {
     (shared $shared:tt $($request:ident also has $others:tt)+) => {
@@ -270,12 +308,15 @@ drop_options! {
         protected: bool,
         access_code: String,
         followers_since: String,
+        message_after_payment: String,
+        price: Money,
+        timed_edition: bool,
     }
     NewDrop also has {
         product_id, starts_at, ends_at, items, stock, per_customer_limit, low_stock_threshold, mode, draw_at,
-        main_drop_id, use_defaults,
+        main_drop_id, use_defaults, skus,
     }
-    ChangeDrop also has { starts_at, ends_at, items, per_customer_limit, low_stock_threshold }
+    ChangeDrop also has { starts_at, ends_at, items, skus, per_customer_limit, low_stock_threshold }
 }
 
 // `#[schema]` takes only literals, and the domain does not depend on this crate. A test of the server compares the
@@ -288,4 +329,6 @@ impl DropOptions {
     pub const MAILED_OFFER_SECONDS: u32 = 86_400;
     /// In characters.
     pub const ACCESS_CODE_LENGTH: RangeInclusive<usize> = 6..=64;
+    /// In characters.
+    pub const MESSAGE_LENGTH: RangeInclusive<usize> = 0..=2_000;
 }

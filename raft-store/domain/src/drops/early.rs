@@ -60,6 +60,7 @@ pub(super) fn link(tx: &mut Tx, entry: &Entry, early: &mut Drop, stock: &Stock) 
 fn fits(early: &Drop, main: &Drop) -> bool {
     (early.creator_id, early.product_id) == (main.creator_id, main.product_id)
         && early.unit_price.currency == main.unit_price.currency
+        && early.is_timed_edition() == main.is_timed_edition()
         && early.is_early_access()
         && early.draw.is_none()
         && early.has_limit_of(main)
@@ -68,7 +69,7 @@ fn fits(early: &Drop, main: &Drop) -> bool {
 }
 
 /// Keeps the linked drop in step with an edited one, which is not stored yet. The limit, the protection and the end of
-/// early access follow the main drop, and cannot be changed on their own.
+/// early access follow the main drop, and cannot be changed on their own. So does its price, unless it has its own.
 ///
 /// Rejects: `BadEarlyAccess`, `LimitNotRaised`. Emits `Edited` for the linked drop if it changes.
 pub(super) fn follow_edit(tx: &mut Tx, entry: &Entry, edited: &Drop, stock: &mut Stock) -> Result<(), ApplyError> {
@@ -82,8 +83,10 @@ pub(super) fn follow_edit(tx: &mut Tx, entry: &Entry, edited: &Drop, stock: &mut
         }
         return Ok(());
     }
-    add_missing_variants(stock, &table::stock(tx, linked_id)?)?;
+    ensure(edited.is_timed_edition() == before.is_timed_edition(), Rejection::BadEarlyAccess)?;
+    add_missing_variants(edited, stock, &table::stock(tx, linked_id)?)?;
     let mut early = Drop { per_customer_limit: edited.per_customer_limit, ..before.clone() };
+    early.follow_price(edited);
     if let Some(terms) = &mut early.terms {
         (terms.verified_email, terms.per_card) = edited.protection();
     }
@@ -114,10 +117,10 @@ pub(super) fn follow_edit(tx: &mut Tx, entry: &Entry, edited: &Drop, stock: &mut
 }
 
 /// Gives the main stock every variant of early access, so that all units can move. Rejects: `BadEarlyAccess`.
-fn add_missing_variants(main: &mut Stock, early: &Stock) -> Result<(), ApplyError> {
+fn add_missing_variants(drop: &Drop, main: &mut Stock, early: &Stock) -> Result<(), ApplyError> {
     for item in &early.0 {
         if main.item(&item.sku).is_none() {
-            main.0.push(Item::new(item.sku.clone(), 0));
+            main.0.push(drop.new_item(item.sku.clone(), 0));
         }
     }
     ensure(main.0.len() <= ITEMS_MAX, Rejection::BadEarlyAccess)
@@ -127,13 +130,13 @@ fn add_missing_variants(main: &mut Stock, early: &Stock) -> Result<(), ApplyErro
 fn extend_main_stock(tx: &mut Tx, entry: &Entry, main: &Drop, early: &Stock) -> Result<bool, ApplyError> {
     let mut stock = table::stock(tx, main.id)?;
     let known = stock.0.len();
-    add_missing_variants(&mut stock, early)?;
+    add_missing_variants(main, &mut stock, early)?;
     if stock.0.len() == known {
         return Ok(false);
     }
     table::put_stock(tx, main.id, &stock);
-    for index in known..stock.0.len() {
-        ledger::record(tx, entry, main, ChangeKind::Stocked, index as u16, 0, None);
+    for (index, item) in stock.0.iter().enumerate().skip(known) {
+        ledger::record(tx, entry, main, ChangeKind::Stocked, index as u16, item.stock, None);
     }
     Ok(true)
 }

@@ -1,6 +1,6 @@
-use super::schedule::{initial_stock, items_are_well_formed, storable_terms, storable_time_zone};
+use super::schedule::{items_are_well_formed, storable_terms, storable_time_zone};
 use super::types::HOLD_MS_RANGE;
-use super::{Drop, Edit, Event, Phase, Rejection, Reply, ledger, of_creator, table};
+use super::{Drop, Edit, Event, Phase, Rejection, Reply, after_payment, edition, ledger, of_creator, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, Feature, seller_details, state_version};
@@ -8,29 +8,39 @@ use crate::{ApplyError, Entry, Feature, seller_details, state_version};
 /// Edits a drop that has not started. While it sells, since state version 3, its end, hold, low-stock threshold and
 /// some of its options can be changed, and its limit per customer be raised: orders and their terms stay as they are. So
 /// does its time zone, in which receipts are dated. A drop that has not started copies the seller details again.
+/// The message after payment can also be changed after the end.
 ///
-/// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `BadTerms`, `LimitNotRaised`,
-/// `EndsTooEarly`, `BadDraw`, `BadEarlyAccess`. Emits `Edited`. A drop whose new start is not in the future opens with
-/// the next tick.
+/// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `WrongCurrency`,
+/// `BadTerms`, `LimitNotRaised`, `EndsTooEarly`, `BadDraw`, `BadEdition`, `BadEarlyAccess`. Emits `Edited`. A drop
+/// whose new start is not in the future opens with the next tick.
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, ApplyError> {
     let before = of_creator(tx, command.drop_id, command.creator_id)?;
     let has_started = before.phase != Phase::Scheduled;
     let state_version = state_version::current(tx)?;
     let has_drop_changes = Feature::DropChanges.is_in(state_version);
-    let options = command.options.known_in(state_version);
+    let options = command.options.clone().known_in(state_version);
+    let changes_only_message = has_started && after_payment::is_only_change(&command, &options);
     let changes_only_rules = command.starts_at.is_none()
         && command.items.is_none()
         && command.terms.is_none()
         && options.can_change_while_selling();
     let is_selling = matches!(before.phase, Phase::Live | Phase::Paused) && before.ends_at > entry.now;
-    let is_allowed = !has_started || has_drop_changes && is_selling && changes_only_rules;
+    let is_allowed = !has_started
+        || has_drop_changes && is_selling && changes_only_rules
+        || changes_only_message && before.phase != Phase::Cancelled;
     ensure(is_allowed, Rejection::WrongStatus { status: before.status() })?;
     let is_current = command.expected_version.is_none_or(|version| version == before.version);
     ensure(is_current, Rejection::ChangedSince { version: before.version })?;
     let new_time_zone = storable_time_zone(tx, command.time_zone)?.filter(|_| !has_started);
     ensure(options.are_valid(), Rejection::BadField)?;
+    if changes_only_message {
+        return after_payment::change(tx, entry, &before, options);
+    }
+    let new_price = options.price;
+    ensure(new_price.is_none_or(|price| price.currency == before.unit_price.currency), Rejection::WrongCurrency)?;
     let starts_at = command.starts_at.unwrap_or(before.starts_at);
     let mut drop = Drop {
+        unit_price: new_price.unwrap_or(before.unit_price),
         starts_at: if has_started { starts_at } else { starts_at.max(entry.now) },
         ends_at: command.ends_at.unwrap_or(before.ends_at),
         per_customer_limit: command.per_customer_limit.unwrap_or(before.per_customer_limit),
@@ -47,6 +57,8 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     drop.terms = storable_terms(tx, entry, before.terms.as_deref(), command.terms)?;
     if drop.is_paid() && !before.is_paid() {
         drop.settlement = crate::connect::settlement(tx, drop.creator_id, command.seller_terms)?;
+    } else if new_price.is_some() && !drop.is_paid() {
+        drop.settlement = None;
     }
     if !has_started {
         drop.seller_details = seller_details::for_drop(tx, drop.creator_id)?;
@@ -59,9 +71,16 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     let awaited_draw = drop.draw.as_ref().filter(|draw| draw.drawn_at.is_none());
     let draw_fits = awaited_draw.is_none_or(|draw| draw.fits(drop.starts_at, drop.ends_at));
     ensure(draw_fits, Rejection::BadDraw)?;
-    let has_new_stock = command.items.is_some();
+    edition::ensure_well_formed(&drop)?;
+    let changes_kind = drop.is_timed_edition() != before.is_timed_edition();
+    let has_new_stock = command.items.is_some() || changes_kind;
     let mut stock = match command.items {
-        Some(items) => initial_stock(items),
+        Some(items) => drop.new_stock(items.into_iter().map(|item| (item.sku, item.stock))),
+        None if changes_kind => {
+            ensure(drop.is_timed_edition(), Rejection::BadEdition)?;
+            drop.set_aside = None;
+            drop.new_stock(table::stock(tx, drop.id)?.0.into_iter().map(|item| (item.sku, item.stock)))
+        }
         None => table::stock(tx, drop.id)?,
     };
     super::early::follow_edit(tx, entry, &drop, &mut stock)?;

@@ -281,12 +281,13 @@ fn shift_counts(
 
 /// Adds units of one variant to a drop that has not ended.
 ///
-/// Rejects, in this order: `NotFound`, `WrongStatus`, `UnknownSku`, `BadField` (zero, or above the maximum stock).
+/// Rejects, in this order: `NotFound`, `WrongStatus`, `NoQuantity`, `UnknownSku`, `BadField` (zero, or too many).
 /// Emits `Restocked`, unless the variant has waiters, who get the units first; `Edited` while they are kept for a draw.
 pub(super) fn restock(tx: &mut Tx, entry: &Entry, command: Restock) -> Result<Reply, ApplyError> {
     let drop = of_creator(tx, command.drop_id, command.creator_id)?;
     let is_over = matches!(drop.phase, Phase::Ended | Phase::Cancelled);
     ensure(!is_over, Rejection::WrongStatus { status: drop.status() })?;
+    ensure(!drop.is_timed_edition(), Rejection::NoQuantity)?;
     let mut stock = table::stock(tx, drop.id)?;
     let index = stock.index_of(Some(&command.sku)).ok_or(Rejection::UnknownSku)?;
     let item = &mut stock.0[index];
@@ -315,13 +316,14 @@ pub(super) fn restock(tx: &mut Tx, entry: &Entry, command: Restock) -> Result<Re
 
 /// Sets available units of one variant aside: they are not for sale any more.
 ///
-/// Rejects, in this order: `NotFound`, `WrongStatus`, `UnknownSku`, `BadField` (zero), `NotAvailable`. Emits `Edited`,
-/// and after the start `LowStock` and `SoldOut` like a purchase, unless the units are kept for a draw.
+/// Rejects, in this order: `NotFound`, `WrongStatus`, `NoQuantity`, `UnknownSku`, `BadField` (zero), `NotAvailable`.
+/// Emits `Edited`, and after the start `LowStock` and `SoldOut` like a purchase, unless the units are kept for a draw.
 pub(super) fn withdraw(tx: &mut Tx, entry: &Entry, command: Withdraw) -> Result<Reply, ApplyError> {
     let Withdraw { drop_id, creator_id, sku, quantity } = command;
     let before = of_creator(tx, drop_id, creator_id)?;
     let is_over = matches!(before.phase, Phase::Ended | Phase::Cancelled);
     ensure(!is_over, Rejection::WrongStatus { status: before.status() })?;
+    ensure(!before.is_timed_edition(), Rejection::NoQuantity)?;
     let mut stock = table::stock(tx, drop_id)?;
     let index = stock.index_of(Some(&sku)).ok_or(Rejection::UnknownSku)?;
     let item = &mut stock.0[index];

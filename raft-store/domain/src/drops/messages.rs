@@ -311,6 +311,16 @@ pub enum Rejection {
     /// Early access and its main drop would not fit together. Since state version 4.
     #[n(19)]
     BadEarlyAccess,
+    /// A timed edition needs an end, and has no draw or low-stock threshold. A drop that stops being one needs new
+    /// stock. Since state version 5, like the next two.
+    #[n(20)]
+    BadEdition,
+    /// A timed edition has no quantity that could be raised or lowered.
+    #[n(21)]
+    NoQuantity,
+    /// The price is not in the currency of the drop.
+    #[n(22)]
+    WrongCurrency,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -24,6 +24,7 @@
 //!                  └─────────────return_sold─────────────┘
 //! ```
 
+mod after_payment;
 mod cache;
 mod cancellation;
 mod change_status;
@@ -32,10 +33,12 @@ mod direct;
 mod draw_link;
 mod early;
 mod edit;
+mod edition;
 mod hold;
 mod ledger;
 mod messages;
 mod options;
+mod price;
 mod restore;
 mod schedule;
 mod table;
@@ -44,6 +47,7 @@ mod transitions;
 mod types;
 mod waitlist_link;
 
+pub use after_payment::message_for;
 pub(crate) use cache::{DecodedDropCache, get as get_cached, write_stock};
 pub(crate) use cancellation::{pending_cancellations, save_cancellation_progress};
 pub(crate) use change_status::cancel_any;
@@ -61,7 +65,7 @@ pub use messages::{
     Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply, Restock,
     Resume, Schedule, Withdraw,
 };
-pub use options::{DropOptions, OFFER_MS_RANGE, OptionRule};
+pub use options::{DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
 pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
 pub(crate) use schedule::terms_are_well_formed;

@@ -8,10 +8,44 @@ use std::ops::RangeInclusive;
 
 use minicbor::{Decode, Encode};
 
-use crate::{DAY_MS, Feature, MINUTE_MS};
+use crate::{DAY_MS, Feature, MINUTE_MS, Money, PRICE_MAX};
 
 /// The allowed range of `offer_ms`.
 pub const OFFER_MS_RANGE: RangeInclusive<u64> = 10 * MINUTE_MS..=7 * DAY_MS;
+
+/// The longest message after payment, in characters.
+pub const MESSAGE_MAX: usize = 2_000;
+
+/// The value of an option.
+trait Value {
+    /// Whether a command with this value removes the option.
+    fn removes(&self) -> bool;
+}
+
+impl Value for bool {
+    fn removes(&self) -> bool {
+        !self
+    }
+}
+
+impl Value for u64 {
+    fn removes(&self) -> bool {
+        *self == 0
+    }
+}
+
+impl Value for String {
+    fn removes(&self) -> bool {
+        self.is_empty()
+    }
+}
+
+impl Value for Money {
+    /// Zero is the price of a free drop.
+    fn removes(&self) -> bool {
+        false
+    }
+}
 
 /// Declares [`DropOptions`], and the methods that go through all its fields.
 macro_rules! drop_options {
@@ -62,7 +96,7 @@ macro_rules! drop_options {
 
             /// These stored options after a command.
             pub(super) fn changed_by(self, change: Self) -> Self {
-                DropOptions { $($name: change.$name.or(self.$name).filter(|value| *value != <$type>::default()),)+ }
+                DropOptions { $($name: change.$name.or(self.$name).filter(|value| !value.removes()),)+ }
             }
         }
     };
@@ -77,6 +111,29 @@ drop_options! {
         feature: Feature::OfferDuration,
         changes_while_selling: true,
         is_valid: |ms| OFFER_MS_RANGE.contains(ms),
+    }
+    /// Not public: others than the creator read it through [`message_for`](super::message_for). It can also change
+    /// after the end.
+    #[n(1)]
+    message_after_payment: String {
+        feature: Feature::MessagesAfterPayment,
+        changes_while_selling: true,
+        is_valid: |message| message.chars().count() <= MESSAGE_MAX,
+    }
+    /// The price that the creator gave this drop instead of the product's. Buyers pay `Drop::unit_price`, which follows
+    /// it.
+    #[n(2)]
+    price: Money {
+        feature: Feature::PriceCorrections,
+        changes_while_selling: false,
+        is_valid: |price| price.amount <= PRICE_MAX,
+    }
+    /// Whether it has an end instead of a quantity.
+    #[n(3)]
+    timed_edition: bool {
+        feature: Feature::TimedEditions,
+        changes_while_selling: false,
+        is_valid: |_| true,
     }
 }
 

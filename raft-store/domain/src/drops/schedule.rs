@@ -3,8 +3,8 @@ use super::types::{
     ZONE_MAX,
 };
 use super::{
-    Drop, DropOptions, Event, Item, NewItem, NewTerms, Phase, Rejection, Reply, SaleTerms, Schedule, Stock, ledger,
-    table, transitions,
+    Drop, DropOptions, Event, NewItem, NewTerms, Phase, Rejection, Reply, SaleTerms, Schedule, ledger, table,
+    transitions,
 };
 use crate::error::ensure;
 use crate::products;
@@ -13,11 +13,12 @@ use crate::{
     ApplyError, Entry, FatalError, Feature, PRICE_MAX, Timestamp, View, connect, length, seller_details, state_version,
 };
 
-/// Schedules a drop of a product at the product's current price; it is live at once if it starts now or earlier. A product
-/// that is a draft is published.
+/// Schedules a drop of a product, by default at the product's current price; it is live at once if it starts now or
+/// earlier. A product that is a draft is published.
 ///
 /// Rejects, in this order: `products::NotFound`, `products::Retired`, `BadField`, `BadTerms`, `EndsTooEarly`,
-/// `BadDraw`, `IdTaken`, `connect::Inactive`, `BadEarlyAccess`, `TakenDown`. Emits `Scheduled` or `Live`.
+/// `BadDraw`, `IdTaken`, `WrongCurrency`, `connect::Inactive`, `BadEdition`, `BadEarlyAccess`, `TakenDown`. Emits
+/// `Scheduled` or `Live`.
 pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<Reply, ApplyError> {
     let product = products::for_sale_by(tx, command.product_id, command.creator_id)?;
     let starts_at = command.starts_at.unwrap_or(entry.now).max(entry.now);
@@ -36,17 +37,18 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         .is_none_or(|draw| draw.fits(starts_at, ends_at) && draw.closed_at.is_none() && draw.drawn_at.is_none());
     ensure(draw_fits, Rejection::BadDraw)?;
     ensure(table::get(tx, command.drop_id)?.is_none(), Rejection::IdTaken)?;
-    let settlement = match super::direct::is_paid(product.price, terms.as_deref()) {
+    let main_drop_id = command.main_drop_id.filter(|_| Feature::EarlyAccess.is_in(state_version));
+    ensure(options.price.is_none_or(|price| price.currency == product.price.currency), Rejection::WrongCurrency)?;
+    let unit_price = options.price.or(super::price::inherited(tx, main_drop_id)?).unwrap_or(product.price);
+    let settlement = match super::direct::is_paid(unit_price, terms.as_deref()) {
         true => connect::settlement(tx, command.creator_id, command.seller_terms)?,
         false => None,
     };
-    let main_drop_id = command.main_drop_id.filter(|_| Feature::EarlyAccess.is_in(state_version));
-    let stock = initial_stock(command.items);
     let mut drop = Drop {
         id: command.drop_id,
         creator_id: command.creator_id,
         product_id: product.id,
-        unit_price: product.price,
+        unit_price,
         phase: Phase::Scheduled,
         sold_out: false,
         low_stock_notified: false,
@@ -72,6 +74,8 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         settlement,
         draw,
     };
+    super::edition::ensure_well_formed(&drop)?;
+    let stock = drop.new_stock(command.items.into_iter().map(|item| (item.sku, item.stock)));
     super::early::link(tx, entry, &mut drop, &stock)?;
     // No rejections from here on.
     products::publish(tx, entry, &product)?;
@@ -168,10 +172,6 @@ pub(crate) fn terms_are_well_formed(view: &dyn View, terms: &SaleTerms) -> Resul
         && ships_to.iter().all(|destination| destination.postage <= PRICE_MAX)
         && tax_rates.all(|rate| rate <= TAX_RATE_MAX);
     Ok(is_valid && length::each_at_most(view, TERMS_TEXT_MAX, terms.seller.as_deref())?)
-}
-
-pub(super) fn initial_stock(items: Vec<NewItem>) -> Stock {
-    Stock(items.into_iter().map(|item| Item::new(item.sku, item.stock)).collect())
 }
 
 #[cfg(test)]

@@ -78,7 +78,7 @@ pub struct Drop {
     pub creator_id: AccountId,
     #[n(2)]
     pub product_id: ProductId,
-    /// The product's unit price when the drop was scheduled.
+    /// Its own price, else its main drop's own, else the product's when the drop was scheduled. Fixed once it opens.
     #[n(3)]
     pub unit_price: Money,
     #[n(4)]

@@ -1,4 +1,4 @@
-//! Early access that is linked to its main drop.
+//! Early access that is linked to its main drop, and the options of drops.
 
 use livedrop_domain::drops::{self, Drop, Schedule};
 use livedrop_domain::{DropId, Rejection};
@@ -7,7 +7,8 @@ use crate::golden::file::check;
 use crate::golden::values;
 
 pub fn rejections() -> Vec<Rejection> {
-    vec![drops::Rejection::BadEarlyAccess.into()]
+    use drops::Rejection::*;
+    vec![BadEarlyAccess.into(), BadEdition.into(), NoQuantity.into(), WrongCurrency.into()]
 }
 
 #[test]
@@ -17,4 +18,16 @@ fn linked_drops_keep_their_bytes() {
     let main = Drop { early_drop_id: linked, ..values::drop() };
     check("linked-drops.txt", vec![("early access", early), ("its main drop", main)]);
     check("linked-schedules.txt", vec![("early access", Schedule { main_drop_id: linked, ..values::schedule() })]);
+}
+
+#[test]
+fn options_of_drops_keep_their_bytes() {
+    let with = |options| Drop { options, ..values::drop() };
+    let none = drops::DropOptions::default;
+    let drops = vec![
+        ("message after payment", with(none().message_after_payment(Some("14 Orchard Lane".into())))),
+        ("own price", with(none().price(Some(values::drop().unit_price)))),
+        ("timed edition", with(none().timed_edition(Some(true)))),
+    ];
+    check("drops-with-options.txt", drops);
 }

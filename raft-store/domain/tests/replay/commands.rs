@@ -161,6 +161,12 @@ fn any_schedule() -> impl Strategy<Value = drops::Schedule> {
             19 => drop.main_drop_id = Some(DropId::from_u128(1)),
             0 => drop.items.clear(),
             1 => drop.hold_ms = 1,
+            2 | 3 => drop.options.message_after_payment = Some("14 Orchard Lane".repeat(usize::from(flaw - 2))),
+            4 | 5 => {
+                let (amount, currency) = (u64::from(flaw - 4) * 9_000, livedrop_domain::Currency::EUR);
+                drop.options.price = Some(livedrop_domain::Money { amount, currency });
+            }
+            6 | 7 => (drop.options.timed_edition, drop.low_stock_threshold) = (Some(flaw == 6), 0),
             _ => {}
         }
         drops::Schedule { draw: draw.map(Box::new), ..drop }
@@ -231,9 +237,13 @@ fn product_commands() -> BoxedStrategy<Command> {
             let (name, description, image_url) = (None, None, None);
             let safety_information = price.map(|price| "!".repeat(price.amount as usize % 3));
             let draft = price.map(|price| price.amount % 2 == 0);
+            let variants = price.map(|price| {
+                vec![products::Variant { name: "M".into(), price: Some(price) }; price.amount as usize % 3]
+            });
+            let more_image_urls = price.map(|price| vec!["https://example.com/a".to_owned(); price.amount as usize % 2]);
             let edit = products::Edit {
                 product_id, creator_id, expected_version, name, description, image_url, price, tags, pictures,
-                safety_information, draft,
+                safety_information, draft, variants, more_image_urls,
             };
             products::Command::Edit(edit).into()
         }),
@@ -256,6 +266,8 @@ pub fn create(n: u128, creator: u128, price: u64, tags: Vec<String>) -> Command 
         pictures: None,
         safety_information: None,
         draft: (price % 4 == 1).then_some(true),
+        variants: (price % 5 == 1).then(|| vec![products::Variant { name: "M".into(), price: None }]),
+        more_image_urls: (price % 5 == 2).then(|| vec!["https://example.com/a".to_owned()]),
     };
     products::Command::Create(create).into()
 }

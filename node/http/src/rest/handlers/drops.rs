@@ -6,11 +6,13 @@ pub mod checks;
 pub mod defaults;
 pub mod duplicate;
 mod early;
+mod edition;
 pub mod ledger;
 mod options;
 pub mod orders;
 pub mod own;
 pub mod parcels;
+mod price;
 pub mod refunds;
 pub mod schedule;
 pub mod shared_addresses;
@@ -182,8 +184,10 @@ async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Proble
 impl DropDetails {
     /// Changes with everything in the response except the server time.
     fn etag(&self) -> HeaderValue {
-        // The waitlist flags are not part of the response.
-        let mut parts = codec::encode(&Drop { waitlisted_items: None, ..self.drop.clone() });
+        // The waitlist flags are not part of the response. A public digest of the message would confirm guesses of it,
+        // and the version changes with it.
+        let options = self.drop.options.clone().message_after_payment(None);
+        let mut parts = codec::encode(&Drop { waitlisted_items: None, options, ..self.drop.clone() });
         codec::encode_into(&self.stock, &mut parts);
         if let Some(draw) = &self.draw {
             codec::encode_into(draw, &mut parts);
@@ -195,6 +199,13 @@ impl DropDetails {
 
     fn shape(&self, now: Timestamp) -> models::Drop {
         self.shape_at(format::time(now))
+    }
+
+    /// With what only its creator and operators may read. The response must not be cached.
+    fn shape_for_manager(&self, now: Timestamp) -> models::Drop {
+        let mut response = self.shape(now);
+        response.message_after_payment.clone_from(&self.drop.options.message_after_payment);
+        response
     }
 
     fn shape_at(&self, server_time: String) -> models::Drop {

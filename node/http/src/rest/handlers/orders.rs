@@ -158,10 +158,9 @@ impl FreeDrops {
             return Ok(known);
         }
         let Some(drop) = read_state(backend, |view| drops::get(view, id))?.value else { return Ok(false) };
-        let has_price = drop.unit_price.amount > 0;
-        let is_free = !has_price && !drop.ships();
-        // Before a drop starts, its price is fixed, but not whether it needs an address.
-        if has_price || drop.phase != Phase::Scheduled {
+        let is_free = drop.unit_price.amount == 0 && !drop.ships();
+        // Both can change until the drop starts.
+        if drop.phase != Phase::Scheduled {
             self.0.insert(id, is_free);
         }
         Ok(is_free)

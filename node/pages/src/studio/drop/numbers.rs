@@ -60,6 +60,12 @@ impl Numbers {
         &self.drop.items[..self.drop.items.len().min(VARIANTS_MAX)]
     }
 
+    /// A page with all variants.
+    fn variants_url(&self) -> String {
+        let id = &self.drop.id;
+        if self.drop.is_edition { format!("/drops/{id}/ledger") } else { format!("/studio/drops/{id}/restock") }
+    }
+
     fn hidden_variants(&self) -> usize {
         self.drop.items.len().saturating_sub(VARIANTS_MAX)
     }

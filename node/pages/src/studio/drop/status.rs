@@ -47,7 +47,7 @@ pub async fn confirm(context: RequestContext, Path((id, what)): Path<(String, St
     let (question, consequences, submit) = if what == "end" {
         let consequences = vec![
             said("end-drop-stops", true),
-            counted("end-drop-unsold", view.left()),
+            counted("end-drop-unsold", view.left()).filter(|_| !view.is_edition),
             counted("end-drop-held", view.held()),
             counted("confirm-waitlist", stats.waiting),
             draw,

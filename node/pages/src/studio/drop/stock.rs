@@ -98,6 +98,9 @@ async fn render(
     errors: FieldErrors,
 ) -> Result<Page, PageError> {
     let drop = load_own(context, id).await?;
+    if drop.is_timed_edition() {
+        return Ok(Page::redirect(&super::page_url(id)));
+    }
     let (path, title, note) = match change {
         Change::Restock => ("restock", t("stock-add"), t("stock-add-note")),
         Change::Withdraw => ("withdraw", t("stock-set-aside"), t("stock-set-aside-note")),

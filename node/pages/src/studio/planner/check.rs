@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 
 use jiff::Timestamp;
 use livedrop_proto::input;
+use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::NewItem;
 use livedrop_proto::rest::models::DropOptions;
 use livedrop_texts::{t, text};
@@ -91,6 +92,11 @@ impl<'a> Checker<'a> {
         self.errors.parsed(field, input::parse_percent(typed)).map(input::format_percent)
     }
 
+    pub fn price(&mut self) -> Option<Money> {
+        let typed = self.given(Field::Price)?;
+        self.errors.parsed(Field::Price.name(), input::parse_amount(typed, self.currency))
+    }
+
     pub fn tax(&mut self) -> Option<String> {
         self.percent(Field::Tax.name(), self.form.get(Field::Tax))
     }
@@ -124,6 +130,7 @@ pub fn field_of(form: &PlanForm, items: &[NewItem], rates: &Rates, pointer: &[&s
     let (name, rest) = pointer.split_first()?;
     match *name {
         "items" => Some(stock::field_of(form, items, rest)),
+        "skus" => Some(stock::SIZES.id.to_owned()),
         "ships_to" => Some(rates.field_of(form, rest)),
         name => Field::for_api_name(name).map(|field| field.name().to_owned()),
     }

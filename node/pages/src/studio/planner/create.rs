@@ -2,6 +2,7 @@
 
 use axum::extract::Query;
 use jiff::Timestamp;
+use livedrop_proto::rest::Money;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::{DropStatus, NewItem};
 use livedrop_proto::rest::models::{Drop, NewDrop, Product};
@@ -15,7 +16,7 @@ use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::page::{self, Purpose};
 use super::rates::Rates;
-use super::stock::units;
+use super::stock::{Stock, units};
 use super::summary::Summary;
 use crate::error_page::PageError;
 use crate::form::UploadForm;
@@ -36,7 +37,11 @@ pub async fn show(
     context.require_creator()?;
     let given = |name| submitted(&fields, name).filter(|id| !id.is_empty());
     let original = match given(Field::From.name()) {
-        Some(id) => Some(load_original(&context, id).await?),
+        Some(id) => {
+            let (mut drop, early) = load_original(&context, id).await?;
+            super::message::load(&context, &mut drop).await?;
+            Some((drop, early))
+        }
         None => None,
     };
     let product_id = given(Field::Product.name()).or(original.as_ref().map(|(drop, _)| drop.product.id.as_str()));
@@ -51,7 +56,11 @@ pub async fn show(
         None => PlanForm::new(&defaults, currency),
     };
     form.receive(&fields, currency, &[]);
+    super::variants::fill_in(&mut form, &product);
     form.set(Field::Product, &product.id);
+    if !form.has(Field::Price) {
+        form.set(Field::Price, crate::format::plain_amount(&product.price));
+    }
     if !context.sends_mail() {
         form.set(Field::Protection, "");
     }
@@ -63,13 +72,14 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
     let product = load_product(&context, submitted(&fields, Field::Product.name()).unwrap_or_default()).await?;
     let (mut form, currency) = (PlanForm::empty(), &product.price.currency);
     form.receive(&fields, currency, &[]);
+    super::variants::make_optional(&mut form, &product);
     if submitted(&fields, "intent") == Some("summary") {
         return Page::render(&Summary::of(&form, currency, context.now()));
     }
     // `step` is the "Back" button of the released form.
     let is_unfinished = form.press(&fields) || submitted(&fields, "step").is_some();
     let mut checker = Checker::new(&form, currency, context.now());
-    if !is_unfinished && let Some(drop) = publish(&context, &mut checker).await? {
+    if !is_unfinished && let Some(drop) = publish(&context, &mut checker, &product.price).await? {
         return Ok(Page::redirect(&format!("/studio/drops/{}?created=1", drop.id)));
     }
     let defaults = context.api().get(op::ReadDropDefaults::new()).await?;
@@ -105,22 +115,28 @@ struct Plan {
     rates: Rates,
 }
 
-fn plan(checker: &mut Checker) -> Plan {
+fn plan(checker: &mut Checker, product_price: &Money) -> Plan {
     let form = checker.form;
-    let (stock, rates, times, limit) = (checker.stock(), checker.shipping(), checker.times(), checker.limit());
+    let skus = form.has(Field::Edition).then(|| checker.edition());
+    let stock = if skus.is_some() { Stock::default() } else { checker.stock() };
+    let (rates, times, limit) = (checker.shipping(), checker.times(), checker.limit());
+    let mut options = checker.options();
+    options.price = options.price.filter(|price| price != product_price);
     let terms = NewDrop::builder()
         .product_id(form.get(Field::Product))
+        .maybe_timed_edition(skus.is_some().then_some(true))
+        .maybe_skus(skus)
         .per_customer_limit(limit)
         .maybe_ships_to(Some(rates.ships_to.clone()).filter(|ships_to| !ships_to.is_empty()))
         .maybe_ships_by(checker.ships_by())
         .maybe_verified_email(form.is(Field::Protection, "email").then_some(true))
         .maybe_protected(checker.is_protected(limit).then_some(true))
         .build()
-        .with_options(checker.options());
+        .with_options(options);
     let selling = |items: Vec<NewItem>| {
         let mut drop = terms.clone();
         drop.low_stock_threshold = units(&items) / 10;
-        drop.items = Some(items);
+        drop.items = drop.skus.is_none().then_some(items);
         drop
     };
     let mut main = selling(stock.main);
@@ -133,6 +149,8 @@ fn plan(checker: &mut Checker) -> Plan {
     let mut early = form.is(Field::Access, "early").then(|| selling(stock.early));
     if let Some(early) = &mut early {
         early.starts_at = checker.with_zone(times.early_starts);
+        // Without its own, it follows the main drop's when they are corrected.
+        (early.price, early.message_after_payment) = (None, None);
     }
     if early.is_some() || form.is(Field::Access, "only") {
         let restricted = early.as_mut().unwrap_or(&mut main);
@@ -146,8 +164,12 @@ fn plan(checker: &mut Checker) -> Plan {
 }
 
 /// Schedules the drop and returns it, or records errors.
-async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<Option<Drop>, PageError> {
-    let plan = plan(checker);
+async fn publish(
+    context: &RequestContext,
+    checker: &mut Checker<'_>,
+    product_price: &Money,
+) -> Result<Option<Drop>, PageError> {
+    let plan = plan(checker, product_price);
     if !checker.errors.is_empty() {
         return Ok(None);
     }

@@ -1,4 +1,4 @@
-//! Editing a drop: everything before it opens, and its rules while it sells.
+//! Editing a drop: everything before it opens, its rules while it sells, and its message after the end.
 //!
 //! Only what was changed is sent, because the fields cannot express every value that a drop may have. A form that is
 //! submitted twice therefore changes nothing the second time.
@@ -25,7 +25,7 @@ use crate::studio::field_errors::FieldErrors;
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let (drop, form) = load(&context, &id).await?;
-    if is_over(&drop) {
+    if drop.status == DropStatus::Cancelled {
         return Ok(Page::redirect(&format!("/studio/drops/{id}")));
     }
     render(&context, &drop, &form, &FieldErrors::default()).await
@@ -38,7 +38,8 @@ pub async fn save(
     UploadForm { mut fields, .. }: UploadForm,
 ) -> Result<Page, PageError> {
     let (drop, current) = load(&context, &id).await?;
-    if is_over(&drop) {
+    let has_ended = drop.status == DropStatus::Ended;
+    if drop.status == DropStatus::Cancelled || has_ended && submitted(&fields, Field::Message.name()).is_none() {
         return Ok(Page::redirect(&format!("/studio/drops/{id}")));
     }
     // In the released forms, these were empty to stay as they are.
@@ -61,7 +62,11 @@ pub async fn save(
     let saved = Page::redirect(&format!("/studio/drops/{id}?saved=1"));
     // The form was loaded before the drop opened, and has fields that the page no longer shows.
     let is_outdated = drop.status != DropStatus::Upcoming && submitted(&fields, Field::Start.name()).is_some();
-    if is_outdated && (!errors.is_empty() || change != ChangeDrop::default()) {
+    let only_message = ChangeDrop::builder().maybe_message_after_payment(change.message_after_payment.clone()).build();
+    if has_ended && (!errors.is_empty() || change != only_message) {
+        errors.add_general(t("planner-error-ended"));
+        form.set(Field::Version, current.get(Field::Version));
+    } else if is_outdated && (!errors.is_empty() || change != ChangeDrop::default()) {
         errors.add_general(t("planner-error-opened"));
         form.set(Field::Version, current.get(Field::Version));
     }
@@ -94,16 +99,13 @@ pub async fn save(
     render(&context, &drop, &form, &errors).await
 }
 
-fn is_over(drop: &Drop) -> bool {
-    matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled)
-}
-
 /// A drop of this creator, and the form with its values.
 async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), PageError> {
     context.require_creator()?;
     let found = context.api().request(op::ReadDrop::new(id)).send_unless_known("").await?;
-    let (version, drop) = found.ok_or_else(PageError::not_found)?;
+    let (version, mut drop) = found.ok_or_else(PageError::not_found)?;
     context.require_owner(&drop.creator_id)?;
+    super::message::load(context, &mut drop).await?;
     let mut form = PlanForm::of(&drop, &drop.product.price.currency);
     form.set(Field::Version, version);
     Ok((drop, form))
@@ -141,7 +143,16 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
         let starts = if form.is(Field::Start, "now") { Some(Timestamp::UNIX_EPOCH) } else { checker.start() };
         change.starts_at = checker.with_zone(starts);
     }
-    if is_new(Field::HasSizes) || is_new(Field::Stock) || form.sizes.rows != current.sizes.rows {
+    change.price = change.price.take().filter(|price| *price != drop.product.price);
+    if is_new(Field::Price) && !form.has(Field::Price) {
+        checker.errors.add(Field::Price.name(), t("planner-error-price"));
+    }
+    change.timed_edition = is_new(Field::Edition).then_some(form.has(Field::Edition));
+    let has_new_variants = [Field::Edition, Field::HasSizes, Field::Stock].into_iter().any(is_new)
+        || form.sizes.rows != current.sizes.rows;
+    if has_new_variants && form.has(Field::Edition) {
+        change.skus = Some(checker.edition()).filter(|skus| !skus.iter().eq(drop.items.iter().map(|item| &item.sku)));
+    } else if has_new_variants {
         change_stock(&mut change, checker.stock().main, drop);
     }
     let mut rates = Rates::default();
@@ -184,9 +195,9 @@ fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<String> {
 fn change_stock(change: &mut ChangeDrop, items: Vec<NewItem>, drop: &Drop) {
     let stocked = drop.items.iter().filter(|item| item.stock > 0);
     let before: Vec<NewItem> = stocked.map(|item| NewItem { sku: item.sku.clone(), stock: item.stock }).collect();
-    if items != before {
+    if items != before || drop.is_timed_edition() {
         // A threshold that was chosen elsewhere stays.
-        let follows_stock = drop.low_stock_threshold == units(&before) / 10;
+        let follows_stock = drop.is_timed_edition() || drop.low_stock_threshold == units(&before) / 10;
         change.low_stock_threshold = follows_stock.then(|| units(&items) / 10);
         change.items = Some(items);
     }

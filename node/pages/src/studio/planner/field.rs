@@ -62,6 +62,14 @@ fields! {
     Version = "version" {}
     /// The drop that is duplicated.
     From = "from" {}
+    /// Empty in a new drop: the product's.
+    Price = "price" {
+        api_name: Some("price"),
+        stored: |drop| Some(crate::format::plain_amount(&drop.product.price)),
+        send: |checker, options| options.price = checker.price(),
+    }
+    /// `on` for a timed edition.
+    Edition = "edition" { stored: |drop| drop.is_timed_edition().then(|| "on".to_owned()) }
     HasSizes = "has_sizes" {}
     Stock = "stock" {}
     Limit = "limit" {
@@ -87,6 +95,12 @@ fields! {
         stored: |drop| drop.seller.clone(),
         send: |checker, options| options.seller = checker.given(Field::Seller).map(str::to_owned),
         remove: Some(|options| options.seller = Some(String::new())),
+    }
+    Message = "message" {
+        api_name: Some("message_after_payment"),
+        stored: |drop| drop.message_after_payment.clone(),
+        send: |checker, options| options.message_after_payment = checker.given(Field::Message).map(str::to_owned),
+        remove: Some(|options| options.message_after_payment = Some(String::new())),
     }
     SaveDefaults = "save_defaults" {}
     /// `now` or `later`.

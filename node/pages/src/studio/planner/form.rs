@@ -54,6 +54,9 @@ impl PlanForm {
         for field in [Field::Starts, Field::Ends, Field::ShipsBy] {
             form.set(field, "");
         }
+        if drop.own_price.is_none() || drop.product.price.currency != currency {
+            form.set(Field::Price, "");
+        }
         form.set(Field::From, &drop.id);
         form.set(Field::Zone, drop.time_zone.as_deref().unwrap_or_default());
         form.set(Field::Start, if early.is_some() && drop.draw.is_none() { "later" } else { "now" });
@@ -119,7 +122,11 @@ impl PlanForm {
 
     /// The form has the total of each variant, and the part of it that is for early access.
     fn set_stock(&mut self, main: &[Item], early: &[Item]) {
+        let is_edition = self.has(Field::Edition);
         let row = |item: &Item| {
+            if is_edition {
+                return [item.sku.clone(), String::new(), String::new()];
+            }
             let part = early.iter().find(|other| other.sku == item.sku).map_or(0, |other| other.stock);
             [item.sku.clone(), (item.stock + part).to_string(), if part > 0 { part.to_string() } else { String::new() }]
         };

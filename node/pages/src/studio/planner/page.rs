@@ -9,6 +9,7 @@ use super::form::PlanForm;
 use super::rates::place_names;
 use super::rows::RowsView;
 use super::summary::Summary;
+use super::variants::VariantNotes;
 use crate::error_page::PageError;
 use crate::format;
 use crate::layout::{Frame, Page};
@@ -39,6 +40,7 @@ struct PlannerPage<'a> {
     thumbnail: String,
     price: String,
     currency: &'a str,
+    variant_notes: VariantNotes,
     sizes: RowsView,
     rates: RowsView,
     places: Vec<&'static str>,
@@ -50,6 +52,8 @@ struct PlannerPage<'a> {
     is_new: bool,
     /// It has opened, so only its rules can change.
     is_selling: bool,
+    /// Only its message can change.
+    has_ended: bool,
     /// It is the early access of another drop, which decides its limit, protection and end.
     is_early: bool,
     /// The drop that is linked to the edited one: its main drop or its early access.
@@ -76,7 +80,6 @@ pub fn render(
         Purpose::Edit(drop) => Some(drop),
         Purpose::Create { .. } => None,
     };
-    // A drop keeps the price at which it was scheduled.
     let price = drop.map_or(&product.price, |drop| &drop.product.price);
     let back_url = drop.map_or_else(|| "/studio/drops".to_owned(), |drop| format!("/studio/drops/{}", drop.id));
     let page = PlannerPage {
@@ -89,6 +92,7 @@ pub fn render(
         thumbnail: ProductImage::of(product).url(160),
         price: format::money(price),
         currency: &price.currency,
+        variant_notes: VariantNotes::of(form, product, drop.is_none()),
         sizes: form.sizes.view(errors),
         rates: form.rates.view(errors),
         places: place_names(),
@@ -97,6 +101,7 @@ pub fn render(
         offers_defaults: matches!(purpose, Purpose::Create { has_defaults: false }),
         is_new: drop.is_none(),
         is_selling: drop.is_some_and(|drop| drop.status != DropStatus::Upcoming),
+        has_ended: drop.is_some_and(|drop| drop.status == DropStatus::Ended),
         is_early: drop.is_some_and(|drop| drop.main_drop_id.is_some()),
         linked_id: drop.and_then(|drop| drop.main_drop_id.as_deref().or(drop.early_drop_id.as_deref())),
     };

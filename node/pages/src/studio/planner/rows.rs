@@ -34,13 +34,15 @@ pub struct Layout {
 pub struct Rows {
     layout: &'static Layout,
     pub rows: Vec<Row>,
+    /// What the form has filled into the first column by itself.
+    pub suggested: Vec<String>,
     /// The row that a button has asked for.
     focus: Option<usize>,
 }
 
 impl Rows {
     pub fn new(layout: &'static Layout, rows: Vec<Row>) -> Self {
-        Rows { layout, rows, focus: None }
+        Rows { layout, rows, suggested: Vec::new(), focus: None }
     }
 
     /// The name of a cell's field.

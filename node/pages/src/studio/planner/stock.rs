@@ -52,7 +52,8 @@ impl Checker<'_> {
         let mut names = Vec::new();
         for (row, [name, quantity, early]) in form.sizes.filled() {
             let [name_field, quantity_field, early_field] = [0, 1, 2].map(|column| form.sizes.field(row, column));
-            if SUGGESTED.contains(&name) && quantity.is_empty() && early.is_empty() {
+            let is_suggested = SUGGESTED.contains(&name) || form.sizes.suggested.iter().any(|other| other == name);
+            if is_suggested && quantity.is_empty() && early.is_empty() {
                 continue;
             }
             if name.is_empty() {

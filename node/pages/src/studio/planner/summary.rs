@@ -8,7 +8,7 @@ use livedrop_texts::{t, text};
 use super::check::Checker;
 use super::field::Field;
 use super::form::PlanForm;
-use super::stock::units;
+use super::stock::{Stock, units};
 use crate::studio::wording::local_time;
 
 #[derive(Template)]
@@ -23,12 +23,16 @@ impl Summary {
     /// Leaves out what is missing or invalid so far.
     pub fn of(form: &PlanForm, currency: &str, now: Timestamp) -> Self {
         let mut checker = Checker::new(form, currency, now);
-        let (stock, rates, times, limit) = (checker.stock(), checker.shipping(), checker.times(), checker.limit());
+        let is_edition = form.has(Field::Edition);
+        let stock = if is_edition { Stock::default() } else { checker.stock() };
+        let (price, rates, times, limit) = (checker.price(), checker.shipping(), checker.times(), checker.limit());
         let counted = |id, count: u64| (count > 0).then(|| text(id).with("count", count).to_string());
         let when = |is_so: bool, id| is_so.then(|| t(id).to_owned());
         let at = |id, at: Option<Timestamp>| Some(text(id).with("time", local_time(at?, form.zone())).to_string());
         let is_worldwide = rates.ships_to.iter().any(|to| to.country == livedrop_proto::input::country::OTHER);
         let lines = [
+            price.as_ref().map(crate::format::money),
+            when(is_edition, "edition-name"),
             counted("planner-summary-units", units(&stock.main) + units(&stock.early)),
             counted("planner-summary-early", units(&stock.early)),
             counted("planner-summary-limit", limit.into()).filter(|_| checker.errors.of(Field::Limit.name()).is_none()),

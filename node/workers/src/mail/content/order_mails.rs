@@ -7,7 +7,7 @@ use livedrop_domain::{FatalError, Timestamp, View, names, payments, seller_detai
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::order_json::{receipt_shape, tracking_link};
+use livedrop_schema::order_json::{message_of, receipt_shape, tracking_link};
 use livedrop_texts::{TimeStyle, decimal, t, text};
 
 use super::{MailContent, moment, name};
@@ -27,6 +27,7 @@ pub fn about_order(
     let is_by_bank = refunds.iter().any(|refund| refund.is_by_bank());
     let is_paid_outside = refunds.iter().any(|refund| refund.is_paid_outside());
     let refunded_now: u64 = refunds.iter().map(|refund| refund.amount).sum();
+    let message = if kind == Kind::Receipt { message_of(view, order, payment.as_ref())? } else { None };
     let paid = match payment {
         Some(payment) => Some((receipt_shape(view, order, &payment)?, payment.started_at)),
         None => None,
@@ -57,6 +58,12 @@ pub fn about_order(
             let channels = messaging::channels(view, order.buyer_id)?;
             if order.awaits_parcel() && channels.wants(Channel::Mail, Kind::Shipped) {
                 paragraphs.push(t("mail-receipt-parcel").to_owned());
+            }
+            if let Some(message) = message {
+                paragraphs.push(t("mail-receipt-message").to_owned());
+                // Quoted, so that no line can pass for one of the shop.
+                let lines = message.lines().map(single_line).filter(|line| !line.is_empty());
+                paragraphs.extend(lines.map(|line| format!("> {line}")));
             }
             rows.extend([row(t("mail-receipt-seller"), seller), row(t("mail-receipt-number"), receipt.order_id)]);
             ("mail-receipt-subject", paragraphs, rows)

@@ -44,7 +44,8 @@ pub async fn create(
         return Err(Problem::new(&error_codes::WRONG_STATUS, detail));
     }
     let product = load_product(&state, original.product_id).await?;
-    if original.ships() && product.price.currency != original.unit_price.currency {
+    if (original.ships() || original.options.price.is_some()) && product.price.currency != original.unit_price.currency
+    {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-duplicate-currency")));
     }
     let code = original.terms.as_ref().and_then(|terms| terms.code);
@@ -54,6 +55,16 @@ pub async fn create(
 fn copy(original: &Drop, items: Vec<Item>, request: DuplicateDrop) -> models::NewDrop {
     // A start in the past opens the drop at once. It carries the time zone, in which receipts are dated.
     let at_once = original.time_zone.as_ref().map(|zone| moment_with_zone(jiff::Timestamp::UNIX_EPOCH, zone));
+    let mut options = options::for_duplicate(original);
+    let items = totals(items);
+    let (items, skus) = match request.items {
+        Some(quantities) => {
+            options.timed_edition = None;
+            (Some(quantities), None)
+        }
+        None if original.is_timed_edition() => (None, Some(items.into_iter().map(|item| item.sku).collect())),
+        None => (Some(items), None),
+    };
     models::NewDrop::builder()
         .product_id(original.product_id.to_string())
         .maybe_starts_at(request.starts_at.or(at_once))
@@ -61,11 +72,12 @@ fn copy(original: &Drop, items: Vec<Item>, request: DuplicateDrop) -> models::Ne
         .maybe_mode(original.draw.is_some().then_some(DropMode::Draw))
         .maybe_draw_at(request.draw_at)
         .maybe_ships_by(request.ships_by)
-        .items(request.items.unwrap_or_else(|| totals(items)))
+        .maybe_items(items)
+        .maybe_skus(skus)
         .per_customer_limit(original.per_customer_limit)
         .low_stock_threshold(original.low_stock_threshold)
         .build()
-        .with_options(options::for_duplicate(original))
+        .with_options(options)
 }
 
 /// The units of each variant, in the order of their first appearance. Variants without units are left out.

@@ -6,9 +6,10 @@ use std::ops::RangeInclusive;
 
 use livedrop_domain::Feature;
 use livedrop_domain::drops::{Drop, DropOptions};
-use livedrop_proto::input::{format_day, format_percent};
+use livedrop_proto::input::{format_day, format_percent, is_control, trim_invisible};
 use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
 use livedrop_schema::format;
+use livedrop_texts::text;
 
 use super::terms::{RequestedTerms, destination_shapes};
 use crate::rest::AppState;
@@ -36,12 +37,18 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         protected,
         access_code,
         followers_since,
+        message_after_payment,
+        price,
+        timed_edition,
     } = given;
     let hold_ms = checked_ms(validator, hold_seconds, ApiOptions::HOLD_SECONDS, "/hold_seconds");
     let offer_ms = checked_ms(validator, offer_seconds, ApiOptions::OFFER_SECONDS, "/offer_seconds");
     let options = DropOptions {
         // Left out and not refused, because a new drop gets it by default.
         offer_ms: offer_ms.filter(|_| state.is_active(Feature::OfferDuration)),
+        message_after_payment: message_after_payment.map(|typed| checked_message(validator, &typed)),
+        price: price.and_then(|price| validator.price(&price, "/price", &state.payments)),
+        timed_edition,
     };
     // Older nodes could not decode the command.
     for rule in options.rules() {
@@ -62,7 +69,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
 
 /// The options that a request for this drop would have.
 fn to_api(drop: &Drop) -> ApiOptions {
-    let DropOptions { offer_ms } = &drop.options;
+    let DropOptions { offer_ms, message_after_payment, price, timed_edition } = &drop.options;
     let terms = drop.terms.as_deref();
     ApiOptions {
         hold_seconds: Some(seconds(drop.hold_ms)),
@@ -76,6 +83,9 @@ fn to_api(drop: &Drop) -> ApiOptions {
         // Only its digest is stored.
         access_code: None,
         followers_since: terms.and_then(|terms| terms.followers_since).map(format::time),
+        message_after_payment: message_after_payment.clone(),
+        price: price.map(format::money),
+        timed_edition: *timed_edition,
     }
 }
 
@@ -101,7 +111,13 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         // The response has `access` for these two.
         access_code: _,
         followers_since: _,
+        // Not public: see `DropDetails::shape_for_manager`.
+        message_after_payment: _,
+        price,
+        timed_edition,
     } = to_api(drop);
+    response.own_price = price.map(|_| true);
+    response.timed_edition = timed_edition;
     response.offer_seconds = offer_seconds;
     response.ships_to = ships_to.unwrap_or_default();
     response.ships_by = ships_by;
@@ -120,6 +136,15 @@ pub fn milliseconds(seconds: u32) -> u64 {
     u64::from(seconds) * 1_000
 }
 
+fn checked_message(validator: &mut Validator, typed: &str) -> String {
+    const POINTER: &str = "/message_after_payment";
+    let message = trim_invisible(typed).replace("\r\n", "\n");
+    validator.length(&message, ApiOptions::MESSAGE_LENGTH, POINTER);
+    let has_control = message.contains(|character| is_control(character) && !matches!(character, '\n' | '\t'));
+    validator.ensure(!has_control, POINTER, text("field-message-control"));
+    message
+}
+
 fn checked_ms(
     validator: &mut Validator,
     seconds: Option<u32>,
@@ -134,7 +159,7 @@ fn checked_ms(
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::drops::{HOLD_MS_RANGE, OFFER_MS_RANGE};
+    use livedrop_domain::drops::{HOLD_MS_RANGE, MESSAGE_MAX, OFFER_MS_RANGE, STOCK_MAX};
     use serde_json::json;
     use utoipa::PartialSchema;
 
@@ -159,6 +184,9 @@ mod tests {
         assert_eq!(create["properties"]["access_code"]["minLength"], shortest);
         for schema in [&create, &edit] {
             assert_eq!(schema["properties"]["access_code"]["maxLength"], longest);
+            assert_eq!(schema["properties"]["message_after_payment"]["maxLength"], MESSAGE_MAX);
         }
+        assert_eq!(*ApiOptions::MESSAGE_LENGTH.end(), MESSAGE_MAX);
+        assert_eq!(livedrop_proto::rest::drops::Item::UNLIMITED, STOCK_MAX);
     }
 }

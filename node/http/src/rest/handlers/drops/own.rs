@@ -65,7 +65,7 @@ pub async fn list(
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
     let ((found, next), now) = (read.value, state.now());
-    let items = found.iter().map(|details| details.shape(now)).collect();
+    let items = found.iter().map(|details| details.shape_for_manager(now)).collect();
     Ok(private(request.respond_until(&uri, items, next)).at(read.index))
 }
 

@@ -13,7 +13,7 @@ use livedrop_texts::text;
 
 use super::options::{self, Requested, milliseconds};
 use super::status::ensure_owner;
-use super::{DropDetails, checks, load_product, parse_id};
+use super::{DropDetails, checks, edition, load_product, parse_id, price};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::caching::{Precondition, if_match};
@@ -56,7 +56,10 @@ pub(super) async fn schedule(
     let time_zone = zone_of(state, &[&body.starts_at, &body.ends_at, &body.draw_at]);
     let time_zone = time_zone.or_else(|| state.time_zone.clone().filter(|_| state.is_active(Feature::TimeZones)));
     let draw = checked_draw(state, &mut validator, (body.mode, body.draw_at.as_deref()), ends_at);
-    let items = match (body.items.take(), body.stock) {
+    let is_edition = body.timed_edition == Some(true);
+    validator.ensure(is_edition || body.skus.is_none(), "/skus", text("field-only-in-edition"));
+    let items = match (body.items.clone(), body.stock) {
+        _ if is_edition => edition::checked_new(&mut validator, &body),
         (Some(items), None) => checked_items(&mut validator, items),
         (None, Some(stock)) => {
             validator.ensure((1..=STOCK_MAX).contains(&stock), "/stock", from_to(1, STOCK_MAX));
@@ -92,11 +95,18 @@ pub(super) async fn schedule(
     if body.use_defaults == Some(true) {
         super::defaults::fill_in(state, creator_id, product.price.currency, &mut terms).await?;
     }
-    if let Err(unfit) = state.payments.ensure_chargeable(product.price) {
+    price::ensure_currency(options.price, product.price)?;
+    let inherited = match main_drop_id {
+        Some(id) => consistency::read_existing(state, |view| drops::get(view, id)).await?,
+        None => None,
+    };
+    let inherited = inherited.filter(|main| main.product_id == product_id).and_then(|main| main.options.price);
+    let unit_price = options.price.or(inherited).unwrap_or(product.price);
+    if let Err(unfit) = state.payments.ensure_chargeable(unit_price) {
         let detail = text("field-price-of-product").with("why", amount_detail(&unfit));
         return Err(Problem::field("/product_id", detail));
     }
-    let mut terms = terms.checked(state, product.price)?;
+    let mut terms = terms.checked(state, unit_price)?;
     if code.is_some() {
         terms = Some(NewTerms { code, ..terms.unwrap_or_default() });
     }
@@ -121,7 +131,7 @@ pub(super) async fn schedule(
     let ((drop, stock), index) = idempotency.propose(state, context, creator_id, command).await?;
     let checks = read_state(&*state.backend, |view| checks::load(view, &drop))?.value;
     let details = DropDetails { drop, stock, product, draw: None, checks, paused_by_restore: false };
-    let response = ApiResponse::json(StatusCode::CREATED, &details.shape(state.now())).at(index);
+    let response = ApiResponse::json(StatusCode::CREATED, &details.shape_for_manager(state.now())).at(index);
     let response = response.with(header::ETAG, details.etag());
     Ok(response.with_text(header::LOCATION, format!("/v1/drops/{}", details.drop.id)))
 }
@@ -145,23 +155,41 @@ pub async fn edit(
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
     let time_zone = zone_of(&state, &[&body.starts_at, &body.ends_at]);
     let items = body.items.take().map(|items| checked_items(&mut validator, items));
+    let skus = body.skus.take().map(|skus| edition::checked_skus(&mut validator, skus));
     let Requested { hold_ms, options, terms } = options::from_api(&state, &mut validator, body.take_options())?;
     check_threshold(&mut validator, body.low_stock_threshold.unwrap_or_default());
     validator.finish()?;
-    let terms = match terms.is_empty() {
-        true => None,
-        false => {
-            let drop = consistency::read_existing(&state, |view| drops::get(view, drop_id)).await?;
-            let drop = ensure_owner(drop, creator_id)?;
-            checks::ensure_limit(terms.protected, body.per_customer_limit.unwrap_or(drop.per_customer_limit))?;
-            terms.checked(&state, drop.unit_price)?
+    let has_new_charges = !terms.is_empty() || options.price.is_some();
+    let terms = if has_new_charges || items.is_some() || skus.is_some() {
+        // The checks depend on the kind, the price and the rates, which may just have been changed on another node.
+        state.backend.linearizable().await?;
+        let read = |id| read_state(&*state.backend, |view| drops::get(view, id)).map(|read| read.value);
+        let drop = ensure_owner(read(drop_id)?, creator_id)?;
+        let (mut validator, is_edition) =
+            (Validator::default(), options.timed_edition.unwrap_or(drop.is_timed_edition()));
+        validator.ensure(!is_edition || items.is_none(), "/items", text("field-not-in-edition"));
+        validator.ensure(is_edition || skus.is_none(), "/skus", text("field-only-in-edition"));
+        validator.finish()?;
+        price::ensure_currency(options.price, drop.unit_price)?;
+        if let Some(new_price) = options.price {
+            let early = drop.early_drop_id.map(read).transpose()?.flatten().filter(drops::Drop::follows_main_price);
+            for charged in early.iter().chain(terms.ships_to.is_none().then_some(&drop)) {
+                price::ensure_fits_rates(&state, new_price, charged)?;
+            }
         }
+        checks::ensure_limit(terms.protected, body.per_customer_limit.unwrap_or(drop.per_customer_limit))?;
+        terms.checked(&state, options.price.unwrap_or(drop.unit_price))?
+    } else {
+        None
     };
+    let items = items.or(skus);
+    // A drop that becomes a timed edition loses its threshold with its quantities.
+    let low_stock_threshold = body.low_stock_threshold.or((options.timed_edition == Some(true)).then_some(0));
     let is_other_offer =
         starts_at.is_some() || items.is_some() || terms.is_some() || !options.can_change_while_selling();
-    let seller_terms = match terms {
-        Some(_) => connect::seller_terms(&state, creator_id).await?,
-        None => None,
+    let seller_terms = match has_new_charges {
+        true => connect::seller_terms(&state, creator_id).await?,
+        false => None,
     };
     let command = Edit {
         drop_id,
@@ -171,7 +199,7 @@ pub async fn edit(
         items,
         per_customer_limit: body.per_customer_limit,
         hold_ms,
-        low_stock_threshold: body.low_stock_threshold,
+        low_stock_threshold,
         expected_version,
         time_zone,
         terms,

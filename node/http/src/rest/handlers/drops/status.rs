@@ -185,7 +185,7 @@ async fn drop_response(
     let paused_by_restore =
         read_state(&*state.backend, |view| livedrop_domain::restore_marker::has_paused(view, &drop))?.value;
     let details = DropDetails { drop, stock, product, draw, checks, paused_by_restore };
-    Ok(ApiResponse::ok(&details.shape(state.now())).at(at).with(header::ETAG, details.etag()))
+    Ok(ApiResponse::ok(&details.shape_for_manager(state.now())).at(at).with(header::ETAG, details.etag()))
 }
 
 fn checked_quantity(units: u64) -> Result<u64, Problem> {

@@ -29,7 +29,7 @@ use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::order_json::{embedded_order, order_for_creator};
+use livedrop_schema::order_json::{embedded_order, message_of, order_with_texts};
 
 /// Maximum wait, in seconds.
 const WAIT_SECONDS_MAX: u64 = 30;
@@ -59,22 +59,32 @@ pub async fn read(
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Linearizable, get).await?;
     let (found, sees_all) = read.value.ok_or_else(|| Problem::not_found("order").at(read.index))?;
     let changes_later = match headers.contains_key(header::IF_NONE_MATCH) {
-        true => caching::is_known(&headers, &etag(&found)),
+        true => {
+            let message = read_state(&*state.backend, |view| message_of(view, &found.0, found.1.as_ref()))?.value;
+            caching::is_known(&headers, &etag(&found, message.as_deref()))
+        }
         false => !found.0.status.is_final(),
     };
     let (found, index) = match max_wait.filter(|_| changes_later) {
         Some(max_wait) => next_change(&state, found, read.index, max_wait).await?,
         None => (found, read.index),
     };
-    let etag = etag(&found);
+    let message = read_state(&*state.backend, |view| message_of(view, &found.0, found.1.as_ref()))?.value;
+    let etag = etag(&found, message.as_deref());
     let response = match caching::is_known(&headers, &etag) {
         true => ApiResponse::not_modified(),
         false => {
             let (order, payment) = found;
             let payment = payment.filter(|payment| sees_all || is_for_creator(&order, payment));
-            if !sees_all && buyer_email::is_visible_to(&caller.0) {
-                let email = read_state(&*state.backend, |view| buyer_email::of(view, &order))?.value;
-                ApiResponse::ok(&order_for_creator(&order, payment.as_ref(), email.as_deref())).declared_as()
+            let shows_email = !sees_all && buyer_email::is_visible_to(&caller.0);
+            let email = match shows_email {
+                true => read_state(&*state.backend, |view| buyer_email::of(view, &order))?.value,
+                false => None,
+            };
+            // Both belong to confirmed orders, whose payments have no next action to hide.
+            if email.is_some() || message.is_some() {
+                let texts = [("buyer_email", email.as_deref()), ("message_after_payment", message.as_deref())];
+                ApiResponse::ok(&order_with_texts(&order, payment.as_ref(), &texts)).declared_as()
             } else {
                 response_for(&caller.0, &order, payment)
             }
@@ -133,9 +143,10 @@ fn poll_interval(waited: Duration) -> Duration {
     (waited / 10).clamp(POLL_INTERVAL, POLL_INTERVAL_MAX)
 }
 
-/// The ETag of an order with its payment.
-fn etag((order, payment): &OrderWithPayment) -> HeaderValue {
-    caching::etag(payment.as_ref().map_or(0, |payment| payment.version).max(order.version))
+/// The ETag of an order with its payment, and with the message after payment, which changes on its own.
+fn etag((order, payment): &OrderWithPayment, message: Option<&str>) -> HeaderValue {
+    let version = payment.as_ref().map_or(0, |payment| payment.version).max(order.version);
+    message.map_or_else(|| caching::etag(version), |message| caching::weak_etag(version, message.as_bytes()))
 }
 
 /// Find the result of an idempotency key.

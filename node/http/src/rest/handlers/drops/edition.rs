@@ -1,0 +1,33 @@
+//! The fields of requests for timed editions.
+
+use livedrop_domain::drops::{ITEMS_MAX, NewItem, SKU_MAX, STOCK_MAX};
+use livedrop_proto::rest::drops::DEFAULT_SKU;
+use livedrop_proto::rest::models::NewDrop;
+use livedrop_texts::text;
+
+use crate::rest::validation::Validator;
+
+/// The variants of a new timed edition. Records the fields that contradict it.
+pub fn checked_new(validator: &mut Validator, body: &NewDrop) -> Vec<NewItem> {
+    let has_end = body.ends_at.is_some() || body.main_drop_id.is_some();
+    validator.ensure(has_end, "/ends_at", text("field-edition-end"));
+    for (is_given, pointer) in [
+        (body.stock.is_some(), "/stock"),
+        (body.items.is_some(), "/items"),
+        (body.low_stock_threshold > 0, "/low_stock_threshold"),
+        (body.draw_at.is_some(), "/draw_at"),
+    ] {
+        validator.ensure(!is_given, pointer, text("field-not-in-edition"));
+    }
+    checked_skus(validator, body.skus.clone().unwrap_or_else(|| vec![DEFAULT_SKU.to_owned()]))
+}
+
+pub fn checked_skus(validator: &mut Validator, skus: Vec<String>) -> Vec<NewItem> {
+    validator.ensure((1..=ITEMS_MAX).contains(&skus.len()), "/skus", text("field-items").with("most", ITEMS_MAX));
+    for (position, sku) in skus.iter().enumerate().take(ITEMS_MAX) {
+        let pointer = format!("/skus/{position}");
+        validator.line(sku, 1..=SKU_MAX, &pointer);
+        validator.ensure(!skus[..position].contains(sku), &pointer, text("field-unique"));
+    }
+    skus.into_iter().map(|sku| NewItem { sku, stock: STOCK_MAX }).collect()
+}

@@ -1,0 +1,110 @@
+//! A drop's own price, which can be corrected until the drop opens. Since state version 5.
+
+use super::{Drop, Phase, table};
+use crate::{DropId, FatalError, Money, View};
+
+/// The price that new early access takes from its main drop, instead of the product's.
+pub(super) fn inherited(view: &dyn View, main_drop_id: Option<DropId>) -> Result<Option<Money>, FatalError> {
+    let Some(id) = main_drop_id else { return Ok(None) };
+    Ok(table::get(view, id)?.and_then(|main| main.options.price))
+}
+
+impl Drop {
+    /// Whether this is early access whose price changes with that of its main drop.
+    pub fn follows_main_price(&self) -> bool {
+        self.main_drop_id.is_some() && self.phase == Phase::Scheduled && self.options.price.is_none()
+    }
+
+    /// Takes the own price of its main drop, if it follows that. If it was free, it is settled like the main drop.
+    pub(super) fn follow_price(&mut self, main: &Drop) {
+        let Some(price) = main.options.price.filter(|_| self.follows_main_price()) else { return };
+        let was_paid = self.is_paid();
+        self.unit_price = price;
+        match (was_paid, self.is_paid()) {
+            (false, true) => self.settlement.clone_from(&main.settlement),
+            (true, false) => self.settlement = None,
+            _ => {}
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::connect::SellerTerms;
+    use crate::drops::{DropOptions, Edit, NewTerms, Rejection, Schedule, Status};
+    use crate::state_machine::testing::{Machine, drop, empty_edit};
+    use crate::{Currency, Timestamp};
+
+    const EARLY_AT: Timestamp = Timestamp(1_500_000);
+    const OPENS_AT: Timestamp = Timestamp(2_000_000);
+
+    fn at(amount: u64) -> DropOptions {
+        DropOptions::default().price(Some(Money { amount, currency: Currency::EUR }))
+    }
+
+    fn correct(amount: u64) -> Edit {
+        let terms = SellerTerms { fee_basis_points: 500, ..SellerTerms::default() };
+        Edit { options: at(amount), seller_terms: Some(Box::new(terms)), ..empty_edit() }
+    }
+
+    fn shop(amount: u64) -> Machine {
+        let mut machine = Machine::with_product();
+        machine.activate_latest_version();
+        machine.run(Schedule { starts_at: Some(OPENS_AT), options: at(amount), ..drop(1) }).expect("it may sell");
+        machine
+    }
+
+    fn early_access(options: DropOptions) -> Schedule {
+        let terms = Some(NewTerms { code: Some([7; 16]), ..NewTerms::default() });
+        Schedule { starts_at: Some(EARLY_AT), terms, options, main_drop_id: Some(drop(1).drop_id), ..drop(2) }
+    }
+
+    /// The price and the fee rate.
+    fn offer(machine: &Machine, n: u128) -> (u64, Option<u32>) {
+        let drop = table::get(&machine.view, DropId::from_u128(n)).expect("reads succeed").expect("it exists");
+        (drop.unit_price.amount, drop.settlement.map(|settlement| settlement.fee_basis_points))
+    }
+
+    #[test]
+    fn price_can_be_corrected_until_the_opening() {
+        let mut machine = shop(900);
+        machine.run(correct(9_000)).expect("it has not opened");
+        machine.now = OPENS_AT;
+        assert_eq!(machine.place(1, 1, 1).expect("it is open").unit_price.amount, 9_000);
+        assert_eq!(machine.run(correct(900)), Err(Rejection::WrongStatus { status: Status::Live }.into()));
+    }
+
+    #[test]
+    fn price_keeps_its_currency() {
+        let mut machine = shop(900);
+        let dollars = Money { amount: 900, currency: "USD".parse().expect("three letters") };
+        let options = DropOptions::default().price(Some(dollars));
+        let refused = Err(Rejection::WrongCurrency.into());
+        assert_eq!(machine.run(Edit { options: options.clone(), ..empty_edit() }), refused);
+        assert_eq!(machine.run(Schedule { options, ..drop(2) }), refused);
+    }
+
+    #[test]
+    fn free_drop_that_gets_a_price_gets_the_fee_and_so_does_its_early_access() {
+        let mut machine = shop(0);
+        machine.run(early_access(DropOptions::default())).expect("they fit");
+        assert_eq!([offer(&machine, 1), offer(&machine, 2)], [(0, None); 2]);
+        machine.run(correct(9_000)).expect("it has not opened");
+        assert_eq!([offer(&machine, 1), offer(&machine, 2)], [(9_000, Some(500)); 2]);
+        machine.run(correct(0)).expect("it has not opened");
+        assert_eq!([offer(&machine, 1), offer(&machine, 2)], [(0, None); 2]);
+    }
+
+    #[test]
+    fn early_access_keeps_its_own_price_and_the_one_it_opened_with() {
+        for (options, now, kept) in [(at(700), Timestamp(1_200_000), 700), (DropOptions::default(), EARLY_AT, 900)] {
+            let mut machine = shop(900);
+            machine.run(early_access(options)).expect("they fit");
+            machine.now = now;
+            machine.tick();
+            machine.run(correct(9_000)).expect("the main drop has not opened");
+            assert_eq!((offer(&machine, 1).0, offer(&machine, 2).0), (9_000, kept));
+        }
+    }
+}
