@@ -89,12 +89,21 @@ pub struct SearchAlso {
     #[param(example = "EUR")]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
+    /// Lets creators take turns: the first product of each, in the sort order, then the second of each, and so on. Such a
+    /// search has one page, and takes no `cursor`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mix_creators: Option<bool>,
 }
 
 impl SearchAlso {
     /// Those that are paid in this currency.
     pub fn in_currency(code: impl Into<String>) -> Self {
-        SearchAlso { currency: Some(code.into()) }
+        SearchAlso { currency: Some(code.into()), mix_creators: None }
+    }
+
+    /// One page on which creators take turns.
+    pub fn mixing_creators() -> Self {
+        SearchAlso { currency: None, mix_creators: Some(true) }
     }
 }
 
@@ -155,14 +164,14 @@ pub struct FoundDrop {
     pub status: FoundStatus,
     /// Whether a unit can be bought now.
     pub purchasable: bool,
-    /// The unit price when the drop was scheduled.
+    /// The drop's unit price, which is fixed once it opens.
     pub price: Money,
     #[schema(format = DateTime)]
     pub starts_at: String,
     /// Null for a drop without an end time.
     #[schema(format = DateTime, required)]
     pub ends_at: Option<String>,
-    /// In the order in which they were given.
+    /// In the order in which they were given. In a timed edition, each has a `stock` of 1,000,000,000.
     pub items: Vec<Item>,
     /// When entries close, while the units wait for a draw; nothing can be bought meanwhile.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -1,4 +1,4 @@
-//! Refunds and restocks several orders of a drop at once.
+//! Refunds and restocks several orders at once.
 
 use std::collections::HashSet;
 
@@ -7,7 +7,7 @@ use futures_util::future::join_all;
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::payments::{self, Payment, RequestRefund};
-use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View, drops};
+use livedrop_domain::{AccountId, DropId, FatalError, Money, OrderId, Rejection, View, drops};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
 use livedrop_schema::format;
@@ -35,30 +35,60 @@ pub async fn refund(
     context: Context,
     Json(body): Json<api::BulkRefundRequest>,
 ) -> Result<ApiResponse<api::BulkRefund>, Problem> {
-    let id = parse_id(&id)?;
+    refund_orders(state, creator_id, Some(parse_id(&id)?), headers, context, body).await
+}
+
+/// Refund and restock several orders of any of the caller's drops.
+pub async fn refund_own(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    headers: HeaderMap,
+    context: Context,
+    Json(body): Json<api::BulkRefundRequest>,
+) -> Result<ApiResponse<api::BulkRefund>, Problem> {
+    refund_orders(state, creator_id, None, headers, context, body).await
+}
+
+/// The orders must be of the drop, if there is one, and else of any of the creator's.
+async fn refund_orders(
+    state: AppState,
+    creator_id: AccountId,
+    drop_id: Option<DropId>,
+    headers: HeaderMap,
+    context: Context,
+    body: api::BulkRefundRequest,
+) -> Result<ApiResponse<api::BulkRefund>, Problem> {
     let mut validator = Validator::default();
     validator.ensure(!body.order_ids.is_empty(), "/order_ids", text("field-no-orders"));
     validator.ensure(body.order_ids.len() <= ORDERS_MAX, "/order_ids", list_of(ORDERS_MAX));
     validator.ensure(body.dry_run || body.max_amount.is_some(), "/max_amount", text("field-max-amount"));
     validator.finish()?;
     let get = |view: &dyn View| {
-        let found = body.order_ids.iter().map(|order_id| read_order(view, order_id));
-        Ok((drops::get(view, id)?, found.collect::<Result<Vec<_>, _>>()?))
+        let found = body.order_ids.iter().map(|order_id| read_order(view, order_id, creator_id));
+        Ok((drop_id.map(|id| drops::get(view, id)).transpose()?, found.collect::<Result<Vec<_>, _>>()?))
     };
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let (drop, found) = read.value;
-    let drop = ensure_owner(drop, creator_id)?;
-    let price = drop.unit_price;
+    let drop = drop.map(|drop| ensure_owner(drop, creator_id)).transpose()?;
+    let is_of_drop = |order: &Order| {
+        drop.as_ref().is_none_or(|drop| order.drop_id == drop.id || Some(order.drop_id) == drop.early_drop_id)
+    };
+    let foreign = || text(if drop.is_some() { "field-order-of-drop" } else { "field-own-order" });
 
-    let (mut validator, mut seen, mut plan) = (Validator::default(), HashSet::new(), Vec::new());
+    let (mut validator, mut seen, mut plan) = (Validator::default(), HashSet::new(), Vec::<Planned>::new());
     for (index, found) in found.into_iter().enumerate() {
-        let own = found.filter(|(order, _)| order.drop_id == id || Some(order.drop_id) == drop.early_drop_id);
-        let own = validator.require(own, &format!("/order_ids/{index}"), text("field-order-of-drop"));
+        let own = found.filter(|(order, _)| is_of_drop(order));
+        let own = validator.require(own, &format!("/order_ids/{index}"), foreign());
         if let Some((order, payment)) = own.filter(|(order, _)| seen.insert(order.id)) {
             let amount = refundable(&order, payment.as_ref());
             plan.push((order, amount));
         }
     }
+    validator.finish()?;
+    let price = plan[0].0.unit_price;
+    let mut validator = Validator::default();
+    let has_one_currency = plan.iter().all(|(order, _)| order.unit_price.currency == price.currency);
+    validator.ensure(has_one_currency, "/order_ids", text("field-orders-one-currency"));
     let is_same_currency = body.max_amount.as_ref().is_none_or(|max| max.currency == price.currency.as_str());
     let detail = text("field-same-currency").with("currency", price.currency.to_string());
     validator.ensure(is_same_currency, "/max_amount/currency", detail);
@@ -77,9 +107,17 @@ pub async fn refund(
     Ok(ApiResponse::json(StatusCode::ACCEPTED, &shape(&plan)).at(index.max(read.index)))
 }
 
-fn read_order(view: &dyn View, id: &str) -> Result<Option<(Order, Option<Payment>)>, FatalError> {
+/// `None` unless it is an order of one of the creator's drops.
+fn read_order(
+    view: &dyn View,
+    id: &str,
+    creator_id: AccountId,
+) -> Result<Option<(Order, Option<Payment>)>, FatalError> {
     let Ok(id) = id.parse::<OrderId>() else { return Ok(None) };
     let Some(order) = orders::get(view, id)? else { return Ok(None) };
+    if drops::get(view, order.drop_id)?.is_none_or(|drop| drop.creator_id != creator_id) {
+        return Ok(None);
+    }
     Ok(Some((order, payments::get(view, id)?)))
 }
 

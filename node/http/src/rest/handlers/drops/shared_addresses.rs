@@ -1,4 +1,4 @@
-//! The orders of a drop that go to the same address, for its creator. They are grouped on each request: nothing about
+//! A creator's orders that go to the same address, in one drop or in all. They are grouped on each request: nothing about
 //! it is stored, and no order is refused for it.
 
 mod building;
@@ -8,8 +8,10 @@ use std::collections::{HashMap, HashSet};
 
 use axum::extract::{Path, State};
 use livedrop_domain::orders::{self, Order, Position, Status};
-use livedrop_domain::{AccountId, DropId, FatalError, OrderId, View, drops, shipping};
+use livedrop_domain::sales::{self, Filter, Scope};
+use livedrop_domain::{AccountId, DropId, FatalError, OrderId, Timestamp, View, drops, names, shipping};
 use livedrop_proto::rest;
+use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
 use livedrop_schema::format;
 
@@ -18,6 +20,7 @@ use super::parse_id;
 use super::status::ensure_owner;
 use crate::rest::AppState;
 use crate::rest::handlers::delivery::decrypt;
+use crate::rest::handlers::sales::catch_up;
 use crate::rest::long_reads::{LongRead, STEP_ORDERS};
 use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::{Cursor, Paged};
@@ -50,6 +53,9 @@ struct Member {
     is_shipped: bool,
 }
 
+/// The orders to each building, newest first.
+type Buildings = HashMap<Building, Vec<Member>>;
+
 /// List the addresses to which several orders of a drop go.
 pub async fn list(
     State(state): State<AppState>,
@@ -61,10 +67,45 @@ pub async fn list(
     let found = paged.read_latest(&state, |view| drops::get(view, id)).await?;
     let drop = ensure_owner(found.value, creator_id)?;
     let read = state.begin_long_read().await?;
-    let mut buildings = HashMap::new();
+    let mut buildings = Buildings::new();
     if drop.ships() {
         add_orders(&state, &read, id, &mut buildings).await?;
     }
+    Ok(respond(&state, &read, &paged, buildings).await?.at(found.index))
+}
+
+/// List the addresses to which several unshipped orders of any of the caller's drops go.
+pub async fn list_own(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    paged: Paged<Rank>,
+) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
+    let index = catch_up(&state, &paged.headers, paged.consistency, Consistency::Linearizable).await?;
+    let read = state.begin_long_read().await?;
+    let mut buildings = Buildings::new();
+    let mut before = Some((Timestamp::NEVER, OrderId::from_u128(0)));
+    while let Some(end) = before {
+        let step = move |view: &dyn View| {
+            let range = (Timestamp(0), OrderId::from_u128(0))..end;
+            let found = sales::list(view, Scope::Creator(creator_id), Filter::ToShip, range, STEP_ORDERS)?;
+            let last = found.last().filter(|_| found.len() == STEP_ORDERS).copied();
+            let found = found.iter().map(|(_, id)| orders::get(view, *id)).collect::<Result<Vec<_>, _>>()?;
+            Ok((with_addresses(view, found.into_iter().flatten())?, last))
+        };
+        let (paid, last) = read.step(step).await?;
+        add_members(&state, paid, &mut buildings).await?;
+        before = last;
+    }
+    Ok(respond(&state, &read, &paged, buildings).await?.at(index))
+}
+
+/// The requested page of the buildings with several orders.
+async fn respond(
+    state: &AppState,
+    read: &LongRead<'_>,
+    paged: &Paged<Rank>,
+    buildings: Buildings,
+) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
     let rank = |members: &[Member]| Rank(Reverse(members.len() as u64), members[members.len() - 1].order_id);
     let mut groups: Vec<(Rank, Vec<Member>)> = buildings
         .into_values()
@@ -79,9 +120,9 @@ pub async fn list(
     groups.sort_unstable_by_key(|(rank, _)| *rank);
     let mut items = Vec::with_capacity(groups.len());
     for (_, members) in groups {
-        items.push(group_shape(&state, &read, members).await?);
+        items.push(group_shape(state, read, members).await?);
     }
-    Ok(paged.respond_until(items, next).at(found.index))
+    Ok(paged.respond_until(items, next))
 }
 
 /// Adds the paid orders of a drop to their buildings, newest first.
@@ -89,7 +130,7 @@ async fn add_orders(
     state: &AppState,
     read: &LongRead<'_>,
     drop: DropId,
-    buildings: &mut HashMap<Building, Vec<Member>>,
+    buildings: &mut Buildings,
 ) -> Result<(), Problem> {
     let mut before: Option<Position> = None;
     loop {
@@ -99,18 +140,26 @@ async fn add_orders(
             Ok((with_addresses(view, found.into_iter().map(|(_, order)| order))?, last))
         };
         let (paid, last) = read.step(step).await?;
-        for (order, stored) in paid {
-            if let Some(address) = decrypt(state, order.id, stored).await? {
-                let member =
-                    Member { order_id: order.id, buyer_id: order.buyer_id, is_shipped: !order.awaits_parcel() };
-                buildings.entry(Building::of(&address)).or_default().push(member);
-            }
-        }
+        add_members(state, paid, buildings).await?;
         before = last;
         if before.is_none() {
             return Ok(());
         }
     }
+}
+
+async fn add_members(
+    state: &AppState,
+    paid: Vec<(Order, Option<shipping::StoredAddress>)>,
+    buildings: &mut Buildings,
+) -> Result<(), Problem> {
+    for (order, stored) in paid {
+        if let Some(address) = decrypt(state, order.id, stored).await? {
+            let member = Member { order_id: order.id, buyer_id: order.buyer_id, is_shipped: !order.awaits_parcel() };
+            buildings.entry(Building::of(&address)).or_default().push(member);
+        }
+    }
+    Ok(())
 }
 
 /// The orders that are paid and not refunded, each with its encrypted address.
@@ -133,14 +182,18 @@ async fn group_shape(
         oldest_first(false).chain(oldest_first(true)).take(ORDERS_MAX).map(|member| member.order_id).collect();
     let step = move |view: &dyn View| {
         let found = listed.iter().map(|id| orders::get(view, *id)).collect::<Result<Vec<_>, _>>()?;
-        with_addresses(view, found.into_iter().flatten())
+        let paid = with_addresses(view, found.into_iter().flatten())?.into_iter();
+        paid.map(|(order, stored)| Ok((names::product(view, &order)?, order, stored)))
+            .collect::<Result<Vec<_>, FatalError>>()
     };
     let mut orders = Vec::new();
-    for (order, stored) in read.step(step).await? {
+    for (product_name, order, stored) in read.step(step).await? {
         let Some(address) = decrypt(state, order.id, stored).await? else { continue };
         let shape = api::SharedAddressOrder::builder()
             .order_id(order.id.to_string())
             .buyer_id(order.buyer_id.to_string())
+            .drop_id(order.drop_id.to_string())
+            .product_name(product_name)
             .quantity(order.units_left())
             .sku(order.sku)
             .ordered_at(format::time(order.created_at))
