@@ -25,7 +25,11 @@ const WORK_KINDS: [WorkKind; 3] = [WorkKind::Charge, WorkKind::Wait, WorkKind::R
 
 impl WorkKind {
     pub fn of(payment: &Payment) -> Self {
-        match payment.stage {
+        WorkKind::of_stage(payment.stage)
+    }
+
+    pub fn of_stage(stage: Stage) -> Self {
+        match stage {
             Stage::Charged => WorkKind::Refund,
             Stage::RequiresAction | Stage::Abandoned => WorkKind::Wait,
             _ => WorkKind::Charge,

@@ -47,11 +47,13 @@ const SCAN_PAGE: usize = 500;
 const UNCONFIGURED_RETRY: Duration = Duration::from_secs(60);
 /// How often a payment is retried while this node has a test key in a shop that takes real money.
 const TEST_KEY_RETRY: Duration = Duration::from_secs(1);
-/// Refunds may use one in this many of the concurrent calls, and charges all. Waiting payments get as many as refunds, on
-/// top.
+/// Refunds may use one in this many of the concurrent calls, and new charges all. Waiting payments get as many as
+/// refunds on top, and charges that are resumed as many as new ones.
 const OTHER_CALLS_SHARE: usize = 4;
 /// While webhooks report what buyers have done, polling delays are multiplied by this.
 const WEBHOOK_BACKOFF_FACTOR: u32 = 8;
+/// The shortest such delay while charges queue, because polls would use up Stripe's rate limit.
+const RUSH_POLL_DELAY: Duration = Duration::from_secs(30);
 
 /// Limits of the payment worker.
 #[derive(Debug, Clone)]
@@ -67,6 +69,8 @@ pub struct PaymentWorker {
     backend: Arc<dyn Backend>,
     gateways: Gateways,
     call_permits: Semaphore,
+    /// For charges that have begun, and are continued or cancelled after a pause.
+    resume_permits: Semaphore,
     wait_permits: Semaphore,
     refund_permits: Semaphore,
     backoff_max: Duration,
@@ -104,6 +108,7 @@ impl PaymentWorker {
             backend,
             gateways,
             call_permits: Semaphore::new(limits.concurrent_calls),
+            resume_permits: Semaphore::new(limits.concurrent_calls),
             wait_permits: semaphore(),
             refund_permits: semaphore(),
             backoff_max: limits.backoff_max,
@@ -285,7 +290,7 @@ impl PaymentWorker {
             if needs_turn && turn.as_ref().is_none_or(|(of, _)| *of != kind) {
                 // The old one ends first: others may wait for it, and have what is needed here.
                 drop(turn.take());
-                turn = Some((kind, self.wait_for_turn(kind).await));
+                turn = Some((kind, self.wait_for_turn(payment.stage).await));
                 // That may have taken minutes, and a buyer who has cancelled meanwhile must not be charged.
                 let is_newer = |seen: Payment| seen.version >= payment.version && seen != payment;
                 if self.read_payment(order_id).is_some_and(is_newer) {
@@ -323,11 +328,11 @@ impl PaymentWorker {
                 Step::RetryAfter(time) | Step::NotFound(time) => at_least = time,
             }
             if latest.is_none() {
-                let backoff_factor = if kind == WorkKind::Wait && self.webhooks_arrive.load(Ordering::Relaxed) {
-                    WEBHOOK_BACKOFF_FACTOR
-                } else {
-                    1
-                };
+                let is_reported = kind == WorkKind::Wait && self.webhooks_arrive.load(Ordering::Relaxed);
+                if is_reported && self.call_permits.available_permits() == 0 {
+                    at_least = at_least.max(RUSH_POLL_DELAY);
+                }
+                let backoff_factor = if is_reported { WEBHOOK_BACKOFF_FACTOR } else { 1 };
                 let time = (pause.next_delay() * backoff_factor).max(at_least);
                 return Some(Retry { kind, delay: time, backoff: pause });
             }
@@ -361,10 +366,12 @@ impl PaymentWorker {
     }
 
     /// Waits until Stripe may be called for such a payment, and as long as the result is held.
-    async fn wait_for_turn(&self, kind: WorkKind) -> [Option<SemaphorePermit<'_>>; 2] {
+    async fn wait_for_turn(&self, stage: Stage) -> [Option<SemaphorePermit<'_>>; 2] {
         // They are never closed.
-        let of_kind = match kind {
-            WorkKind::Charge => None,
+        let of_kind = match WorkKind::of_stage(stage) {
+            WorkKind::Charge if stage == Stage::Creating => None,
+            // A buyer whose bank has said no must not queue a second time to learn it.
+            WorkKind::Charge => return [self.resume_permits.acquire().await.ok(), None],
             // A buyer whose bank has charged them must not wait for all who have yet to be charged.
             WorkKind::Wait => return [self.wait_permits.acquire().await.ok(), None],
             WorkKind::Refund => self.refund_permits.acquire().await.ok(),

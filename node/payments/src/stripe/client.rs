@@ -19,7 +19,7 @@ use http::StatusCode;
 use http::header::{AUTHORIZATION, HeaderMap, HeaderName, HeaderValue};
 use reqwest::{Client, RequestBuilder, Response, Url};
 
-use super::rate_limit::{ENDPOINTS, Endpoint, RateLimiter};
+use super::rate_limit::{ENDPOINTS, Endpoint, RateLimiter, is_brief_and_global};
 use super::types::{ErrorBody, ErrorResponse};
 use super::{Settings, StripeConfigError};
 use crate::gateway::GatewayError;
@@ -34,6 +34,8 @@ pub(super) const API_VERSION: &str = "2024-06-20";
 const BODY_MAX: usize = 1 << 20;
 /// Upper limit of the connect timeout; the request deadline applies as well.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+/// How often a read is repeated, a second apart, while the account is at its total rate limit.
+const READ_RETRIES: usize = 3;
 
 /// An HTTP client with API key and connection pool.
 #[derive(Clone)]
@@ -91,7 +93,7 @@ impl HttpClient {
         form: &[(&str, String)],
     ) -> Result<ApiResponse, GatewayError> {
         let request = self.client.post(format!("{}{path}", self.origin)).header("idempotency-key", key);
-        self.send(endpoint, request.form(form)).await
+        self.interpret(endpoint, self.send(endpoint, request.form(form)).await?).await
     }
 
     /// Errors: `Unavailable` while other calls queue for the endpoint.
@@ -101,14 +103,24 @@ impl HttpClient {
 
     /// A read changes nothing, so its outcome is never unknown.
     pub async fn get(&self, endpoint: Endpoint, path: &str) -> Result<ApiResponse, GatewayError> {
-        let result = self.send(endpoint, self.client.get(format!("{}{path}", self.origin))).await;
-        result.map_err(|error| match error {
+        let read = async {
+            let send = || self.send(endpoint, self.client.get(format!("{}{path}", self.origin)));
+            let mut response = send().await?;
+            // All nodes share Stripe's total limit. A webhook that fails here would come again only much later.
+            for _ in 0..READ_RETRIES {
+                if response.status() == StatusCode::TOO_MANY_REQUESTS && is_brief_and_global(response.headers()) {
+                    response = send().await?;
+                }
+            }
+            self.interpret(endpoint, response).await
+        };
+        read.await.map_err(|error| match error {
             GatewayError::Unknown(why) => GatewayError::Unavailable(why),
             other => other,
         })
     }
 
-    async fn send(&self, endpoint: Endpoint, request: RequestBuilder) -> Result<ApiResponse, GatewayError> {
+    async fn send(&self, endpoint: Endpoint, request: RequestBuilder) -> Result<Response, GatewayError> {
         self.rate_limiter.acquire(endpoint).await?;
         let request = match &self.account {
             Some(account_id) => request.header("stripe-account", account_id),
@@ -116,10 +128,14 @@ impl HttpClient {
         };
         let response = request.send().await.map_err(|error| transport_error(&error))?;
         let response = super::self_test::transcript::note(response).await;
-        let status = response.status();
-        if status == StatusCode::TOO_MANY_REQUESTS {
+        if response.status() == StatusCode::TOO_MANY_REQUESTS {
             self.rate_limiter.back_off(endpoint, response.headers());
         }
+        Ok(response)
+    }
+
+    async fn interpret(&self, endpoint: Endpoint, response: Response) -> Result<ApiResponse, GatewayError> {
+        let status = response.status();
         if status == StatusCode::FORBIDDEN && (self.account.is_some() || matches!(endpoint, Endpoint::Accounts)) {
             // Only the response shows whether the account or a permission of the shop's key is the cause.
             let reason = excerpt(&read_body(response).await.unwrap_or_default());

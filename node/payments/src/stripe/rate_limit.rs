@@ -78,11 +78,9 @@ impl RateLimiter {
 
     /// Pauses calls after a 429.
     pub fn back_off(&self, endpoint: Endpoint, headers: &HeaderMap) {
-        let reason = headers.get("stripe-rate-limited-reason");
-        let is_global = reason.is_some_and(|reason| reason.as_bytes().starts_with(b"global"));
         let until = Instant::now() + retry_after(headers).unwrap_or(DEFAULT_RETRY_AFTER).min(RETRY_AFTER_MAX);
         let mut next = self.next();
-        let slot = if is_global { GLOBAL } else { endpoint as usize };
+        let slot = if is_global(headers) { GLOBAL } else { endpoint as usize };
         next[slot] = next[slot].max(until);
     }
 
@@ -99,6 +97,16 @@ impl RateLimiter {
     fn next(&self) -> MutexGuard<'_, [Instant; GLOBAL + 1]> {
         self.next.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// Whether a 429 is about the total limit of the account.
+fn is_global(headers: &HeaderMap) -> bool {
+    headers.get("stripe-rate-limited-reason").is_some_and(|reason| reason.as_bytes().starts_with(b"global"))
+}
+
+/// Whether a 429 is about the total limit, and asks for no more than the default pause.
+pub(super) fn is_brief_and_global(headers: &HeaderMap) -> bool {
+    is_global(headers) && retry_after(headers).is_none_or(|pause| pause <= DEFAULT_RETRY_AFTER)
 }
 
 #[cfg(test)]

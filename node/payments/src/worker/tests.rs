@@ -114,11 +114,21 @@ async fn each_payment_is_confirmed_before_the_next_one_is_created() {
 }
 
 #[tokio::test]
+async fn a_payment_that_has_begun_does_not_wait_for_new_ones() {
+    let worker = worker(&shop_with_refunds(0), &Arc::new(FakeGateway::default()));
+    let _charge = worker.wait_for_turn(Stage::Creating).await;
+    assert!(worker.wait_for_turn(Stage::Creating).now_or_never().is_none());
+    for stage in [Stage::Cancelling, Stage::Confirming, Stage::Unknown] {
+        assert!(worker.wait_for_turn(stage).now_or_never().is_some(), "{stage:?}");
+    }
+}
+
+#[tokio::test]
 async fn a_poll_does_not_wait_for_charges() {
     let worker = worker(&shop_with_refunds(0), &Arc::new(FakeGateway::default()));
-    let _charge = worker.wait_for_turn(WorkKind::Charge).await;
-    assert!(worker.wait_for_turn(WorkKind::Refund).now_or_never().is_none());
-    assert!(worker.wait_for_turn(WorkKind::Wait).now_or_never().is_some());
+    let _charge = worker.wait_for_turn(Stage::Creating).await;
+    assert!(worker.wait_for_turn(Stage::Charged).now_or_never().is_none());
+    assert!(worker.wait_for_turn(Stage::RequiresAction).now_or_never().is_some());
 }
 
 #[tokio::test]
