@@ -5,8 +5,8 @@ use std::time::Duration;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts::{Account, Role};
 use livedrop_proto::rest::admin::{
-    AdminAccount, AdminCreateAccount, Happened, NodeStatus, ReadHash, SetPassword, SetRole, SigningKey, SigningKeys,
-    StateHash,
+    AdminAccount, AdminCreateAccount, ConfirmTime, Happened, NodeStatus, ReadHash, SetPassword, SetRole, SigningKey,
+    SigningKeys, StateHash, TimeConfirmed,
 };
 use livedrop_proto::rest::audit::{AuditRecord, ReadAudit};
 use livedrop_proto::rest::cluster::Cluster;
@@ -79,6 +79,12 @@ impl Client {
     /// Revokes a key at once, and with it every token that it signed.
     pub async fn revoke_key(&self, id: &str) -> Result<(), Error> {
         self.execute_no_content(Call::new(op::RevokeSigningKey::new(id))).await
+    }
+
+    /// Confirms that the nodes' clocks are right, by the current `time` on another one. Refused with `invalid_request`
+    /// if they differ.
+    pub async fn confirm_time(&self, time: &str) -> Result<TimeConfirmed, Error> {
+        Ok(self.execute(Call::new(op::ConfirmTime::new(ConfirmTime::new(time)))).await?.body)
     }
 
     /// Starts or stops draining the node that answers: a draining node reports that it is not ready.

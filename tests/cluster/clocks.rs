@@ -130,3 +130,48 @@ async fn a_stop_of_400_days_ends_in_the_promised_deletions() {
     let options = Options::three().with_guarded_clocks().set("clock", "deletion_delay_ms", 3_000);
     Cluster::with(options, run).await.unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_command_sets_back_a_cluster_that_has_followed_wrong_clocks() {
+    let seed = seed("one_command_sets_back_a_cluster_that_has_followed_wrong_clocks");
+    let restart = async |cluster: &mut Cluster, by: i64| {
+        for id in cluster.ids() {
+            cluster.stop(id).await?;
+        }
+        for id in cluster.ids() {
+            cluster.move_clock(id, by)?;
+            cluster.start(id)?;
+        }
+        cluster.wait_ready(STATE_TIMEOUT).await.map(drop)
+    };
+    let run = async |cluster: &mut Cluster| {
+        ensure!(cluster.has_own_clocks(), "moving clocks needs a C compiler");
+        cluster.wait_newest_state_version(STATE_TIMEOUT).await?;
+        let mut shop = Shop::open(cluster, seed.seed(), 1).await?;
+        let parcel = sell_parcel(&shop).await?;
+        let right_time = || (jiff::Timestamp::UNIX_EPOCH + since_epoch()).to_string();
+        restart(cluster, 400 * DAY).await?;
+        shop.sign_in_again().await?;
+        let refused = cluster.operate(&["--yes", "clock", "confirm", &right_time()]).err();
+        ensure!(format!("{refused:?}").contains("correct the nodes' clocks"), "{refused:?}");
+
+        restart(cluster, 0).await?;
+        cluster.operate(&["--yes", "clock", "confirm", &right_time()])?;
+        wait::until("the alarm to end", STATE_TIMEOUT, async || {
+            let health = cluster.api().get(&format!("{}/v1/cluster/health", cluster.url(1)), None).await?.body;
+            ensure!(!health.to_string().contains("clock: "), "{health}");
+            Ok(())
+        })
+        .await?;
+        shop.sign_in_again().await?;
+        ensure!(address_status(&shop, &parcel).await? == 200, "the address is gone");
+        let later = schedule(&shop, Duration::from_secs(30 * 60)).await?;
+        ensure!(shop.order(&later, 0, "early", None).await?.is_none(), "a new drop has opened early");
+        let brief = shop.open_short_drop(1, 1).await?;
+        let order = shop.order(&brief, 0, "unpaid", None).await?.context("there is a unit")?;
+        let settled = shop.wait_settled(&order, 0, STATE_TIMEOUT).await?;
+        ensure!(settled.status == "expired", "{settled:?}");
+        Ok(())
+    };
+    Cluster::with(Options::three().with_guarded_clocks(), run).await.unwrap();
+}

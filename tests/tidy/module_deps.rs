@@ -44,6 +44,7 @@ pub const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "drops",
             "follows",
             "handles",
+            "members",
             "orders",
             "payments",
             "products",

@@ -13,6 +13,7 @@ mod buy;
 mod catalog;
 mod cert;
 mod checks;
+mod clock;
 mod connect;
 mod context;
 mod defaults;
@@ -147,6 +148,7 @@ async fn run(mut cli: Cli, has_endpoints: bool) -> Result<Exit, CommandError> {
         Command::Connect(command) => connect::run(&context, command).await,
         Command::Sales(command) => sales::run(&context, command).await,
         Command::Earnings(command) => earnings::run(&context, command).await,
+        Command::Clock(command) => clock::run(&context, command).await,
         Command::Key(command) => key::run(&context, command).await,
         Command::Cert(command) => cert::run(&context, command),
         Command::Member(args) => member::run(&context, args).await,

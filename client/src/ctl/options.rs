@@ -6,9 +6,9 @@ use std::time::Duration;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 
 use super::{
-    account, api_key, audit, backup, bench, buy, cert, connect, drain, draw, drop, earnings, events, follow, handle,
-    hash, inbox, key, login, mail, member, order, payments, product, push, report, search, seller, seller_details,
-    snapshot, takedown, trace, waitlist,
+    account, api_key, audit, backup, bench, buy, cert, clock, connect, drain, draw, drop, earnings, events, follow,
+    handle, hash, inbox, key, login, mail, member, order, payments, product, push, report, search, seller,
+    seller_details, snapshot, takedown, trace, waitlist,
 };
 use crate::Endpoints;
 
@@ -192,6 +192,9 @@ pub enum Command {
     /// Show what creators have earned and are owed, and record payouts
     #[command(subcommand)]
     Earnings(earnings::Command),
+    /// Accept or repair the time of the cluster after a clock was wrong (operators)
+    #[command(subcommand)]
+    Clock(clock::Command),
     /// Manage the keys that sign access tokens (operators)
     #[command(subcommand)]
     Key(key::Command),

@@ -235,6 +235,36 @@ pub struct SigningKeys {
     pub keys: Vec<SigningKey>,
 }
 
+/// `POST /v1/admin/clock`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ConfirmTime {
+    /// The current time by a clock other than the nodes', to within ten minutes.
+    #[schema(format = DateTime)]
+    pub time: String,
+}
+
+impl ConfirmTime {
+    pub fn new(time: impl Into<String>) -> Self {
+        ConfirmTime { time: time.into() }
+    }
+}
+
+/// What a confirmed time changes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[non_exhaustive]
+pub struct TimeConfirmed {
+    /// By how much the leader now sets the cluster's time back; 0 if that is less than a minute ahead.
+    pub set_back_seconds: u64,
+}
+
+impl TimeConfirmed {
+    pub fn new(set_back_seconds: u64) -> Self {
+        TimeConfirmed { set_back_seconds }
+    }
+}
+
 /// A password must not reach a log line.
 impl fmt::Debug for SetPassword {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

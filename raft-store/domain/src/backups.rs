@@ -6,6 +6,7 @@ use minicbor::{Decode, Encode};
 
 use crate::error::ensure;
 use crate::keys::{self, key};
+use crate::time::Rewind;
 use crate::transaction::{self, Tx};
 use crate::typed::replies;
 use crate::{ApplyError, Entry, FatalError, Feature, HOUR_MS, Timestamp, View};
@@ -100,6 +101,15 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, Command::Record(record): Command
     };
     tx.put(row_key(), &status);
     Ok(Reply::Recorded)
+}
+
+/// Keeps a backup from counting as recent until the time that was wrong has come.
+pub(crate) fn rewind(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
+    let before = status(tx)?;
+    if let Some(at) = before.last_success {
+        tx.put(row_key(), &Status { last_success: Some(rewind.past(at)), ..before });
+    }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -24,7 +24,8 @@ use crate::{
 pub struct Entry {
     /// The log index.
     pub index: u64,
-    /// The leader's clock when it proposed the entry, but never earlier than that of the previous entry.
+    /// The leader's clock when it proposed the entry, but never earlier than that of the previous entry, unless an
+    /// operator has [confirmed the time](members::ConfirmTime).
     pub now: Timestamp,
 }
 
@@ -54,7 +55,7 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     let newest_order_ids = NewestOrderIds { stored: stored.newest_order, applied: before.newest_order };
     let mut tx = Tx::new(view, writes, 4 * payload.len(), newest_order_ids);
     let now = fault_injection::clock_override().unwrap_or(batch.proposed_at);
-    let entry = Entry { index, now: before.clock.max(now) };
+    let mut entry = Entry { index, now: before.clock.max(now) };
     tx.add_to_hash(&before.hash);
     tx.add_to_hash(&index.to_be_bytes());
     let active = state_version::read(&tx)?;
@@ -64,6 +65,7 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     let mut outcomes = Vec::with_capacity(batch.requests.len());
     for request in batch.requests {
         outcomes.push(apply_request(&mut tx, &entry, codec::decode(request, "a request")?)?);
+        entry.now = tx.rewound_to.take().unwrap_or(entry.now);
     }
     tx.share_writes(None)?;
     sales::update(&mut tx, &entry)?;

@@ -200,8 +200,6 @@ features! {
     TimeRepair = 5,
     /// Products remember their variants, with prices.
     ProductVariants = 5,
-    /// Drops that one creator opens together are announced to a follower once.
-    CombinedAnnouncements = 5,
     /// The price of a drop can be corrected until it opens.
     PriceCorrections = 5,
     /// A drop can have an end instead of a quantity.

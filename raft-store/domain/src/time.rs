@@ -30,3 +30,22 @@ impl Timestamp {
         (self.0 / DAY_MS) as u32
     }
 }
+
+/// A step of the state's time back to the right one.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Rewind {
+    pub to: Timestamp,
+    pub by_ms: u64,
+}
+
+impl Rewind {
+    /// The new time of something that has happened: it moves only if it would be in the future.
+    pub fn past(self, at: Timestamp) -> Timestamp {
+        if at > self.to { Timestamp(at.0.saturating_sub(self.by_ms)) } else { at }
+    }
+
+    /// The new time of a deadline, which keeps the time that it had left.
+    pub fn deadline(self, at: Timestamp) -> Timestamp {
+        Timestamp(at.0.saturating_sub(self.by_ms)).max(self.to)
+    }
+}

@@ -41,6 +41,8 @@ pub struct Tx<'a> {
     pub(crate) may_have_fences: bool,
     /// Whether drops are indexed by creator and stage: since state version 4.
     pub(crate) indexes_creator_stages: bool,
+    /// The time for the rest of the entry, if the current command has set it back.
+    pub(crate) rewound_to: Option<Timestamp>,
     /// What `sales::update` has to index at the end of the entry.
     sale_changes: Vec<Changed>,
     /// How many of them are committed.
@@ -89,6 +91,7 @@ impl<'a> Tx<'a> {
             may_share_writes: false,
             may_have_fences: true,
             indexes_creator_stages: false,
+            rewound_to: None,
             sale_changes: Vec::new(),
             committed_sale_changes: 0,
             sharing: None,
@@ -346,6 +349,26 @@ pub(crate) fn read_row<T: for<'b> Decode<'b, ()>>(
     let mut row = None;
     view.read(key, &mut |bytes| row = Some(codec::decode(bytes, what)))?;
     row.transpose()
+}
+
+/// Visits every row of a table, a page at a time, and flushes what each visit writes: only for ticks.
+pub(crate) fn visit_rows<T: for<'b> Decode<'b, ()>>(
+    tx: &mut Tx,
+    table: u8,
+    what: &str,
+    mut visit: impl FnMut(&mut Tx, &[u8], T),
+) -> Result<(), FatalError> {
+    const PAGE: usize = 1_000;
+    let mut from = vec![table];
+    loop {
+        let rows = tx.scan(&from, &keys::prefix_end(&[table]), ScanOrder::Forward, PAGE)?;
+        let Some((last, _)) = rows.last() else { return Ok(()) };
+        from = [&last[..], &[0]].concat();
+        for (key, bytes) in &rows {
+            visit(tx, key, codec::decode(bytes, what)?);
+            tx.flush();
+        }
+    }
 }
 
 /// The work that is due at one time: the row key, the time, and the concatenated ids.

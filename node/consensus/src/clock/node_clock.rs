@@ -229,7 +229,11 @@ impl Watcher {
         if let (Some(leader), Ok((reached, deleting))) = (self.consensus.leader(), times) {
             if reached.since_ms(now) > limit.max(MINUTE_MS) {
                 let by = approximately(reached.since_ms(now));
-                alarms.push((leader, format!("clock: the cluster's time is {by} ahead, and runs at half speed")));
+                let advice = "`livedropctl clock confirm` sets it back";
+                alarms.push((
+                    leader,
+                    format!("clock: the cluster's time is {by} ahead, and runs at half speed; {advice}"),
+                ));
             }
             if now.since_ms(deleting) >= REPORTED_JUMP_MS {
                 let by = approximately(now.since_ms(deleting));

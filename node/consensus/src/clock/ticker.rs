@@ -7,7 +7,7 @@ use livedrop_domain::scheduler::{
     LeaderClock, Retention, Tick, audit_trail_needs_trim, deletion_time, event_log_needs_trim, is_draw_due,
     is_due_besides_draws, needs_backfill, needs_clock,
 };
-use livedrop_domain::{Command, FatalError, Feature, Request, Timestamp, event_log};
+use livedrop_domain::{Command, FatalError, Feature, Request, Timestamp, event_log, members};
 use livedrop_store::{ReadView, Reader};
 use tokio_util::sync::CancellationToken;
 
@@ -80,6 +80,10 @@ async fn propose_due_ticks(clock: &NodeClock, reader: &Reader, proposer: &Propos
         if !clock.is_checked() || (!trims && quiet_since == Some(applied)) {
             continue;
         }
+        if matches!(reader.try_read(|view| members::confirmed_time(view)), Ok(Some(_))) {
+            follow_confirmation(proposer, || times_in(0).leader).await;
+            continue;
+        }
         match reader.try_read(|view| event_log::meta(view)) {
             Ok(state) => proposer.clock().observe(state.clock, clock.now(), Instant::now()),
             Err(_) => proposer.clock().reset(),
@@ -118,6 +122,18 @@ async fn propose_due_ticks(clock: &NodeClock, reader: &Reader, proposer: &Propos
         if trims {
             quiet_since = (!is_tick_due(reader, None, times_in(LOOKAHEAD_MS))).then_some(applied);
         }
+    }
+}
+
+/// Proposes the tick that acts on a confirmed time. If it is lost, the next poll proposes it again.
+async fn follow_confirmation(proposer: &Proposer, clock: impl Fn() -> LeaderClock) {
+    // An entry with the old time would move the state ahead again, so those that are stamped already must come first.
+    proposer.clock().reset();
+    tokio::time::sleep(POLL_INTERVAL).await;
+    let clock = clock();
+    let tick = Command::Scheduler(Tick::after_confirmation(clock));
+    if let Err(error) = proposer.propose(Request::new(format!("clock-{}", clock.now.0), tick)).await {
+        tracing::debug!(%error, "the confirmed time is not applied yet");
     }
 }
 

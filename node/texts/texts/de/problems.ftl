@@ -239,7 +239,7 @@ detail-drop-status =
         [cancelled] Der Drop wurde abgesagt.
        *[ended] Der Drop ist beendet.
     }
-detail-drop-before-start = Start, Varianten, Versand, Steuer, Verkäufer und Zugang lassen sich nur vor dem Start ändern.
+detail-drop-before-start = Start, Preis, Varianten, Versand, Steuer, Verkäufer und Zugang lassen sich nur vor dem Start ändern.
 detail-drop-unknown = Vielleicht wurde der Drop angelegt. Sieh in der Liste der Drops nach.
 detail-withdraw-most = Höchstens { $available } Stück können aus dem Verkauf genommen werden.
 detail-drop-no-parcels = Für diesen Drop werden keine Pakete verschickt.
@@ -288,6 +288,7 @@ detail-amount-changed = Die Bestellung kostet einen anderen Betrag als erwartet.
 detail-address-required = Die Bestellung braucht eine Adresse, bevor sie bezahlt werden kann.
 detail-refunds-full = Eine Bestellung hat höchstens { $most } Erstattungen.
 detail-wrong-gateway = Diesem Server fehlen die Zahlungseinstellungen des Shops, deshalb hat er keine Zahlung begonnen. Versuche es gleich noch einmal.
+field-time-differs = Auf diesem Knoten ist es { $now }. Wenn das falsch ist, stelle die Uhren der Knoten richtig, warte, bis der Cluster ihnen gefolgt ist, und versuche es noch einmal.
 detail-payment-unread = Die Zahlung konnte nicht gelesen werden. Sende das Ereignis noch einmal.
 detail-event-rejected = Das Ereignis wurde abgelehnt: { $why }.
 detail-no-stripe-key = Dieser Knoten hat keinen Schlüssel für Stripe.
@@ -419,7 +420,7 @@ field-draw-mode = braucht den Modus draw
 field-after-draw = muss nach der Verlosung am { DATETIME($at) } liegen
 field-draw-at = muss nach dem Start liegen, und die Verlosung vor dem Ende
 field-main-drop = muss die ID eines Drops sein
-field-early-access = lässt sich so nicht einrichten. Ein eigener Drop kann vor dem Verkaufsstart einen Vorabzugang bekommen. Dieser braucht einen Code oder ein Follower-Datum, keine Verlosung und dasselbe Produkt, dasselbe Limit und denselben Schutz. Er startet vor dem Hauptverkauf und endet mit dessen Start. Ändere Limit, Schutz und Startzeit am Haupt-Drop; nach dem Start des Vorabzugangs lässt sich der Schutz nicht mehr ändern
+field-early-access = lässt sich so nicht einrichten. Ein eigener Drop kann vor dem Verkaufsstart einen Vorabzugang bekommen. Dieser braucht einen Code oder ein Follower-Datum, keine Verlosung und dasselbe Produkt, dasselbe Limit und denselben Schutz. Beide Drops sind zeitlich limitierte Editionen, oder keiner. Er startet vor dem Hauptverkauf und endet mit dessen Start. Ändere Limit, Schutz und Startzeit am Haupt-Drop; nach dem Start des Vorabzugangs lässt sich der Schutz nicht mehr ändern
 field-draw-round = muss aus der Runde stammen, die entscheidet
 field-round = muss aus den 96 Hexadezimalziffern der Runde { $round } bestehen
 field-limit-not-now = lässt sich nicht einführen, während der Drop im Verkauf ist

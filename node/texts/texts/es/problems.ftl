@@ -239,7 +239,7 @@ detail-drop-status =
         [cancelled] El drop se ha cancelado.
        *[ended] El drop ha terminado.
     }
-detail-drop-before-start = El inicio, las variantes, los gastos de envío, los impuestos, el vendedor y quién puede comprar solo se pueden cambiar antes de que el drop empiece.
+detail-drop-before-start = El inicio, el precio, las variantes, los gastos de envío, los impuestos, el vendedor y quién puede comprar solo se pueden cambiar antes de que el drop empiece.
 detail-drop-unknown = Puede que el drop se haya creado. Consulta la lista de drops para saberlo.
 detail-withdraw-most = Puedes apartar { $available } como máximo.
 detail-drop-no-parcels = Este drop no necesita paquetes.
@@ -288,6 +288,7 @@ detail-amount-changed = El importe del pedido no es el esperado. No se ha cobrad
 detail-address-required = Hace falta una dirección para poder pagar el pedido.
 detail-refunds-full = Un pedido tiene como máximo { $most } reembolsos.
 detail-wrong-gateway = A este servidor le falta la configuración de pagos de la tienda, así que no ha iniciado ningún pago. Inténtalo de nuevo en un momento.
+field-time-differs = La hora de este nodo es { $now }. Si es incorrecta, corrige los relojes de los nodos, espera a que el clúster los siga y vuelve a intentarlo.
 detail-payment-unread = No se ha podido leer el pago. Envía el evento otra vez.
 detail-event-rejected = El evento se ha rechazado: { $why }.
 detail-no-stripe-key = Este nodo no tiene ninguna clave de Stripe.
@@ -419,7 +420,7 @@ field-draw-mode = necesita el modo draw
 field-after-draw = debe ser posterior al sorteo del { DATETIME($at) }
 field-draw-at = debe ser posterior al inicio, y el sorteo anterior al fin
 field-main-drop = debe ser el id de un drop
-field-early-access = no se puede configurar así. Un drop tuyo puede tener un acceso anticipado, creado antes de que empiece su venta. Este necesita un código o una fecha de seguimiento, ningún sorteo y el mismo producto, límite y protección. Empieza antes de la venta principal y termina cuando esta empieza. Cambia el límite, la protección y el inicio en el drop principal; la protección no se puede cambiar una vez iniciado el acceso anticipado
+field-early-access = no se puede configurar así. Un drop tuyo puede tener un acceso anticipado, creado antes de que empiece su venta. Este necesita un código o una fecha de seguimiento, ningún sorteo y el mismo producto, límite y protección. Ambos drops son ediciones por tiempo limitado, o ninguno. Empieza antes de la venta principal y termina cuando esta empieza. Cambia el límite, la protección y el inicio en el drop principal; la protección no se puede cambiar una vez iniciado el acceso anticipado
 field-draw-round = debe ser la de la ronda que decide
 field-round = debe tener las 96 cifras hexadecimales de la ronda { $round }
 field-limit-not-now = no se puede poner mientras el drop está a la venta

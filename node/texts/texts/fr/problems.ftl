@@ -240,7 +240,7 @@ detail-drop-status =
         [cancelled] Le drop a été annulé.
        *[ended] Le drop est terminé.
     }
-detail-drop-before-start = L'ouverture, les variantes, les frais de port, la taxe, le vendeur et les conditions d'accès ne peuvent changer qu'avant l'ouverture.
+detail-drop-before-start = L'ouverture, le prix, les variantes, les frais de port, la taxe, le vendeur et les conditions d'accès ne peuvent changer qu'avant l'ouverture.
 detail-drop-unknown = Le drop a peut-être été créé. Consultez la liste des drops pour le savoir.
 detail-withdraw-most = Vous pouvez encore en retirer { $available } de la vente, pas plus.
 detail-drop-no-parcels = Ce drop n'a pas besoin de colis.
@@ -289,6 +289,7 @@ detail-amount-changed = Le montant de la commande n’est pas celui attendu. Rie
 detail-address-required = Il faut une adresse avant de payer la commande.
 detail-refunds-full = Une commande a au plus { $most } remboursements.
 detail-wrong-gateway = Ce serveur n'a pas les réglages de paiement de la boutique et n'a donc lancé aucun paiement. Réessayez dans un instant.
+field-time-differs = L'heure de ce nœud est { $now }. Si elle est fausse, corrigez les horloges des nœuds, attendez que le cluster les suive, puis réessayez.
 detail-payment-unread = Le paiement n'a pas pu être lu. Renvoyez l'événement.
 detail-event-rejected = L'événement a été refusé : { $why }.
 detail-no-stripe-key = Ce nœud n'a pas de clé Stripe.
@@ -420,7 +421,7 @@ field-draw-mode = demande le mode draw
 field-after-draw = doit être après le tirage au sort du { DATETIME($at) }
 field-draw-at = doit être après l'ouverture, et le tirage au sort avant la fin
 field-main-drop = doit être l'identifiant d'un drop
-field-early-access = ne peut pas être configuré ainsi. Un de vos drops peut recevoir un seul accès anticipé, avant l'ouverture de sa vente. Il lui faut un code ou une date d'abonnement, aucun tirage au sort, et les mêmes produit, limite et protection. Il ouvre avant la vente principale et se termine à son ouverture. Modifiez la limite, la protection et l'ouverture sur le drop principal. La protection ne peut plus changer une fois l'accès anticipé ouvert
+field-early-access = ne peut pas être configuré ainsi. Un de vos drops peut recevoir un seul accès anticipé, avant l'ouverture de sa vente. Il lui faut un code ou une date d'abonnement, aucun tirage au sort, et les mêmes produit, limite et protection. Les deux drops sont des éditions limitées dans le temps, ou aucun. Il ouvre avant la vente principale et se termine à son ouverture. Modifiez la limite, la protection et l'ouverture sur le drop principal. La protection ne peut plus changer une fois l'accès anticipé ouvert
 field-draw-round = doit correspondre au tour qui décide
 field-round = doit contenir les 96 chiffres hexadécimaux du tour { $round }
 field-limit-not-now = ne peut pas être ajoutée pendant la vente

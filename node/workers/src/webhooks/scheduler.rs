@@ -388,6 +388,10 @@ impl DueReader {
     /// twice.
     pub fn next_page(&mut self, view: &dyn View, now: Timestamp) -> Result<DuePage, FatalError> {
         let state = event_log::meta(view)?;
+        if state.clock < self.started_at.1 {
+            // The time was set back, and the deliveries with it.
+            *self = DueReader::new();
+        }
         self.until = self.until.max(now).max(state.clock);
         if self.is_finished {
             if state.index != self.started_at.0 {

@@ -277,6 +277,18 @@ operations! {
         200: "The relay's response.",
     }
 
+    /// Confirm that the nodes' clocks are right.
+    ///
+    /// Deletions that wait after a jump of the time follow at once. If the cluster has followed a clock that was ahead,
+    /// its time is set back and the signing key is rotated.
+    ConfirmTime {
+        POST "/v1/admin/clock",
+        tag: "operations",
+        body: admin::ConfirmTime,
+        response: admin::TimeConfirmed,
+        200: "The confirmation is recorded.",
+    }
+
     /// List the members of the cluster.
     ///
     /// Their state is from the last poll, about a second old.

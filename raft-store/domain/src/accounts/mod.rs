@@ -33,6 +33,7 @@ mod messages;
 mod recently_disabled;
 mod register;
 mod release;
+mod rewind;
 mod sessions;
 mod sign_in_methods;
 mod signing_keys;
@@ -59,6 +60,7 @@ pub use messages::{
 pub(crate) use recently_disabled::{RecentlyDisabled, is_recently_disabled};
 pub(crate) use register::{is_email, register};
 pub(crate) use release::{Release, pending_releases, put_release};
+pub(crate) use rewind::rewind;
 pub(crate) use table::{
     DueAccount, all_addresses, all_due, all_listed_sessions, any_due, delete_due, ensure_expiry_scheduled, first_due,
     first_expired, is_disabled, is_marked_disabled, put_due, sessions_after,

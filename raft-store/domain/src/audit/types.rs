@@ -132,6 +132,7 @@ actions! {
     102 AddressCorrected "order.address_corrected",
     110 BouncesReported "mail.bounces_reported",
     111 InvitationsResumed "creator.invitations_resumed",
+    120 TimeConfirmed "clock.confirmed",
 }
 
 /// An audit record to be written if the command takes effect.

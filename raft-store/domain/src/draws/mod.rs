@@ -30,7 +30,7 @@ mod types;
 pub use messages::{Command, Enter, Event, HandIn, Leave, Rejection, Reply};
 pub use order::{place, randomness, seed};
 pub(crate) use steps::{advance, close};
-pub(crate) use table::{all, all_due, all_entrants, due};
+pub(crate) use table::{all, all_due, all_entrants, due, rewind};
 pub use table::{awaiting_beacon, entrant, entrants, get};
 pub use types::{Draw, ENTRANTS_MAX, Entrant, EntrantStatus, PATIENCE_MS, Stage};
 

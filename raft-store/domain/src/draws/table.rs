@@ -2,6 +2,7 @@
 
 use super::{Draw, Entrant, Stage};
 use crate::keys::{self, key};
+use crate::time::Rewind;
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
 use crate::{AliasId, DropId, FatalError, Timestamp, View, codec, drops, transaction};
@@ -114,4 +115,14 @@ fn drop_at(row: &[u8], at: usize) -> Result<DropId, FatalError> {
 fn alias_of(row: &[u8]) -> Result<AliasId, FatalError> {
     let alias = keys::id_at(row, 17).map(AliasId::from_bytes);
     alias.ok_or_else(|| FatalError::new("reading entrants", "a key without an alias"))
+}
+
+/// Moves the next steps of draws when the time is set back. A sealed one waits for its beacon, whose time stays.
+pub(crate) fn rewind(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
+    for (at, drop) in all_due(tx)? {
+        if let Some(draw) = get(tx, drop)?.filter(|draw| draw.stage != Stage::Sealed) {
+            put(tx, drop, &Draw { due_at: Some(rewind.deadline(at)), ..draw }, Some(at));
+        }
+    }
+    Ok(())
 }

@@ -20,6 +20,9 @@ pub enum Command {
     EvictMembers(#[n(0)] EvictMembers),
     #[n(17)]
     ActivateVersion(#[n(0)] ActivateVersion),
+    /// Since state version 5.
+    #[n(18)]
+    ConfirmTime(#[n(0)] ConfirmTime),
 }
 
 /// Binds a node id to a data directory, permanently.
@@ -95,6 +98,13 @@ pub struct ActivateVersion {
     pub version: u32,
 }
 
+/// An operator's word that the members' clocks are right. The leader's next tick acts on it.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ConfirmTime {
+    #[n(0)]
+    pub now: Timestamp,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Reply {
     #[n(0)]
@@ -112,6 +122,9 @@ pub enum Reply {
     /// The active state version.
     #[n(17)]
     VersionActivated(#[n(0)] u32),
+    /// How far the state's time is ahead of the confirmed one, in milliseconds.
+    #[n(18)]
+    TimeConfirmed(#[n(0)] u64),
 }
 
 replies! {
@@ -125,6 +138,7 @@ replies! {
     }
     EvictMembers(EvictMembers) -> u32 { Reply::Evicted(count) => count }
     ActivateVersion(ActivateVersion) -> u32 { Reply::VersionActivated(version) => version }
+    ConfirmTime(ConfirmTime) -> u64 { Reply::TimeConfirmed(ahead_ms) => ahead_ms }
 }
 
 /// The reply to [`Remove`]: what was removed.

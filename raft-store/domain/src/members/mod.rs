@@ -10,6 +10,7 @@
 //! ids are never reused. The voters are decided by Raft itself; this module records which nodes may become one, and the
 //! state version that all members support.
 
+mod confirm_time;
 mod invite;
 mod messages;
 mod promote;
@@ -18,8 +19,10 @@ mod remove;
 mod table;
 mod types;
 
+pub use confirm_time::confirmed_time;
+pub(crate) use confirm_time::delete_confirmed_time;
 pub use messages::{
-    ActivateVersion, Command, EvictMembers, Invite, Promote, Register, Rejection, Remove, Removed, Reply,
+    ActivateVersion, Command, ConfirmTime, EvictMembers, Invite, Promote, Register, Rejection, Remove, Removed, Reply,
 };
 pub use table::{all, get, invitation, invitations};
 pub use types::{EVICTED, INVITATION_TTL_MAX_MS, INVITATIONS_MAX, Invitation, Member, NODE_ID_MAX, SECRET_BYTES};
@@ -34,6 +37,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::Invite(command) => invite::invite(tx, entry, command),
         Command::Promote(command) => promote::promote(tx, entry, &command),
         Command::Remove(command) => remove::remove(tx, entry, &command),
+        Command::ConfirmTime(command) => Ok(confirm_time::confirm(tx, entry, &command)),
         Command::ActivateVersion(ActivateVersion { version }) => {
             Ok(Reply::VersionActivated(state_version::activate(tx, version)?))
         }

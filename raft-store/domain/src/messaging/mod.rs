@@ -32,6 +32,7 @@ mod messages;
 mod notices;
 mod recipients;
 mod request_mail;
+mod rewind;
 mod send;
 mod table;
 mod types;
@@ -49,6 +50,7 @@ pub use messages::{
 pub(crate) use notices::{mail_about_order, mail_reporter};
 pub use recipients::{mail_recipient, push_recipient};
 pub(crate) use request_mail::forget;
+pub(crate) use rewind::rewind;
 pub(crate) use table::{all_broadcasts, all_due, all_expiries, expire_mail, first_expired};
 pub use table::{
     broadcast, channels, cursor, due_mails, invitation, invitation_counts, keys, mail, mails, may_invite,

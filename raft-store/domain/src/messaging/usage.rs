@@ -2,6 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
+use crate::time::Rewind;
 use crate::transaction::{self, Tx};
 use crate::{FatalError, Feature, HOUR_MS, Timestamp, View, keys};
 
@@ -42,6 +43,16 @@ pub(super) fn count(tx: &mut Tx, now: Timestamp, mails: u64) -> Result<(), Fatal
     if mails > 0 && Feature::MailQuota.is_active(tx)? {
         let mut usage = usage(tx)?;
         usage.add(now, mails);
+        tx.put([keys::MAIL_USAGE], &usage);
+    }
+    Ok(())
+}
+
+/// Counts the mails of future hours for the current one.
+pub(super) fn rewind(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
+    let mut usage = usage(tx)?;
+    if !usage.hours.is_empty() {
+        usage.hours.iter_mut().for_each(|(hour, _)| *hour = (*hour).min(rewind.to.0 / HOUR_MS));
         tx.put([keys::MAIL_USAGE], &usage);
     }
     Ok(())

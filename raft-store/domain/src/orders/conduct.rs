@@ -6,6 +6,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Order, Rejection, Status};
 use crate::drops::{self, Drop};
+use crate::time::Rewind;
 use crate::transaction::{self, Tx};
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, HOUR_MS, Timestamp, View, accounts, keys};
 
@@ -147,6 +148,22 @@ pub fn wait_after_declines(view: &dyn View, account: AccountId, now: Timestamp) 
     let declines = get(view, account)?.declines;
     let end = declines.first().filter(|_| declines.len() == DECLINES_PER_HOUR).map(|first| first.after_ms(HOUR_MS));
     Ok(end.filter(|end| *end > now).map(|end| end.since_ms(now)))
+}
+
+/// Lets waits end when they would have, although the time is set back.
+pub(crate) fn rewind_conduct(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
+    transaction::visit_rows(tx, keys::CONDUCT, "the conduct of an account", |tx, row, mut conduct: Conduct| {
+        let times = conduct.lapses.iter_mut().flat_map(|lapses| [&mut lapses.at, &mut lapses.waits_until]);
+        let mut has_changed = false;
+        for at in times.chain(&mut conduct.declines).filter(|at| **at > rewind.to) {
+            *at = rewind.past(*at);
+            has_changed = true;
+        }
+        if has_changed {
+            conduct.declines.sort();
+            tx.put(row, &conduct);
+        }
+    })
 }
 
 /// Forgets what the earlier user of an account has done.

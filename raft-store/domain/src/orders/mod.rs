@@ -24,6 +24,7 @@ mod id_filter;
 mod limits;
 mod messages;
 mod movements;
+mod rewind;
 mod stats;
 mod table;
 mod transitions;
@@ -32,12 +33,13 @@ mod types;
 pub(crate) use access::{AccessError, check_access};
 pub use conduct::{DECLINES_PER_HOUR, wait_after_declines};
 pub(crate) use conduct::{
-    ensure_no_wait, forget, is_passed_over, may_be_of_stranger, record_decline, record_hand_over,
+    ensure_no_wait, forget, is_passed_over, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct,
 };
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
 pub(crate) use limits::{claim_card, forget_claims};
 pub use messages::{Command, Event, OrderSummary, PlaceOrder, Rejection, Reply, Unlock};
 pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movements};
+pub(crate) use rewind::rewind_holds;
 pub use stats::{DropStats, MinuteBucket, minute_buckets, stats};
 pub use table::{Position, find_recent, get, of_buyer, of_drop};
 pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule_hold_check};

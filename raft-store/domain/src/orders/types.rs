@@ -64,7 +64,7 @@ pub struct Order {
     pub status: Status,
     #[n(8)]
     pub created_at: Timestamp,
-    /// When the hold ends if no payment is started. Does not change.
+    /// When the hold ends if no payment is started. Changes only if the time is set back.
     #[n(9)]
     pub hold_expires_at: Timestamp,
     /// The log index of the entry that placed it.

@@ -1,6 +1,7 @@
 use super::cancel::request_cancellation;
 use super::{CancelReason, Event, Payment, Stage, table};
 use crate::orders::{self, Status};
+use crate::time::Rewind;
 use crate::transaction::Tx;
 use crate::{Entry, FatalError, OrderId};
 
@@ -45,6 +46,18 @@ fn abandon(tx: &mut Tx, entry: &Entry, order: orders::Order, before: Payment) ->
     let payment = Payment { stage: Stage::Abandoned, attempt: before.attempt + 1, give_up_at: None, ..before.clone() };
     table::put(tx, entry, payment, Some(&before));
     tx.emit(Event::Due { order_id: order.id });
+    Ok(())
+}
+
+/// Lets a payment that is being cancelled wait no longer than it would have, although the time is set back.
+pub(crate) fn rewind_payment(tx: &mut Tx, entry: &Entry, id: OrderId, rewind: Rewind) -> Result<(), FatalError> {
+    if let Some(before) = table::get(tx, id)?
+        && let Some(give_up_at) = before.give_up_at.map(|at| rewind.deadline(at))
+    {
+        table::put(tx, entry, Payment { give_up_at: Some(give_up_at), ..before.clone() }, Some(&before));
+        orders::schedule_hold_check(tx, entry, id, give_up_at);
+        tx.flush();
+    }
     Ok(())
 }
 

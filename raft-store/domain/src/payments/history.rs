@@ -6,6 +6,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Gateway, GatewayMode, Payment, Refund, ShopGateway};
 use crate::keys::{self, key};
+use crate::time::Rewind;
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
 use crate::{Entry, FatalError, Feature, OrderId, Timestamp, View, codec};
@@ -121,6 +122,16 @@ pub(super) fn record_mode(tx: &mut Tx, entry: &Entry, shop: &ShopGateway) -> Res
     let newest: Option<GatewayMode> = newest.map(|(_, bytes)| codec::decode(&bytes, "a mode of Stripe")).transpose()?;
     if newest != Some(shop.mode) {
         tx.put(key(keys::STRIPE_MODE, &[&entry.now.0.to_be_bytes()]), &shop.mode);
+    }
+    Ok(())
+}
+
+/// Makes the newest mode apply from now on, if the time is set back to before it began.
+pub(crate) fn rewind_modes(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
+    let row = |since: Timestamp| key(keys::STRIPE_MODE, &[&since.0.to_be_bytes()]);
+    for (since, mode) in StripeModes::read(tx)?.0.into_iter().filter(|(since, _)| *since > rewind.to) {
+        tx.delete(row(since));
+        tx.put(row(rewind.to), &mode);
     }
     Ok(())
 }

@@ -51,7 +51,8 @@ pub(crate) use cancel_drop_orders::cancel_drop_order;
 pub use card::CARD_LIMIT_REACHED;
 pub(crate) use direct::on_account_problem;
 pub use direct::refunding_on_account;
-pub(crate) use expire_hold::expire_hold;
+pub(crate) use expire_hold::{expire_hold, rewind_payment};
+pub(crate) use history::rewind_modes;
 pub use history::{FailedRefund, PaymentHistory, Rehearsals, StripeModes, history};
 pub use itemized_refund::{RefundQuote, quote_refund, refundable_shipping};
 pub use messages::{

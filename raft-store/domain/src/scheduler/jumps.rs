@@ -108,6 +108,11 @@ pub(super) fn record(tx: &mut Tx, clock: LeaderClock) -> Result<(), FatalError> 
     Ok(())
 }
 
+/// Lets deletions follow this clock at once.
+pub(super) fn accept(tx: &mut Tx, clock: LeaderClock) {
+    tx.put(history_key(), &History { clock, jumps: Vec::new() });
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -8,6 +8,7 @@
 
 mod backfill;
 mod claims_retention;
+mod confirmed_time;
 mod creator_indexes;
 mod forget;
 mod guests;
@@ -18,6 +19,7 @@ mod tick;
 use backfill::BackfillProgress;
 use minicbor::{Decode, Encode};
 
+pub use confirmed_time::REWIND_MIN_MS;
 pub(crate) use creator_indexes::expected_creator_index_keys;
 pub use jumps::{LeaderClock, deletion_time, needs_clock};
 pub(crate) use tick::tick;
@@ -49,6 +51,10 @@ pub struct Tick {
     /// Without it, deletions go by the time of the entry. Since state version 5.
     #[n(5)]
     pub clock: Option<LeaderClock>,
+    /// Whether to act on a [confirmed time](crate::members::ConfirmTime), and do nothing else. The leader sets it once it
+    /// has stopped stamping entries with the time that the state has reached. Since state version 5.
+    #[n(6)]
+    pub follows_confirmation: Option<bool>,
 }
 
 /// Audit records are trimmed when the oldest exceeds the retention by this much, to avoid a tick for each record.
@@ -64,6 +70,7 @@ impl Tick {
             audit_retention_ms: None,
             backfill: None,
             clock: None,
+            follows_confirmation: None,
         }
     }
 
@@ -90,6 +97,11 @@ impl Tick {
     /// The same tick with the leader's clock: see [`deletion_time`].
     pub fn with_clock(self, clock: LeaderClock) -> Self {
         Tick { clock: Some(clock), ..self }
+    }
+
+    /// The tick that acts on a confirmed time.
+    pub fn after_confirmation(clock: LeaderClock) -> Self {
+        Tick { follows_confirmation: Some(true), ..Tick::new(1).with_clock(clock) }
     }
 
     fn event_log_retention(&self) -> Retention {

@@ -1,6 +1,6 @@
 use super::{
-    SweepProgress, Tick, TickReport, backfill, claims_retention, creator_indexes, forget, jumps, release,
-    sweep_progress, sweep_progress_key,
+    SweepProgress, Tick, TickReport, backfill, claims_retention, confirmed_time, creator_indexes, forget, jumps,
+    release, sweep_progress, sweep_progress_key,
 };
 use crate::event_log::{self, Retention};
 use crate::fault_injection::{self, Bug};
@@ -48,6 +48,10 @@ const TASKS: [Task; 20] = [
 /// Does a bounded amount of due work. Each task first gets a share of the budget, so that none starves, and then the
 /// rest of the budget is spent in order. Never rejected.
 pub(crate) fn tick(tx: &mut Tx, entry: &Entry, command: &Tick) -> Result<TickReport, FatalError> {
+    if let (Some(true), Some(clock)) = (command.follows_confirmation, command.clock) {
+        confirmed_time::follow(tx, entry, clock)?;
+        return Ok(TickReport { done: 1, more: false });
+    }
     let before = sweep_progress(tx)?;
     let (budget, entrants) = (command.budget as usize, ENTRANTS_PER_TICK);
     let deleting = match command.clock {

@@ -211,6 +211,8 @@ fn product_event(view: &dyn View, command: &products::Command) -> Result<AuditEv
                 // Older programs do not know the field.
                 ("pictures", it.pictures.is_some() && Feature::Pictures.is_active(view)?),
                 ("draft", it.draft.is_some() && Feature::Drafts.is_active(view)?),
+                ("variants", it.variants.is_some() && Feature::ProductVariants.is_active(view)?),
+                ("more_image_urls", it.more_image_urls.is_some() && Feature::ProductVariants.is_active(view)?),
             ]);
             of(it.creator_id, Action::ProductEdited, it.product_id, fields)
         }
@@ -312,6 +314,7 @@ fn member_event(command: &members::Command, operator: Option<&OperatorIdentity>)
     use members::Command::*;
     Some(match command {
         ActivateVersion(_) => return None,
+        ConfirmTime(it) => event(operator_actor(operator), Action::TimeConfirmed, "", format!("now_ms={}", it.now.0)),
         Register(it) => event(Actor::System, Action::MemberRegistered, it.node_id, ""),
         // The id is unknown until it is allocated; the registration records it.
         Invite(it) => {

@@ -28,7 +28,7 @@ pub(crate) use endpoints::forget;
 pub use messages::{
     Command, Create, Delete, Edit, Enqueue, Event, NewDelivery, RecordAttempt, Rejection, Reply, Resend, Rotate,
 };
-pub(crate) use table::{all_deliveries, all_due, first_expired, pending_cleanups};
+pub(crate) use table::{all_deliveries, all_due, first_expired, pending_cleanups, rewind};
 pub use table::{all_endpoints, any_endpoint, cursor, deliveries, delivery, due, due_from, endpoint, endpoints};
 pub use types::{
     ATTEMPTS_KEPT, ATTEMPTS_MAX, Attempt, BODY_MAX, Delivery, DueDelivery, ENDPOINTS_MAX, ENQUEUE_MAX, ERROR_MAX,

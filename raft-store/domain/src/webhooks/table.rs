@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::types::EndpointCleanup;
 use super::{Delivery, DueDelivery, Endpoint, Position, RETENTION_MS};
 use crate::keys::{self, key};
+use crate::time::Rewind;
 use crate::transaction::{DueRow, Tx};
 use crate::view::{Row, ScanOrder};
 use crate::{AccountId, Entry, FatalError, Timestamp, View, WebhookId, codec, transaction};
@@ -275,4 +276,17 @@ pub(crate) fn first_expired(view: &dyn View, from: Timestamp, now: Timestamp) ->
 fn next_after(mut key: Vec<u8>) -> Vec<u8> {
     key.push(0);
     key
+}
+
+/// Gives the deliveries that wait the delay that they had left, when the time is set back.
+pub(crate) fn rewind(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
+    for due in all_due(tx)? {
+        let position = (due.index, due.ordinal);
+        if let Some(before) = delivery(tx, due.endpoint_id, position)? {
+            let moved = Delivery { due_at: Some(rewind.deadline(due.due_at)), ..before.clone() };
+            put(tx, (due.creator_id, due.endpoint_id), position, &moved, Some(&before));
+            tx.flush();
+        }
+    }
+    Ok(())
 }

@@ -1,10 +1,29 @@
-//! A tick with the leader's clock, and the row of its jumps.
+//! A tick with the leader's clock, the row of its jumps, and a confirmed time.
 
 use livedrop_domain::scheduler::{LeaderClock, Tick};
 use livedrop_domain::state_machine::testing::Machine;
-use livedrop_domain::{DAY_MS, Timestamp, codec, keys, members};
+use livedrop_domain::{Command, DAY_MS, Reply, Timestamp, codec, keys, members};
 
 use super::file::{check_bytes, hex};
+
+pub fn commands() -> Vec<Command> {
+    vec![members::ConfirmTime { now: Timestamp(DAY_MS) }.into()]
+}
+
+pub fn replies() -> Vec<Reply> {
+    vec![members::Reply::TimeConfirmed(DAY_MS).into()]
+}
+
+#[test]
+fn confirmed_time_keeps_its_bytes() {
+    let now = Timestamp(DAY_MS);
+    let mut machine = Machine::default();
+    machine.run(members::ConfirmTime { now }).expect("it is never rejected");
+    let tick = Tick::after_confirmation(LeaderClock { now, deletion_delay_ms: 3 * DAY_MS });
+    let row = machine.view.0.into_iter().filter(|(key, _)| key[..] == [keys::META, 5]);
+    let lines = row.map(|(key, value)| (hex(&key), value)).chain([("tick".to_owned(), codec::encode(&tick))]);
+    check_bytes("confirmed-time.txt", lines.collect());
+}
 
 #[test]
 fn jumps_of_the_clock_keep_their_bytes() {

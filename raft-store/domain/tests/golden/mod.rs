@@ -66,6 +66,7 @@ fn commands_keep_their_bytes() {
         planning::commands(),
         sales::commands(),
         backups::commands(),
+        clock::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));
@@ -93,6 +94,7 @@ fn replies_keep_their_bytes() {
         planning::replies(),
         sales::replies(),
         backups::replies(),
+        clock::replies(),
     ];
     let all = [values::replies(), modules.concat()].concat();
     check("replies.txt", variants::replies(all));

@@ -1,7 +1,7 @@
 //! Random commands of members: founding, invited, promoted, removed and evicted ones.
 
-use livedrop_domain::Command as AnyCommand;
-use livedrop_domain::members::{Command, EvictMembers, Invite, Promote, Register, Remove, SECRET_BYTES};
+use livedrop_domain::members::{Command, ConfirmTime, EvictMembers, Invite, Promote, Register, Remove, SECRET_BYTES};
+use livedrop_domain::{Command as AnyCommand, Timestamp};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -13,6 +13,7 @@ pub fn member_commands() -> BoxedStrategy<AnyCommand> {
         1 => (1..8_u64).prop_map(|node_id| Command::Promote(Promote { node_id })),
         1 => (1..8_u64).prop_map(|node_id| Command::Remove(Remove { node_id })),
         1 => vec(1..8_u64, 0..3).prop_map(|node_ids| Command::EvictMembers(EvictMembers { node_ids })),
+        1 => (0..1_000_u64).prop_map(|ms| Command::ConfirmTime(ConfirmTime { now: Timestamp(ms) })),
     ]
     .prop_map(AnyCommand::from)
     .boxed()

@@ -60,6 +60,10 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::ListSigningKeys, _>(admin::keys::list);
     routes.add::<op::RotateSigningKey, _>(admin::keys::rotate).rejects(&[&TOO_MANY_KEYS]);
     routes.add::<op::RevokeSigningKey, _>(admin::keys::revoke).rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::ConfirmTime, _>(admin::clock::confirm)
+        .needs(Feature::TimeRepair)
+        .rejects(&[&INVALID_REQUEST, &TOO_MANY_KEYS]);
     routes.add::<op::ListAuditRecords, _>(admin::audit::list);
     routes.add::<op::ListMail, _>(admin::mail::list).needs(Feature::Mail);
     routes

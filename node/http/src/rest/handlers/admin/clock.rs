@@ -1,0 +1,49 @@
+//! An operator's confirmation of the time.
+
+use axum::extract::State;
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::accounts::RotateSigningKey;
+use livedrop_domain::members::ConfirmTime;
+use livedrop_domain::scheduler::REWIND_MIN_MS;
+use livedrop_domain::{MINUTE_MS, event_log};
+use livedrop_proto::rest::admin as api;
+use livedrop_schema::format;
+use livedrop_texts::text;
+
+use crate::auth::generate_signing_key;
+use crate::rest::AppState;
+use crate::rest::body::Json;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::Operator;
+use crate::rest::problem::Problem;
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
+
+/// The time is read from a watch and typed.
+const TOLERANCE_MS: u64 = 10 * MINUTE_MS;
+
+/// Confirm that the nodes' clocks are right.
+pub async fn confirm(
+    State(state): State<AppState>,
+    Operator(by): Operator,
+    context: Context,
+    Json(body): Json<api::ConfirmTime>,
+) -> Result<ApiResponse<api::TimeConfirmed>, Problem> {
+    let now = state.now();
+    let mut check = Validator::default();
+    if let Some(stated) = check.time(Some(&body.time), "/time") {
+        let detail = text("field-time-differs").with("now", format::time(now));
+        check.ensure(stated.0.abs_diff(now.0) <= TOLERANCE_MS, "/time", detail);
+    }
+    check.finish()?;
+    state.backend.linearizable().await?;
+    if read_state(&*state.backend, event_log::meta)?.value.clock.since_ms(now) >= REWIND_MIN_MS {
+        // Access tokens that were signed with the wrong time expire late. They end with their key.
+        let old_valid_for_ms = state.auth.options.retired_key_lifetime_ms();
+        let rotate = RotateSigningKey { key: generate_signing_key(), old_valid_for_ms, expected_signer: None };
+        state.propose_as(&context.request_id, Some(by.clone()), rotate).await?;
+    }
+    let (ahead_ms, index) = state.propose_as(&context.request_id, Some(by), ConfirmTime { now }).await?;
+    let set_back_ms = if ahead_ms < REWIND_MIN_MS { 0 } else { ahead_ms };
+    Ok(ApiResponse::ok(&api::TimeConfirmed::new(set_back_ms / 1_000)).at(index))
+}
