@@ -12,7 +12,7 @@ test("a card follows its drop and leads to a readable link", async ({ page, nora
   await waitForHtmx(page);
   await placeOrder(ada, drop.id, { quantity: 2 });
   await expect(badge).toHaveText("Sold out");
-  await page.locator(".card", { has: badge }).getByRole("link").click();
+  await page.locator(".card", { has: badge }).getByRole("link").first().click();
   await expect(page).toHaveURL(/\/@atelier-nora\/[a-z0-9-]+$/);
   await expect(page.locator(`#state-${drop.id}`)).toBeVisible();
 });
