@@ -62,14 +62,14 @@ embed-some-free-shipping = Livraison gratuite dans certains pays
 ## Timed editions, and the message after payment
 
 edition-name = Édition limitée dans le temps
-edition-stock = Édition limitée dans le temps · ventes : <strong>{ $count }</strong>
-edition-sold = Vendu : { $count }
-edition-badge = Ventes : { $count } · encore { $time }
-edition-how = Il n’y a pas de quantité fixe : la vente dure jusqu’à la fin du drop.
-edition-preview = Une édition limitée dans le temps de { $creator }. Fin : { $time }.
-embed-sold = Vendu : { $count }
+edition-stock = Édition limitée dans le temps · ventes : <strong>{ $count }</strong>
+edition-sold = Vendu : { $count }
+edition-badge = Ventes : { $count } · encore { $time }
+edition-how = Il n’y a pas de quantité fixe : la vente dure jusqu’à la fin du drop.
+edition-preview = Une édition limitée dans le temps de { $creator }. Fin : { $time }.
+embed-sold = Vendu : { $count }
 embed-ends-in = fin dans { $time }
-embed-ends = fin : { $time }
-mail-edition-text = C’est une édition limitée dans le temps, sans quantité fixe. Fin : { $time }.
+embed-ends = fin : { $time }
+mail-edition-text = C’est une édition limitée dans le temps, sans quantité fixe. Fin : { $time }.
 order-message = Message du vendeur
 mail-receipt-message = Le vendeur vous adresse ce message. S’il change, vous le verrez sur la page de votre commande.
