@@ -14,7 +14,6 @@ planner-save = Enregistrer
 planner-edit-main = La limite, la protection et la fin suivent le drop principal
 planner-edit-early = Modifier l'accès anticipé
 
-# As in English
 planner-step-stock = Prix et stock
 planner-has-sizes = Ce produit a des tailles ou des variantes
 planner-size = Taille
