@@ -286,7 +286,8 @@ section! {
         give_up_seconds: u64 = 900, seconds(5..=604_800);
         /// The timeout of a request to the gateway. Its outcome is then unknown, and is queried.
         call_timeout_ms: u64 = 10_000, milliseconds(100..=120_000);
-        /// The maximum number of concurrent charges and refunds, by the leader. A quarter as many polls come on top.
+        /// The maximum number of concurrent new charges and refunds, by the leader. As many charges that are resumed or
+        /// cancelled, and a quarter as many polls, come on top.
         concurrency: usize = 64, count("calls", 1..=10_000);
         /// The maximum number of requests per second of one kind (create, confirm or query a payment). For all kinds
         /// together it is four times as many, or the same number with a test key. Stripe allows 25, and more for some

@@ -547,7 +547,7 @@ impl Submitter {
                 continue;
             }
             let attempt = match known.leader {
-                // The time of entries never goes back, so a leader first compares its clock with the others.
+                // The time of entries does not go back by itself, so a leader first compares its clock with the others.
                 Some(_) if known.is_leader && known.has_quorum && self.consensus.clock().is_checked() => {
                     self.propose_locally(&items, deadline, &mut trace).await
                 }

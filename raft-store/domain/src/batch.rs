@@ -14,7 +14,7 @@ const TYPICAL_REQUEST_BYTES: usize = 128;
 /// What the leader proposes as one log entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Batch<'a> {
-    /// By the leader's clock. The time that requests see is monotonic.
+    /// By the leader's clock. The time that requests see goes back only by an operator.
     pub proposed_at: Timestamp,
     /// Encoded by [`crate::codec::encode`]. Decoded one at a time, because requests are large.
     pub requests: Vec<&'a [u8]>,

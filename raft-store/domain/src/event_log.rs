@@ -72,7 +72,7 @@ pub struct EntryRecord {
 /// The clock and the state hash after the last entry with commands, and other global values.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
 pub struct Meta {
-    /// The latest time that a command saw; monotonic.
+    /// The latest time that a command saw, unless an operator has set it back since.
     #[n(0)]
     pub clock: Timestamp,
     #[cbor(n(1), with = "minicbor::bytes")]

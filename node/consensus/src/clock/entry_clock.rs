@@ -7,7 +7,7 @@ use livedrop_domain::Timestamp;
 
 /// The timestamp for entries that this node proposes.
 ///
-/// The state's clock never goes back. After a leader whose clock was ahead, it would stand still until the other clocks
+/// Only an operator sets the state's clock back. After a leader whose clock was ahead, it would stand still until the other clocks
 /// have caught up, and no hold would expire and no drop would open. So it runs at half speed until then, as clocks are
 /// slewed (RFC 5905, clock discipline).
 #[derive(Debug, Clone, Default)]

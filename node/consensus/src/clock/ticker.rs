@@ -4,20 +4,22 @@ use std::time::{Duration, Instant};
 
 use futures_util::future::BoxFuture;
 use livedrop_domain::scheduler::{
-    LeaderClock, Retention, Tick, audit_trail_needs_trim, deletion_time, event_log_needs_trim, is_draw_due,
-    is_due_besides_draws, needs_backfill, needs_clock,
+    LeaderClock, REWIND_MIN_MS, Retention, Tick, audit_trail_needs_trim, deletion_time, event_log_needs_trim,
+    is_draw_due, is_due_besides_draws, needs_backfill, needs_clock,
 };
 use livedrop_domain::{Command, FatalError, Feature, Request, Timestamp, event_log, members};
 use livedrop_store::{ReadView, Reader};
 use tokio_util::sync::CancellationToken;
 
-use super::{NodeClock, interval};
+use super::interval;
 use crate::propose::Proposer;
 use crate::raft::{Consensus, run_leader_term};
 use crate::retention;
 
 /// Poll interval of the leader: drops open and holds expire at most this much late.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
+/// How long a new leader waits for a majority to confirm its log, before it asks again.
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(1);
 /// Work per tick, so that applying one stays short even when many holds expire together.
 const TICK_BUDGET: u32 = 1_000;
 /// The pause after each tick of a draw, as a multiple of the time that the tick took.
@@ -57,14 +59,15 @@ pub fn run_ticker(
 ) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         let mut leadership = consensus.leadership();
-        let ticks = || propose_due_ticks(consensus.clock(), &reader, &proposer, settings);
+        let ticks = || propose_due_ticks(&consensus, &reader, &proposer, settings);
         while run_leader_term(&mut leadership, &stop, ticks()).await {
             proposer.clock().reset();
         }
     })
 }
 
-async fn propose_due_ticks(clock: &NodeClock, reader: &Reader, proposer: &Proposer, settings: RetentionSettings) {
+async fn propose_due_ticks(consensus: &Consensus, reader: &Reader, proposer: &Proposer, settings: RetentionSettings) {
+    let clock = consensus.clock();
     let mut every = interval(POLL_INTERVAL);
     let mut limits = settings.limits;
     let times_in = |ms: u64| {
@@ -74,6 +77,7 @@ async fn propose_due_ticks(clock: &NodeClock, reader: &Reader, proposer: &Propos
     };
     // No task becomes due after this entry before the next look-ahead.
     let mut quiet_since = None;
+    let mut has_caught_up = false;
     for poll in 0_u64.. {
         every.tick().await;
         let (applied, trims) = (reader.applied_index(), poll.is_multiple_of(TRIM_EVERY_POLLS));
@@ -85,6 +89,14 @@ async fn propose_due_ticks(clock: &NodeClock, reader: &Reader, proposer: &Propos
             continue;
         }
         match reader.try_read(|view| event_log::meta(view)) {
+            // An entry that a new leader has not applied yet may set the time back.
+            Ok(state) if !has_caught_up && state.clock.since_ms(clock.now()) >= REWIND_MIN_MS => {
+                if let Ok(index) = consensus.read_index(tokio::time::Instant::now() + CATCH_UP_TIMEOUT).await {
+                    reader.wait_applied(index).await;
+                    has_caught_up = true;
+                }
+                continue;
+            }
             Ok(state) => proposer.clock().observe(state.clock, clock.now(), Instant::now()),
             Err(_) => proposer.clock().reset(),
         }

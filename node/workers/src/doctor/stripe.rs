@@ -146,7 +146,7 @@ fn clock(doctor: &Doctor, offset_s: Option<i64>) -> Finding {
     }
 }
 
-/// The cluster's time is taken from the leader's clock, and never goes back.
+/// The cluster's time is taken from the leader's clock, and does not go back by itself.
 fn behind_the_cluster(doctor: &Doctor) -> Option<Finding> {
     let backend = &*doctor.parts.backend;
     let cluster = read_state(backend, event_log::meta).ok()?.value.clock;

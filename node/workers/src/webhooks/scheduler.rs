@@ -364,7 +364,7 @@ pub(super) struct DueReader {
     from: DueDelivery,
     /// The latest due time that was read. It does not decrease when a clock is set back.
     until: Timestamp,
-    /// The log index and the state's clock when this pass started. That clock never goes back, so entries that are
+    /// The log index and the state's clock when this pass started. That clock only advances in a pass, so entries that are
     /// added later are due no earlier.
     started_at: (u64, Timestamp),
     is_finished: bool,

@@ -1,11 +1,12 @@
 //! Credentials when the time is set back.
 
-use super::{Session, SignInMethods, SigningKey, table};
+use super::table::DueAccount;
+use super::{Account, Session, SignInMethods, SigningKey, Totp, table};
 use crate::time::Rewind;
 use crate::transaction::{self, Tx};
 use crate::{Entry, FatalError, keys};
 
-/// Moves sessions, passkeys and signing keys, so that none lasts longer or counts as newer than it is.
+/// Moves sessions, second factors, former addresses and signing keys, so that none lasts longer or counts as newer than it is.
 pub(crate) fn rewind(tx: &mut Tx, entry: &Entry, rewind: Rewind) -> Result<(), FatalError> {
     transaction::visit_rows(tx, keys::SESSION, "a session", |tx, row, mut session: Session| {
         if session.opened_at > rewind.to {
@@ -16,10 +17,32 @@ pub(crate) fn rewind(tx: &mut Tx, entry: &Entry, rewind: Rewind) -> Result<(), F
         }
     })?;
     transaction::visit_rows(tx, keys::SIGN_IN_METHODS, "sign-in methods", |tx, row, mut methods: SignInMethods| {
-        if methods.passkeys.iter().any(|passkey| passkey.added_at > rewind.to) {
-            methods.passkeys.iter_mut().for_each(|passkey| passkey.added_at = rewind.past(passkey.added_at));
+        let before = methods.clone();
+        // Otherwise every new challenge and code would count as used.
+        for passkey in &mut methods.passkeys {
+            passkey.added_at = rewind.past(passkey.added_at);
+            passkey.challenged_at = passkey.challenged_at.min(rewind.to);
+        }
+        if let Some(totp) = &mut methods.totp {
+            totp.last_step = totp.last_step.min(rewind.to.0 / Totp::STEP_MS);
+        }
+        if methods != before {
             tx.put(row, &methods);
         }
+    })?;
+    transaction::visit_rows(tx, keys::ACCOUNT, "an account", |tx, row, mut account: Account| {
+        let mailed_at = account.password_mailed_at.map(|at| rewind.past(at));
+        if mailed_at == account.password_mailed_at && account.former_email.is_none() {
+            return;
+        }
+        account.password_mailed_at = mailed_at;
+        // A closed account's place in the index is that of its deletion.
+        if let Some(former) = account.former_email.as_mut().filter(|_| account.closed_at.is_none()) {
+            table::delete_due(tx, former.until, account.id);
+            former.until = rewind.deadline(former.until);
+            table::put_due(tx, DueAccount { at: former.until, id: account.id, after: None });
+        }
+        tx.put(row, &account);
     })?;
     for key in table::signing_keys(tx)? {
         let added_at = key.added_at.map(|at| rewind.past(at));

@@ -210,6 +210,11 @@ pub struct Totp {
     pub last_step: u64,
 }
 
+impl Totp {
+    /// The length of a time step.
+    pub const STEP_MS: u64 = 30_000;
+}
+
 /// The secret must not be logged.
 impl std::fmt::Debug for Totp {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {

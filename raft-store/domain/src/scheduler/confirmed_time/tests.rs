@@ -120,3 +120,52 @@ fn purchases_in_the_same_entry_get_the_new_time() {
     machine.tick();
     assert_eq!([1, 2].map(|order| machine.order(order).status), [Status::Expired; 2]);
 }
+
+#[test]
+fn former_address_ends_in_time() {
+    let (mut machine, right) = shop_ahead();
+    let account_id = AccountId::from_u128(2);
+    let former = |machine: &Machine| {
+        let account = accounts::get(&machine.view, account_id).expect("no fault").expect("it exists");
+        account.former_email.map(|former| former.until)
+    };
+    let change = accounts::ChangeEmail { account_id, email: "new@example.com".into(), verified: true, secret: [9; 16] };
+    machine.run(accounts::Command::ChangeEmail(change)).expect("the address is free");
+    let left_ms = former(&machine).expect("it has one").since_ms(machine.now);
+    confirm(&mut machine, right);
+    machine.now = right.after_ms(left_ms);
+    machine.tick();
+    assert_eq!(former(&machine), None);
+}
+
+#[test]
+fn passkey_and_app_that_were_used_in_the_wrong_time_still_work() {
+    let (mut machine, right) = shop_ahead();
+    let account_id = AccountId::from_u128(2);
+    let (id, step_at) = (vec![1; 16], |at: Timestamp| at.0 / accounts::Totp::STEP_MS);
+    let passkey = accounts::AddPasskey {
+        account_id,
+        id: id.clone(),
+        public_key: vec![1],
+        name: "Phone".into(),
+        sign_count: 0,
+        challenged_at: machine.now,
+    };
+    machine.run(passkey).expect("it is the first");
+    let totp = Some(accounts::Totp { secret: [1; 20], last_step: step_at(machine.now) });
+    machine.run(accounts::SetSecondFactor { account_id, required: true, totp }).expect("it has a factor");
+    confirm(&mut machine, right);
+    machine.now = right.after_ms(MINUTE_MS);
+    let by_passkey = accounts::Proof::Passkey { id, challenged_at: machine.now, sign_count: 0 };
+    for (session, proof) in (1..).zip([by_passkey, accounts::Proof::Totp { step: step_at(machine.now) }]) {
+        let sign_in = accounts::SignIn {
+            session_id: crate::SessionId::from_u128(session),
+            account_id,
+            refresh_hash: [1; 32],
+            lifetime_ms: MINUTE_MS,
+            session_epoch: None,
+            device: None,
+        };
+        machine.run(accounts::SignInByProof { sign_in, proof }).expect("the proof is new");
+    }
+}
