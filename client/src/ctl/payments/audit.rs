@@ -56,7 +56,7 @@ struct Sums {
 #[derive(Debug, Default, Serialize)]
 struct Audit {
     orders: u64,
-    /// Of all gateways together.
+    /// Of real money if there is any, and otherwise of all gateways together.
     by_currency: BTreeMap<String, Sums>,
     /// By gateway, and then by currency. `sandbox` and `stripe_test` move no money.
     by_gateway: BTreeMap<String, BTreeMap<String, Sums>>,
@@ -215,8 +215,14 @@ impl Audit {
     fn add(&mut self, line: &PaymentLine) {
         self.orders += 1;
         let currency = &line.amount.currency;
-        self.by_currency.entry(currency.clone()).or_default().add(line);
         let gateway = if self.test_orders.contains(&line.order_id) { STRIPE_TEST } else { &line.gateway };
+        let had_real_money = self.by_gateway.keys().any(|gateway| moves_money(gateway));
+        if moves_money(gateway) && !had_real_money {
+            self.by_currency.clear();
+        }
+        if moves_money(gateway) || !had_real_money {
+            self.by_currency.entry(currency.clone()).or_default().add(line);
+        }
         self.by_gateway.entry(gateway.to_owned()).or_default().entry(currency.clone()).or_default().add(line);
         let is_sold = line.order_status == OrderStatus::Confirmed && line.charged.amount > 0;
         if line.gateway == SANDBOX && is_sold && self.has_real_payments() {
@@ -293,6 +299,10 @@ impl Audit {
         }
         notes
     }
+}
+
+fn moves_money(gateway: &str) -> bool {
+    gateway != SANDBOX && gateway != STRIPE_TEST
 }
 
 fn name_some<'a>(ids: impl ExactSizeIterator<Item = &'a String>) -> String {
@@ -396,6 +406,7 @@ mod tests {
         [sandbox("ord_1"), real, sandbox("ord_3")].iter().for_each(|line| audit.add(line));
         let charged = |gateway: &str| audit.by_gateway[gateway]["EUR"].charged;
         assert_eq!((charged("sandbox"), charged("stripe"), audit.rows().len()), (1_000, 500, 2));
+        assert_eq!(audit.by_currency["EUR"].charged, 500, "only real money");
         assert_eq!(audit.sandbox_orders, ["ord_3"], "the first one was a trial before the shop took money");
     }
 
@@ -452,5 +463,6 @@ mod tests {
         let mut audit = Audit { test_orders: ["ord_1".to_owned()].into(), ..Audit::default() };
         ["ord_1", "ord_2", "ord_3"].iter().for_each(|id| audit.add(&paid(id)));
         assert_eq!([STRIPE_TEST, "stripe"].map(|gateway| audit.by_gateway[gateway]["EUR"].charged), [500, 1_000]);
+        assert_eq!(audit.by_currency["EUR"].charged, 1_000);
     }
 }
