@@ -8,6 +8,10 @@ use crate::orders::{Order, Status};
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature, drops, orders};
 
+/// After this many calls of the gateway for one order, its errors count as declines of that order. An invented payment
+/// method causes them too, and each call uses up a part of the gateway's rate limit.
+const FREE_ATTEMPTS: u32 = 60;
+
 /// Cancels an order and releases its units, at once or when the gateway can no longer charge for it. Idempotent.
 ///
 /// Rejects, in this order: `NotFound` (also for other buyers), `WrongStatus`. Emits `Cancelled`, or `Due` if the
@@ -119,9 +123,12 @@ pub(super) fn close(
     let is_card_declined =
         reason == CancelReason::Declined && before.decline_code.as_deref() != Some("seller_unavailable");
     if is_card_declined && Feature::HoldLimits.is_active(tx)? {
-        *before.declines.get_or_insert_default() += 1;
-        // It still counts for the order: each attempt extends the hold, and an invented payment method causes this error.
-        if before.decline_code.as_deref() != Some(GATEWAY_ERROR) || !Feature::GatewayErrors.is_active(tx)? {
+        let is_gateway_error =
+            before.decline_code.as_deref() == Some(GATEWAY_ERROR) && Feature::GatewayErrors.is_active(tx)?;
+        if !is_gateway_error || before.attempt > FREE_ATTEMPTS {
+            *before.declines.get_or_insert_default() += 1;
+        }
+        if !is_gateway_error {
             orders::record_decline(tx, entry, order.buyer_id)?;
         }
     }
@@ -166,8 +173,30 @@ fn may_retry(tx: &Tx, entry: &Entry, order: &Order, payment: &Payment) -> Result
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::payments::Outcome;
-    use crate::state_machine::testing::{Machine, drop};
+    use crate::members;
+    use crate::payments::{Outcome, Pay, PaymentTerms};
+    use crate::state_machine::testing::{Machine, drop, payment_terms};
+
+    #[test]
+    fn gateway_errors_end_an_order_only_after_many_and_never_make_the_account_wait() {
+        for (version, tries, waits) in [(4, DECLINES_PER_ORDER, true), (5, FREE_ATTEMPTS + DECLINES_PER_ORDER, false)] {
+            let mut machine = Machine::with_product();
+            machine.run(members::ActivateVersion { version }).expect("it is supported");
+            let schedule = drops::Schedule { per_customer_limit: 0, ..drop(1) };
+            machine.run(drops::Command::Schedule(schedule)).expect("the creator is allowed");
+            for order in [1, 2] {
+                let placed = machine.place(order, 1, 1).expect("the unit is free");
+                for _ in 0..tries {
+                    let terms = PaymentTerms { hold_on_decline: Some(true), ..payment_terms() };
+                    machine.run(Pay { order_id: placed.id, buyer_id: placed.buyer_id, terms }).expect("it is reserved");
+                    machine.report(order, Outcome::Refused { code: GATEWAY_ERROR.into() }).expect("it is current");
+                }
+                assert_eq!(machine.order(order).status, Status::Failed);
+            }
+            let wait = orders::wait_after_declines(&machine.view, machine.buyer(1), machine.now).expect("no fault");
+            assert_eq!(wait.is_some(), waits, "version {version}");
+        }
+    }
 
     #[test]
     fn cancelled_units_are_released_once() {
