@@ -66,6 +66,14 @@ pub enum Manager {
 }
 
 impl Manager {
+    /// The creator or the operator, as commands and their requests name them.
+    pub fn parts(&self) -> (Option<AccountId>, Option<OperatorIdentity>) {
+        match self {
+            Manager::Creator(id) => (Some(*id), None),
+            Manager::Operator(by) => (None, Some(by.clone())),
+        }
+    }
+
     pub fn manages(&self, drop: &livedrop_domain::drops::Drop) -> bool {
         match self {
             Manager::Operator(_) => true,

@@ -57,10 +57,7 @@ pub async fn create(
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse<models::Order>, Problem> {
-    let (creator_id, operator) = match &manager {
-        Manager::Creator(id) => (Some(*id), None),
-        Manager::Operator(by) => (None, Some(by.clone())),
-    };
+    let (creator_id, operator) = manager.parts();
     // All users of a node's operator token count as one.
     let account = creator_id.or(operator.as_ref().and_then(|by| by.account)).unwrap_or(AccountId::from_u128(0));
     let idempotency = required_key(&headers, account, "POST", &format!("/v1/orders/{id}/refunds"), &context.body)?;
@@ -86,10 +83,7 @@ pub async fn record_outside(
     context: Context,
     Json(body): Json<api::OutsideRefund>,
 ) -> Result<ApiResponse<models::Order>, Problem> {
-    let (creator_id, operator) = match manager {
-        Manager::Creator(id) => (Some(id), None),
-        Manager::Operator(by) => (None, Some(by)),
-    };
+    let (creator_id, operator) = manager.parts();
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let record = payments::RecordOutsideRefund { order_id, creator_id, amount: body.amount };
     let ((order, payment), index) = state.propose_as(&context.request_id, operator, record).await?;
