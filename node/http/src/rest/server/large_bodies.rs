@@ -5,7 +5,8 @@
 //!                   or 503                    or 503                      lists: on a thread of their own
 //! ```
 //!
-//! A slow sender holds only room, of which each account has a share.
+//! A slow sender holds only room, of which each account has a share. Creators cannot take the room of operators and
+//! of the mail relay, and their largest bodies cannot take that of small ones.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -23,8 +24,13 @@ use super::uploader::Uploader;
 use crate::auth::Overloaded;
 use crate::rest::routes::BodyLimit;
 
-/// The sum of all large bodies: six of the largest.
+/// The sum of all large bodies up to which a creator may send one: six of the largest.
 const ROOM_BYTES: usize = 96 << 20;
+/// The same for a creator who is sending another one already.
+const FURTHER_ROOM_BYTES: usize = ROOM_BYTES / 2;
+/// The same for a first body of at most [`MODEST_BYTES`], such as a list of parcels.
+const MODEST_ROOM_BYTES: usize = ROOM_BYTES + (16 << 20);
+const MODEST_BYTES: usize = 1 << 20;
 /// The sum of those of one uploader: two of the largest.
 const SHARE_BYTES: usize = 32 << 20;
 /// What their handlers may need, by [`working_bytes`]: the largest list and a small one.
@@ -89,7 +95,13 @@ impl LargeBodies {
         let bytes = bytes.min(SHARE_BYTES);
         let mut room = self.room.lock().unwrap_or_else(PoisonError::into_inner);
         let own = room.get(&uploader).copied().unwrap_or_default() + bytes;
-        if own > SHARE_BYTES || room.values().sum::<usize>() + bytes > ROOM_BYTES {
+        let sum_max = match uploader {
+            Uploader::Operators | Uploader::MailRelay => usize::MAX,
+            Uploader::Creator(_) if own > bytes => FURTHER_ROOM_BYTES,
+            Uploader::Creator(_) if bytes <= MODEST_BYTES => MODEST_ROOM_BYTES,
+            Uploader::Creator(_) => ROOM_BYTES,
+        };
+        if own > SHARE_BYTES || room.values().sum::<usize>() + bytes > sum_max {
             return Err(Overloaded);
         }
         room.insert(uploader, own);
@@ -168,20 +180,22 @@ mod tests {
     const LARGEST: usize = 15 << 20;
 
     fn account(number: u128) -> Uploader {
-        Uploader::Account(AccountId::from_u128(number))
+        Uploader::Creator(AccountId::from_u128(number))
     }
 
     #[test]
     fn each_uploader_has_a_share_of_the_room() {
         let bodies = LargeBodies::new();
         let mut reserved = Vec::new();
-        for number in 1..=3 {
+        for (number, sum) in [(1, 2), (2, 3), (3, 4), (4, 5), (5, 6), (6, 6)] {
             reserved.extend((0..3).filter_map(|_| bodies.reserve(account(number), LARGEST).ok()));
-            assert_eq!(reserved.len() as u128, 2 * number);
+            assert_eq!(reserved.len(), sum, "creator {number}");
         }
-        assert!(bodies.reserve(account(4), LARGEST).is_err());
+        let modest: Vec<_> = (10..20).map(|number| bodies.reserve(account(number), MODEST_BYTES)).collect();
+        assert!(modest.iter().all(Result::is_ok) && bodies.reserve(Uploader::Operators, LARGEST).is_ok());
+        drop(modest);
         reserved.pop();
-        assert!(bodies.reserve(account(4), LARGEST).is_ok());
+        assert!(bodies.reserve(account(6), LARGEST).is_ok());
     }
 
     #[tokio::test]

@@ -8,6 +8,7 @@ use livedrop_texts::text;
 use subtle::ConstantTimeEq;
 
 use crate::auth::RefreshToken;
+use crate::rest::handlers::admin::bounces::authenticate_relay;
 use crate::rest::middleware::identity::{bearer, identify};
 use crate::rest::problem::Problem;
 use crate::rest::routes::Policy;
@@ -16,10 +17,10 @@ use crate::rest::{AppState, error_codes};
 /// Whose share of the memory a body uses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Uploader {
-    Account(AccountId),
-    OperatorToken,
-    /// On a route that takes no bearer token.
-    Anybody,
+    Creator(AccountId),
+    /// All of them together.
+    Operators,
+    MailRelay,
 }
 
 impl Uploader {
@@ -28,16 +29,18 @@ impl Uploader {
         let (account_id, role) = if !parts.uri.path().starts_with("/v1/") {
             browser_account(state, parts).await?
         } else if !policy.needs_token {
-            return Ok(Uploader::Anybody);
+            // No other route takes a large body without a bearer token.
+            return authenticate_relay(state, &parts.headers).map(|()| Uploader::MailRelay);
         } else {
             let token = bearer(&parts.headers)?;
             if state.is_operator_token(token) {
-                return Ok(Uploader::OperatorToken);
+                return Ok(Uploader::Operators);
             }
             identify(state, token).await.map(|identity| (identity.account_id, identity.role))?
         };
         match role {
-            Role::Creator | Role::Operator => Ok(Uploader::Account(account_id)),
+            Role::Creator => Ok(Uploader::Creator(account_id)),
+            Role::Operator => Ok(Uploader::Operators),
             Role::Buyer => Err(Problem::new(&error_codes::FORBIDDEN, text("detail-creators-and-operators"))),
         }
     }

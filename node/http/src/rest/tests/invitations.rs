@@ -208,6 +208,9 @@ async fn the_relay_reports_bounces_with_a_password_of_its_own() {
     for wrong in ["", super::OPERATOR_TOKEN] {
         assert!(send(&node, wrong, &events).await.expect(401).header("www-authenticate").starts_with("Basic "));
     }
+    let large = json!([{"event": "open", "email": "x".repeat(100_000)}]);
+    send(&node, "wrong", &large).await.expect(401);
+    send(&node, SECRET, &large).await.expect(200);
     send(&node, SECRET, &json!({"hello": 1})).await.expect_problem(400, "bad_request");
     let reported = send(&node, SECRET, &events).await.expect(200).json();
     assert_eq!(reported, json!({"addresses": 1, "accounts": 1, "skipped": ["nonsense"]}));

@@ -43,13 +43,7 @@ pub async fn receive(
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse<api::BouncesReported>, Problem> {
-    let password = basic_password(&headers).unwrap_or_default();
-    let is_relay = state.mailer.as_ref().and_then(|mailer| mailer.is_bounce_secret(&password));
-    if !is_relay.ok_or_else(|| Problem::missing("detail-no-bounce-secret"))? {
-        // Amazon SNS sends its password only after this challenge.
-        return Err(Problem::new(&error_codes::UNAUTHENTICATED, text("detail-bad-bounce-secret"))
-            .with(header::WWW_AUTHENTICATE, HeaderValue::from_static("Basic realm=\"livedrop\"")));
-    }
+    authenticate_relay(&state, &headers)?;
     state.require(Feature::Bounces)?;
     let events = BounceEvents::parse(&context.body);
     let events = events.ok_or_else(|| Problem::new(&error_codes::BAD_REQUEST, text("detail-bounce-format")))?;
@@ -58,6 +52,17 @@ pub async fn receive(
         tracing::warn!(?url, "open this URL to confirm the subscription to bounces at Amazon SNS");
     }
     record(&state, &context, None, events.bounced, events.complained).await
+}
+
+pub fn authenticate_relay(state: &AppState, headers: &HeaderMap) -> Result<(), Problem> {
+    let password = basic_password(headers).unwrap_or_default();
+    let is_relay = state.mailer.as_ref().and_then(|mailer| mailer.is_bounce_secret(&password));
+    if !is_relay.ok_or_else(|| Problem::missing("detail-no-bounce-secret"))? {
+        // Amazon SNS sends its password only after this challenge.
+        return Err(Problem::new(&error_codes::UNAUTHENTICATED, text("detail-bad-bounce-secret"))
+            .with(header::WWW_AUTHENTICATE, HeaderValue::from_static("Basic realm=\"livedrop\"")));
+    }
+    Ok(())
 }
 
 /// The password of HTTP Basic authentication (RFC 7617).
