@@ -146,6 +146,11 @@ impl ApiClient {
         }
     }
 
+    /// See [`Engine::now`].
+    pub fn now(&self) -> jiff::Timestamp {
+        self.api.engine.now()
+    }
+
     /// See [`Engine::read_account`].
     pub async fn read_account(&self, checks_inbox: bool) -> Result<SignedIn, PageError> {
         self.result_of(false, self.api.engine.read_account(self.call(), checks_inbox).await)

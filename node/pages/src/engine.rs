@@ -4,6 +4,7 @@
 
 use futures_util::future::BoxFuture;
 use http::Extensions;
+pub use jiff::Timestamp;
 use livedrop_proto::rest::Problem;
 use livedrop_proto::rest::accounts::Account;
 use livedrop_proto::rest::messaging::Channels;
@@ -13,6 +14,9 @@ use livedrop_proto::rest::waitlist::WaitlistPlace;
 /// The node that serves the pages.
 pub trait Engine: Send + Sync + 'static {
     fn node_id(&self) -> u64;
+
+    /// The time that the cluster goes by, which a wrong system clock does not move.
+    fn now(&self) -> Timestamp;
 
     /// The log index that this node has applied.
     fn applied(&self) -> u64;

@@ -84,8 +84,6 @@ pub use session::session_tokens;
 /// Settings from the node that serves the pages.
 #[derive(Debug, Clone, Copy)]
 pub struct Settings {
-    /// The node's clock.
-    pub now: fn() -> Timestamp,
     /// How long the cluster keeps an unused session, in seconds.
     pub session_s: u64,
     /// Whether payments go to the test gateway, so that its cards are offered.
@@ -138,8 +136,8 @@ impl Pages {
     /// `api` is the node's own REST API router.
     pub fn new(api: Router, engine: Arc<dyn engine::Engine>, cache: Arc<PageCache>, settings: Settings) -> Self {
         let api = ApiHandle { router: api, engine };
-        let drop_feeds = live::DropFeeds::new(api.clone(), settings.now);
-        let monitor = ops::ClusterMonitor::start(api.clone(), settings.now);
+        let drop_feeds = live::DropFeeds::new(api.clone());
+        let monitor = ops::ClusterMonitor::start(api.clone());
         Pages(Arc::new(Inner { api, cache, settings, sessions: Default::default(), drop_feeds, monitor }))
     }
 
@@ -150,9 +148,13 @@ impl Pages {
         visited.merge(static_routes()).layer(DefaultBodyLimit::disable()).with_state(self.clone())
     }
 
+    fn now(&self) -> Timestamp {
+        self.0.api.engine.now()
+    }
+
     /// The present moment, for a visitor whose last write has the log index `min_index`.
     fn lookup(&self, min_index: Option<u64>) -> page_cache::Lookup {
-        page_cache::Lookup { now: (self.0.settings.now)(), applied: self.0.api.engine.applied(), min_index }
+        page_cache::Lookup { now: self.now(), applied: self.0.api.engine.applied(), min_index }
     }
 }
 

@@ -84,7 +84,7 @@ impl RequestContext {
 
     /// The node's current time, for live updates.
     pub fn current_time(&self) -> Timestamp {
-        (self.0.settings.now)()
+        self.0.pages.now()
     }
 
     pub fn uses_test_gateway(&self) -> bool {

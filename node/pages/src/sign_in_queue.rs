@@ -189,7 +189,7 @@ impl QueuedVisitor {
 
 /// The address of [`done`] with the session.
 fn address_of(pages: &Pages, context: &RequestContext, session: &Session, next: &str) -> String {
-    let now = (pages.0.settings.now)();
+    let now = pages.now();
     let text = format!("{} {}", now.as_second() + SEALED_S, Tokens::new(session, now).to_text());
     let key = sealed::seal(context.csrf_token(), &text);
     format!("/sign-in/done?key={key}&next={}", percent_encode(next))

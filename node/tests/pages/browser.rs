@@ -1,6 +1,5 @@
 //! A minimal browser: keeps cookies and submits forms. Tests send and see the names of ids; see [`Shop::name`].
 
-use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,19 +8,12 @@ use axum::Router;
 use axum::body::{Body, to_bytes};
 use http::{HeaderMap, Method, Request, Response, StatusCode, header};
 use http_body_util::BodyExt;
-use livedrop_consensus::backend::Backend;
 use livedrop_pages::{Branding, PageCache, Pages, Settings};
 use livedrop_test_shop::{PASSWORD, PUBLIC_URL, Shop, email};
-use livedrop_testing::FakeBackend;
 use tower::ServiceExt;
 
 /// How long a stream may take to deliver what a test waits for.
 const STREAM_TIMEOUT: Duration = Duration::from_secs(60);
-
-thread_local! {
-    /// The backend whose clock the pages read. They get it as a plain function, and each test has its own thread.
-    static CLOCK: RefCell<Option<Arc<FakeBackend>>> = const { RefCell::new(None) };
-}
 
 pub struct Browser {
     shop: Shop,
@@ -48,15 +40,9 @@ pub struct Updates {
     body: Body,
 }
 
-fn now() -> jiff::Timestamp {
-    let now = CLOCK.with_borrow(|backend| backend.as_ref().expect("a browser has set the clock").now());
-    jiff::Timestamp::from_millisecond(now.0 as i64).expect("a time")
-}
-
 /// The settings of a node with the test gateway.
 pub fn settings() -> Settings {
     Settings {
-        now,
         session_s: 5_000_000,
         sandbox: true,
         demo_accounts: &[],
@@ -80,7 +66,6 @@ impl Browser {
     }
 
     pub fn with_cache(shop: &Shop, settings: Settings, cache: Arc<PageCache>) -> Self {
-        CLOCK.set(Some(shop.backend().clone()));
         let pages = Pages::new(shop.router(0), shop.engine(), cache, settings).router();
         Browser {
             shop: shop.clone(),

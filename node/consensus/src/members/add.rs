@@ -11,7 +11,6 @@ use super::invite::{check_addresses, invite};
 use super::progress::ProgressSender;
 use super::promote::catch_up;
 use super::{Members, POLL_INTERVAL, not_leader, promote};
-use crate::clock;
 
 /// Interval between progress reports while waiting for the node.
 const REPORT_INTERVAL: Duration = Duration::from_secs(15);
@@ -86,7 +85,7 @@ async fn invite_and_wait(
 ) -> Result<u64, Status> {
     let invited = members.read(invitations)?.into_iter().find(|it| it.peer == new.peer);
     let node = match invited {
-        Some(it) if it.node_id == new.node_id && it.expires_at > clock::now() => {
+        Some(it) if it.node_id == new.node_id && it.expires_at > members.consensus.clock().now() => {
             progress.step(it.node_id, format!("still waiting for node {}; its token is valid", it.node_id)).await;
             it.node_id
         }

@@ -10,7 +10,6 @@ use tonic::Status;
 use super::Members;
 use super::commands::{propose, rejection_status};
 use super::invite::check_addresses;
-use crate::clock;
 use crate::raft::MemberChange;
 
 /// How long a new node waits for another membership change.
@@ -36,8 +35,9 @@ pub fn look_up_invitation(members: &Members, request: &pb::LookRequest) -> Resul
                 .to_owned(),
         }));
     }
-    if invited.as_ref().is_some_and(|it| it.expires_at <= clock::now()) {
-        return Err(rejection_status(&Rejection::InvitationExpired { expired_at: clock::now() }));
+    let now = members.consensus.clock().now();
+    if invited.as_ref().is_some_and(|it| it.expires_at <= now) {
+        return Err(rejection_status(&Rejection::InvitationExpired { expired_at: now }));
     }
     let (peer, http) = invited.map(|it| (it.peer, it.http)).unwrap_or_default();
     let peers = members.consensus.membership().nodes.into_values().map(|member| member.peer).collect();

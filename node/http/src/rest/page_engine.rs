@@ -118,6 +118,10 @@ impl Engine for PageEngine {
         self.state.node_id
     }
 
+    fn now(&self) -> jiff::Timestamp {
+        jiff::Timestamp::from_millisecond(self.state.now().0 as i64).unwrap_or_default()
+    }
+
     fn applied(&self) -> u64 {
         self.state.backend.applied()
     }

@@ -34,7 +34,6 @@ use super::server::{Connection, ConnectionTimer, InFlightGuard, Streaming, take_
 use super::{AppState, PageEngine};
 use crate::auth::TokenHash;
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::clock;
 use livedrop_consensus::exposition::Exposition;
 
 /// The client address of the node's own requests.
@@ -46,7 +45,6 @@ pub fn merge_pages(api: Router, state: &AppState, body_bytes: usize) -> (Router,
     let api_state = PageApiState { state: state.clone(), rate_limiter, body_bytes };
     let api_service = api.clone().layer(from_fn_with_state(api_state, serve_api_call));
     let settings = Settings {
-        now,
         session_s: state.auth.options.session_ms / 1_000,
         sandbox: state.payments.gateway == Gateway::Sandbox,
         demo_accounts: state.demo_sign_ins,
@@ -91,10 +89,6 @@ fn existing_demo_accounts(state: &AppState) -> ExistingDemoAccounts {
             .is_ok_and(|read| read.value.is_some())
     };
     ExistingDemoAccounts(state.demo_sign_ins.iter().filter(exists).copied().collect())
-}
-
-fn now() -> jiff::Timestamp {
-    jiff::Timestamp::from_millisecond(clock::now().0 as i64).unwrap_or_default()
 }
 
 /// Runs a page, and counts live pages as event streams.

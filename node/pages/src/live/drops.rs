@@ -9,7 +9,6 @@ use askama::Template;
 use axum::body::Body;
 use bytes::Bytes;
 use http_body_util::BodyExt;
-use jiff::Timestamp;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::{DropStatus, ReadDrop};
 use livedrop_proto::rest::operations as op;
@@ -36,7 +35,6 @@ pub struct DropFeeds(Arc<Inner>);
 
 struct Inner {
     api: ApiClient,
-    now: fn() -> Timestamp,
     /// The latest fragments of each drop, ready to be sent; empty until they are rendered for the first time.
     feeds: Mutex<Feeds>,
 }
@@ -52,8 +50,8 @@ struct DropUpdate {
 }
 
 impl DropFeeds {
-    pub fn new(api: ApiHandle, now: fn() -> Timestamp) -> Self {
-        DropFeeds(Arc::new(Inner { api: ApiClient::anonymous(api), now, feeds: Mutex::default() }))
+    pub fn new(api: ApiHandle) -> Self {
+        DropFeeds(Arc::new(Inner { api: ApiClient::anonymous(api), feeds: Mutex::default() }))
     }
 
     /// The current fragments of a drop in the current language, and every update. Ends when the node stops.
@@ -119,7 +117,7 @@ impl DropFeeds {
             // What the stream reports has already been applied on this node.
             let read = op::ReadDrop::new(drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
             let drop = match self.0.api.get(read).await {
-                Ok(drop) => DropView::new(&drop, (self.0.now)()),
+                Ok(drop) => DropView::new(&drop, self.0.api.now()),
                 Err(PageError::Refused(problem)) if problem.status == 404 => return FeedEnd::Missing,
                 Err(_) => return FeedEnd::Retry,
             };

@@ -49,17 +49,15 @@ struct History {
 
 pub struct ClusterMonitor {
     api: ApiClient,
-    now: fn() -> Timestamp,
     history: Mutex<History>,
     polled: watch::Sender<()>,
 }
 
 impl ClusterMonitor {
     /// Polls until it is dropped. Without a runtime it does not poll.
-    pub fn start(api: ApiHandle, now: fn() -> Timestamp) -> Arc<Self> {
+    pub fn start(api: ApiHandle) -> Arc<Self> {
         let (polled, _) = watch::channel(());
-        let monitor =
-            Arc::new(ClusterMonitor { api: ApiClient::anonymous(api), now, history: Mutex::default(), polled });
+        let monitor = Arc::new(ClusterMonitor { api: ApiClient::anonymous(api), history: Mutex::default(), polled });
         if let Ok(runtime) = tokio::runtime::Handle::try_current() {
             runtime.spawn(run(Arc::downgrade(&monitor)));
         }
@@ -79,7 +77,7 @@ impl ClusterMonitor {
     pub async fn poll(&self) {
         let cluster = self.api.get(op::ReadCluster::new()).await;
         let metrics = self.api.request(op::ReadMetrics::new()).full_response().await;
-        let at = (self.now)();
+        let at = self.api.now();
         {
             let mut history = self.history();
             if let Ok(cluster) = cluster {

@@ -40,7 +40,7 @@ pub async fn provide_context(pages: &Pages, mut request: Request, handler: Handl
     let stores_phone_numbers = request.extensions().get::<StoresPhoneNumbers>().is_some();
     let offers_guests = request.extensions().get::<OffersGuests>().is_some();
     let headers = request.headers();
-    let (jar, now) = (CookieJar::for_request(headers), (pages.0.settings.now)());
+    let (jar, now) = (CookieJar::for_request(headers), pages.now());
     let min_index = jar.min_index(headers);
     let api = ApiClient::for_request(pages.0.api.clone(), headers, request.extensions().clone(), min_index);
     let csrf_cookie = jar.read(headers, CSRF_COOKIE).map(str::to_owned);

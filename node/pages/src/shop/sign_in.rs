@@ -173,7 +173,7 @@ pub async fn start_session(
         close_session(context).await;
     }
     let settings = &pages.0.settings;
-    let cookie = Tokens::new(session, (settings.now)()).to_cookie(CookieJar::for_request(headers), settings);
+    let cookie = Tokens::new(session, pages.now()).to_cookie(CookieJar::for_request(headers), settings);
     Page::redirect(next).with_cookie(cookie)
 }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use livedrop_http::rest::PageEngine;
-use livedrop_pages::engine::{Call, Engine, Participation, Pending, Reply, SignedIn};
+use livedrop_pages::engine::{Call, Engine, Participation, Pending, Reply, SignedIn, Timestamp};
 use livedrop_proto::rest::orders::PlaceOrder;
 
 use crate::Shop;
@@ -46,6 +46,10 @@ impl FaultyEngine {
 impl Engine for FaultyEngine {
     fn node_id(&self) -> u64 {
         self.engine.node_id()
+    }
+
+    fn now(&self) -> Timestamp {
+        self.engine.now()
     }
 
     fn applied(&self) -> u64 {
