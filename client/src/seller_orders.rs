@@ -5,7 +5,7 @@ use livedrop_proto::rest::delivery::{NewShipment, ParcelsShipped, ShipParcels};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::{Order, ShippingAddress};
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund, RefundQuote};
+use livedrop_proto::rest::refunds::{NewRefund, OutsideRefund, QuoteRefund, RefundQuote};
 use livedrop_proto::rest::sales::{ByReference, Sale, SaleChanges, SalesQuery, SalesSummary, SummaryQuery};
 
 use crate::request::Call;
@@ -78,6 +78,12 @@ impl Client {
         key: &IdempotencyKey,
     ) -> Result<Answer<Order>, Error> {
         self.execute(Call::new(op::CreateRefund::new(order, refund.clone())).with_key(key)).await
+    }
+
+    /// Records that the order's `undeliverable_refund`, of `amount` minor units, was paid in another way.
+    pub async fn record_outside_refund(&self, order: &str, amount: u64) -> Result<Answer<Order>, Error> {
+        let refund = OutsideRefund::builder().amount(amount).build();
+        self.execute(Call::new(op::RecordOutsideRefund::new(order, refund))).await
     }
 
     /// The orders with a reference such as `K7M2-9QXD`. Operators only.

@@ -78,6 +78,9 @@ pub struct RefundOrderArgs {
     /// Put the units back on sale; with --amount, only if it is all that is left
     #[arg(long)]
     restock: bool,
+    /// Send no money, but record that a refund of --amount which the card could not receive was paid in another way
+    #[arg(long, requires = "amount", conflicts_with_all = ["restock", "key"])]
+    outside: bool,
     /// The idempotency key: repeating the command with the same key refunds only once [default: a random one]
     #[arg(long)]
     key: Option<IdempotencyKey>,
@@ -214,6 +217,12 @@ pub fn payment_result(order: &Order) -> Result<Exit, CommandError> {
 }
 
 async fn refund(context: &Context, args: RefundOrderArgs) -> Result<Order, CommandError> {
+    if let Some(amount) = args.amount.filter(|_| args.outside) {
+        let id = &args.id;
+        prompt::confirm(context, &format!("Has the buyer of {id} been paid in another way?"))?;
+        let what = format!("the refund of {id} cannot be recorded");
+        return Ok(context.signed_in(&what, async |client| client.record_outside_refund(id, amount).await).await?.body);
+    }
     prompt::confirm(context, &format!("Refund the order {}?", args.id))?;
     let key = args.key.unwrap_or_else(IdempotencyKey::random);
     let (id, body) = (args.id, RefundRequest { amount: args.amount, restock: args.restock, units: args.units });
@@ -274,6 +283,7 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
     fields.extend(order.buyer_email.clone().map(|email| ("buyer email", email)));
     fields.extend(order.withdrawn_at.clone().map(|at| ("withdrawn at", at)));
     fields.extend(order.refunded_units.iter().map(|units| ("refunded units", units.to_string())));
+    fields.extend(order.undeliverable_refund.iter().map(|owed| ("undeliverable refund", money::show(owed))));
     if let Some(payment) = &order.payment {
         fields.push(("payment", payment_words(payment)));
     }

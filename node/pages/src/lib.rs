@@ -313,6 +313,7 @@ fn routes() -> Router<Pages> {
         .route("/ops/accounts/{id}/{what}", post(ops::accounts::change))
         .route("/ops/orders/{id}", get(ops::orders::show))
         .route("/ops/orders/{id}/refund", post(ops::orders::refund))
+        .route("/ops/orders/{id}/outside-refund", post(ops::orders::record_outside_refund))
         .route("/ops/takedowns", get(ops::takedowns::list))
         .route("/ops/takedowns/{id}", get(ops::takedowns::show).post(ops::takedowns::take_down))
         .route("/ops/takedowns/{id}/restore", post(ops::takedowns::restore))

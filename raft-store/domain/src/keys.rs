@@ -276,6 +276,8 @@ pub const PAYOUT_SUMMARY: u8 = 0xb1;
 pub const PAYMENT_HISTORY: u8 = 0xb2;
 /// `time` → the mode in which the shop has used Stripe since then.
 pub const STRIPE_MODE: u8 = 0xb3;
+/// `order`, while it has a refund that must be paid in another way. Since state version 5.
+pub const REFUND_UNDELIVERABLE: u8 = 0xbb;
 
 /// `creator, day (8 bytes)` → how its followers changed on that day.
 pub const FOLLOWER_DAY: u8 = 0xec;

@@ -65,7 +65,7 @@ async fn open(context: &Context, page: PageFlags) -> Result<Exit, CommandError> 
     let list = context.signed_in(what, async |client| client.open_payments(&page).await).await?;
     let row = |line: &PaymentLine| {
         let or_dash = |value: &Option<String>| value.clone().unwrap_or_else(|| "-".to_owned());
-        let stage = stage_word(line.stage).to_owned();
+        let stage = if line.open { stage_word(line.stage) } else { "refund undeliverable" }.to_owned();
         vec![
             line.order_id.clone(),
             stage,

@@ -8,6 +8,8 @@ use livedrop_proto::rest::admin::AdminAccount;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{OrderStatus, RefundRequest};
+use livedrop_proto::rest::refunds::OutsideRefund;
+use serde::Deserialize;
 
 use super::navigation::require_operator;
 use crate::error_page::PageError;
@@ -64,9 +66,33 @@ pub async fn refund(
 ) -> Result<Page, PageError> {
     require_operator(&context)?;
     let refund = op::RefundOrder::new(&id, RefundRequest::default());
-    let Err(error) = context.api().request(refund).idempotent().execute().await else {
-        return Ok(Page::redirect(&format!("/ops/orders/{id}")));
-    };
+    let error = context.api().request(refund).idempotent().execute().await.err();
+    after_change(&context, &id, error).await
+}
+
+#[derive(Deserialize)]
+pub struct OutsideRefundForm {
+    /// As the page showed it, in minor units.
+    amount: String,
+}
+
+/// Records that a refund which the card could not receive was paid in another way.
+pub async fn record_outside_refund(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Form(form): Form<OutsideRefundForm>,
+) -> Result<Page, PageError> {
+    let mut error = None;
+    // Otherwise the form was sent twice.
+    if load(&context, &id).await?.order.undeliverable_refund.is_some() {
+        let refund = OutsideRefund::builder().amount(form.amount.parse().unwrap_or_default()).build();
+        error = context.api().request(op::RecordOutsideRefund::new(&id, refund)).execute().await.err();
+    }
+    after_change(&context, &id, error).await
+}
+
+async fn after_change(context: &RequestContext, id: &str, error: Option<PageError>) -> Result<Page, PageError> {
+    let Some(error) = error else { return Ok(Page::redirect(&format!("/ops/orders/{id}"))) };
     let refusal = Some(form::refusal(error, &[])?);
-    Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &OrderPage { refusal, ..load(&context, &id).await? })
+    Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &OrderPage { refusal, ..load(context, id).await? })
 }

@@ -153,3 +153,27 @@ async fn a_refund_that_the_card_cannot_receive_is_explained_and_recorded_when_it
     }
     assert_page(&ada.get("/orders/ord_1").await, 200, &["Refunded", "paying it in another way"]);
 }
+
+#[tokio::test]
+async fn operators_see_a_refund_that_was_given_up_until_they_record_it() {
+    use livedrop_domain::payments::{RefundOutcome, ReportRefund};
+
+    let (shop, mut mira) = shop_that_ships(5).await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
+    let page = review(&mut mira, "what=all").await;
+    submit(&mut mira, &page, ACTION, &[]).await;
+    shop.finish_payments().await;
+    let order_id = shop.with_ids("ord_1").parse().unwrap();
+    let result = RefundOutcome::Failed { code: "expired_or_canceled_card".to_owned() };
+    shop.backend().execute(ReportRefund { order_id, number: 1, attempt: 1, result });
+
+    let mut ops = Browser::signed_in(&shop, "ops").await;
+    assert_page(&ops.get("/ops/payments").await, 200, &["/ops/orders/ord_1", "a refund in another way"]);
+    let page = ops.get("/ops/orders/ord_1").await;
+    assert_page(&page, 200, &["could not receive a refund of €53.90"]);
+    for _ in 0..2 {
+        let recorded = submit(&mut ops, &page, "/ops/orders/ord_1/outside-refund", &[]).await;
+        assert_eq!(recorded.location(), "/ops/orders/ord_1");
+    }
+    assert_page(&ops.get("/ops/payments").await, 200, &["No payment is waiting"]);
+}

@@ -132,7 +132,8 @@ operations! {
 
     /// List the payments that wait for the gateway, oldest order first.
     ///
-    /// They include open refunds and disputes. `waits_since` tells which ones are stuck.
+    /// They include open refunds and disputes. `waits_since` tells which ones are stuck. A payment that is not `open` has a
+    /// refund that the card could not receive, and that has to be paid in another way.
     ListOpenPayments {
         GET "/v1/admin/payments/open",
         tag: "operations",

@@ -88,6 +88,10 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
     if !open.iter().eq(payments.values().filter(|payment| payment.needs_gateway()).map(|payment| &payment.order_id)) {
         return Err(Violation::OpenPayments { marked: open });
     }
+    let owed = payments::with_undeliverable_refund(view, None, usize::MAX)?;
+    if !owed.iter().eq(payments.values().filter(|payment| payment.undeliverable() > 0)) {
+        return Err(Violation::OpenPayments { marked: owed.iter().map(|payment| payment.order_id).collect() });
+    }
     check_stats(view, orders, payments)
 }
 

@@ -64,7 +64,7 @@ pub(crate) use pay::confirm_free;
 pub use purchase::Purchase;
 pub use shop_gateway::{NodeGateway, ShopGateway, presumed_mode, shop_gateway, shop_gateway_after};
 pub(crate) use table::all;
-pub use table::{get, list, open};
+pub use table::{get, list, open, with_undeliverable_refund};
 pub use types::{
     CancelReason, CardCheck, DECLINES_PER_ORDER, Dispute, FREE_METHOD, GATEWAY_ERROR, Gateway, GatewayMode, METHOD_MAX,
     Payment, REFUNDS_MAX, Refund, SettingSource, Stage,

@@ -15,7 +15,7 @@ fn open_key(id: OrderId) -> [u8; 17] {
     keys::of_id(keys::PAYMENT_OPEN, id.bytes())
 }
 
-/// Stores a payment and its entry in the index of open payments; `before` is the stored version. Writes nothing if it
+/// Stores a payment and its entries in the indexes of payments; `before` is the stored version. Writes nothing if it
 /// did not change.
 pub(super) fn put(tx: &mut Tx, entry: &Entry, payment: Payment, before: Option<&Payment>) -> Payment {
     if before == Some(&payment) {
@@ -30,6 +30,12 @@ pub(super) fn put(tx: &mut Tx, entry: &Entry, payment: Payment, before: Option<&
     match (before.is_some_and(Payment::needs_gateway), payment.needs_gateway()) {
         (false, true) => tx.put_empty(open_key(payment.order_id)),
         (true, false) => tx.delete(open_key(payment.order_id)),
+        _ => {}
+    }
+    let undeliverable_key = keys::of_id(keys::REFUND_UNDELIVERABLE, payment.order_id.bytes());
+    match (before.is_some_and(|before| before.undeliverable() > 0), payment.undeliverable() > 0) {
+        (false, true) => tx.put_empty(undeliverable_key),
+        (true, false) => tx.delete(undeliverable_key),
         _ => {}
     }
     payment
@@ -47,7 +53,20 @@ pub(super) fn get_existing(view: &dyn View, order: &Order) -> Result<Payment, Fa
 
 /// At most `limit` payments that require a call of the gateway, oldest order first, after `after`.
 pub fn open(view: &dyn View, after: Option<OrderId>, limit: usize) -> Result<Vec<Payment>, FatalError> {
-    view.scan(&start(keys::PAYMENT_OPEN, after), &[keys::PAYMENT_OPEN + 1], ScanOrder::Forward, limit)?
+    indexed(view, keys::PAYMENT_OPEN, after, limit)
+}
+
+/// The same for payments with a refund that has to be paid in another way.
+pub fn with_undeliverable_refund(
+    view: &dyn View,
+    after: Option<OrderId>,
+    limit: usize,
+) -> Result<Vec<Payment>, FatalError> {
+    indexed(view, keys::REFUND_UNDELIVERABLE, after, limit)
+}
+
+fn indexed(view: &dyn View, index: u8, after: Option<OrderId>, limit: usize) -> Result<Vec<Payment>, FatalError> {
+    view.scan(&start(index, after), &[index + 1], ScanOrder::Forward, limit)?
         .iter()
         .map(|(row, _)| {
             let id = keys::id_at(row, 1).map(OrderId::from_bytes);

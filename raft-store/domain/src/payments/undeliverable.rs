@@ -111,6 +111,8 @@ mod tests {
             results.iter().for_each(|word| report(&mut machine, word));
             assert_eq!(machine.order(1).status, Status::Refunding, "{results:?}");
             assert_eq!(machine.payment(1).needs_gateway(), !gives_up, "{results:?}");
+            let listed = table::with_undeliverable_refund(&machine.view, None, 9).expect("no fault");
+            assert_eq!(listed.len(), usize::from(gives_up), "{results:?}");
             assert_eq!(machine.event_count("RefundUndeliverable"), usize::from(gives_up), "{results:?}");
         }
     }

@@ -39,15 +39,21 @@ pub async fn list(
     Ok(paged.respond(read.value).at(read.index))
 }
 
-/// List the payments that wait for the gateway, oldest order first.
+/// List the payments that wait for the gateway or for a refund in another way, oldest order first.
 pub async fn open(
     State(state): State<AppState>,
     _: Operator,
     paged: Paged<OrderId>,
 ) -> Result<ApiResponse<rest::List<api::PaymentLine>>, Problem> {
     let get = |view: &dyn View| {
+        let (after, limit) = (paged.request.after, paged.request.fetch_limit());
+        let mut found = payments::open(view, after, limit)?;
+        found.extend(payments::with_undeliverable_refund(view, after, limit)?);
+        found.sort_by_key(|payment| payment.order_id);
+        found.dedup_by_key(|payment| payment.order_id);
+        found.truncate(limit);
         let mut lines = Vec::new();
-        for payment in payments::open(view, paged.request.after, paged.request.fetch_limit())? {
+        for payment in found {
             if let Some(order) = livedrop_domain::orders::get(view, payment.order_id)? {
                 lines.push(payment_line(view, &payment, &order)?);
             }
