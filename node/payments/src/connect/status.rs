@@ -17,7 +17,12 @@ const REPORTS_MAX: usize = 20;
 
 /// Whether the recorded status is too old to open a drop.
 pub fn is_outdated(account: &Account, now: Timestamp) -> bool {
-    now.since_ms(account.checked_at) >= OPENING_MAX_AGE_MS
+    age_ms(account.checked_at, now) >= OPENING_MAX_AGE_MS
+}
+
+/// The age of a check. One that was recorded under a clock that was ahead must not count as recent until then.
+pub(crate) fn age_ms(checked_at: Timestamp, now: Timestamp) -> u64 {
+    now.0.abs_diff(checked_at.0)
 }
 
 /// Returns the account as it is recorded afterwards.
@@ -37,7 +42,7 @@ pub(crate) async fn refresh(backend: &dyn Backend, gateways: &Gateways, id: &str
             live.map(|live| !account.is_active() && !live.value.is_empty())
         };
         let is_known = account.status == account.status_after(status) && wallet_domain.is_none();
-        let is_recent = backend.now().since_ms(account.checked_at) < UNCHANGED_INTERVAL_MS;
+        let is_recent = age_ms(account.checked_at, backend.now()) < UNCHANGED_INTERVAL_MS;
         if is_known && is_recent && !has_live_drops(&account)? {
             return Ok(account);
         }
@@ -69,4 +74,18 @@ async fn ask_gateway(gateways: &Gateways, account: &Account) -> Result<(Status, 
         tracing::warn!(%error, account_id = account.id, "the shop's domain could not be registered for wallets");
     });
     Ok((status, registered.ok().map(|()| domain.clone())))
+}
+
+#[cfg(test)]
+mod tests {
+    use livedrop_domain::DAY_MS;
+
+    use super::*;
+
+    #[test]
+    fn a_check_in_the_future_is_not_recent() {
+        let now = Timestamp(1_795_000_000_000);
+        assert!(age_ms(now.after_ms(400 * DAY_MS), now) > DAY_MS);
+        assert!(age_ms(now.after_ms(1_000), now) < UNCHANGED_INTERVAL_MS, "clocks differ a little");
+    }
 }

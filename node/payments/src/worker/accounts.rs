@@ -83,7 +83,9 @@ impl PaymentWorker {
                 // A node that reported the status may have stopped before all drops were paused.
                 let is_unfinished =
                     !account.is_active() && !self.read(|view| drops::live_on_account(view, &account.id, 1)).is_empty();
-                if is_unfinished || self.backend.now().since_ms(account.checked_at) >= interval_ms {
+                if is_unfinished
+                    || crate::connect::status::age_ms(account.checked_at, self.backend.now()) >= interval_ms
+                {
                     self.refresh_account(&account.id).await;
                     sleep(ACCOUNT_PAUSE).await;
                 }

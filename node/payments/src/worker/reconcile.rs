@@ -34,6 +34,11 @@ fn is_search_due(last_payment_day: Option<u32>, since: Timestamp, now: Timestamp
     }
 }
 
+/// Where a search begins. A search under a clock that was ahead has found nothing, so its period is searched again.
+fn search_start(since: Timestamp, now: Timestamp) -> Timestamp {
+    if since > now { Timestamp(now.0.saturating_sub(FIRST_LOOKBACK_MS)) } else { since }
+}
+
 impl PaymentWorker {
     /// Polls the gateway for what has happened to payments after they were charged.
     pub(super) async fn run_reconciler(&self) {
@@ -44,6 +49,7 @@ impl PaymentWorker {
             let records_refunds = self.backend.is_active(Feature::ExternalRefunds);
             // Until then a member does not know disputes, as during an upgrade.
             if self.backend.is_active(Feature::Disputes) {
+                since = search_start(since, self.backend.now());
                 let next = ago(OVERLAP_MS);
                 match self.reconcile_since(gateway, None, since).await {
                     Ok(()) => since = next,
@@ -68,7 +74,7 @@ impl PaymentWorker {
             while let Some(page) = self.next_accounts(&mut after) {
                 for account in page {
                     let Some(gateway) = self.gateways.stripe_for(&account) else { continue };
-                    let mut since = before.get(&account.id).copied().unwrap_or(first);
+                    let mut since = search_start(before.get(&account.id).copied().unwrap_or(first), self.backend.now());
                     if !is_search_due(account.last_payment_day, since, self.backend.now()) {
                         searched.insert(account.id, since);
                         continue;
@@ -172,5 +178,12 @@ mod tests {
         assert!(!is_due(QUIET_DAYS + 1, DAY_MS - 1) && is_due(QUIET_DAYS + 1, DAY_MS));
         assert!(is_due(ACCOUNT_DAYS, FIRST_LOOKBACK_MS), "a new leader searches at once");
         assert!(!is_due(ACCOUNT_DAYS + 1, DAY_MS) && !is_search_due(None, Timestamp(0), now));
+    }
+
+    #[test]
+    fn a_search_under_a_clock_that_was_ahead_is_repeated() {
+        let now = Timestamp(1_795_000_000_000);
+        assert_eq!(search_start(now, now), now);
+        assert_eq!(search_start(now.after_ms(400 * DAY_MS), now), Timestamp(now.0 - FIRST_LOOKBACK_MS));
     }
 }

@@ -111,6 +111,11 @@ fn commands(from: u64, through: u64, mut deliveries: Vec<NewDelivery>) -> Vec<Co
     commands
 }
 
+/// Whether an endpoint existed at an event. One from after the state's time was created before that was set back.
+fn existed_at(created_at: Timestamp, at: Timestamp, reached: Timestamp) -> bool {
+    created_at <= at || created_at > reached
+}
+
 /// The deliveries for some events of an entry, with their ordinals.
 fn deliveries_of_events(
     view: &dyn View,
@@ -120,13 +125,14 @@ fn deliveries_of_events(
     events: &[(u32, &Event)],
     public_url: &str,
 ) -> Result<Vec<NewDelivery>, FatalError> {
+    let reached = event_log::meta(view)?.clock;
     let mut deliveries = Vec::new();
     for (ordinal, event) in events {
         let Some((creator_id, kind)) = payload::recipient(view, creators, event)? else { continue };
         if let std::collections::btree_map::Entry::Vacant(place) = endpoints.entry(creator_id) {
             place.insert(webhooks::endpoints(view, creator_id)?);
         }
-        let wants = |endpoint: &&Endpoint| endpoint.wants(kind) && endpoint.created_at <= at;
+        let wants = |endpoint: &&Endpoint| endpoint.wants(kind) && existed_at(endpoint.created_at, at, reached);
         let interested: Vec<&Endpoint> = endpoints[&creator_id].iter().filter(wants).collect();
         if interested.is_empty() {
             continue;
@@ -257,5 +263,11 @@ mod tests {
         }
         assert_eq!((found.len(), found.iter().collect::<BTreeSet<_>>().len()), (50, 50));
         assert!(found.iter().any(|(_, ordinal)| *ordinal as usize >= EVENTS_PER_READ), "they are in one entry");
+    }
+
+    #[test]
+    fn an_endpoint_gets_no_earlier_events_unless_the_time_was_set_back() {
+        let existed = |created_at| existed_at(Timestamp(created_at), Timestamp(10), Timestamp(20));
+        assert_eq!([10, 11, 20, 21].map(existed), [true, false, false, true]);
     }
 }
