@@ -39,6 +39,8 @@ async fn an_old_copy_pauses_its_drops_even_if_stripe_answers_only_after_a_restar
         cluster.stop(1).await?;
         start(cluster).await?;
         wait_for(cluster, &drop_id, "paused", "error").await?;
+        let drop = shop.api.get(&format!("{}/v1/drops/{drop_id}", cluster.url(1)), None).await?.body;
+        ensure!(drop["paused_by_restore"] == true, "the creator is not told why: {drop}");
         let resume = format!("/v1/drops/{drop_id}/resume");
         shop.post_until_decided(&resume, &shop.creator, "resume", json!({})).await?.expect_status(200, "resuming")?;
         wait_for(cluster, &drop_id, "live", "ok").await?;

@@ -52,15 +52,23 @@ struct Loss {
     paused: BTreeMap<String, u64>,
 }
 
-pub(super) struct LostSales(Mutex<Note>);
+pub(super) struct LostSales {
+    note: Mutex<Note>,
+    /// The drops that are being paused, until the note has them. A response that lacks the reason would be cached.
+    pausing: Mutex<BTreeSet<DropId>>,
+}
 
 impl LostSales {
     pub fn read(data_dir: &std::path::Path) -> Self {
-        LostSales(Mutex::new(note_file::read(&data_dir.join(FILE))))
+        LostSales { note: Mutex::new(note_file::read(&data_dir.join(FILE))), pausing: Mutex::default() }
     }
 
     fn note(&self) -> MutexGuard<'_, Note> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.note.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn pausing(&self) -> MutexGuard<'_, BTreeSet<DropId>> {
+        self.pausing.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -92,6 +100,14 @@ impl Doctor {
         drop(timeout(START_DELAY_MAX, first_attempt).await);
     }
 
+    /// Whether this node has paused a drop because of lost sales, and nobody has changed it since.
+    pub fn has_paused(&self, drop: &Drop) -> bool {
+        let is_noted = |loss: &Loss| loss.paused.get(&drop.id.to_string()) == Some(&drop.version);
+        drop.phase == Phase::Paused
+            && (self.lost_sales.pausing().contains(&drop.id)
+                || self.lost_sales.note().loss.as_ref().is_some_and(is_noted))
+    }
+
     async fn compare_with_stripe(&self, stripe: &Arc<dyn Gateway>, since: Timestamp) -> anyhow::Result<()> {
         let backend = &*self.parts.backend;
         backend.linearizable().await?;
@@ -107,8 +123,11 @@ impl Doctor {
             let charges = count_unknown_charges(backend, stripe, account, since).await?;
             if charges > 0 {
                 tracing::error!(charges, account, "Stripe has charges that are newer than this node's data");
-                let affected = live.iter().filter(|drop| drop.stripe_account() == account);
-                self.pause(affected.collect(), charges, since).await?;
+                let affected: Vec<&Drop> = live.iter().filter(|drop| drop.stripe_account() == account).collect();
+                self.lost_sales.pausing().extend(affected.iter().map(|drop| drop.id));
+                let paused = self.pause(affected, charges, since).await;
+                self.lost_sales.pausing().clear();
+                paused?;
             }
         }
         self.change_note(|note| note.unchecked_since_ms = None).await;

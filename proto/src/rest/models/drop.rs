@@ -239,8 +239,8 @@ pub struct Drop {
     /// The creator's Stripe account that buyers pay, for the `stripeAccount` option of Stripe.js; absent if they pay the
     /// shop's.
     pub stripe_account: Option<String>,
-    /// Whether the shop was restored from a backup, which has paused it: units may have been sold since the backup.
-    /// Absent once the drop is resumed or changed.
+    /// Whether the shop was restored from a backup or an old copy of its data, which has paused it: units may have been
+    /// sold since. Absent once the drop is resumed or changed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub paused_by_restore: bool,

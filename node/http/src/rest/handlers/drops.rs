@@ -94,7 +94,7 @@ pub async fn read_unrouted(
         None => {
             let read = read_state(&*state.backend, |view| {
                 let Some(drop) = drops::get(view, id)? else { return Ok(None) };
-                Ok(Some((drops::is_taken_down(view, &drop)?, load_details(view, drop)?)))
+                Ok(Some((drops::is_taken_down(view, &drop)?, load_details(state, view, drop)?)))
             })?;
             let (is_hidden, details) = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
             if is_hidden {
@@ -151,7 +151,8 @@ pub async fn list_for(
             |after, limit| Ok(drops::list(view, filter, after, limit)?.into_iter().map(|it| (it.id, it)).collect());
         let listing = |drop: &Drop| Ok(Listing::new(drops::is_taken_down(view, drop)?, viewer, drop.creator_id));
         let page = visible_page((page_request.after, page_request.limit), fetch, listing)?;
-        let found = page.items.into_iter().map(|drop| load_details(view, drop)).collect::<Result<Vec<_>, _>>()?;
+        let found =
+            page.items.into_iter().map(|drop| load_details(&state, view, drop)).collect::<Result<Vec<_>, _>>()?;
         Ok((found, page.next, page.is_private))
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
@@ -166,12 +167,13 @@ pub(super) fn parse_id(id: &str) -> Result<DropId, Problem> {
 }
 
 /// Loads the stock and the product of a drop. Both always exist.
-fn load_details(view: &dyn View, drop: Drop) -> Result<DropDetails, FatalError> {
+fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDetails, FatalError> {
     let product = products::get(view, drop.product_id)?;
     let product = product.ok_or_else(|| FatalError::new("reading a drop", format!("{} has no product", drop.id)))?;
     // Most drops have no draw, and need no lookup.
     let draw = if drop.draw.is_some() { draws::get(view, drop.id)? } else { None };
-    let paused_by_restore = livedrop_domain::restore_marker::has_paused(view, &drop)?;
+    let paused_by_restore = livedrop_domain::restore_marker::has_paused(view, &drop)?
+        || state.doctor.as_ref().is_some_and(|doctor| doctor.has_paused(&drop));
     let stock = drops::stock(view, drop.id)?;
     Ok(DropDetails { stock, checks: checks::load(view, &drop)?, drop, product, draw, paused_by_restore })
 }

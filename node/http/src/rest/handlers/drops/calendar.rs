@@ -22,7 +22,7 @@ const LINE_BYTES: usize = 75;
 pub async fn read(state: &AppState, id: &str, uri: &Uri) -> Result<ApiResponse<Raw>, Problem> {
     let id = parse_id(id)?;
     let get = |view: &dyn View| match drops::get(view, id)? {
-        Some(drop) if !drops::is_taken_down(view, &drop)? => load_details(view, drop).map(Some),
+        Some(drop) if !drops::is_taken_down(view, &drop)? => load_details(state, view, drop).map(Some),
         _ => Ok(None),
     };
     let details = consistency::read_existing(state, get).await?;

@@ -61,7 +61,7 @@ pub async fn list(
             let query = CatalogQuery { creator, is_draft: Some(false), text: words };
             search(view, query, stage, request.after, request.limit)?
         };
-        Ok((found.into_iter().map(|drop| load_details(view, drop)).collect::<Result<Vec<_>, _>>()?, next))
+        Ok((found.into_iter().map(|drop| load_details(&state, view, drop)).collect::<Result<Vec<_>, _>>()?, next))
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
     let ((found, next), now) = (read.value, state.now());
