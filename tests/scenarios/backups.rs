@@ -173,6 +173,18 @@ async fn failures(cluster: &Cluster, job: &Job, bucket: &Bucket, report: &mut Re
         alerts::expect(cluster, &[]).await?;
         report.add_line(format!("one flipped bit in the repository `{repository}` raises {FAILED}"));
     }
+    // A stored backup that is far ahead, as after a start from an old copy.
+    let local = format!("export BACKUP_REPOSITORY=$PWD/ahead RESTIC_PASSWORD=secret; {RUN}");
+    let retag = |tags: &str| local.replace(RUN, &format!("livedrop-backup restic data tag --set {tags}"));
+    job.fails(cluster, &local, "the repository had none of the earlier backups").await?;
+    let nodes: String = cluster.running().into_iter().map(|id| format!(",node={id}")).collect();
+    job.output(&retag(&format!("index=999999999{nodes}"))).await?;
+    job.fails(cluster, &local, "it has started from an old copy").await?;
+    job.output(&retag("index=1,lost")).await?;
+    job.fails(cluster, &local, "it has started from an old copy").await?;
+    ensure!(fs::read_dir(job.folder().join("ahead/data/snapshots"))?.count() == 1, "an old copy was stored");
+    job.succeeds(cluster, &format!("export BACKUP_ACCEPT_LOSS_OF=1; {local}")).await?;
+    report.add_line("a shop that is behind its newest backup stores none until the operator accepts the loss");
     // A repository in a folder, which is simple to delete.
     let local = format!("export BACKUP_REPOSITORY=$PWD/local RESTIC_PASSWORD=secret; {RUN}");
     for _changed_and_then_deleted in 0..2 {
