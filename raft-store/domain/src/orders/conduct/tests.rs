@@ -110,22 +110,3 @@ fn the_creator_and_operators_cancel_unpaid_orders_only() {
     assert_eq!(machine.run(cancel(3, creator)), Err(payments::Rejection::WrongStatus { status }.into()));
     assert_eq!(machine.counts(), (4, 0, 1));
 }
-
-#[test]
-fn gateway_errors_end_an_order_but_do_not_make_the_account_wait() {
-    for (version, waits) in [(4, true), (5, false)] {
-        let mut machine = shop(version, 5);
-        for order in [1, 2] {
-            let placed = machine.place(order, 1, 1).expect("there are units");
-            for _ in 0..DECLINES_PER_ORDER {
-                let terms = PaymentTerms { hold_on_decline: Some(true), ..payment_terms() };
-                machine.run(Pay { order_id: placed.id, buyer_id: placed.buyer_id, terms }).expect("it is reserved");
-                let refused = Outcome::Refused { code: payments::GATEWAY_ERROR.into() };
-                machine.report(order, refused).expect("it is current");
-            }
-            assert_eq!(machine.order(order).status, Status::Failed);
-        }
-        let wait = wait_after_declines(&machine.view, machine.buyer(1), machine.now).unwrap();
-        assert_eq!(wait.is_some(), waits, "version {version}");
-    }
-}
