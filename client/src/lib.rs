@@ -42,6 +42,7 @@ mod orders;
 mod own_account;
 mod passkeys;
 pub mod peer_client;
+mod pickup;
 mod pictures;
 mod planning;
 mod products;

@@ -66,5 +66,11 @@ pub async fn run(context: &Context, args: BuyArgs) -> Result<Exit, CommandError>
             "it needs an address: `livedropctl order address {id} --name … --line1 … --city … --country …`, then `livedropctl order pay {id}`"
         ));
     }
+    if order.pickup.as_ref().is_some_and(|pickup| pickup.slot.is_none()) {
+        let id = &order.id;
+        print_note(&format!(
+            "it needs a pickup slot: `livedropctl order pickup {id} --name … --at …`, then `livedropctl order pay {id}`"
+        ));
+    }
     if body.payment_method.is_some() { order::payment_result(&order) } else { Ok(Exit::Ok) }
 }

@@ -17,6 +17,7 @@ use super::cert::clock;
 use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
 use super::output::print_note;
+use super::pickup::{PickupFlags, show_slot};
 use super::product::{PageFlags, print_next_cursor};
 use super::{checks, delivery, draw, money, prompt, shared_addresses};
 
@@ -199,16 +200,19 @@ struct OptionFlags {
     /// A text that only buyers who have paid can read, such as a pickup address; "" removes it
     #[arg(long, value_name = "TEXT")]
     message_after_payment: Option<String>,
+    #[command(flatten)]
+    pickup: PickupFlags,
 }
 
 impl OptionFlags {
-    fn into_options(self, currency: &str) -> Result<DropOptions, CommandError> {
-        let OptionFlags { hold_seconds, offer_hours, price, message_after_payment } = self;
+    fn into_options(self, currency: &str, zone: Option<&str>) -> Result<DropOptions, CommandError> {
+        let OptionFlags { hold_seconds, offer_hours, price, message_after_payment, pickup } = self;
         let price = price.map(|typed| money::read(&typed, currency)).transpose();
         let advice = "use the format --price 49.99";
         Ok(DropOptions {
             price: price.map_err(|why| CommandError::new(Exit::Usage, "--price is invalid", why, advice))?,
             message_after_payment,
+            pickup: pickup.into_pickup(zone)?,
             hold_seconds,
             offer_seconds: offer_hours.map(|hours| hours * HOUR_SECONDS),
             ..DropOptions::default()
@@ -298,7 +302,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .maybe_per_customer_limit(per_customer_limit)
                 .maybe_protected((protected || open).then_some(protected))
                 .build()
-                .with_options(options.into_options(&product.price.currency)?);
+                .with_options(options.into_options(&product.price.currency, zone.as_deref())?);
             context.signed_in(&what, async |client| client.sales().edit_drop(&id, &change).await).await?
         }
         Command::Restock(UnitsArgs { id, quantity, sku }) => {
@@ -451,6 +455,10 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(drop.main_drop_id.iter().map(|id| ("main drop", id.clone())));
     fields.extend(drop.moved_units.map(|units| ("moved to main drop", units.to_string())));
     fields.extend(super::shipping_rates::fields(&drop.ships_to));
+    if let Some(pickup) = &drop.pickup {
+        fields.push(("pickup", pickup.place.clone()));
+        fields.extend(pickup.slots.iter().map(|slot| ("pickup slot", show_slot(slot))));
+    }
     fields.extend(drop.ships_by.iter().map(|day| ("ships by", day.clone())));
     fields.extend(drop.delay_reason.iter().map(|reason| ("delayed", reason.clone())));
     fields.extend(drop.tax_percent.iter().map(|percent| ("tax", format!("{percent} % included"))));
@@ -511,6 +519,8 @@ impl CreateDropArgs {
             }
             None => None,
         };
+        let zone =
+            [&self.starts_at, &self.ends_at].into_iter().flatten().find_map(|time| livedrop_proto::input::zone(time));
         Ok(NewDrop::builder()
             .product_id(self.product)
             .maybe_starts_at(self.starts_at)
@@ -534,6 +544,6 @@ impl CreateDropArgs {
             .maybe_main_drop_id(self.main_drop)
             .maybe_use_defaults(self.defaults.then_some(true))
             .build()
-            .with_options(self.options.into_options(&currency)?))
+            .with_options(self.options.into_options(&currency, zone.as_deref())?))
     }
 }

@@ -32,10 +32,12 @@ pub struct DuplicateDropArgs {
     /// A variant and its units, in place of the original's; can be repeated
     #[arg(long = "item", value_name = "SKU=UNITS", value_parser = parse_item)]
     items: Vec<NewItem>,
+    #[command(flatten)]
+    pickup: super::pickup::PickupFlags,
 }
 
 pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, CommandError> {
-    let DuplicateDropArgs { id, starts_at, ends_at, draw_at, ships_by, stock, mut items } = args;
+    let DuplicateDropArgs { id, starts_at, ends_at, draw_at, ships_by, stock, mut items, pickup } = args;
     let what = format!("the drop {id} cannot be duplicated");
     let original = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
     let zone = original.time_zone.as_deref();
@@ -46,6 +48,7 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
         .maybe_ends_at(time(ends_at, "--ends-at")?)
         .maybe_draw_at(time(draw_at, "--draw-at")?)
         .maybe_ships_by(ships_by)
+        .maybe_pickup(pickup.into_pickup(zone)?)
         .maybe_items(Some(items).filter(|items| !items.is_empty()))
         .build();
     if let Some(starts_at) = &request.starts_at {

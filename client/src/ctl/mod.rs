@@ -42,6 +42,7 @@ mod order;
 mod output;
 mod payments;
 mod peers;
+mod pickup;
 mod product;
 mod prompt;
 mod push;

@@ -30,9 +30,12 @@ pub enum Command {
     /// Cancel an order that is not confirmed, and release its units
     Cancel { id: String },
     /// Pay for an order, and wait for the result; exit code 5 when it is declined
+    #[command(alias = "p")]
     Pay(PayOrderArgs),
     /// Set the shipping address of an order; without flags, show it
     Address(delivery::AddressArgs),
+    /// Choose the pickup slot of a reserved order; without flags, show it
+    Pickup(super::pickup::ChoiceArgs),
     /// Record a shipment and notify the buyer (the drop's creator); without flags, list the shipments
     Ship(delivery::ShipArgs),
     /// Show the receipt of a paid order
@@ -134,6 +137,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             return payment_result(&order);
         }
         Command::Address(args) => return delivery::address(context, args).await,
+        Command::Pickup(args) => return super::pickup::choose(context, args).await,
         Command::Ship(args) => return delivery::ship(context, args).await,
         Command::Receipt { id } => return delivery::receipt(context, &id).await,
         Command::Refund(args) => refund(context, args).await?,
@@ -279,6 +283,11 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
             shipping.country.as_ref().map(|code| format!("{code}, shipping {}", money::show(&shipping.postage)));
         fields.push(("ships to", country.unwrap_or_else(|| "no address yet".to_owned())));
         fields.extend(shipping.shipped_at.iter().map(|at| ("sent at", at.clone())));
+    }
+    if let Some(pickup) = &order.pickup {
+        fields
+            .push(("pickup", pickup.slot.as_ref().map_or_else(|| "no slot yet".to_owned(), super::pickup::show_slot)));
+        fields.extend(pickup.collected_at.iter().map(|at| ("collected at", at.clone())));
     }
     fields.extend(order.buyer_email.clone().map(|email| ("buyer email", email)));
     fields.extend(order.withdrawn_at.clone().map(|at| ("withdrawn at", at)));

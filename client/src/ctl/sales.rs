@@ -69,6 +69,16 @@ pub enum Command {
         #[command(flatten)]
         address: NewAddressArgs,
     },
+    /// List your pickup slots with their totals per item; `sales list --pickup-at` lists the orders of one
+    Pickups(super::pickup::SlotsArgs),
+    /// Mark an order as collected
+    Collect {
+        #[command(flatten)]
+        order: OrderArg,
+        /// Remove the mark
+        #[arg(long)]
+        undo: bool,
+    },
     /// Refund units, the shipping cost or any amount; without flags, all that is left
     Refund(RefundArgs),
     /// List unshipped orders of all your drops that go to the same address, largest group first
@@ -104,6 +114,9 @@ pub struct FilterArgs {
     /// Only orders with this status; refunded includes partial refunds
     #[arg(long, value_parser = status_parser())]
     status: Option<SaleFilter>,
+    /// Only the confirmed orders of the pickup slots that start at this time
+    #[arg(long, value_name = "TIME", conflicts_with_all = ["search", "status", "from", "to"])]
+    pickup_at: Option<String>,
     #[command(flatten)]
     period: PeriodArgs,
 }
@@ -164,7 +177,7 @@ impl FilterArgs {
     fn into_query(self) -> SalesQuery {
         let PeriodArgs { drop, from, to } = self.period;
         let query = SalesQuery::builder().maybe_q(self.search).maybe_status(self.status);
-        query.maybe_drop_id(drop).maybe_from(from).maybe_to(to).build()
+        query.maybe_drop_id(drop).maybe_from(from).maybe_to(to).maybe_pickup_at(self.pickup_at).build()
     }
 }
 
@@ -231,6 +244,16 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let (id, address) = (order.id(context).await?, address.into_address());
             let what = format!("the address of {id} cannot be corrected");
             let sale = context.signed_in(&what, async |client| client.correct_address(&id, &address).await);
+            print::sale(context, &sale.await?)?;
+        }
+        Command::Pickups(args) => return super::pickup::list(context, args).await,
+        Command::Collect { order, undo } => {
+            let id = order.id(context).await?;
+            let what = format!("the collection of {id} cannot be {}", if undo { "undone" } else { "recorded" });
+            let sale = context.signed_in(&what, async |client| match undo {
+                true => client.undo_collected(&id).await,
+                false => client.mark_collected(&id).await,
+            });
             print::sale(context, &sale.await?)?;
         }
         Command::Refund(args) => refund(context, args).await?,

@@ -9,6 +9,7 @@ use jiff::tz::TimeZone;
 use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::money::minor_digits;
+use livedrop_proto::rest::pickup::PickupSlot;
 pub use livedrop_texts::decimal;
 use livedrop_texts::{TimeStyle, Value, t, text, time};
 
@@ -125,6 +126,18 @@ pub fn date_in(zone: &str, at: &str) -> String {
     let place = there.iana_name().unwrap_or("UTC").to_owned();
     let written = |at: Timestamp| format!("{} ({place})", time(&at.to_zoned(there), TimeStyle::Date));
     parse_time(at).map(written).unwrap_or_default()
+}
+
+/// A pickup slot by the clocks of its place, which no script converts: `Sat 6 Mar, 09:00–12:00`.
+pub fn slot(zone: &str, slot: &PickupSlot) -> String {
+    let there = find_time_zone(zone).unwrap_or(TimeZone::UTC);
+    let times = parse_time(&slot.starts_at).zip(parse_time(&slot.ends_at));
+    times.map(|(from, until)| livedrop_texts::period(&from.to_zoned(there), until)).unwrap_or_default()
+}
+
+/// [`slot`] with the name of the time zone.
+pub fn slot_in(zone: &str, at: &PickupSlot) -> String {
+    format!("{} ({zone})", slot(zone, at))
 }
 
 pub fn parse_time(text: &str) -> Option<Timestamp> {

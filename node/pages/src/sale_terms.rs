@@ -1,4 +1,4 @@
-//! What a drop promises besides its units, in words: postage, the day of sending, the included tax.
+//! What a drop promises besides its units, in words: postage, pickup, the day of sending, the included tax.
 
 use std::collections::BTreeMap;
 
@@ -7,6 +7,7 @@ use livedrop_proto::input::country::{EU, OTHER};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::delivery::Destination;
 use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::pickup::PickupSlot;
 
 use crate::orders::countries;
 use crate::{format, t, text};
@@ -21,8 +22,22 @@ pub fn destination<'a>(ships_to: &'a [Destination], country: &str) -> Option<&'a
 pub fn summary(drop: &Drop, now: Timestamp) -> String {
     let ships_by = drop.ships_by.as_ref();
     let ships_by = ships_by.map(|day| text("terms-ships-by").with("day", format::day(now, day)).to_string());
-    let parts = [lowest_postage(&drop.ships_to), ships_by, included_tax(drop, None)];
+    let pickup = drop.pickup.as_ref().filter(|_| !open_slots(drop, now).is_empty());
+    let words = if drop.ships_to.is_empty() { "terms-pickup-only" } else { "terms-pickup-too" };
+    let pickup = pickup.map(|pickup| text(words).with("place", &pickup.place).to_string());
+    let parts = [lowest_postage(&drop.ships_to), ships_by, pickup, included_tax(drop, None)];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
+}
+
+/// The pickup slots that are not over.
+pub fn open_slots(drop: &Drop, now: Timestamp) -> Vec<&PickupSlot> {
+    let slots = drop.pickup.iter().flat_map(|pickup| &pickup.slots);
+    slots.filter(|slot| format::parse_time(&slot.ends_at).is_some_and(|end| end > now)).collect()
+}
+
+/// The time zone in which a drop's slots are shown.
+pub fn zone(drop: &Drop) -> &str {
+    drop.time_zone.as_deref().unwrap_or("UTC")
 }
 
 /// `Germany €4.90; the rest of the EU €14.90`
@@ -40,15 +55,19 @@ pub fn included_tax(drop: &Drop, country: Option<&str>) -> Option<String> {
         None => drop.ships_to.iter().collect(),
     };
     let mut rates: Vec<Option<&str>> = places.iter().map(|to| to.tax_percent.as_deref().or(general)).collect();
+    rates.extend((country.is_none() && drop.pickup.is_some()).then_some(general));
     rates.sort_unstable();
     rates.dedup();
     match rates[..] {
-        [] | [_] => {
-            let rate = rates.first().copied().unwrap_or(general).filter(|rate| *rate != "0")?;
-            Some(text("terms-tax-rate").with("rate", format::decimal(rate)).to_string())
-        }
+        [] | [_] => tax_at(rates.first().copied().unwrap_or(general)),
         _ => Some(t("terms-tax").to_owned()),
     }
+}
+
+/// `includes 19% tax`, unless the rate is absent or zero.
+pub fn tax_at(rate: Option<&str>) -> Option<String> {
+    let rate = rate.filter(|rate| *rate != "0")?;
+    Some(text("terms-tax-rate").with("rate", format::decimal(rate)).to_string())
 }
 
 fn lowest_postage(ships_to: &[Destination]) -> Option<String> {

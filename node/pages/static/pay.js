@@ -186,7 +186,11 @@
     wallets.on("ready", (/** @type {StripeObject} */ event) => {
       part("wallets").classList.toggle("ready", Boolean(event.availablePaymentMethods));
     });
-    wallets.on("click", (/** @type {StripeObject} */ event) => event.resolve(prices()));
+    wallets.on("click", (/** @type {StripeObject} */ event) => {
+      // A wallet supplies an address, but not the name and the slot of a pickup.
+      if (!field("slot") || form().reportValidity()) event.resolve(prices());
+      else event.reject();
+    });
     wallets.on("cancel", () => setTotal(amountOf()));
     wallets.on("shippingaddresschange", async (/** @type {StripeObject} */ event) => {
       const { country } = event.address;

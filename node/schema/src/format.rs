@@ -42,6 +42,13 @@ pub fn time_zone(drop: &drops::Drop) -> (TimeZone, String) {
     (zone, place)
 }
 
+pub fn slot(slot: drops::Slot) -> livedrop_proto::rest::pickup::PickupSlot {
+    livedrop_proto::rest::pickup::PickupSlot::builder()
+        .starts_at(time(slot.starts_at))
+        .ends_at(time(slot.ends_at))
+        .build()
+}
+
 /// Parses RFC 3339 with any offset. A time without an offset is rejected, because it is ambiguous.
 pub fn parse_time(text: &str) -> Result<Timestamp, InputError> {
     let time = parse_timestamp(text, None)?;

@@ -9,6 +9,7 @@ use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::carriers;
 use livedrop_proto::rest::delivery::Receipt;
 use livedrop_proto::rest::orders as api;
+use livedrop_proto::rest::pickup::OrderPickup;
 use serde_json::value::RawValue;
 
 use crate::format;
@@ -59,6 +60,10 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
             None => json.raw("null"),
         };
         json.raw("}");
+    }
+    if let Some(pickup) = &order.pickup {
+        let shape = OrderPickup::builder().maybe_slot(pickup.slot.map(format::slot));
+        json.raw(r#","pickup":"#).value(&shape.maybe_collected_at(pickup.collected_at.map(format::time)).build());
     }
     json.raw("}");
     json.into_bytes()
@@ -170,7 +175,7 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::orders::{Shipping, Status};
+    use livedrop_domain::orders::{Pickup, Shipping, Status};
     use livedrop_domain::payments::Gateway;
     use livedrop_domain::{Currency, Timestamp};
 
@@ -195,6 +200,7 @@ mod tests {
             refunded_units: None,
             restocked_units: None,
             withdrawn_at: None,
+            pickup: None,
             claims: None,
         }
     }
@@ -242,7 +248,10 @@ mod tests {
             let sent = shipping("AT", Some(placed.created_at));
             let sent = Order { shipping: sent, refunded_units: Some(2), restocked_units: Some(1), ..placed.clone() };
             let waiting = Order { shipping: Some(Box::default()), ..placed.clone() };
-            for order in [placed, waiting, addressed, sent] {
+            let slot = Some(drops::Slot { starts_at: placed.created_at, ends_at: placed.hold_expires_at });
+            let pickup = Some(Box::new(Pickup { slot, collected_at: Some(placed.created_at) }));
+            let collected = Order { pickup, ..placed.clone() };
+            for order in [placed, waiting, addressed, sent, collected] {
                 for payment in [None, Some(payment(&order))] {
                     let json = String::from_utf8(write_order(&order, payment.as_ref()).into()).expect("JSON is text");
                     let read: livedrop_proto::rest::models::Order =

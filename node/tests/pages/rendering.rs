@@ -83,6 +83,7 @@ const CREATOR_PAGES: [&str; 43] = [
     "/studio/shipping",
     "/studio/shipping/ship?all=on",
     "/studio/shipping/import",
+    "/studio/shipping/pickups",
     "/studio/drops/drp_live/slips",
     "/studio/drops/drp_live/shared-addresses",
     "/studio/earnings",

@@ -114,6 +114,15 @@ pub fn month(day: Date) -> String {
     text("time-month").with("month", name).with("year", day.year().to_string()).to_string()
 }
 
+/// A period in the time zone of its start: `Sat 6 Mar, 09:00–12:00`.
+pub fn period(from: &Zoned, until: jiff::Timestamp) -> String {
+    let (start, until) = (time(from, TimeStyle::Short), until.to_zoned(from.time_zone().clone()));
+    match until.date() == from.date() {
+        true => format!("{start}–{:02}:{:02}", until.hour(), until.minute()),
+        false => format!("{start} – {}", time(&until, TimeStyle::Short)),
+    }
+}
+
 /// A time in its time zone.
 pub fn time(at: &Zoned, style: TimeStyle) -> String {
     let is_short = matches!(style, TimeStyle::Short | TimeStyle::ShortDay);

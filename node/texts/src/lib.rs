@@ -33,6 +33,6 @@ mod format;
 mod language;
 mod message;
 
-pub use format::{TimeStyle, decimal, money, month, number, time, weekday};
+pub use format::{TimeStyle, decimal, money, month, number, period, time, weekday};
 pub use language::Language;
 pub use message::{Text, Value, t, text};

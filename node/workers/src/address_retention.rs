@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::bail;
-use livedrop_domain::orders::Order;
+use livedrop_domain::orders::{Order, Status};
 use livedrop_domain::shipping::{self, AddressChange, Retain, SEALED_MAX, StoredAddress};
 use livedrop_domain::{FatalError, Feature, View, drops, scheduler};
 use tokio::sync::watch;
@@ -111,8 +111,14 @@ fn due_addresses(view: &dyn View, through: u32) -> Result<Vec<(Order, StoredAddr
     .collect()
 }
 
-/// The last day on which the address of an order is needed; `None` if that is over.
+/// The last day on which the address of an order, or the name for its pickup, is needed; `None` if that is over.
 fn keep_until(order: &Order, ships_by: Option<u32>, today: u32, keep_days: u32) -> Option<u32> {
+    if let Some(slot) = order.slot() {
+        let is_awaited = matches!(order.status, Status::Reserved | Status::Paying | Status::Confirmed);
+        let last_use = order.collected_at().or(is_awaited.then_some(slot.ends_at))?;
+        // In steps, so that a slot in the far future gets no key that outlasts a refund.
+        return Some(last_use.day().min(today) + keep_days).filter(|day| *day >= today);
+    }
     let shipped_at = order.shipping.as_ref().and_then(|shipping| shipping.shipped_at);
     let promised = order.created_at.day().max(ships_by.unwrap_or_default());
     match shipped_at {
@@ -158,7 +164,28 @@ mod tests {
             refunded_units: None,
             restocked_units: None,
             withdrawn_at: None,
+            pickup: None,
             claims: None,
+        }
+    }
+
+    #[test]
+    fn a_name_is_kept_from_the_collection_or_else_the_slot() {
+        use Status::*;
+        let at = |day: u64| livedrop_domain::Timestamp(day * livedrop_domain::DAY_MS);
+        for (status, collected, today, until) in [
+            (Confirmed, None, 191, Some(281)),
+            (Confirmed, None, 282, Some(290)),
+            (Confirmed, None, 291, None),
+            (Confirmed, Some(150), 191, Some(240)),
+            (Confirmed, Some(150), 241, None),
+            (Refunded, None, 191, None),
+            (Expired, None, 191, None),
+        ] {
+            let slot = Some(drops::Slot { starts_at: at(199), ends_at: at(200) });
+            let pickup = Some(Box::new(orders::Pickup { slot, collected_at: collected.map(at) }));
+            let order = Order { shipping: None, pickup, ..order(status, None) };
+            assert_eq!(keep_until(&order, None, today, 90), until, "{status:?} {collected:?} {today}");
         }
     }
 

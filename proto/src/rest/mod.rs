@@ -39,6 +39,7 @@ pub mod order_reference;
 pub mod orders;
 pub mod passkeys;
 pub mod payments;
+pub mod pickup;
 pub mod pictures;
 pub mod planning;
 pub mod problem;

@@ -96,6 +96,8 @@ pub struct DuplicateDrop {
     /// The ship-by date.
     #[schema(format = Date, example = "2027-03-14")]
     pub ships_by: Option<String>,
+    /// Required if the original has pickup, since slots are not copied. Without slots, the new drop has none.
+    pub pickup: Option<super::pickup::Pickup>,
     /// Other variants or quantities. Absent: all units of the original and of its early access, sold or not.
     #[schema(min_items = 1, max_items = 100)]
     pub items: Option<Vec<NewItem>>,

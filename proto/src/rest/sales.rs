@@ -6,6 +6,7 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::models::ShippingAddress;
 use super::orders::{Dispute, OrderStatus};
+use super::pickup::SalePickup;
 use super::{Consistency, Money};
 
 /// An order that was paid or is free, as its seller sees it.
@@ -49,6 +50,8 @@ pub struct Sale {
     /// Absent if nothing is shipped, after its retention, and if the account was closed and waits for no shipment. An
     /// API key needs the scope `fulfil`.
     pub address: Option<ShippingAddress>,
+    /// Present if it is picked up. Its `fulfillment` is then `not_required`.
+    pub pickup: Option<SalePickup>,
     /// Where it is shipped to. Kept when the address is deleted.
     pub country: Option<String>,
     pub unit_price: Money,
@@ -80,9 +83,11 @@ pub struct Sale {
 }
 
 impl Sale {
-    /// What to call the buyer: the name in the shipping address, or else the account's name or email address.
+    /// What to call the buyer: the name in the shipping address or for the pickup, or else the account's name or
+    /// email address.
     pub fn buyer_label(&self) -> Option<&str> {
         let recipient = self.address.as_ref().map(|address| address.name.as_str());
+        let recipient = recipient.or(self.pickup.as_ref().and_then(|pickup| pickup.name.as_deref()));
         recipient.or(self.buyer_name.as_deref()).or(self.buyer_email.as_deref())
     }
 }
@@ -94,7 +99,7 @@ impl Sale {
 pub enum Fulfillment {
     ToShip,
     Shipped,
-    /// Its drop ships nothing, or it was refunded before it was shipped.
+    /// Its drop ships nothing, it is picked up, or it was refunded before it was shipped.
     NotRequired,
     /// A value of a newer server.
     #[serde(skip_deserializing)]
@@ -220,6 +225,9 @@ pub struct SalesQuery {
     /// The last day of `paid_at`, in UTC.
     #[param(example = "2026-11-30")]
     pub to: Option<String>,
+    /// The start of a pickup slot: its confirmed orders, by descending id. Only `drop_id` can be given with it.
+    #[param(example = "2026-11-28T08:00:00Z")]
+    pub pickup_at: Option<String>,
 }
 
 /// Orders that have changed since a cursor.

@@ -206,6 +206,8 @@ features! {
     TimedEditions = 5,
     /// A drop can have a message for those who have paid.
     MessagesAfterPayment = 5,
+    /// Orders can be picked up, in time slots of their drop.
+    Pickup = 5,
 }
 
 impl Feature {

@@ -97,6 +97,7 @@ export async function pagesByRole({ nora, ada }) {
       `/studio/shipping/ship?order=${toShip}`,
       `/studio/shipping/slips?order=${toShip}`,
       "/studio/shipping/import",
+      "/studio/shipping/pickups",
       `/studio/shipping/shared-addresses?drop=${shipping.id}`,
       "/studio/webhooks",
       "/studio/followers",

@@ -37,6 +37,11 @@ pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
         fields.push(("address", address::lines(&to.postal(), country::name(&to.country).unwrap_or("")).join("\n")));
         fields.extend(to.phone.clone().map(|phone| ("phone", phone)));
     }
+    if let Some(pickup) = &sale.pickup {
+        fields.push(("pickup", crate::ctl::pickup::show_slot(&pickup.slot)));
+        fields.extend(pickup.name.clone().map(|name| ("pickup name", name)));
+        fields.extend(pickup.collected_at.clone().map(|at| ("collected at", at)));
+    }
     fields.push(("product", format!("{} × {}, {}", sale.quantity, sale.product, sale.sku)));
     fields.push(("drop", sale.drop_id.clone()));
     fields.extend(amounts(&sale.totals, &sale.amount.currency));
@@ -103,6 +108,9 @@ fn status(sale: &Sale) -> String {
     joined([
         Some(if is_partly_refunded { "partly refunded".to_owned() } else { words(sale.status) }),
         sale.country.as_ref().map(|_| words(sale.fulfillment)),
+        sale.pickup
+            .as_ref()
+            .map(|pickup| if pickup.collected_at.is_some() { "collected" } else { "pickup" }.to_owned()),
         sale.dispute.map(|dispute| format!("dispute {}", words(dispute))),
         sale.withdrawn_at.as_ref().map(|_| "withdrawn".to_owned()),
     ])

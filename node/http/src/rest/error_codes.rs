@@ -184,7 +184,8 @@ pub static ADDRESS_REQUIRED: ErrorCode = code(
     409,
     named::ADDRESS_REQUIRED,
     "problem-address_required",
-    "Place the order without `payment_method`, set the address with `PUT /v1/orders/{id}/address`, then pay.",
+    "Place the order without `payment_method`, set the address with `PUT /v1/orders/{id}/address` or the pickup with \
+     `PUT /v1/orders/{id}/pickup`, then pay.",
 );
 pub static EMAIL_NOT_VERIFIED: ErrorCode = code(
     409,

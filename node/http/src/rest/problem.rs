@@ -474,6 +474,8 @@ fn drop(rejection: drops::Rejection) -> Problem {
         BadEdition => Problem::field("/timed_edition", text("field-edition")),
         NoQuantity => Problem::new(&error_codes::WRONG_STATUS, text("detail-edition-no-quantity")),
         WrongCurrency => Problem::field("/price/currency", text("field-price-currency")),
+        BadPickup => Problem::field("/pickup/slots", text("field-pickup-last-slot")),
+        PickupFixed => Problem::field("/pickup", text("field-pickup-fixed")),
         BadDraw => Problem::field("/draw_at", text("field-draw-at")),
         TakenDown => Problem::new(&error_codes::TAKEN_DOWN, text("detail-taken-down")),
     }
@@ -595,6 +597,7 @@ fn payment(rejection: payments::Rejection) -> Problem {
         Disputed => Problem::new(&error_codes::WRONG_STATUS, text("detail-disputed")),
         AmountChanged => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-amount-changed")),
         AddressRequired => Problem::new(&error_codes::ADDRESS_REQUIRED, text("detail-address-required")),
+        SlotRequired => Problem::new(&error_codes::ADDRESS_REQUIRED, text("detail-slot-required")),
         BadUnits { left } => Problem::field("/units", text("field-units-left").with("left", left)),
         TooManyRefunds => {
             let detail = text("detail-refunds-full").with("most", payments::REFUNDS_MAX);
@@ -619,6 +622,8 @@ fn parcel(rejection: shipping::Rejection) -> Problem {
             Problem::new(&error_codes::WRONG_STATUS, detail)
         }
         AddressChanged => Problem::new(&error_codes::WRONG_STATUS, text("detail-address-changed")),
+        NoPickup => Problem::new(&error_codes::WRONG_STATUS, text("detail-no-pickup")),
+        SlotNotOffered => Problem::field("/starts_at", text("field-slot-not-offered")),
         AlreadySent => Problem::new(&error_codes::WRONG_STATUS, text("detail-order-sent")),
         NotServed => Problem::field("/country", text("field-not-served")),
         OtherCountry { country } => {

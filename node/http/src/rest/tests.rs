@@ -30,6 +30,7 @@ mod own_account;
 mod pages;
 mod passkeys;
 mod payments;
+mod pickup;
 mod pictures;
 mod planning;
 mod products;

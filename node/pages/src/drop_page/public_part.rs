@@ -70,6 +70,8 @@ struct Details<'a> {
     /// Destinations with their rates; empty if nothing is shipped.
     shipping: String,
     ships_by: Option<String>,
+    /// The pickup slots that are not over.
+    slots: Vec<String>,
     /// What the limit applies to.
     checks: Option<String>,
 }
@@ -93,6 +95,7 @@ impl PublicPart {
             0 => t("drop-quantity-no-limit"),
             limit => t("drop-quantity-limit").with("limit", limit.to_string()),
         };
+        let open_slots = sale_terms::open_slots(drop, now);
         let details = Details {
             listing,
             drop: &view,
@@ -104,6 +107,7 @@ impl PublicPart {
             set_aside: drop.set_aside.unwrap_or_default(),
             shipping: sale_terms::postage_list(&drop.ships_to),
             ships_by: drop.ships_by.as_ref().map(|day| format::day(now, day)),
+            slots: open_slots.into_iter().map(|slot| format::slot(sale_terms::zone(drop), slot)).collect(),
             checks: checks::describe(drop),
         };
         let title = t("product-title").with("name", &drop.product.name).with("creator", listing.creator_name());

@@ -1,4 +1,4 @@
-//! The forms of an order's page: address, payment and cancellation.
+//! The forms of an order's page: address or pickup, payment and cancellation.
 
 use axum::extract::Path;
 use http::StatusCode;
@@ -8,6 +8,7 @@ use livedrop_proto::rest::orders::{ExpectedAmount, HowToPay, OrderStatus, PayOrd
 use livedrop_proto::rest::problem::code;
 
 use super::checkout::Input;
+use super::pickup;
 use super::show::render_page;
 use crate::address::{self, TypedAddress};
 use crate::error_page::PageError;
@@ -15,8 +16,8 @@ use crate::form::{EmptyForm, Form};
 use crate::layout::Page;
 use crate::request_context::RequestContext;
 
-/// Saves the address. With the field `update` it shows the form for the selected country instead, and with `check` it
-/// only checks the address, which the script does before it asks Stripe for a token.
+/// Saves the address or the pickup. With the field `update` it shows the form for the selected country instead, and
+/// with `check` it only checks the address, which the script does before it asks Stripe for a token.
 pub async fn set_address(
     context: RequestContext,
     Path(id): Path<String>,
@@ -46,7 +47,7 @@ pub async fn pay(
     context.require_account()?;
     let field = |name: &str| typed.get(name).cloned().ok_or_else(|| PageError::InvalidForm(format!("no `{name}`")));
     let (key, payment_method) = (field("key")?, field("payment_method")?);
-    let has_address = typed.contains_key("country");
+    let has_address = typed.contains_key("country") || pickup::is_submitted(&typed);
     // Forms of earlier versions have neither an address nor a total.
     let total = match has_address || typed.contains_key("total") {
         true => Some(field("total")?.parse::<u64>().map_err(|error| PageError::InvalidForm(error.to_string()))?),
@@ -90,8 +91,11 @@ pub async fn back(Path(id): Path<String>) -> Page {
     to_order(&id)
 }
 
-/// Returns the names of the wrong fields, or none if the address was saved.
+/// Returns the names of the wrong fields, or none if the address or the pickup was saved.
 async fn save_address(context: &RequestContext, id: &str, typed: &TypedAddress) -> Result<Vec<String>, PageError> {
+    if pickup::is_submitted(typed) {
+        return pickup::save(context, id, typed).await;
+    }
     let address = match address::parse(typed) {
         Ok(address) => address,
         Err(wrong) => return Ok(wrong),

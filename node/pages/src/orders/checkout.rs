@@ -1,4 +1,4 @@
-//! The checkout of a reserved order: address, payment and summary in one form.
+//! The checkout of a reserved order: address or pickup, payment and summary in one form.
 
 use livedrop_proto::input::country::OTHER;
 use livedrop_proto::rest::Money;
@@ -10,6 +10,7 @@ use livedrop_texts::{Language, Value};
 use super::countries;
 use super::names::NameLookup;
 use super::payment_method::PaymentMethod;
+use super::pickup::{self, PickupForm};
 use crate::address::{self, AddressForm, TypedAddress};
 use crate::error_page::PageError;
 use crate::request_context::{RequestContext, random_token};
@@ -23,6 +24,8 @@ pub struct Input {
     pub typed: Option<(TypedAddress, Vec<String>)>,
     /// The country that the buyer has just selected.
     pub country: Option<String>,
+    /// Whether the buyer has just chosen pickup, or shipping.
+    pub wants_pickup: Option<bool>,
     /// The countries of the browser's languages, the preferred one first.
     pub likely_countries: Vec<String>,
     /// Whether a payment was refused because the total was not the one shown.
@@ -32,6 +35,10 @@ pub struct Input {
 pub struct Checkout {
     /// If the order is shipped.
     pub address: Option<AddressForm>,
+    /// If it is picked up.
+    pub pickup: Option<PickupForm>,
+    /// Whether the drop offers the other of the two as well.
+    pub can_switch: bool,
     /// The lines of a complete address from before, which stand in for the form until the buyer opens it.
     pub known_address: Vec<String>,
     /// With shipping to the selected country.
@@ -63,9 +70,12 @@ impl Checkout {
     ) -> Result<Self, PageError> {
         let chosen_method = input.typed.as_ref().and_then(|(typed, _)| typed.get("payment_method").cloned());
         let (has_new_total, is_untouched) = (input.has_new_total, input.typed.is_none() && input.country.is_none());
-        let address = match order.shipping {
-            Some(_) => Some(address_form(context, order, drop, input).await?),
-            None => None,
+        let (ships, has_slots) =
+            (!drop.ships_to.is_empty(), !sale_terms::open_slots(drop, context.current_time()).is_empty());
+        let (address, pickup) = match pickup::is_chosen(order, drop, &input, has_slots) {
+            true => (None, Some(PickupForm::load(context, order, drop, input).await?)),
+            false if ships => (Some(address_form(context, order, drop, input).await?), None),
+            false => (None, None),
         };
         let known = address.as_ref().filter(|_| is_untouched).and_then(AddressForm::complete);
         let country = address.as_ref().map(AddressForm::country);
@@ -80,13 +90,19 @@ impl Checkout {
             rows.push((t("order-shipping"), format!("{} ({country})", format::money(shipping))));
         }
         let now = context.current_time();
-        rows.extend(drop.ships_by.as_ref().map(|day| (t("checkout-ships-by"), format::day(now, day))));
+        let ships_by = drop.ships_by.as_ref().filter(|_| pickup.is_none());
+        rows.extend(ships_by.map(|day| (t("checkout-ships-by"), format::day(now, day))));
 
         let until = &order.hold_expires_at;
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {
             known_address: known.map(|known| address::lines(&known.postal())).unwrap_or_default(),
-            tax: sale_terms::included_tax(drop, country),
+            tax: match pickup {
+                Some(_) => sale_terms::tax_at(drop.tax_percent.as_deref()),
+                None => sale_terms::included_tax(drop, country),
+            },
+            can_switch: ships && (has_slots || pickup.is_some()),
+            pickup,
             method: PaymentMethod::new(context, order, drop, &total),
             chosen_method: chosen_method.unwrap_or_default(),
             key: random_token(),

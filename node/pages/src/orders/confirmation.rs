@@ -26,6 +26,8 @@ pub struct Confirmation {
     pub address: Vec<String>,
     /// For changing the address, until the order is shipped.
     pub form: Option<AddressForm>,
+    /// When, where and by whom it is picked up; empty if it is not.
+    pub pickup: Vec<String>,
 }
 
 impl Confirmation {
@@ -82,6 +84,7 @@ impl Confirmation {
             promise: drop.filter(|_| form.is_some()).and_then(|drop| promise(context, drop)),
             shipments,
             address: lines,
+            pickup: super::pickup::lines(context, order, drop).await?,
             form,
         })
     }

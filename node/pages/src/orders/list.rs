@@ -76,6 +76,7 @@ fn refunded(order: &Order) -> Option<Money> {
 fn badge(order: &Order) -> (&'static str, &'static str) {
     match order.status {
         OrderStatus::Confirmed if was_sent(order) => (t("order-sent"), "good"),
+        OrderStatus::Confirmed if super::pickup::is_collected(order) => (t("pickup-collected"), "good"),
         OrderStatus::Confirmed if refunded(order).is_some() => (t("order-partly-refunded"), ""),
         OrderStatus::Confirmed => (status_text(order.status), "good"),
         OrderStatus::Reserved | OrderStatus::Paying | OrderStatus::Refunding => (status_text(order.status), "warning"),

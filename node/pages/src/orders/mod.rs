@@ -7,6 +7,7 @@ pub mod countries;
 pub mod list;
 pub mod names;
 mod payment_method;
+mod pickup;
 pub mod receipt;
 pub mod show;
 #[cfg(test)]

@@ -23,6 +23,8 @@ struct ReceiptPage {
     units: String,
     /// The lines of the shipping address, as long as it is kept.
     address: Vec<String>,
+    /// When, where and by whom it is picked up; empty if it is not.
+    pickup: Vec<String>,
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
@@ -31,6 +33,14 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     let (receipt, address) =
         tokio::join!(api.get(op::ReadReceipt::new(&id)), api.get_optional(op::ReadOrderAddress::new(&id)));
     let receipt = receipt?;
+    let mut pickup = Vec::new();
+    if receipt.postage.is_none() {
+        let order = api.get(op::ReadOrder::new(&id)).await?;
+        if order.pickup.is_some() {
+            let drop = api.get_optional(op::ReadDrop::new(&order.drop_id)).await?;
+            pickup = super::pickup::lines(&context, &order, drop.as_ref()).await?;
+        }
+    }
     let mut units = receipt.unit_price.clone();
     units.amount *= u64::from(receipt.quantity);
     Page::render(&ReceiptPage {
@@ -38,6 +48,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
         reference: order_reference(&receipt.order_id),
         units: crate::earnings::exact(&units),
         address: address?.as_ref().map(|it| address::lines(&it.postal())).unwrap_or_default(),
+        pickup,
         receipt,
     })
 }

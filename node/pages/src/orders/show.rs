@@ -140,7 +140,13 @@ impl OrderFragment {
 
     /// Where the checkout is posted, unless its pay button says otherwise.
     fn form_action(&self) -> String {
-        self.url(if self.order.shipping.is_some() { "/address" } else { "/pay" })
+        let has_fields = self.checkout.as_ref().is_some_and(|form| form.address.is_some() || form.pickup.is_some());
+        self.url(if has_fields { "/address" } else { "/pay" })
+    }
+
+    /// Whether the total is one with shipping. The checkout may show another choice than the order has.
+    fn is_with_shipping(&self) -> bool {
+        self.checkout.as_ref().map_or(self.order.shipping.is_some(), |checkout| checkout.address.is_some())
     }
 }
 
@@ -155,6 +161,7 @@ fn title(order: &Order, has_won: bool) -> &'static str {
         OrderStatus::Reserved => t("order-held"),
         OrderStatus::Paying => t("order-awaits-bank"),
         OrderStatus::Confirmed if was_sent(order) => t("order-has-shipped"),
+        OrderStatus::Confirmed if super::pickup::is_collected(order) => t("pickup-order-collected"),
         OrderStatus::Confirmed => t("order-is-confirmed"),
         OrderStatus::Failed => t("order-your-card-declined"),
         OrderStatus::Expired => t("order-has-expired"),
@@ -187,8 +194,10 @@ pub fn was_sent(order: &Order) -> bool {
 }
 
 #[derive(Deserialize)]
-pub struct CountryParams {
+pub struct CheckoutParams {
     country: Option<String>,
+    /// `pickup` or `shipping`.
+    delivery: Option<String>,
 }
 
 /// `site` is the page of a creator that has placed the order. Its key may belong to another buyer, who has used this
@@ -197,11 +206,12 @@ pub async fn show(
     context: RequestContext,
     Path(id): Path<String>,
     Query(site): Query<ConnectParams>,
-    Query(CountryParams { country }): Query<CountryParams>,
+    Query(CheckoutParams { country, delivery }): Query<CheckoutParams>,
     headers: HeaderMap,
 ) -> Result<Page, PageError> {
     let languages = headers.get(ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()).unwrap_or_default();
-    let input = Input { country, likely_countries: likely_countries(languages), ..Input::default() };
+    let wants_pickup = delivery.map(|delivery| delivery == "pickup");
+    let input = Input { country, wants_pickup, likely_countries: likely_countries(languages), ..Input::default() };
     match render_page(&context, &id, StatusCode::OK, input).await {
         Err(error) if error.code() == Some(code::NOT_FOUND) => {
             site.address().map(|address| Page::redirect(&address)).ok_or(error)

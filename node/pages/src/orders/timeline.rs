@@ -52,6 +52,10 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
         Confirmed => {
             steps.extend(payment("done", t("order-paid")));
             steps.push(step("done", t("order-confirmed"), ""));
+            steps.extend(order.pickup.as_ref().map(|pickup| match &pickup.collected_at {
+                Some(at) => step("done", t("pickup-collected"), format::ago(now, at)),
+                None => step("now", t("pickup-title"), t("pickup-not-collected")),
+            }));
             if let Some(shipping) = &order.shipping {
                 steps.push(match &shipping.shipped_at {
                     Some(at) => step("done", t("order-sent"), format::ago(now, at)),

@@ -4,6 +4,7 @@ mod create;
 mod defaults;
 mod edit;
 mod offers;
+mod pickup;
 mod products;
 
 use http::StatusCode;

@@ -8,7 +8,7 @@ detail-refundable-changed = Another refund was made for this order in the meanti
 
 field-shipment-exists = belongs to another shipment of this order
 field-no-shipping-left = cannot be refunded: there is no shipping cost left
-field-restock-shipped = is not possible once the order has shipped; add returned units to the stock of the drop
+field-restock-shipped = is not possible once the order was shipped or collected; add returned units to the stock of the drop
 field-amount-or-items = cannot be combined with units or shipping
 field-nothing-to-refund = must be at least 1, unless shipping or an amount is refunded
 field-day-before-first = must not be before the first day

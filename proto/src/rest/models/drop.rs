@@ -12,6 +12,7 @@ use crate::rest::checks::DropChecks;
 use crate::rest::delivery::Destination;
 use crate::rest::draws::{DropDraw, DropMode};
 use crate::rest::drops::{DropAccess, DropProduct, DropStatus, Item, NewItem};
+use crate::rest::pickup::Pickup;
 use crate::rest::seller_details::SellerDetails;
 
 /// `POST /v1/drops`.
@@ -64,6 +65,9 @@ pub struct NewDrop {
     /// The countries that it ships to, each once, at most 60. Absent or empty: no shipping.
     #[schema(max_items = 60)]
     pub ships_to: Option<Vec<Destination>>,
+    /// Lets buyers pick up their orders, alone or beside `ships_to`. Without `ships_to` the drop ends with its last slot
+    /// at the latest, and by default. Early access has the pickup of its main drop.
+    pub pickup: Option<Pickup>,
     /// The ship-by date.
     #[schema(format = Date, example = "2027-03-14")]
     pub ships_by: Option<String>,
@@ -140,6 +144,9 @@ pub struct ChangeDrop {
     /// The countries that it ships to. Empty: no shipping.
     #[schema(max_items = 60)]
     pub ships_to: Option<Vec<Destination>>,
+    /// Replaces place and slots; without slots it removes pickup. While the drop sells, only the slots can differ. Paid
+    /// orders keep theirs.
+    pub pickup: Option<Pickup>,
     /// An empty text removes it.
     #[schema(example = "2027-03-14")]
     pub ships_by: Option<String>,
@@ -205,6 +212,8 @@ pub struct Drop {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub ships_to: Vec<Destination>,
+    /// Absent if orders cannot be picked up. Show its times in `time_zone`.
+    pub pickup: Option<Pickup>,
     /// The ship-by date.
     #[schema(format = Date)]
     pub ships_by: Option<String>,
@@ -311,6 +320,7 @@ drop_options! {
         message_after_payment: String,
         price: Money,
         timed_edition: bool,
+        pickup: Pickup,
     }
     NewDrop also has {
         product_id, starts_at, ends_at, items, stock, per_customer_limit, low_stock_threshold, mode, draw_at,

@@ -6,6 +6,7 @@ use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 use crate::rest::orders::{OrderShipping, OrderStatus, Payment};
+use crate::rest::pickup::OrderPickup;
 use crate::rest::{Money, Wide};
 
 /// An order.
@@ -56,6 +57,8 @@ pub struct Order {
     pub withdrawn_at: Option<String>,
     /// Absent if the order needs no shipping.
     pub shipping: Option<OrderShipping>,
+    /// Present if it is picked up, and then `shipping` is absent.
+    pub pickup: Option<OrderPickup>,
     /// The drop's current message for buyers, only in `GET /v1/orders/{id}` while the order is `confirmed`. Absent
     /// after a lost dispute, and while the drop is cancelled or taken down.
     pub message_after_payment: Option<String>,

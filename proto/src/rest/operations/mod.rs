@@ -28,6 +28,7 @@ mod links;
 mod notices;
 mod notifications;
 mod orders;
+mod pickup;
 mod planning;
 mod products;
 mod request;
@@ -52,6 +53,7 @@ pub use links::*;
 pub use notices::*;
 pub use notifications::*;
 pub use orders::*;
+pub use pickup::*;
 pub use planning::*;
 pub use products::*;
 pub use request::{Body, Request};
@@ -113,6 +115,7 @@ pub fn signatures() -> impl Iterator<Item = &'static Signature> {
         notices::SIGNATURES,
         notifications::SIGNATURES,
         orders::SIGNATURES,
+        pickup::SIGNATURES,
         planning::SIGNATURES,
         products::SIGNATURES,
         sales::SIGNATURES,

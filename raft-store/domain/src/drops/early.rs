@@ -38,9 +38,9 @@ pub(super) fn get_linked(view: &dyn View, id: DropId) -> Result<Drop, FatalError
     table::get(view, id)?.ok_or_else(|| FatalError::new("reading a linked drop", format!("{id} does not exist")))
 }
 
-/// Links a new drop, which is not stored yet, to its main drop, and sets its end.
+/// Links a new drop, which is not stored yet, to its main drop, and sets its end and its pickup.
 ///
-/// Rejects: `BadEarlyAccess`, `TakenDown`. Emits `Edited` for the main drop.
+/// Rejects: `BadEarlyAccess`, `TakenDown`, `PickupFixed`. Emits `Edited` for the main drop.
 pub(super) fn link(tx: &mut Tx, entry: &Entry, early: &mut Drop, stock: &Stock) -> Result<(), ApplyError> {
     let Some(main_id) = early.main_drop_id else { return Ok(()) };
     let before = table::get(tx, main_id)?.ok_or(Rejection::BadEarlyAccess)?;
@@ -50,6 +50,8 @@ pub(super) fn link(tx: &mut Tx, entry: &Entry, early: &mut Drop, stock: &Stock) 
     let is_free = before.linked_drop_id().is_none() && before.stage() != Stage::Ended;
     ensure(is_free && fits(early, &before), Rejection::BadEarlyAccess)?;
     ensure(!super::is_stopped(tx, &before)?, Rejection::TakenDown)?;
+    ensure(early.pickup().is_none() || early.pickup() == before.pickup(), Rejection::PickupFixed)?;
+    early.options.pickup.clone_from(&before.options.pickup);
     extend_main_stock(tx, entry, &before, stock)?;
     let main = Drop { early_drop_id: Some(early.id), version: entry.index, ..before.clone() };
     table::put(tx, &main, Some(&before));
@@ -68,15 +70,17 @@ fn fits(early: &Drop, main: &Drop) -> bool {
         && early.ends_at == main.early_access_ends_at()
 }
 
-/// Keeps the linked drop in step with an edited one, which is not stored yet. The limit, the protection and the end of
-/// early access follow the main drop, and cannot be changed on their own. So does its price, unless it has its own.
+/// Keeps the linked drop in step with an edited one, which is not stored yet. The limit, the protection, the pickup
+/// and the end of early access follow the main drop, and cannot be changed on their own. So does its price, unless it has
+/// its own.
 ///
-/// Rejects: `BadEarlyAccess`, `LimitNotRaised`. Emits `Edited` for the linked drop if it changes.
+/// Rejects: `BadEarlyAccess`, `PickupFixed`, `LimitNotRaised`. Emits `Edited` for the linked drop if it changes.
 pub(super) fn follow_edit(tx: &mut Tx, entry: &Entry, edited: &Drop, stock: &mut Stock) -> Result<(), ApplyError> {
     let Some(linked_id) = edited.linked_drop_id() else { return Ok(()) };
     let before = get_linked(tx, linked_id)?;
     if edited.main_drop_id.is_some() {
         ensure(fits(edited, &before), Rejection::BadEarlyAccess)?;
+        ensure(edited.pickup() == before.pickup(), Rejection::PickupFixed)?;
         if extend_main_stock(tx, entry, &before, stock)? {
             table::put(tx, &Drop { version: entry.index, ..before.clone() }, Some(&before));
             emit_edited(tx, &before, None);
@@ -87,6 +91,8 @@ pub(super) fn follow_edit(tx: &mut Tx, entry: &Entry, edited: &Drop, stock: &mut
     add_missing_variants(edited, stock, &table::stock(tx, linked_id)?)?;
     let mut early = Drop { per_customer_limit: edited.per_customer_limit, ..before.clone() };
     early.follow_price(edited);
+    early.options.pickup.clone_from(&edited.options.pickup);
+    super::pickup::ensure_same_place(&early, &before)?;
     if let Some(terms) = &mut early.terms {
         (terms.verified_email, terms.per_card) = edited.protection();
     }

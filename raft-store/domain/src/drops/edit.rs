@@ -11,8 +11,8 @@ use crate::{ApplyError, Entry, Feature, seller_details, state_version};
 /// The message after payment can also be changed after the end.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `WrongCurrency`,
-/// `BadTerms`, `LimitNotRaised`, `EndsTooEarly`, `BadDraw`, `BadEdition`, `BadEarlyAccess`. Emits `Edited`. A drop
-/// whose new start is not in the future opens with the next tick.
+/// `BadTerms`, `PickupFixed`, `BadPickup`, `LimitNotRaised`, `EndsTooEarly`, `BadDraw`, `BadEdition`,
+/// `BadEarlyAccess`. Emits `Edited`. A drop whose new start is not in the future opens with the next tick.
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, ApplyError> {
     let before = of_creator(tx, command.drop_id, command.creator_id)?;
     let has_started = before.phase != Phase::Scheduled;
@@ -55,6 +55,8 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     let items_fit = command.items.as_deref().map_or(Ok(true), |items| items_are_well_formed(tx, items))?;
     ensure(items_fit && HOLD_MS_RANGE.contains(&drop.hold_ms), Rejection::BadField)?;
     drop.terms = storable_terms(tx, entry, before.terms.as_deref(), command.terms)?;
+    super::pickup::ensure_same_place(&drop, &before)?;
+    super::pickup::fit_end(&mut drop, command.ends_at.is_none().then_some(&before))?;
     if drop.is_paid() && !before.is_paid() {
         drop.settlement = crate::connect::settlement(tx, drop.creator_id, command.seller_terms)?;
     } else if new_price.is_some() && !drop.is_paid() {

@@ -20,6 +20,8 @@ pub(crate) struct HeldUnits {
     pub expires_at: Timestamp,
     /// Whether the order needs an address.
     pub ships: bool,
+    /// Whether it needs a slot instead.
+    pub is_pickup_only: bool,
 }
 
 /// Units that a buyer may have. Nothing is changed yet.
@@ -128,7 +130,7 @@ pub(super) fn hold_units(
     let (sku, left) = (stock.0[item].sku.clone(), drop.for_sale(stock));
     cache::put_stock(tx);
     let (product_id, unit_price, ships) = (drop.product_id, drop.unit_price, drop.ships());
-    Ok((HeldUnits { product_id, sku, unit_price, expires_at, ships }, left))
+    Ok((HeldUnits { product_id, sku, unit_price, expires_at, ships, is_pickup_only: drop.is_pickup_only() }, left))
 }
 
 /// Opens the drop if this is the first purchase, and emits `LowStock` and `SoldOut` once each. While units are kept for

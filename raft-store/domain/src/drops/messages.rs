@@ -321,6 +321,12 @@ pub enum Rejection {
     /// The price is not in the currency of the drop.
     #[n(22)]
     WrongCurrency,
+    /// The last slot ends before the sale starts, or before a sale without shipping ends.
+    #[n(23)]
+    BadPickup,
+    /// Pickup or its place would change after the opening, or differ from that of the main drop.
+    #[n(24)]
+    PickupFixed,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -38,6 +38,7 @@ mod hold;
 mod ledger;
 mod messages;
 mod options;
+mod pickup;
 mod price;
 mod restore;
 mod schedule;
@@ -66,6 +67,7 @@ pub use messages::{
     Resume, Schedule, Withdraw,
 };
 pub use options::{DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
+pub use pickup::{PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
 pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
 pub(crate) use schedule::terms_are_well_formed;

@@ -8,6 +8,7 @@ use std::ops::RangeInclusive;
 
 use minicbor::{Decode, Encode};
 
+use super::PickupTerms;
 use crate::{DAY_MS, Feature, MINUTE_MS, Money, PRICE_MAX};
 
 /// The allowed range of `offer_ms`.
@@ -44,6 +45,12 @@ impl Value for Money {
     /// Zero is the price of a free drop.
     fn removes(&self) -> bool {
         false
+    }
+}
+
+impl Value for Box<PickupTerms> {
+    fn removes(&self) -> bool {
+        self.slots.is_empty()
     }
 }
 
@@ -134,6 +141,13 @@ drop_options! {
         feature: Feature::TimedEditions,
         changes_while_selling: false,
         is_valid: |_| true,
+    }
+    /// Early access has that of its main drop. After the opening only the slots can change.
+    #[n(4)]
+    pickup: Box<PickupTerms> {
+        feature: Feature::Pickup,
+        changes_while_selling: true,
+        is_valid: |pickup| pickup.is_valid(),
     }
 }
 

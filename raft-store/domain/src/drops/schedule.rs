@@ -17,8 +17,8 @@ use crate::{
 /// earlier. A product that is a draft is published.
 ///
 /// Rejects, in this order: `products::NotFound`, `products::Retired`, `BadField`, `BadTerms`, `EndsTooEarly`,
-/// `BadDraw`, `IdTaken`, `WrongCurrency`, `connect::Inactive`, `BadEdition`, `BadEarlyAccess`, `TakenDown`. Emits
-/// `Scheduled` or `Live`.
+/// `BadDraw`, `IdTaken`, `WrongCurrency`, `connect::Inactive`, `BadPickup`, `BadEdition`, `BadEarlyAccess`,
+/// `TakenDown`, `PickupFixed`. Emits `Scheduled` or `Live`.
 pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<Reply, ApplyError> {
     let product = products::for_sale_by(tx, command.product_id, command.creator_id)?;
     let starts_at = command.starts_at.unwrap_or(entry.now).max(entry.now);
@@ -74,6 +74,8 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         settlement,
         draw,
     };
+    super::pickup::fit_end(&mut drop, None)?;
+    ensure(drop.draw.as_ref().is_none_or(|draw| draw.fits(starts_at, drop.ends_at)), Rejection::BadDraw)?;
     super::edition::ensure_well_formed(&drop)?;
     let stock = drop.new_stock(command.items.into_iter().map(|item| (item.sku, item.stock)));
     super::early::link(tx, entry, &mut drop, &stock)?;

@@ -1,5 +1,5 @@
-//! Addresses match their index and belong to orders with a country, their keys still exist, and orders know whether
-//! they were sent.
+//! Addresses match their index and belong to orders with a country or a slot, their keys still exist, and orders know
+//! whether they were sent.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,11 +11,12 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     let mut by_day: BTreeSet<_> = shipping::all_days(view)?.into_iter().collect();
     for (buyer, id, stored) in shipping::all_addresses(view)? {
         let order = orders::get(view, id)?.filter(|order| order.buyer_id == buyer);
+        let has_slot = order.as_ref().is_some_and(|order| order.slot().is_some());
         let has_country = order.and_then(|order| order.shipping).is_some_and(|parcel| parcel.country.is_some());
         let what = match () {
             () if !by_day.remove(&(stored.address.day, buyer, id)) => "has an address that is not in the index",
             () if stored.address.day < first_day => "has an address whose key was destroyed",
-            () if !has_country => "has an address, but no country",
+            () if !has_country && !has_slot => "has an address, but no country",
             () => continue,
         };
         return Err(Violation::Shipping { order: id, what });
@@ -25,6 +26,9 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     }
     let mut sent: BTreeMap<OrderId, _> = shipping::all_shipments(view)?.into_iter().collect();
     for order in orders::all(view)? {
+        if order.shipping.is_some() && order.pickup.is_some() {
+            return Err(Violation::Shipping { order: order.id, what: "is both shipped and picked up" });
+        }
         let is_sent = order.shipping.is_some_and(|parcel| parcel.shipped_at.is_some());
         if is_sent != sent.remove(&order.id).is_some_and(|shipments| !shipments.is_empty()) {
             return Err(Violation::Shipping { order: order.id, what: "was sent, or not, unlike its shipments" });

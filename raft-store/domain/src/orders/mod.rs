@@ -46,9 +46,9 @@ pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule
 pub(crate) use transitions::{
     UnitsAfterRefund, WaitlistOffer, begin_payment, begin_refund, complete_refund, confirm, mark_shipped,
     record_correction, record_refund, refund_units, release_units, report_partial_refund, reserve_again, reserve_offer,
-    revert_refund, set_destination, set_withdrawn,
+    revert_refund, set_collected, set_destination, set_slot, set_withdrawn,
 };
-pub use types::{Order, QUANTITY_MAX, Shipping, Status};
+pub use types::{Order, Pickup, QUANTITY_MAX, Shipping, Status};
 
 use crate::claims::{Claims, Mailbox};
 use crate::drops::{self, HeldUnits};
@@ -117,6 +117,7 @@ fn reserve(
         refunded_units: None,
         restocked_units: None,
         withdrawn_at: None,
+        pickup: held.is_pickup_only.then(Box::default),
         claims,
     };
     table::insert(tx, entry, &order);

@@ -46,11 +46,16 @@ pub fn get(view: &dyn View, id: OrderId) -> Result<Option<Order>, FatalError> {
 pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalError> {
     let order =
         get(view, id)?.ok_or_else(|| FatalError::new("reading a placed order", format!("{id} does not exist")))?;
+    // The buyer may have chosen pickup instead of shipping since.
+    let is_pickup_only =
+        order.pickup.is_some() && crate::drops::get(view, order.drop_id)?.is_some_and(|drop| drop.is_pickup_only());
+    let ships = !is_pickup_only && (order.shipping.is_some() || order.pickup.is_some());
     Ok(Order {
         status: Status::Reserved,
         version: order.placed_index,
         extended_to: None,
-        shipping: order.shipping.map(|_| Box::default()),
+        shipping: ships.then(Box::default),
+        pickup: is_pickup_only.then(Box::default),
         refunded_units: None,
         restocked_units: None,
         withdrawn_at: None,

@@ -1,7 +1,7 @@
 //! Changes of orders, made by payments, parcels, ticks and waitlists.
 
 use super::limits::{OfferLimit, offer_limit};
-use super::{Event, Order, OrderSummary, Shipping, Status, id_filter, reserve, stats, summary, table};
+use super::{Event, Order, OrderSummary, Pickup, Shipping, Status, id_filter, reserve, stats, summary, table};
 use crate::transaction::Tx;
 use crate::{AccountId, Country, DropId, Entry, FatalError, Money, OrderId, Timestamp, accounts, claims, drops};
 
@@ -41,9 +41,23 @@ pub(crate) fn reserve_offer(tx: &mut Tx, entry: &Entry, offer: WaitlistOffer) ->
 /// Sets where the parcel of an order goes, and what that costs. No parcel was sent yet.
 pub(crate) fn set_destination(tx: &mut Tx, entry: &Entry, order: Order, country: Country, postage: u64) -> Order {
     let shipping = Box::new(Shipping { country: Some(country), postage, shipped_at: None });
-    let order = Order { shipping: Some(shipping), version: entry.index, ..order };
+    let order = Order { shipping: Some(shipping), pickup: None, version: entry.index, ..order };
     table::put(tx, &order);
     order
+}
+
+/// Sets when a reserved order is picked up. It is not shipped then.
+pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, order: Order, slot: drops::Slot) -> Order {
+    let pickup = Box::new(Pickup { slot: Some(slot), collected_at: None });
+    let order = Order { shipping: None, pickup: Some(pickup), version: entry.index, ..order };
+    table::put(tx, &order);
+    order
+}
+
+/// Marks an order as collected now, or removes the mark.
+pub(crate) fn set_collected(tx: &mut Tx, entry: &Entry, order: Order, is_collected: bool) {
+    let pickup = Box::new(Pickup { slot: order.slot(), collected_at: is_collected.then_some(entry.now) });
+    table::put(tx, &Order { pickup: Some(pickup), version: entry.index, ..order });
 }
 
 /// Marks an order when a parcel was sent; the time of the first one counts. Emits `Shipped`.

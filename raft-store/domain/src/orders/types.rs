@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use crate::claims::Claims;
+use crate::drops::Slot;
 use crate::{AccountId, Country, DropId, Money, OrderId, ProductId, Timestamp};
 
 /// The maximum number of units of an order.
@@ -76,7 +77,7 @@ pub struct Order {
     /// When the hold ends since the payment was started.
     #[n(12)]
     pub extended_to: Option<Timestamp>,
-    /// Present if it needs a parcel; set when it is placed. Since state version 3.
+    /// Present if it needs a parcel. Since state version 3.
     #[n(13)]
     pub shipping: Option<Box<Shipping>>,
     /// Units that were refunded while the order stayed confirmed.
@@ -91,6 +92,19 @@ pub struct Order {
     /// When a withdrawal notice was received, unless the buyer revoked it. Since state version 4.
     #[n(17)]
     pub withdrawn_at: Option<Timestamp>,
+    /// Present if it is picked up, and then `shipping` is absent. Since state version 5.
+    #[n(18)]
+    pub pickup: Option<Box<Pickup>>,
+}
+
+/// The pickup of an order. The buyer's name is stored in place of an address.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct Pickup {
+    /// Absent until the buyer has chosen one. A copy, which stays if the drop's slots change.
+    #[n(0)]
+    pub slot: Option<Slot>,
+    #[n(1)]
+    pub collected_at: Option<Timestamp>,
 }
 
 /// The parcel of an order.
@@ -129,6 +143,20 @@ impl Order {
     /// Whether it cannot be paid before the buyer gives an address.
     pub fn needs_address(&self) -> bool {
         self.shipping.as_ref().is_some_and(|shipping| shipping.country.is_none())
+    }
+
+    /// When it is picked up, once the buyer has chosen that.
+    pub fn slot(&self) -> Option<Slot> {
+        self.pickup.as_ref()?.slot
+    }
+
+    pub fn collected_at(&self) -> Option<Timestamp> {
+        self.pickup.as_ref()?.collected_at
+    }
+
+    /// Whether its units have left the seller: shipped or collected.
+    pub fn is_handed_over(&self) -> bool {
+        self.is_shipped() || self.collected_at().is_some()
     }
 
     /// Whether a parcel was sent.

@@ -60,7 +60,7 @@ pub fn quote_refund(order: &Order, payment: &Payment, items: RefundItems) -> Res
     };
     require(amount <= left && (amount > 0 || payment.amount.amount == 0), Rejection::BadAmount { left })?;
     require(payment.refunds.len() < REFUNDS_MAX, Rejection::TooManyRefunds)?;
-    Ok(RefundQuote { amount, units, shipping, refundable: left, can_restock: units > 0 && !order.is_shipped() })
+    Ok(RefundQuote { amount, units, shipping, refundable: left, can_restock: units > 0 && !order.is_handed_over() })
 }
 
 /// Requests the refund that [`quote_refund`] computes, for the creator of the drop or an operator.
@@ -76,7 +76,7 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: ItemizedRefund) -> Res
     let before = table::get(tx, order_id)?.ok_or(Rejection::WrongStatus { status: order.status })?;
     let quote = quote_refund(&order, &before, items)?;
     ensure(expected_refundable.is_none_or(|expected| expected == quote.refundable), Rejection::RefundableChanged)?;
-    ensure(!restock || !order.is_shipped(), Rejection::RestockShipped)?;
+    ensure(!restock || !order.is_handed_over(), Rejection::RestockShipped)?;
     ensure(!restock || quote.can_restock, Rejection::RestockNeedsAll)?;
     // No rejections from here on. The units of a full refund are counted and restocked when it completes.
     let is_everything = quote.amount == quote.refundable && quote.units == order.units_left();

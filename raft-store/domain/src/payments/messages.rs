@@ -432,9 +432,12 @@ pub enum Rejection {
     /// Another refund was requested since the sum was computed.
     #[n(14)]
     RefundableChanged,
-    /// Units that were shipped are not restocked.
+    /// Units that were shipped or collected are not restocked.
     #[n(15)]
     RestockShipped,
+    /// The order is picked up, and has no slot, or one that is over or was removed. Since state version 5.
+    #[n(16)]
+    SlotRequired,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -32,12 +32,21 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
         ensure(!crate::drops::is_stopped(tx, &drop)?, crate::drops::Rejection::TakenDown)?;
     }
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
+    ensure(has_open_slot(tx, entry, &order)?, Rejection::SlotRequired)?;
     ensure(expected.is_none_or(|amount| amount == order.amount().amount), Rejection::AmountChanged)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;
     // No rejections from here on.
     let (order, payment) = begin_payment(tx, entry, order, terms, settlement)?;
     Ok(Reply::Changed(order, payment.into()))
+}
+
+/// Whether an order is not picked up, or has a slot that is not over and that its drop still has.
+fn has_open_slot(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<bool, FatalError> {
+    let Some(pickup) = &order.pickup else { return Ok(true) };
+    let Some(slot) = pickup.slot.filter(|slot| slot.ends_at > entry.now) else { return Ok(false) };
+    let drop = crate::drops::get_cached(tx, order.drop_id)?;
+    Ok(drop.is_some_and(|drop| drop.pickup().is_some_and(|terms| terms.slots.contains(&slot))))
 }
 
 /// Confirms a reserved order that is free. Emits `Confirmed`.
@@ -111,6 +120,7 @@ pub(super) fn place_and_pay(tx: &mut Tx, entry: &Entry, command: PlaceAndPay) ->
     let order = orders::place(tx, entry, place)?;
     // The rejection rolls back the hold.
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
+    ensure(order.pickup.is_none(), Rejection::SlotRequired)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;
     // No rejections from here on.

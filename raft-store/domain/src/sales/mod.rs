@@ -16,6 +16,6 @@ pub use backfill::is_complete;
 pub(crate) use backfill::{backfill, needs_backfill, skip_backfill_if_empty};
 pub(crate) use buyers::{continue_with_buyer, has_changed_buyers};
 pub(crate) use table::stored_rows;
-pub use table::{books, by_reference, changes, counts, get, list};
+pub use table::{books, by_reference, changes, counts, get, list, pickups};
 pub use types::{ChangePosition, Counts, Filter, Mode, Position, Sale, Scope};
 pub(crate) use update::{Changed, expected_rows, update};

@@ -13,6 +13,8 @@ use crate::{AccountId, Currency, FatalError, OrderId, Timestamp, View, codec, tr
 const REFERENCE_BYTES: usize = 5;
 /// The length of a key's prefix and scope.
 const SCOPE_END: usize = 18;
+/// The number of the list by slot, which follows those of the [`Filter`]s.
+const PICKUP_LIST: u8 = 8;
 
 /// The reference comes first, so that it needs no index of its own.
 pub(super) fn sale_key(id: OrderId) -> [u8; 17] {
@@ -30,6 +32,10 @@ fn scoped(prefix: u8, scope: Scope, rest: &[u8]) -> Vec<u8> {
 
 pub(super) fn list_key(scope: Scope, filter: Filter, (at, id): Position) -> Vec<u8> {
     scoped(keys::SALE_LIST, scope, &[&[filter as u8][..], &at.0.to_be_bytes(), &id.bytes()].concat())
+}
+
+pub(super) fn pickup_key(scope: Scope, (at, id): Position) -> Vec<u8> {
+    scoped(keys::SALE_LIST, scope, &[&[PICKUP_LIST][..], &at.0.to_be_bytes(), &id.bytes()].concat())
 }
 
 pub(super) fn change_key(creator: AccountId, (index, id): ChangePosition) -> Vec<u8> {
@@ -80,6 +86,21 @@ pub fn list(
     }
     let (from, to) = (list_key(scope, filter, range.start), list_key(scope, filter, range.end));
     let rows = view.scan(&from, &to, ScanOrder::Backward, limit)?;
+    rows.iter().map(|(row, _)| number_and_id(row, SCOPE_END + 1).map(|(at, id)| (Timestamp(at), id))).collect()
+}
+
+/// At most `limit` confirmed orders that are picked up, within `range`. Their positions have the start of their slot.
+pub fn pickups(
+    view: &dyn View,
+    scope: Scope,
+    range: Range<Position>,
+    order: ScanOrder,
+    limit: usize,
+) -> Result<Vec<Position>, FatalError> {
+    if range.is_empty() {
+        return Ok(Vec::new());
+    }
+    let rows = view.scan(&pickup_key(scope, range.start), &pickup_key(scope, range.end), order, limit)?;
     rows.iter().map(|(row, _)| number_and_id(row, SCOPE_END + 1).map(|(at, id)| (Timestamp(at), id))).collect()
 }
 

@@ -109,6 +109,9 @@ pub struct Sale {
     /// Present if it was ordered in an early access.
     #[n(8)]
     pub main_drop_id: Option<DropId>,
+    /// The start of its slot, if it is picked up and not refunded in full. Since state version 5.
+    #[n(9)]
+    pub pickup_at: Option<Timestamp>,
 }
 
 impl Sale {

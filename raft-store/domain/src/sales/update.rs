@@ -88,6 +88,7 @@ fn derive(view: &dyn View, drop: &Drop, order: &Order, payment: &Payment) -> Res
         mode: Mode::Test,
         days: earnings::figures_by_day(drop, order, payment, &history),
         main_drop_id: None,
+        pickup_at: order.slot().filter(|_| Filter::Confirmed.accepts(order, payment)).map(|slot| slot.starts_at),
     })
 }
 
@@ -112,6 +113,9 @@ fn index_keys(id: OrderId, sale: &Sale) -> BTreeSet<Vec<u8>> {
     let mut keys = BTreeSet::from([table::change_key(sale.creator_id, (sale.changed_index, id))]);
     for filter in Filter::ALL.into_iter().filter(|filter| sale.is_in(*filter)) {
         keys.extend(sale.scopes().map(|scope| table::list_key(scope, filter, (sale.paid_at, id))));
+    }
+    if let Some(at) = sale.pickup_at {
+        keys.extend(sale.scopes().map(|scope| table::pickup_key(scope, (at, id))));
     }
     keys
 }

@@ -137,7 +137,7 @@ pub(super) fn correct_address(tx: &mut Tx, entry: &Entry, command: CorrectAddres
 }
 
 /// Rejects: `NotFound`, also for the order of another creator and before state version 4.
-fn own_order(tx: &mut Tx, creator: AccountId, id: OrderId) -> Result<Order, ApplyError> {
+pub(super) fn own_order(tx: &mut Tx, creator: AccountId, id: OrderId) -> Result<Order, ApplyError> {
     ensure(Feature::ShipmentCorrections.is_active(tx)?, Rejection::NotFound)?;
     let order = orders::get(tx, id)?.ok_or(Rejection::NotFound)?;
     ensure(drops::get_cached(tx, order.drop_id)?.is_some_and(|drop| drop.creator_id == creator), Rejection::NotFound)?;

@@ -5,7 +5,7 @@ use minicbor::{Decode, Encode};
 use super::SealedAddress;
 use crate::orders::{Order, Status};
 use crate::typed::replies;
-use crate::{AccountId, Country, OrderId};
+use crate::{AccountId, Country, OrderId, Timestamp};
 
 /// Since state version 3.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -24,6 +24,11 @@ pub enum Command {
     UndoShipment(#[n(0)] UndoShipment),
     #[n(5)]
     CorrectAddress(#[n(0)] CorrectAddress),
+    /// Since state version 5, like the next one.
+    #[n(6)]
+    SetPickup(#[n(0)] SetPickup),
+    #[n(7)]
+    SetCollected(#[n(0)] SetCollected),
 }
 
 /// Sets the address of an order, or replaces it until a parcel was sent.
@@ -37,6 +42,32 @@ pub struct SetAddress {
     pub country: Country,
     #[n(3)]
     pub address: SealedAddress,
+}
+
+/// Has a reserved order picked up, in place of an earlier slot or address.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct SetPickup {
+    #[n(0)]
+    pub order_id: OrderId,
+    #[n(1)]
+    pub buyer_id: AccountId,
+    /// The start of one of the drop's slots.
+    #[n(2)]
+    pub starts_at: Timestamp,
+    /// Who picks it up.
+    #[n(3)]
+    pub name: SealedAddress,
+}
+
+/// Marks an order as collected, or undoes that.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct SetCollected {
+    #[n(0)]
+    pub creator_id: AccountId,
+    #[n(1)]
+    pub order_id: OrderId,
+    #[n(2)]
+    pub is_collected: bool,
 }
 
 /// Records parcels that were sent: at most [`super::PARCELS_MAX`].
@@ -148,6 +179,8 @@ replies! {
     CorrectShipment(CorrectShipment) -> () { Reply::Corrected => () }
     UndoShipment(UndoShipment) -> () { Reply::Corrected => () }
     CorrectAddress(CorrectAddress) -> () { Reply::Corrected => () }
+    SetPickup(SetPickup) -> Order { Reply::AddressSet(order) => order }
+    SetCollected(SetCollected) -> () { Reply::Corrected => () }
 }
 
 /// What became of a parcel.
@@ -213,4 +246,10 @@ pub enum Rejection {
     /// The stored address is not the one that was to be replaced.
     #[n(11)]
     AddressChanged,
+    /// The drop offers no pickup, or the order is not picked up. Since state version 5, like the next one.
+    #[n(12)]
+    NoPickup,
+    /// No slot of the drop starts then, or it is over.
+    #[n(13)]
+    SlotNotOffered,
 }

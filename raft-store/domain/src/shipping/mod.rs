@@ -1,9 +1,10 @@
-//! Parcels: where they go, and which were sent.
+//! Parcels and pickups: where orders go, and which were sent or collected.
 //!
 //! ```text
 //!  SetAddress ──► address, encrypted ──Retain──► sealed with a later key, or deleted
 //!                     │
 //!                     └──► the order has its country and postage ──► paid ──Ship──► shipments
+//!  SetPickup ───► name, stored like an address; the order has its slot ──► paid ──SetCollected──► collected
 //! ```
 //!
 //! The log and the state have only the ciphertext of an address; the nodes have the keys. A key is named by the day on
@@ -12,6 +13,7 @@
 
 mod corrections;
 mod messages;
+mod pickup;
 mod retain;
 mod set_address;
 mod ship;
@@ -20,8 +22,8 @@ mod types;
 
 pub use corrections::{CORRECTIONS_MAX, Correction, CorrectionKind, corrections, shipment_ids};
 pub use messages::{
-    AddressChange, Command, CorrectAddress, CorrectShipment, NewParcel, Rejection, Reply, Retain, SetAddress, Ship,
-    ShipResult, UndoShipment,
+    AddressChange, Command, CorrectAddress, CorrectShipment, NewParcel, Rejection, Reply, Retain, SetAddress,
+    SetCollected, SetPickup, Ship, ShipResult, UndoShipment,
 };
 pub use table::{address, awaited_drops, due_addresses, first_key_day, latest_address, shipments};
 pub(crate) use table::{all_addresses, all_days, all_shipments};
@@ -37,6 +39,8 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::CorrectShipment(command) => corrections::correct_shipment(tx, entry, command),
         Command::UndoShipment(command) => corrections::undo_shipment(tx, entry, command),
         Command::CorrectAddress(command) => corrections::correct_address(tx, entry, command),
+        Command::SetPickup(command) => pickup::set_pickup(tx, entry, command),
+        Command::SetCollected(command) => pickup::set_collected(tx, entry, command),
         Command::Retain(command) => retain::retain(tx, entry, command),
     }
 }

@@ -1,22 +1,24 @@
 use super::{Rejection, Reply, SEALED_MAX, SetAddress, StoredAddress, table};
 use crate::error::ensure;
-use crate::orders::{self, Status};
+use crate::orders::{self, Shipping, Status};
 use crate::transaction::Tx;
 use crate::{ApplyError, Country, Entry, drops};
 
 /// Sets or replaces the address of an order. While it is reserved, the country decides the postage; once its payment
-/// was started, both stay.
+/// was started, both stay. A reserved order that was to be picked up is shipped instead, if its drop ships.
 ///
 /// Rejects, in this order: `NotFound` (also for other buyers), `NeedsNoParcel`, `WrongStatus`, `AlreadySent`,
 /// `NotServed`, `OtherCountry`, `KeyDestroyed`, `BadField`. Emits nothing.
 pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Result<Reply, ApplyError> {
     let SetAddress { order_id, buyer_id, country, address } = command;
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
-    let shipping = order.shipping.as_deref().ok_or(Rejection::NeedsNoParcel)?;
+    let drop = drops::get_cached(tx, order.drop_id)?;
+    let may_switch = order.pickup.is_some() && order.status == Status::Reserved;
+    let switched = (may_switch && drop.as_ref().is_some_and(|drop| drop.ships())).then(Shipping::default);
+    let shipping = order.shipping.as_deref().or(switched.as_ref()).ok_or(Rejection::NeedsNoParcel)?;
     let is_open = matches!(order.status, Status::Reserved | Status::Paying | Status::Confirmed);
     ensure(is_open, Rejection::WrongStatus { status: order.status })?;
     ensure(shipping.shipped_at.is_none(), Rejection::AlreadySent)?;
-    let drop = drops::get_cached(tx, order.drop_id)?;
     let terms = drop.as_ref().and_then(|drop| drop.terms.as_ref());
     let destination = terms.and_then(|terms| terms.destination(country)).ok_or(Rejection::NotServed)?;
     let postage = match shipping.country {

@@ -57,7 +57,7 @@ pub(super) fn put_first_key_day(tx: &mut Tx, day: u32) {
     tx.put(first_key_day_key(), &FirstKeyDay { day });
 }
 
-/// The address of an order, unless there is none or it was deleted.
+/// The address of an order, or the name for its pickup, unless there is none or it was deleted.
 pub fn address(view: &dyn View, order: &Order) -> Result<Option<StoredAddress>, FatalError> {
     transaction::read_row(view, &address_key(order), "an address")
 }
@@ -68,7 +68,9 @@ pub fn address(view: &dyn View, order: &Order) -> Result<Option<StoredAddress>, 
 pub fn latest_address(view: &dyn View, account: AccountId) -> Result<Option<(OrderId, StoredAddress)>, FatalError> {
     for (order, bytes) in newest_addresses(view, account, LATEST_MAX)? {
         let is_corrected = super::corrections(view, order)?.iter().any(|it| it.kind == CorrectionKind::Address);
-        if !is_corrected && !orders::may_be_of_stranger(view, &existing_order(view, order)?)? {
+        let placed = existing_order(view, order)?;
+        // An order that is picked up has only a name.
+        if placed.pickup.is_none() && !is_corrected && !orders::may_be_of_stranger(view, &placed)? {
             return Ok(Some((order, codec::decode(&bytes, "an address")?)));
         }
     }

@@ -68,6 +68,8 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Notifications(notifications::Command::MarkRead(it)) => Some(it.account_id),
         Command::Notifications(notifications::Command::SetPreferences(it)) => Some(it.account_id),
         Command::Shipping(shipping::Command::SetAddress(it)) => Some(it.buyer_id),
+        Command::Shipping(shipping::Command::SetPickup(it)) => Some(it.buyer_id),
+        Command::Shipping(shipping::Command::SetCollected(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::Ship(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::CorrectShipment(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::UndoShipment(it)) => Some(it.creator_id),

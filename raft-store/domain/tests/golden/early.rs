@@ -1,6 +1,7 @@
 //! Early access that is linked to its main drop, and the options of drops.
 
 use livedrop_domain::drops::{self, Drop, Schedule};
+use livedrop_domain::orders::{Order, Pickup};
 use livedrop_domain::{DropId, Rejection};
 
 use crate::golden::file::check;
@@ -8,7 +9,14 @@ use crate::golden::values;
 
 pub fn rejections() -> Vec<Rejection> {
     use drops::Rejection::*;
-    vec![BadEarlyAccess.into(), BadEdition.into(), NoQuantity.into(), WrongCurrency.into()]
+    vec![
+        BadEarlyAccess.into(),
+        BadEdition.into(),
+        NoQuantity.into(),
+        WrongCurrency.into(),
+        BadPickup.into(),
+        PickupFixed.into(),
+    ]
 }
 
 #[test]
@@ -30,4 +38,14 @@ fn options_of_drops_keep_their_bytes() {
         ("timed edition", with(none().timed_edition(Some(true)))),
     ];
     check("drops-with-options.txt", drops);
+}
+
+#[test]
+fn pickups_keep_their_bytes() {
+    let slot = drops::Slot { starts_at: values::NOW, ends_at: values::NOW.after_ms(3_600_000) };
+    let terms = drops::PickupTerms { place: "Market".into(), slots: vec![slot] };
+    let options = drops::DropOptions::default().pickup(Some(Box::new(terms)));
+    check("drops-with-pickup.txt", vec![("pickup", Drop { options, ..values::drop() })]);
+    let pickup = Some(Box::new(Pickup { slot: Some(slot), collected_at: Some(values::NOW) }));
+    check("orders-with-pickup.txt", vec![("collected", Order { pickup, ..values::order() })]);
 }

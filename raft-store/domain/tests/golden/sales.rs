@@ -24,6 +24,8 @@ pub fn commands() -> Vec<Command> {
         CorrectAddress { creator_id, order_id, country, replaces: Some(address.clone()), address }.into(),
         ItemizedRefund { order_id, creator_id: Some(CREATOR), items, restock: true, expected_refundable: Some(4) }
             .into(),
+        shipping::SetPickup { order_id, buyer_id: BUYER, starts_at: NOW, name: stored_address().address }.into(),
+        shipping::SetCollected { creator_id, order_id, is_collected: true }.into(),
         payments::RecordOutsideRefund { order_id, creator_id: Some(CREATOR), amount: 3 }.into(),
     ]
 }
@@ -41,6 +43,9 @@ pub fn rejections() -> Vec<Rejection> {
         payments::Rejection::NoShippingLeft.into(),
         payments::Rejection::RefundableChanged.into(),
         payments::Rejection::RestockShipped.into(),
+        payments::Rejection::SlotRequired.into(),
+        shipping::Rejection::NoPickup.into(),
+        shipping::Rejection::SlotNotOffered.into(),
     ]
 }
 

@@ -685,6 +685,7 @@ pub fn order() -> Order {
         refunded_units: None,
         restocked_units: None,
         withdrawn_at: None,
+        pickup: None,
         claims: None,
     }
 }

@@ -167,6 +167,7 @@ fn any_schedule() -> impl Strategy<Value = drops::Schedule> {
                 drop.options.price = Some(livedrop_domain::Money { amount, currency });
             }
             6 | 7 => (drop.options.timed_edition, drop.low_stock_threshold) = (Some(flaw == 6), 0),
+            8..=11 => drop.options.pickup = Some(Box::new(sales::pickup(if flaw == 8 { 1 } else { 2 }))),
             _ => {}
         }
         drops::Schedule { draw: draw.map(Box::new), ..drop }

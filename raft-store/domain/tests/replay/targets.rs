@@ -126,6 +126,14 @@ pub fn resolve_shipping_target(replica: &Replica, command: &mut shipping::Comman
             let stored = order.and_then(|order| shipping::address(&replica.view, &order).expect("readable"));
             it.replaces = it.replaces.take().or(stored.map(|stored| stored.address));
         }
+        shipping::Command::SetPickup(it) => {
+            let order =
+                resolve_order(replica, &mut it.order_id, |order, _| order.pickup.is_some() || order.shipping.is_some());
+            it.buyer_id = order.map_or(it.buyer_id, |order| order.buyer_id);
+        }
+        shipping::Command::SetCollected(it) => {
+            resolve_order(replica, &mut it.order_id, |order, _| order.slot().is_some());
+        }
         shipping::Command::Retain(retain) => {
             let address = |order: &Order| shipping::address(&replica.view, order).expect("in-memory reads do not fail");
             for change in &mut retain.changes {

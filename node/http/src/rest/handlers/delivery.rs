@@ -1,6 +1,8 @@
-//! Delivery of orders: addresses, shipments and receipts.
+//! Delivery of orders: addresses, pickups, shipments and receipts.
 
 pub mod address;
+pub mod pickup;
+pub mod recipient;
 
 pub use address::{checked_address, decrypt, decrypt_with_phone, seal_address};
 use axum::extract::{Path, State};

@@ -12,6 +12,7 @@ mod options;
 pub mod orders;
 pub mod own;
 pub mod parcels;
+mod pickup;
 mod price;
 pub mod refunds;
 pub mod schedule;

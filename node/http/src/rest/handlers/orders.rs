@@ -142,7 +142,7 @@ pub(super) fn order_response(
 /// Many more than are on sale at a time.
 const CACHED_DROPS: usize = 4_096;
 
-/// Cache of which drops are free and need no address.
+/// Cache of which drops are free and need neither an address nor a slot.
 pub struct FreeDrops(Cache<DropId, bool>);
 
 impl Default for FreeDrops {
@@ -158,7 +158,7 @@ impl FreeDrops {
             return Ok(known);
         }
         let Some(drop) = read_state(backend, |view| drops::get(view, id))?.value else { return Ok(false) };
-        let is_free = drop.unit_price.amount == 0 && !drop.ships();
+        let is_free = drop.unit_price.amount == 0 && !drop.ships() && drop.pickup().is_none();
         // Both can change until the drop starts.
         if drop.phase != Phase::Scheduled {
             self.0.insert(id, is_free);

@@ -19,7 +19,7 @@ use livedrop_proto::rest::list::LIMIT_MAX;
 use serde::Serialize;
 use serde_json::value::RawValue;
 
-use super::delivery::decrypt_with_phone;
+use super::delivery::recipient::Recipient;
 use super::{
     accounts, api_keys, drops, follows, inbox, messaging, own_account, products, profiles, second_factor,
     seller_details, webhooks,
@@ -197,6 +197,8 @@ struct OwnOrder {
     /// Absent if there is none, or if it was deleted.
     #[serde(skip_serializing_if = "Option::is_none")]
     address: Option<rest::models::ShippingAddress>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pickup_name: Option<String>,
     shipments: Vec<api::Shipment>,
     #[serde(skip_serializing_if = "Option::is_none")]
     withdrawal_notice: Option<rest::withdrawals::WithdrawalNotice>,
@@ -223,9 +225,11 @@ async fn own_orders(call: InternalCall) -> Result<ApiResponse<List<OwnOrder>>, P
             link: sent.link,
             sent_at: format::time(sent.sent_at),
         };
+        let (address, pickup_name) = Recipient::split(Recipient::decrypt(&call.state, order.id, address).await?);
         let own = OwnOrder {
             order: embedded_order(&order, payment.as_ref()),
-            address: decrypt_with_phone(&call.state, order.id, address).await?,
+            address,
+            pickup_name,
             shipments: shipments.into_iter().map(shipment).collect(),
             withdrawal_notice: super::withdrawals::decrypt(&call.state, &order, notice).await?,
         };

@@ -2,6 +2,7 @@
 
 pub mod corrections;
 pub mod csv;
+pub mod pickups;
 mod search;
 mod selection;
 pub mod shape;

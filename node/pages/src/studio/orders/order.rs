@@ -97,6 +97,15 @@ impl SellerOrder {
         self.sale.status == OrderStatus::Confirmed && (self.is_to_ship() || self.is_shipped())
     }
 
+    pub fn is_collected(&self) -> bool {
+        self.sale.pickup.as_ref().is_some_and(|pickup| pickup.collected_at.is_some())
+    }
+
+    /// Whether it can be marked as collected, or that be undone.
+    pub fn can_collect(&self) -> bool {
+        self.sale.status == OrderStatus::Confirmed && self.units_left() > 0
+    }
+
     pub fn can_correct(&self) -> bool {
         self.is_sale && self.sale.status == OrderStatus::Confirmed && self.sale.corrections_left > 0
     }

@@ -24,12 +24,15 @@ impl Badge {
     }
 }
 
-/// The state of the payment, of the shipment, and a withdrawal.
+/// The state of the payment, of the shipment or the pickup, and a withdrawal.
 pub fn badges(sale: &Sale) -> Vec<Badge> {
     let fulfillment = match sale.fulfillment {
         Fulfillment::ToShip => Some(Badge::new("sales-status-to-ship", "warning")),
         Fulfillment::Shipped => Some(Badge::new("sales-status-shipped", "good")),
-        _ => None,
+        _ => sale.pickup.as_ref().and_then(|pickup| match pickup.collected_at {
+            Some(_) => Some(Badge::new("pickup-collected", "good")),
+            None => (sale.status == OrderStatus::Confirmed).then(|| Badge::new("pickup-to-collect", "warning")),
+        }),
     };
     let is_withdrawn = sale.withdrawn_at.is_some() && sale.status == OrderStatus::Confirmed;
     [payment(sale)].into_iter().chain(fulfillment).chain(is_withdrawn.then(Badge::withdrawn)).collect()

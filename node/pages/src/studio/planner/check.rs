@@ -131,6 +131,8 @@ pub fn field_of(form: &PlanForm, items: &[NewItem], rates: &Rates, pointer: &[&s
     match *name {
         "items" => Some(stock::field_of(form, items, rest)),
         "skus" => Some(stock::SIZES.id.to_owned()),
+        "pickup" if matches!(rest, ["place"]) => Some(Field::Place.name().to_owned()),
+        "pickup" if form.has(Field::Pickup) => Some(super::pickup::SLOTS.id.to_owned()),
         "ships_to" => Some(rates.field_of(form, rest)),
         name => Field::for_api_name(name).map(|field| field.name().to_owned()),
     }

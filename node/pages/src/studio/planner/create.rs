@@ -122,6 +122,7 @@ fn plan(checker: &mut Checker, product_price: &Money) -> Plan {
     let (rates, times, limit) = (checker.shipping(), checker.times(), checker.limit());
     let mut options = checker.options();
     options.price = options.price.filter(|price| price != product_price);
+    options.pickup = checker.pickup(&[]);
     let terms = NewDrop::builder()
         .product_id(form.get(Field::Product))
         .maybe_timed_edition(skus.is_some().then_some(true))

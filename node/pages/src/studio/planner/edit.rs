@@ -160,6 +160,11 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
         rates = checker.shipping();
         change.ships_to = Some(rates.ships_to.clone()).filter(|ships_to| *ships_to != drop.ships_to);
     }
+    let has_new_times = form.slots.rows != current.slots.rows || is_upcoming && is_new(Field::Zone);
+    let has_new_pickup = is_new(Field::Pickup) || form.has(Field::Pickup) && (is_new(Field::Place) || has_new_times);
+    if has_new_pickup && drop.main_drop_id.is_none() {
+        change.pickup = Some(checker.pickup(&current.slots.rows).unwrap_or_default());
+    }
     if is_new(Field::ShipsBy) || form.is(Field::Ships, "no") && is_new(Field::Ships) {
         let ships_by = checker.ships_by();
         change.ships_by = (ships_by != drop.ships_by).then(|| ships_by.unwrap_or_default());

@@ -4,6 +4,7 @@ use livedrop_proto::input::moment_to_type;
 use livedrop_proto::rest::models::{Drop, DropOptions};
 
 use super::check::Checker;
+use crate::sale_terms::zone as zone_of;
 
 pub const MINUTE_SECONDS: u32 = 60;
 const HOUR_SECONDS: u32 = 3_600;
@@ -83,6 +84,9 @@ fields! {
         api_name: Some("ships_by"),
         stored: |drop| drop.ships_by.clone(),
     }
+    /// `on` if orders can be picked up.
+    Pickup = "pickup" { stored: |drop| drop.pickup.as_ref().map(|_| "on".to_owned()) }
+    Place = "place" { stored: |drop| drop.pickup.as_ref().map(|pickup| pickup.place.clone()) }
     /// In percent.
     Tax = "tax" {
         api_name: Some("tax_percent"),
@@ -169,10 +173,6 @@ impl Field {
     pub fn for_api_name(name: &str) -> Option<Field> {
         Field::ALL.iter().copied().find(|field| field.spec().api_name == Some(name))
     }
-}
-
-fn zone_of(drop: &Drop) -> &str {
-    drop.time_zone.as_deref().unwrap_or("UTC")
 }
 
 fn local_time(drop: &Drop, time: &str) -> Option<String> {

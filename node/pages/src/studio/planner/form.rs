@@ -9,19 +9,21 @@ use livedrop_proto::rest::planning::DropDefaults;
 
 use super::field::Field;
 use super::rows::Rows;
-use super::{legacy, rates, stock};
+use super::{legacy, pickup, rates, stock};
 
 #[derive(Clone)]
 pub struct PlanForm {
     values: [String; Field::ALL.len()],
     pub sizes: Rows,
     pub rates: Rows,
+    pub slots: Rows,
 }
 
 impl PlanForm {
     pub fn empty() -> Self {
         let sizes = Rows::new(&stock::SIZES, stock::suggested_rows());
-        PlanForm { values: std::array::from_fn(|_| String::new()), sizes, rates: Rows::new(&rates::RATES, Vec::new()) }
+        let (rates, slots) = (Rows::new(&rates::RATES, Vec::new()), Rows::new(&pickup::SLOTS, Vec::new()));
+        PlanForm { values: std::array::from_fn(|_| String::new()), sizes, rates, slots }
     }
 
     /// A new drop in `currency`. Whether it is shipped stays open, even if there are default rates.
@@ -45,6 +47,7 @@ impl PlanForm {
         }
         form.set_stock(&drop.items, &[]);
         form.rates.rows = rates::rows_of(&drop.ships_to, currency);
+        form.slots.rows = pickup::rows_of(drop);
         form
     }
 
@@ -53,6 +56,9 @@ impl PlanForm {
         let mut form = PlanForm::of(drop, currency);
         for field in [Field::Starts, Field::Ends, Field::ShipsBy] {
             form.set(field, "");
+        }
+        for [day, ..] in &mut form.slots.rows {
+            day.clear();
         }
         if drop.own_price.is_none() || drop.product.price.currency != currency {
             form.set(Field::Price, "");
@@ -77,6 +83,7 @@ impl PlanForm {
             self.set(Field::HasSizes, "");
         }
         self.rates.receive(fields);
+        self.slots.receive(fields);
         for (name, value) in fields {
             if let Some(field) = Field::named(name) {
                 self.set(field, value.replace("\r\n", "\n"));
@@ -90,6 +97,7 @@ impl PlanForm {
         let Some(intent) = submitted(fields, "intent") else { return false };
         self.sizes.press(intent);
         self.rates.press(intent);
+        self.slots.press(intent);
         true
     }
 

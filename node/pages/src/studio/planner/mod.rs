@@ -13,6 +13,7 @@ mod form;
 mod legacy;
 mod message;
 mod page;
+mod pickup;
 mod rates;
 mod rows;
 mod stock;

@@ -43,6 +43,7 @@ struct PlannerPage<'a> {
     variant_notes: VariantNotes,
     sizes: RowsView,
     rates: RowsView,
+    slots: RowsView,
     places: Vec<&'static str>,
     /// How long after the closing of its entries a draw takes place.
     draw_delay: String,
@@ -95,6 +96,7 @@ pub fn render(
         variant_notes: VariantNotes::of(form, product, drop.is_none()),
         sizes: form.sizes.view(errors),
         rates: form.rates.view(errors),
+        slots: form.slots.view(errors),
         places: place_names(),
         draw_delay: duration(context.draw_delay_s()),
         summary: drop.is_none().then(|| Summary::of(form, &price.currency, context.now())),

@@ -1,4 +1,4 @@
-//! Lists of rows in a form: sizes and shipping rates.
+//! Lists of rows in a form: sizes, shipping rates and pickup slots.
 //!
 //! A long list shows some rows at a time and carries the others in one hidden field, so that the page stays small.
 

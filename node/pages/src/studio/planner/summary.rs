@@ -26,6 +26,7 @@ impl Summary {
         let is_edition = form.has(Field::Edition);
         let stock = if is_edition { Stock::default() } else { checker.stock() };
         let (price, rates, times, limit) = (checker.price(), checker.shipping(), checker.times(), checker.limit());
+        let slots = checker.pickup(&[]).map_or(0, |pickup| pickup.slots.len());
         let counted = |id, count: u64| (count > 0).then(|| text(id).with("count", count).to_string());
         let when = |is_so: bool, id| is_so.then(|| t(id).to_owned());
         let at = |id, at: Option<Timestamp>| Some(text(id).with("time", local_time(at?, form.zone())).to_string());
@@ -41,6 +42,7 @@ impl Summary {
             when(form.is(Field::Ships, "no"), "planner-summary-no-shipping"),
             when(is_worldwide, "planner-summary-worldwide")
                 .or_else(|| counted("planner-summary-countries", rates.ships_to.len() as u64)),
+            counted("planner-summary-slots", slots as u64),
             when(form.is(Field::Start, "now"), "planner-summary-now"),
             at("planner-summary-opens", times.starts),
             at("planner-summary-draw", times.draws),

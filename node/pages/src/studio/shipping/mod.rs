@@ -1,9 +1,11 @@
-//! Shipping a creator's orders: the list across drops, bulk actions, single shipments, packing slips and files.
+//! Shipping a creator's orders: the list across drops, bulk actions, single shipments, packing slips, files and
+//! pickups.
 
 mod bulk;
 pub mod carrier;
 mod files;
 mod list;
+mod pickups;
 mod queue;
 mod shared_addresses;
 pub mod shipment;
@@ -15,6 +17,7 @@ pub fn routes() -> Routes {
     Routes::new()
         .route("/studio/shipping", get(list::show))
         .route("/studio/shipping/ship", get(bulk::show).post(bulk::submit))
+        .route("/studio/shipping/pickups", get(pickups::show).post(pickups::mark))
         .route("/studio/shipping/slips", get(slips::show))
         .route("/studio/shipping/export", get(files::export))
         .route("/studio/shipping/import", get(files::show_import).post(files::import))

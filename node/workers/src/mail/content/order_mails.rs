@@ -8,7 +8,7 @@ use livedrop_proto::input::single_line;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::order_json::{message_of, receipt_shape, tracking_link};
-use livedrop_texts::{TimeStyle, decimal, t, text};
+use livedrop_texts::{TimeStyle, decimal, period, t, text};
 
 use super::{MailContent, moment, name};
 use crate::wording::{self, money};
@@ -58,6 +58,12 @@ pub fn about_order(
             let channels = messaging::channels(view, order.buyer_id)?;
             if order.awaits_parcel() && channels.wants(Channel::Mail, Kind::Shipped) {
                 paragraphs.push(t("mail-receipt-parcel").to_owned());
+            }
+            if let Some((slot, pickup)) = order.slot().zip(drop.pickup()) {
+                let (zone, zone_name) = livedrop_schema::format::time_zone(&drop);
+                let when = period(&wording::instant(slot.starts_at).to_zoned(zone), wording::instant(slot.ends_at));
+                rows.push(row(t("pickup-title"), format!("{when} ({zone_name})")));
+                rows.push(row(t("pickup-place"), single_line(&pickup.place)));
             }
             if let Some(message) = message {
                 paragraphs.push(t("mail-receipt-message").to_owned());

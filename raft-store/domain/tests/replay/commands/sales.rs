@@ -1,13 +1,25 @@
-//! Random corrections of shipments and addresses, and itemized refunds.
+//! Random corrections of shipments and addresses, pickups, and itemized refunds.
 
-use livedrop_domain::Command;
+use livedrop_domain::drops::{PickupTerms, Slot};
 use livedrop_domain::payments::{ItemizedRefund, RefundItems};
-use livedrop_domain::shipping::{CorrectAddress, CorrectShipment, UndoShipment};
+use livedrop_domain::shipping::{CorrectAddress, CorrectShipment, SetCollected, SetPickup, UndoShipment};
+use livedrop_domain::{Command, Timestamp};
 use proptest::option;
 use proptest::prelude::*;
 
-use super::creator;
 use super::shipping::{address, country, order_id, parcel};
+use super::{buyer, creator};
+
+/// One slot that ends during a run, and one that does not.
+const SLOTS: [Slot; 2] = [
+    Slot { starts_at: Timestamp(1), ends_at: Timestamp(10_000) },
+    Slot { starts_at: Timestamp(2), ends_at: Timestamp(1 << 42) },
+];
+
+/// Pickup in the first `slots` slots.
+pub fn pickup(slots: usize) -> PickupTerms {
+    PickupTerms { place: "Market".into(), slots: SLOTS[..slots].to_vec() }
+}
 
 pub fn sales_commands() -> BoxedStrategy<Command> {
     let shipment_id = || prop_oneof![4 => Just(1), 1 => 0..4_u32];
@@ -28,6 +40,12 @@ pub fn sales_commands() -> BoxedStrategy<Command> {
                 CorrectAddress { creator_id, order_id, country, address, replaces }.into()
             }
         ),
+        2 => (order_id(), buyer(), 1..4_u64, address()).prop_map(|(order_id, buyer_id, at, name)| {
+            SetPickup { order_id, buyer_id, starts_at: Timestamp(at), name }.into()
+        }),
+        1 => (creator(), order_id(), any::<bool>()).prop_map(|(creator_id, order_id, is_collected)| {
+            SetCollected { creator_id, order_id, is_collected }.into()
+        }),
         3 => refund.prop_map(|(order_id, creator_id, items, restock, expected_refundable)| {
             ItemizedRefund { order_id, creator_id, items, restock, expected_refundable }.into()
         }),

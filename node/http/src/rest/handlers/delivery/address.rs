@@ -7,7 +7,7 @@ use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::orders::Order;
 use livedrop_domain::shipping::{self, SealedAddress, SetAddress, StoredAddress};
-use livedrop_domain::{AccountId, Country, FatalError, Feature, OrderId, Outcome, Rejection, Request, View, payments};
+use livedrop_domain::{AccountId, Country, Feature, OrderId, Outcome, Rejection, Request, View, payments};
 use livedrop_proto::input::address::parse_phone;
 use livedrop_proto::input::{country, trim_invisible};
 use livedrop_proto::rest;
@@ -16,6 +16,7 @@ use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_texts::text;
 
+use super::recipient::Recipient;
 use super::{is_paid, parse_id, read_order};
 use crate::rest::body::{Json, Params};
 use crate::rest::context::Context;
@@ -103,27 +104,22 @@ async fn propose_address(
     Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
 }
 
-/// Encrypts an address with a key that exists until the order may have been shipped for long enough.
+/// Encrypts an address.
 pub async fn seal_address(
     state: &AppState,
     order_id: OrderId,
     address: &ShippingAddress,
 ) -> Result<SealedAddress, Problem> {
-    let plain = serde_json::to_vec(address).expect("API types serialize to JSON");
-    let day = state.now().day() + state.address_keys.keep_days();
-    Ok(state.address_keys.seal(order_id.bytes(), day, &plain).await?)
+    Recipient::Address(address.clone()).seal(state, order_id).await
 }
 
-/// Decrypts an address. `None` if there is none, or if its key was destroyed.
+/// Decrypts an address. `None` if there is none, as for a pickup, or if its key was destroyed.
 pub async fn decrypt_with_phone(
     state: &AppState,
     order: OrderId,
     stored: Option<StoredAddress>,
 ) -> Result<Option<ShippingAddress>, Problem> {
-    let Some(stored) = stored else { return Ok(None) };
-    let Some(plain) = state.address_keys.unseal(order.bytes(), &stored.address).await? else { return Ok(None) };
-    let address = serde_json::from_slice(&plain).map_err(|error| FatalError::new("reading an address", error))?;
-    Ok(Some(address))
+    Ok(Recipient::split(Recipient::decrypt(state, order, stored).await?).0)
 }
 
 /// Like [`decrypt_with_phone`], without the phone number.

@@ -48,6 +48,9 @@ pub async fn create(
     {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-duplicate-currency")));
     }
+    if original.pickup().is_some() && body.pickup.is_none() {
+        return Err(Problem::field("/pickup", text("field-pickup-duplicate")));
+    }
     let code = original.terms.as_ref().and_then(|terms| terms.code);
     schedule::schedule(&state, creator_id, idempotency, &context, copy(&original, items, body), code).await
 }
@@ -56,6 +59,7 @@ fn copy(original: &Drop, items: Vec<Item>, request: DuplicateDrop) -> models::Ne
     // A start in the past opens the drop at once. It carries the time zone, in which receipts are dated.
     let at_once = original.time_zone.as_ref().map(|zone| moment_with_zone(jiff::Timestamp::UNIX_EPOCH, zone));
     let mut options = options::for_duplicate(original);
+    options.pickup = request.pickup;
     let items = totals(items);
     let (items, skus) = match request.items {
         Some(quantities) => {

@@ -11,6 +11,7 @@ use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
 use livedrop_schema::format;
 use livedrop_texts::text;
 
+use super::pickup;
 use super::terms::{RequestedTerms, destination_shapes};
 use crate::rest::AppState;
 use crate::rest::problem::{Problem, from_to};
@@ -40,6 +41,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         message_after_payment,
         price,
         timed_edition,
+        pickup,
     } = given;
     let hold_ms = checked_ms(validator, hold_seconds, ApiOptions::HOLD_SECONDS, "/hold_seconds");
     let offer_ms = checked_ms(validator, offer_seconds, ApiOptions::OFFER_SECONDS, "/offer_seconds");
@@ -49,6 +51,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         message_after_payment: message_after_payment.map(|typed| checked_message(validator, &typed)),
         price: price.and_then(|price| validator.price(&price, "/price", &state.payments)),
         timed_edition,
+        pickup: pickup.map(|given| Box::new(pickup::checked(validator, given))),
     };
     // Older nodes could not decode the command.
     for rule in options.rules() {
@@ -69,7 +72,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
 
 /// The options that a request for this drop would have.
 fn to_api(drop: &Drop) -> ApiOptions {
-    let DropOptions { offer_ms, message_after_payment, price, timed_edition } = &drop.options;
+    let DropOptions { offer_ms, message_after_payment, price, timed_edition, pickup } = &drop.options;
     let terms = drop.terms.as_deref();
     ApiOptions {
         hold_seconds: Some(seconds(drop.hold_ms)),
@@ -86,6 +89,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         message_after_payment: message_after_payment.clone(),
         price: price.map(format::money),
         timed_edition: *timed_edition,
+        pickup: pickup.as_deref().map(pickup::shape),
     }
 }
 
@@ -93,6 +97,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
 pub fn for_duplicate(drop: &Drop) -> ApiOptions {
     let mut options = to_api(drop);
     options.ships_by = None;
+    options.pickup = None;
     options
 }
 
@@ -115,7 +120,9 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         message_after_payment: _,
         price,
         timed_edition,
+        pickup,
     } = to_api(drop);
+    response.pickup = pickup;
     response.own_price = price.map(|_| true);
     response.timed_edition = timed_edition;
     response.offer_seconds = offer_seconds;

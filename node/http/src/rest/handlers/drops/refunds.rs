@@ -130,6 +130,7 @@ fn refundable(order: &Order, payment: Option<&Payment>) -> Result<u64, Text> {
         Some(_) if order.shipping.as_ref().is_some_and(|shipping| shipping.shipped_at.is_some()) => {
             Err(text("detail-refunds-shipped"))
         }
+        Some(_) if order.collected_at().is_some() => Err(text("pickup-no-restock")),
         Some(payment) => Ok(payment.charged() - payment.refund_requested()),
     }
 }

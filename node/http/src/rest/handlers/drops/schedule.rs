@@ -53,7 +53,8 @@ pub(super) async fn schedule(
     let mut validator = Validator::default();
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
-    let time_zone = zone_of(state, &[&body.starts_at, &body.ends_at, &body.draw_at]);
+    let first_slot = body.pickup.as_ref().and_then(|pickup| pickup.slots.first()).map(|slot| slot.starts_at.clone());
+    let time_zone = zone_of(state, &[&body.starts_at, &body.ends_at, &body.draw_at, &first_slot]);
     let time_zone = time_zone.or_else(|| state.time_zone.clone().filter(|_| state.is_active(Feature::TimeZones)));
     let draw = checked_draw(state, &mut validator, (body.mode, body.draw_at.as_deref()), ends_at);
     let is_edition = body.timed_edition == Some(true);

@@ -89,7 +89,12 @@ fn parse_shipment(id: &str) -> Result<u32, Problem> {
 }
 
 /// The order after the change at `index`.
-async fn respond(state: &AppState, reader: Reader, id: OrderId, index: u64) -> Result<ApiResponse<api::Sale>, Problem> {
+pub(super) async fn respond(
+    state: &AppState,
+    reader: Reader,
+    id: OrderId,
+    index: u64,
+) -> Result<ApiResponse<api::Sale>, Problem> {
     consistency::read_own_change(state, index, |_| Ok(())).await?;
     Ok(ApiResponse::ok(&read_one(state, reader, id).await.map_err(Problem::after_change)?).at(index))
 }

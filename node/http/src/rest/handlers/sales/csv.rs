@@ -28,7 +28,8 @@ const MEDIA_TYPE: &str = "text/csv; charset=utf-8";
 const HEADER: &str = "id,reference,paid_at,status,fulfillment,dispute,drop_id,product_id,product,sku,quantity,\
                       refunded_units,currency,livemode,unit_price,total,sales,shipping,refunds,disputes,fee,net,tax,\
                       revenue,tax_percent,country,buyer_id,buyer_name,buyer_email,name,line1,line2,postal_code,city,\
-                      region,phone,carrier,tracking_number,shipped_at,withdrawn_at\r\n";
+                      region,phone,carrier,tracking_number,shipped_at,withdrawn_at,pickup_name,pickup_starts_at,\
+                      pickup_ends_at,collected_at\r\n";
 
 /// Download paid orders of the caller's drops as CSV, newest first.
 pub async fn export(
@@ -100,6 +101,7 @@ fn row(sale: &api::Sale) -> String {
     let of_shipments = |field: fn(&api::SaleShipment) -> Option<&str>| {
         quoted(Some(&sale.shipments.iter().filter_map(field).collect::<Vec<_>>().join(", ")))
     };
+    let pickup = sale.pickup.as_ref();
     let cells = [
         sale.id.clone(),
         // Quoted, since spreadsheets take some references for dates.
@@ -135,6 +137,10 @@ fn row(sale: &api::Sale) -> String {
         of_shipments(|sent| sent.number.as_deref()),
         sale.shipments.first().map(|first| first.sent_at.clone()).unwrap_or_default(),
         sale.withdrawn_at.clone().unwrap_or_default(),
+        quoted(pickup.and_then(|pickup| pickup.name.as_deref())),
+        pickup.map(|pickup| pickup.slot.starts_at.clone()).unwrap_or_default(),
+        pickup.map(|pickup| pickup.slot.ends_at.clone()).unwrap_or_default(),
+        pickup.and_then(|pickup| pickup.collected_at.clone()).unwrap_or_default(),
     ];
     cells.join(",") + "\r\n"
 }

@@ -26,7 +26,7 @@ use tokio::time::Instant;
 
 use super::selection::Selection;
 use super::shape::chosen_name;
-use crate::rest::handlers::delivery::decrypt;
+use crate::rest::handlers::delivery::recipient::Recipient;
 use crate::rest::long_reads::STEP_ORDERS;
 use crate::rest::problem::Problem;
 use crate::rest::{AppState, Inner};
@@ -235,7 +235,7 @@ impl Buyer {
             let (sale, order) =
                 found.ok_or_else(|| FatalError::new("searching orders", "a listed order is missing"))?;
             let account = accounts::get(view, order.buyer_id)?.filter(|account| account.closed_at.is_none());
-            let has_address = account.is_some() && order.shipping.is_some();
+            let has_address = account.is_some() && (order.shipping.is_some() || order.pickup.is_some());
             let address = if has_address { shipping::address(view, &order)? } else { None };
             Ok(Buyer { order_id, sale, account, address })
         };
@@ -244,11 +244,11 @@ impl Buyer {
 
     async fn terms(&mut self, state: &AppState) -> Result<Vec<String>, Problem> {
         let Some(account) = &self.account else { return Ok(Vec::new()) };
-        let address = decrypt(state, self.order_id, self.address.take()).await?;
+        let recipient = Recipient::decrypt(state, self.order_id, self.address.take()).await?;
         // After a full refund the email address is hidden, so only somebody who knows all of it finds the order by it.
         let is_shown = self.sale.is_in(Filter::Confirmed);
         let mut terms = if is_shown { email_terms(&account.email) } else { vec![account.email.to_lowercase()] };
-        for name in chosen_name(account).into_iter().chain(address.as_ref().map(|address| address.name.as_str())) {
+        for name in chosen_name(account).into_iter().chain(recipient.as_ref().map(Recipient::name)) {
             terms.extend(name_terms(name));
         }
         Ok(terms)

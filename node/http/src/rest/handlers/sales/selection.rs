@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::sales::{self, Filter, Position, Sale, Scope};
+use livedrop_domain::view::ScanOrder;
 use livedrop_domain::{AccountId, DAY_MS, FatalError, OrderId, Timestamp, View, drops};
 use livedrop_proto::input::{parse_day, trim_invisible};
 use livedrop_proto::rest::order_reference::parse_reference;
@@ -29,6 +30,8 @@ pub struct Selection {
     pub filter: Filter,
     range: Range<Position>,
     query: Option<String>,
+    /// Whether positions have the start of a pickup slot instead of the time of payment.
+    is_by_slot: bool,
 }
 
 impl Selection {
@@ -36,14 +39,21 @@ impl Selection {
         let typed = query.q.as_deref().map(trim_invisible).filter(|typed| !typed.is_empty());
         let mut validator = Validator::default();
         validator.length(typed.unwrap_or_default(), 0..=QUERY_MAX, "q");
+        let slot = validator.time(query.pickup_at.as_deref(), "pickup_at");
+        let has_others = typed.is_some() || query.status.is_some() || query.from.is_some() || query.to.is_some();
+        validator.ensure(slot.is_none() || !has_others, "pickup_at", text("field-pickup-at-alone"));
         validator.finish()?;
         let days = parse_days(query.from.as_deref(), query.to.as_deref())?;
         let position = |day: u32| (Timestamp(u64::from(day) * DAY_MS), NO_ORDER);
         Ok(Selection {
             reader,
             scope: own_scope(state, reader.creator_id, query.drop_id.as_deref()).await?,
-            filter: query.status.map_or(Filter::All, filter_of),
-            range: position(days.start)..position(days.end),
+            filter: if slot.is_some() { Filter::Confirmed } else { query.status.map_or(Filter::All, filter_of) },
+            range: match slot {
+                Some(at) => (at, NO_ORDER)..(at.after_ms(1), NO_ORDER),
+                None => position(days.start)..position(days.end),
+            },
+            is_by_slot: slot.is_some(),
             query: typed.map(str::to_owned),
         })
     }
@@ -71,6 +81,10 @@ impl Selection {
         range: Range<Position>,
         limit: usize,
     ) -> Result<(Vec<Position>, Option<Position>), Problem> {
+        if self.is_by_slot {
+            let read = |view: &dyn View| sales::pickups(view, self.scope, range, ScanOrder::Backward, limit);
+            return Ok((read_state(&*state.backend, read)?.value, None));
+        }
         let Some(query) = &self.query else {
             let found = read_state(&*state.backend, |view| sales::list(view, self.scope, self.filter, range, limit))?;
             return Ok((found.value, None));

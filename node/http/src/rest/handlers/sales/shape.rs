@@ -9,15 +9,15 @@ use livedrop_domain::sales::{self, Filter, Mode, Sale};
 use livedrop_domain::shipping::{self, CORRECTIONS_MAX, Correction, CorrectionKind, Shipment, StoredAddress};
 use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View, drops, names};
 use livedrop_proto::input::format_percent;
-use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_proto::rest::pickup::SalePickup;
 use livedrop_proto::rest::sales::{self as api, SaleEventKind as Kind};
 use livedrop_schema::format;
 use livedrop_schema::order_json::{dispute_shape, tracking_link};
 
 use super::Reader;
 use crate::rest::AppState;
-use crate::rest::handlers::delivery::decrypt_with_phone;
+use crate::rest::handlers::delivery::recipient::Recipient;
 use crate::rest::problem::Problem;
 
 /// The orders among `ids` that are the reader's and in the list `filter`, as they are now.
@@ -35,8 +35,8 @@ pub async fn read_all(
     let mut shapes = Vec::with_capacity(found.len());
     for mut rows in found {
         // Not while the state is read, because a key may be on other nodes.
-        let address = decrypt_with_phone(state, rows.order.id, rows.address.take()).await?;
-        shapes.push(rows.into_shape(reader, address));
+        let recipient = Recipient::decrypt(state, rows.order.id, rows.address.take()).await?;
+        shapes.push(rows.into_shape(reader, recipient));
     }
     Ok(shapes)
 }
@@ -87,6 +87,8 @@ struct Rows {
     /// Unless the account was closed.
     buyer: Option<Account>,
     address: Option<StoredAddress>,
+    /// Without the name.
+    pickup: Option<SalePickup>,
     shipments: Vec<(u32, Shipment)>,
     corrections: Vec<Correction>,
 }
@@ -100,7 +102,13 @@ impl Rows {
             found.ok_or_else(|| FatalError::new("reading a sale", format!("{id} lacks its payment or drop")))?;
         let buyer = accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.closed_at.is_none());
         let ships = order.shipping.is_some();
-        let shows_address = ships && reader.sees_addresses && (buyer.is_some() || sale.is_in(Filter::ToShip));
+        let is_awaited = sale.is_in(Filter::ToShip) || sale.pickup_at.is_some() && order.collected_at().is_none();
+        let shows_address =
+            (ships || order.pickup.is_some()) && reader.sees_addresses && (buyer.is_some() || is_awaited);
+        let pickup = order.slot().zip(drop.pickup()).map(|(slot, terms)| {
+            let pickup = SalePickup::builder().place(terms.place.as_str()).time_zone(format::time_zone(&drop).1);
+            pickup.slot(format::slot(slot)).maybe_collected_at(order.collected_at().map(format::time)).build()
+        });
         let corrections = if ships { shipping::corrections(view, id)? } else { Vec::new() };
         let shipments = if order.is_shipped() { shipping::shipments(view, id)? } else { Vec::new() };
         let modes = if sale.mode == Mode::Assumed { StripeModes::read(view)? } else { StripeModes::default() };
@@ -111,6 +119,7 @@ impl Rows {
             is_rehearsal: sale.mode == Mode::Test && Rehearsals::read(view)?.has(&payment),
             address: if shows_address { shipping::address(view, &order)? } else { None },
             shipments: shipping::shipment_ids(&corrections).zip(shipments).collect(),
+            pickup,
             corrections,
             buyer,
             sale,
@@ -119,9 +128,13 @@ impl Rows {
         }))
     }
 
-    fn into_shape(self, reader: Reader, address: Option<ShippingAddress>) -> api::Sale {
+    fn into_shape(self, reader: Reader, recipient: Option<Recipient>) -> api::Sale {
         let timeline = self.timeline();
-        let Rows { sale, order, payment, buyer, .. } = self;
+        let Rows { sale, order, payment, buyer, mut pickup, .. } = self;
+        let (address, name) = Recipient::split(recipient);
+        if let Some(pickup) = &mut pickup {
+            pickup.name = name;
+        }
         let money = |amount| format::money(Money { amount, ..order.unit_price });
         let fulfillment = match (sale.is_in(Filter::ToShip), order.is_shipped()) {
             (true, _) => api::Fulfillment::ToShip,
@@ -149,6 +162,7 @@ impl Rows {
             .maybe_buyer_name(buyer.as_ref().and_then(chosen_name))
             .maybe_buyer_email(email.filter(|email| reader.sees_addresses && !email.is_empty()))
             .maybe_address(address)
+            .maybe_pickup(pickup)
             .maybe_country(country.map(|country| country.to_string()))
             .unit_price(format::money(order.unit_price))
             .amount(format::money(payment.amount))

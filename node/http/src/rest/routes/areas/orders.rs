@@ -114,6 +114,34 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&NOT_FOUND, "there is none, or it was deleted.")
         .rejects_if(&WRONG_STATUS, "it is not paid, and the caller is the creator.");
     routes
+        .add::<op::SetOrderPickup, _>(delivery::pickup::set)
+        .scope(Right::Buy)
+        .needs(Feature::Pickup)
+        .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "the order is not reserved, or its drop offers no pickup.");
+    routes
+        .add::<op::ReadOrderPickup, _>(delivery::pickup::read)
+        .scope(Right::Fulfil)
+        .rejects_if(&NOT_FOUND, "there is none, or the name was deleted.")
+        .rejects_if(&WRONG_STATUS, "it is not paid, and the caller is the creator.");
+    routes
+        .add::<op::ListPickups, _>(sales::pickups::list)
+        .scope(Right::Read)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&NOT_FOUND, "the caller has no such drop.");
+    routes
+        .add::<op::MarkCollected, _>(sales::pickups::collect)
+        .scope(Right::Fulfil)
+        .needs(Feature::Pickup)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "the order is not confirmed, or is not picked up.");
+    routes
+        .add::<op::UndoCollected, _>(sales::pickups::undo)
+        .scope(Right::Fulfil)
+        .needs(Feature::Pickup)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "the order is not confirmed, or is not picked up.");
+    routes
         .add::<op::ReadLatestAddress, _>(delivery::address::latest_address)
         .scope(Right::Buy)
         .needs(Feature::Shipping)

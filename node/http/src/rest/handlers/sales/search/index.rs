@@ -161,6 +161,7 @@ mod tests {
             mode: Mode::Test,
             days: Vec::new(),
             main_drop_id: None,
+            pickup_at: None,
         };
         index.update(id, &sale, &terms.iter().map(|term| term.to_string()).collect::<Vec<_>>());
     }

@@ -1,0 +1,68 @@
+### Abholung.
+
+## Für Käufer
+
+pickup-title = Abholung
+pickup-place = Abholort
+pickup-name = Name für die Abholung
+pickup-slot = Abholzeit
+pickup-slot-hint = Zeitzone: { $zone }. Nach der Bestellung kannst du die Zeit nicht mehr ändern.
+pickup-zone = Zeitzone: { $zone }
+pickup-choose = Zeit wählen
+pickup-instead = Lieber abholen
+pickup-ship-instead = Lieber liefern lassen
+pickup-save = Abholung speichern
+pickup-none-left = Es gibt keine Abholzeiten mehr.
+pickup-error-name = Gib einen Namen mit höchstens 100 Zeichen ein.
+pickup-error-slot = Wähle eine der Zeiten, die es noch gibt.
+pickup-collected = Abgeholt
+pickup-not-collected = Noch nicht als abgeholt markiert
+pickup-order-collected = Deine Bestellung ist abgeholt
+terms-pickup-only = nur Abholung: { $place }
+terms-pickup-too = oder Abholung: { $place }
+
+## Der Planer
+
+planner-pickup = Abholung anbieten
+planner-place = Abholort (öffentlich)
+planner-place-hint = Etwa ein Stadtteil oder ein Markt. Eine private Adresse gehört in die Nachricht nach der Zahlung.
+planner-slot-day = Tag
+planner-slot-from = Von
+planner-slot-until = Bis
+planner-add-slot = Zeit hinzufügen
+planner-slots-hint = In der Zeitzone des Drops. Ohne Versand und früheres Ende läuft der Verkauf bis zum Ende der letzten Abholzeit.
+planner-slots-change = Zeitzone: { $zone }. Bezahlte Bestellungen behalten ihre Zeit, auch wenn du sie änderst oder entfernst.
+planner-summary-slots = Abholzeiten: { $count }
+planner-error-place = Gib an, wo die Bestellungen abgeholt werden.
+planner-error-slot = Gib Tag, Beginn und Ende ein.
+planner-error-slot-end = Das Ende muss nach dem Beginn liegen, am selben Tag.
+planner-error-slot-over = Diese Zeit ist schon vorbei.
+planner-error-slot-twice = Eine andere Zeile hat denselben Beginn.
+
+## Das Studio
+
+pickups-title = Abholungen
+pickups-earlier = Frühere zeigen
+pickups-progress = Abgeholte Bestellungen: { $collected } von { $count }
+pickups-units = Bestellt
+pickups-show-orders = Bestellungen zeigen
+pickups-none = Keine Abholungen
+pickups-none-note = Bezahlte Bestellungen erscheinen hier unter ihrer Abholzeit.
+pickup-to-collect = Abzuholen
+pickup-mark = Ist abgeholt
+pickup-undo = Rückgängig
+pickup-no-restock = Diese Bestellung ist abgeholt, deshalb kommen ihre Stücke nicht zurück in den Bestand.
+
+## Fehler der API
+
+detail-slot-required = Die Bestellung wird abgeholt. Vor der Zahlung braucht sie einen Namen und eine Abholzeit, die es noch gibt.
+detail-no-pickup = Diese Bestellung ist nicht zur Abholung.
+detail-no-pickup-name = Die Bestellung hat keinen Namen für die Abholung, oder er wurde gelöscht.
+detail-pickup-name-later = Der Creator sieht den Namen, sobald die Bestellung bezahlt ist.
+field-slot-not-offered = muss der Beginn einer Abholzeit des Drops sein, die nicht vorbei ist
+field-slot-end = muss nach dem Beginn der Abholzeit liegen
+field-pickup-no-slots = braucht mindestens eine Abholzeit; um die Abholung zu entfernen, lass auch den Ort leer
+field-pickup-last-slot = die letzte Abholzeit muss nach dem Start des Drops enden und ohne Versand nicht vor seinem Ende
+field-pickup-fixed = nach dem Start eines Drops oder seines Vorabzugangs lassen sich nur die Zeiten ändern, und nur im Haupt-Drop
+field-pickup-duplicate = ist nötig, weil die Abholzeiten des Originals nicht kopiert werden
+field-pickup-at-alone = lässt sich nur mit drop_id kombinieren

@@ -1,0 +1,68 @@
+### Pickup.
+
+## For buyers
+
+pickup-title = Pickup
+pickup-place = Pickup location
+pickup-name = Name for pickup
+pickup-slot = Pickup time
+pickup-slot-hint = Time zone: { $zone }. You can't change it after ordering.
+pickup-zone = Time zone: { $zone }
+pickup-choose = Choose a time
+pickup-instead = Pick it up instead
+pickup-ship-instead = Have it shipped instead
+pickup-save = Save pickup
+pickup-none-left = There are no pickup times left.
+pickup-error-name = Enter a name of up to 100 characters.
+pickup-error-slot = Choose one of the times that are still available.
+pickup-collected = Collected
+pickup-not-collected = Not marked as collected yet
+pickup-order-collected = Your order was collected
+terms-pickup-only = pickup only: { $place }
+terms-pickup-too = or pickup: { $place }
+
+## The planner
+
+planner-pickup = Offer pickup
+planner-place = Pickup location (public)
+planner-place-hint = Such as a district or a market. Put a private address in the message after payment.
+planner-slot-day = Day
+planner-slot-from = From
+planner-slot-until = Until
+planner-add-slot = Add a time
+planner-slots-hint = In the drop's time zone. Without shipping or an earlier end, it sells until the last time is over.
+planner-slots-change = Time zone: { $zone }. Paid orders keep their time, even if you change or remove it.
+planner-summary-slots = Pickup times: { $count }
+planner-error-place = Enter where orders are picked up.
+planner-error-slot = Enter a day, a start and an end.
+planner-error-slot-end = It must end after it starts, on the same day.
+planner-error-slot-over = This time is already over.
+planner-error-slot-twice = Another row has the same start.
+
+## The studio
+
+pickups-title = Pickups
+pickups-earlier = Show earlier
+pickups-progress = Orders collected: { $collected } of { $count }
+pickups-units = Ordered
+pickups-show-orders = Show orders
+pickups-none = No pickups
+pickups-none-note = Paid orders appear here under their pickup time.
+pickup-to-collect = To collect
+pickup-mark = Mark collected
+pickup-undo = Undo
+pickup-no-restock = This order was collected, so its items are not restocked.
+
+## Errors of the API
+
+detail-slot-required = The order is picked up, and needs a name and a pickup slot that is still offered before it can be paid.
+detail-no-pickup = The order is not for pickup.
+detail-no-pickup-name = The order has no name for pickup, or it was deleted.
+detail-pickup-name-later = The creator can read the name once the order is paid.
+field-slot-not-offered = must be the start of one of the drop's pickup slots that is not over
+field-slot-end = must be after the start of the slot
+field-pickup-no-slots = needs at least one slot; to remove pickup, leave the place empty too
+field-pickup-last-slot = the last pickup slot must end after the drop opens and, without shipping, not before the drop ends
+field-pickup-fixed = only the slots can change once a drop or its early access has opened, and only in the main drop
+field-pickup-duplicate = is required, because the slots of the original are not copied
+field-pickup-at-alone = can only be combined with drop_id

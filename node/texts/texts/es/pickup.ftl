@@ -1,0 +1,68 @@
+### La recogida.
+
+## Para compradores
+
+pickup-title = Recogida
+pickup-place = Lugar de recogida
+pickup-name = Nombre para la recogida
+pickup-slot = Hora de recogida
+pickup-slot-hint = Zona horaria: { $zone }. No podrás cambiar la hora después de hacer el pedido.
+pickup-zone = Zona horaria: { $zone }
+pickup-choose = Elige una hora
+pickup-instead = Prefiero recogerlo
+pickup-ship-instead = Prefiero que me lo envíen
+pickup-save = Guardar la recogida
+pickup-none-left = Ya no quedan horas de recogida.
+pickup-error-name = Escribe un nombre de 100 caracteres como máximo.
+pickup-error-slot = Elige una de las horas que siguen disponibles.
+pickup-collected = Recogido
+pickup-not-collected = Aún no se ha marcado como recogido
+pickup-order-collected = Tu pedido se ha recogido
+terms-pickup-only = solo recogida: { $place }
+terms-pickup-too = o recogida: { $place }
+
+## El planificador
+
+planner-pickup = Ofrecer recogida
+planner-place = Lugar de recogida (público)
+planner-place-hint = Como un barrio o un mercado. Pon una dirección privada en el mensaje tras el pago.
+planner-slot-day = Día
+planner-slot-from = Desde
+planner-slot-until = Hasta
+planner-add-slot = Añadir una hora
+planner-slots-hint = En la zona horaria del drop. Sin envío ni un fin anterior, se vende hasta que termina la última hora de recogida.
+planner-slots-change = Zona horaria: { $zone }. Los pedidos pagados conservan su hora, aunque la cambies o la quites.
+planner-summary-slots = Horas de recogida: { $count }
+planner-error-place = Indica dónde se recogen los pedidos.
+planner-error-slot = Escribe un día, un inicio y un fin.
+planner-error-slot-end = El fin debe ser posterior al inicio, en el mismo día.
+planner-error-slot-over = Esta hora ya ha pasado.
+planner-error-slot-twice = Otra fila tiene el mismo inicio.
+
+## El estudio
+
+pickups-title = Recogidas
+pickups-earlier = Ver anteriores
+pickups-progress = Pedidos recogidos: { $collected } de { $count }
+pickups-units = Pedidas
+pickups-show-orders = Ver pedidos
+pickups-none = No hay recogidas
+pickups-none-note = Los pedidos pagados aparecen aquí bajo su hora de recogida.
+pickup-to-collect = Por recoger
+pickup-mark = Marcar recogido
+pickup-undo = Deshacer
+pickup-no-restock = Este pedido ya se recogió, así que sus unidades no vuelven a las existencias.
+
+## Errores de la API
+
+detail-slot-required = El pedido es para recoger: antes de pagarlo hacen falta un nombre y una hora de recogida que siga disponible.
+detail-no-pickup = Este pedido no es para recoger.
+detail-no-pickup-name = El pedido no tiene nombre para la recogida, o se ha borrado.
+detail-pickup-name-later = El creador podrá leer el nombre cuando el pedido esté pagado.
+field-slot-not-offered = debe ser el inicio de una hora de recogida del drop que no haya pasado
+field-slot-end = debe ser posterior al inicio de la hora de recogida
+field-pickup-no-slots = necesita al menos una hora; para quitar la recogida, deja vacío también el lugar
+field-pickup-last-slot = la última hora de recogida debe terminar después del inicio del drop y, sin envío, no antes de su fin
+field-pickup-fixed = tras el inicio de un drop o de su acceso anticipado solo pueden cambiar las horas, y solo en el drop principal
+field-pickup-duplicate = es obligatorio, porque las horas de recogida del original no se copian
+field-pickup-at-alone = solo se puede combinar con drop_id

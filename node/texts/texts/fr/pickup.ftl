@@ -1,0 +1,68 @@
+### Le retrait sur place.
+
+## Pour les acheteurs
+
+pickup-title = Retrait
+pickup-place = Lieu de retrait
+pickup-name = Nom pour le retrait
+pickup-slot = Créneau de retrait
+pickup-slot-hint = Fuseau horaire : { $zone }. Le créneau n'est plus modifiable après la commande.
+pickup-zone = Fuseau horaire : { $zone }
+pickup-choose = Choisir un créneau
+pickup-instead = Retirer sur place
+pickup-ship-instead = Me faire livrer
+pickup-save = Enregistrer le retrait
+pickup-none-left = Il ne reste aucun créneau de retrait.
+pickup-error-name = Saisissez un nom de 100 caractères au plus.
+pickup-error-slot = Choisissez l'un des créneaux encore disponibles.
+pickup-collected = Retirée
+pickup-not-collected = Pas encore marquée comme retirée
+pickup-order-collected = Votre commande a été retirée
+terms-pickup-only = retrait uniquement : { $place }
+terms-pickup-too = ou retrait : { $place }
+
+## La programmation
+
+planner-pickup = Proposer le retrait sur place
+planner-place = Lieu de retrait (public)
+planner-place-hint = Un quartier ou un marché, par exemple. Mettez une adresse privée dans le message après le paiement.
+planner-slot-day = Jour
+planner-slot-from = De
+planner-slot-until = À
+planner-add-slot = Ajouter un créneau
+planner-slots-hint = Dans le fuseau horaire du drop. Sans livraison ni fin antérieure, la vente dure jusqu'à la fin du dernier créneau.
+planner-slots-change = Fuseau horaire : { $zone }. Les commandes payées gardent leur créneau, même si vous le modifiez ou le supprimez.
+planner-summary-slots = Créneaux de retrait : { $count }
+planner-error-place = Indiquez où les commandes sont retirées.
+planner-error-slot = Saisissez un jour, un début et une fin.
+planner-error-slot-end = La fin doit suivre le début, le même jour.
+planner-error-slot-over = Ce créneau est déjà passé.
+planner-error-slot-twice = Une autre ligne a le même début.
+
+## Le studio
+
+pickups-title = Retraits
+pickups-earlier = Voir les précédents
+pickups-progress = Commandes retirées : { $collected } sur { $count }
+pickups-units = Commandés
+pickups-show-orders = Voir les commandes
+pickups-none = Aucun retrait
+pickups-none-note = Les commandes payées apparaissent ici sous leur créneau de retrait.
+pickup-to-collect = À retirer
+pickup-mark = Marquer retirée
+pickup-undo = Annuler
+pickup-no-restock = Cette commande a été retirée : ses articles ne sont pas remis en stock.
+
+## Erreurs de l'API
+
+detail-slot-required = La commande est à retirer : avant le paiement, il faut un nom et un créneau encore proposé.
+detail-no-pickup = Cette commande n'est pas à retirer.
+detail-no-pickup-name = La commande n'a pas de nom pour le retrait, ou il a été supprimé.
+detail-pickup-name-later = Le créateur peut lire le nom une fois la commande payée.
+field-slot-not-offered = doit être le début d'un créneau de retrait du drop qui n'est pas passé
+field-slot-end = doit suivre le début du créneau
+field-pickup-no-slots = demande au moins un créneau ; pour supprimer le retrait, laissez aussi le lieu vide
+field-pickup-last-slot = le dernier créneau doit finir après l'ouverture du drop et, sans livraison, pas avant sa fin
+field-pickup-fixed = après l'ouverture d'un drop ou de son accès anticipé, seuls les créneaux peuvent changer, et seulement dans le drop principal
+field-pickup-duplicate = est obligatoire, car les créneaux de l'original ne sont pas copiés
+field-pickup-at-alone = ne peut être combiné qu'avec drop_id

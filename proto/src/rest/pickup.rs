@@ -1,0 +1,137 @@
+//! Orders that are picked up in a time slot instead of shipped.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::{IntoParams, ToSchema};
+
+/// Where and when the orders of a drop can be picked up. All of it is public.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Pickup {
+    /// Such as a district or a market. A private address belongs in `message_after_payment`.
+    #[schema(max_length = 100)]
+    pub place: String,
+    /// No two start at the same time. Responses have the earliest first, including those that are over.
+    #[schema(max_items = 50)]
+    pub slots: Vec<PickupSlot>,
+}
+
+impl Pickup {
+    pub const SLOTS_MAX: usize = 50;
+    /// In characters.
+    pub const PLACE_MAX: usize = 100;
+}
+
+/// A period in which orders can be picked up. It takes any number of them.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct PickupSlot {
+    /// Identifies the slot within its drop.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    #[schema(format = DateTime)]
+    pub ends_at: String,
+}
+
+/// Who picks up an order, and when.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct PickupChoice {
+    /// It is encrypted and deleted like a shipping address.
+    #[schema(min_length = 1, max_length = 100)]
+    pub name: String,
+    /// The start of one of the drop's slots.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+}
+
+/// The pickup of an order.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct OrderPickup {
+    /// Absent until the buyer has chosen one. It stays if the drop's slots change.
+    pub slot: Option<PickupSlot>,
+    /// When the seller marked the order as collected.
+    #[schema(format = DateTime)]
+    pub collected_at: Option<String>,
+}
+
+/// The pickup of a paid order, as its seller sees it.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct SalePickup {
+    pub place: String,
+    pub slot: PickupSlot,
+    /// That of the drop, or `UTC`.
+    pub time_zone: String,
+    /// Who picks it up. Absent after its retention, and if the account was closed and waits for nothing. An API key needs
+    /// the scope `fulfil`.
+    pub name: Option<String>,
+    #[schema(format = DateTime)]
+    pub collected_at: Option<String>,
+}
+
+/// Which slots are wanted.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, Builder)]
+#[builder(on(String, into))]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PickupsQuery {
+    /// A drop, with its early access; all drops when absent.
+    pub drop_id: Option<String>,
+    /// Slots that start at this time or later; all when absent.
+    #[param(example = "2026-11-28T00:00:00Z")]
+    pub from: Option<String>,
+}
+
+/// Slots that have orders, earliest first.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Pickups {
+    pub slots: Vec<SlotTotals>,
+    /// What to send as `from` for the next slots; absent if there are none.
+    #[schema(format = DateTime)]
+    pub next_from: Option<String>,
+}
+
+/// The confirmed orders of the slots that start at one time, across drops.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct SlotTotals {
+    /// With the latest end, if they differ.
+    pub slot: PickupSlot,
+    /// That of the first order's drop, or `UTC`.
+    pub time_zone: String,
+    /// Including the collected ones.
+    pub orders: u64,
+    pub collected_orders: u64,
+    /// By product name and variant.
+    pub items: Vec<ItemTotals>,
+}
+
+/// The units of one variant in a slot, without refunded ones.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct ItemTotals {
+    pub product_id: String,
+    /// Its name in the first of these orders.
+    pub product: String,
+    pub sku: String,
+    /// Including the collected ones.
+    pub units: u64,
+    pub collected_units: u64,
+}
