@@ -138,7 +138,7 @@ async fn a_payment_that_is_cancelled_while_it_waits_is_not_charged() {
     buy(&backend, 1);
     let created = Outcome::Created { intent_id: "pi_1".to_owned() };
     backend.execute(Command::Report(Report { order_id, attempt: 1, result: created }));
-    let other_call = worker.call_permits.acquire().await.unwrap();
+    let other_call = worker.resume_permits.acquire().await.unwrap();
     let mut paying = pin!(worker.process_until_done(order_id));
     assert_eq!(paying.as_mut().now_or_never(), None, "it waits for the other call");
     backend.execute(Command::Cancel(Cancel { order_id, buyer_id: BUYER }));

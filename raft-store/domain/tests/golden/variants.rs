@@ -101,7 +101,6 @@ variants! { commands of Command:
     Command::Members(members::Command::Promote(_)) => "members::Promote",
     Command::Members(members::Command::Remove(_)) => "members::Remove",
     Command::Members(members::Command::ActivateVersion(_)) => "members::Adopt",
-    Command::Members(members::Command::ConfirmTime(_)) => "members::ConfirmTime",
     Command::Shipping(shipping::Command::SetAddress(_)) => "shipping::SetAddress",
     Command::Shipping(shipping::Command::Ship(_)) => "shipping::Ship",
     Command::Shipping(shipping::Command::Retain(_)) => "shipping::Retain",
@@ -159,6 +158,7 @@ variants! { commands of Command:
     Command::Payments(payments::Command::ItemizedRefund(_)) => "payments::ItemizedRefund",
     Command::Payments(payments::Command::RecordOutsideRefund(_)) => "payments::RecordOutsideRefund",
     Command::Backups(livedrop_domain::backups::Command::Record(_)) => "backups::Record",
+    Command::Members(members::Command::ConfirmTime(_)) => "members::ConfirmTime",
 }
 
 variants! { replies of Reply:
@@ -207,7 +207,6 @@ variants! { replies of Reply:
     Reply::Members(members::Reply::Changed(_)) => "members::Changed",
     Reply::Members(members::Reply::Uninvited) => "members::Uninvited",
     Reply::Members(members::Reply::VersionActivated(_)) => "members::Adopted",
-    Reply::Members(members::Reply::TimeConfirmed(_)) => "members::TimeConfirmed",
     Reply::Shipping(shipping::Reply::AddressSet(_)) => "shipping::AddressSet",
     Reply::Shipping(shipping::Reply::Shipped(_)) => "shipping::Shipped",
     Reply::Shipping(shipping::Reply::Retained { .. }) => "shipping::Retained",
@@ -247,6 +246,7 @@ variants! { replies of Reply:
     Reply::DropDefaults(livedrop_domain::drop_defaults::Reply::Set(_)) => "drop_defaults::Set",
     Reply::Shipping(shipping::Reply::Corrected) => "shipping::Corrected",
     Reply::Backups(livedrop_domain::backups::Reply::Recorded) => "backups::Recorded",
+    Reply::Members(members::Reply::TimeConfirmed(_)) => "members::TimeConfirmed",
 }
 
 variants! { rejections of Rejection:
