@@ -290,7 +290,7 @@ section! {
         /// cancelled, and a quarter as many polls, come on top.
         concurrency: usize = 64, count("calls", 1..=10_000);
         /// The maximum number of requests per second of one kind (create, confirm or query a payment). For all kinds
-        /// together it is four times as many, or the same number with a test key. Stripe allows 25, and more for some
+        /// together it is three times as many, or the same number with a test key. Stripe allows 25, and more for some
         /// accounts.
         calls_per_second: u32 = 25, count("calls", 1..=10_000);
         /// The maximum delay between two attempts, and between two queries of a payment that waits for its buyer.

@@ -65,7 +65,7 @@ pub struct Settings {
     pub return_url: Option<String>,
     /// Timeout of one call, including the connect time.
     pub deadline: Duration,
-    /// Rate limit per endpoint. The global limit is four times as high, or the same with a test key.
+    /// Rate limit per endpoint. The global limit is three times as high, or the same with a test key.
     pub calls_per_second: u32,
 }
 

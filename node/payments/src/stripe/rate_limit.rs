@@ -15,7 +15,7 @@ const DEFAULT_RETRY_AFTER: Duration = Duration::from_secs(1);
 /// The longest `Retry-After` that is honoured.
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(3_600);
 /// The longest queue that a call joins if it can as well be made later.
-const SPARE_WAIT_MAX: Duration = Duration::from_secs(1);
+const SPARE_WAIT_MAX: Duration = Duration::from_millis(250);
 
 /// Endpoints with their own rate limits.
 #[derive(Debug, Clone, Copy)]
@@ -50,11 +50,11 @@ pub(super) struct RateLimiter {
 }
 
 impl RateLimiter {
-    /// `per_second` applies to each endpoint. The global limit is four times as high, or the same in test mode. A call
-    /// that would wait longer than `wait_max` fails.
+    /// `per_second` applies to each endpoint. The global limit is three times as high, or the same in test mode: the
+    /// last quarter of Stripe's is for the webhooks of other nodes. A call that would wait longer than `wait_max` fails.
     pub fn new(per_second: u32, test_mode: bool, wait_max: Duration) -> Self {
         let gap = Duration::from_secs(1) / per_second.max(1);
-        let gap_of_all = if test_mode { gap } else { gap / 4 };
+        let gap_of_all = if test_mode { gap } else { gap / 3 };
         RateLimiter { next: Mutex::new([Instant::now(); GLOBAL + 1]), gap, global_gap: gap_of_all, wait_max }
     }
 
@@ -68,9 +68,10 @@ impl RateLimiter {
         Ok(())
     }
 
-    /// Errors: `Unavailable` while other calls queue for the endpoint.
+    /// Errors: `Unavailable` while other calls queue for the endpoint, or for the global limit.
     pub fn ensure_spare(&self, endpoint: Endpoint) -> Result<(), GatewayError> {
-        match self.next()[endpoint as usize] <= Instant::now() + SPARE_WAIT_MAX {
+        let (next, now) = (self.next(), Instant::now());
+        match next[endpoint as usize].max(next[GLOBAL]) <= now + SPARE_WAIT_MAX {
             true => Ok(()),
             false => Err(GatewayError::Unavailable("more urgent calls are waiting".to_owned())),
         }
@@ -128,7 +129,7 @@ mod tests {
             let last = (0..25).map(|_| limiter.reserve(index, gap).unwrap()).last().unwrap();
             assert!(last - first >= gap * 25, "{:?}", last - first);
         }
-        assert_eq!((limiter.gap, limiter.global_gap), (Duration::from_millis(40), Duration::from_millis(10)));
+        assert_eq!((limiter.gap, limiter.global_gap), (Duration::from_millis(40), Duration::from_millis(40) / 3));
         assert_eq!(RateLimiter::new(25, true, Duration::ZERO).global_gap, Duration::from_millis(40));
     }
 
@@ -151,5 +152,7 @@ mod tests {
         limiter.reserve(Endpoint::Retrieve as usize, Duration::from_secs(3_600)).unwrap();
         assert!(matches!(limiter.ensure_spare(Endpoint::Retrieve), Err(GatewayError::Unavailable(_))));
         assert_eq!(limiter.ensure_spare(Endpoint::Confirm), Ok(()));
+        limiter.reserve(GLOBAL, Duration::from_secs(3_600)).unwrap();
+        assert!(matches!(limiter.ensure_spare(Endpoint::Confirm), Err(GatewayError::Unavailable(_))));
     }
 }
