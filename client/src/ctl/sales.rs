@@ -80,6 +80,8 @@ pub enum Command {
         undo: bool,
     },
     /// Refund units, the shipping cost or any amount; without flags, all that is left
+    // These abbreviations were unique in the release.
+    #[command(aliases = ["r", "re", "ref", "refu", "refun"])]
     Refund(RefundArgs),
     /// List unshipped orders of all your drops that go to the same address, largest group first
     SharedAddresses(PageFlags),

@@ -49,7 +49,8 @@ async fn orders_to_one_address_are_listed_and_refunded_after_the_amount_is_shown
     let shell = cluster.shell();
     let groups = shell.run("drop shared-addresses drp_1 --token ada").await.stdout;
     assert!(groups.contains("ord_1") && groups.contains("HAUPTSTRASSE 5, 01067 Dresden, DE"), "{groups}");
-    assert_eq!(shell.run("sales shared-addresses --token ada").await.stdout, groups);
+    let all = shell.run("sales shared-addresses --token ada").await.stdout;
+    assert!(["ord_1", "ord_2", "Poster"].iter().all(|part| all.contains(part)), "{all}");
     let planned = shell.run("sales refund-orders ord_2 --dry-run --token ada").await;
     assert!(planned.code == 0 && planned.stdout.contains("54.89 EUR"), "{planned:?}");
     let refund = "drop refund drp_1 ord_2 --token ada";

@@ -211,7 +211,9 @@ async fn orders_to_one_address_are_found_and_refunded_across_drops() {
     let foreign = json!({"order_ids": ["ord_1"], "dry_run": true});
     assert_eq!(shop.try_call("otto", "POST /v1/me/refunds", foreign).await.0, 422);
 
-    let token = page.hidden(PAGE, "form_token");
+    // The form that filters has the same URL as the one that refunds, and no token.
+    let of_drop = "/studio/drops/drp_mug/shared-addresses";
+    let token = mira.get(of_drop).await.hidden(of_drop, "form_token");
     let review = mira.post(PAGE, &[("form_token", &token), ("order", "ord_1"), ("order", "ord_2")]).await;
     assert_eq!(review.hidden(PAGE, "amount"), "10780");
     let form = review.form(PAGE);

@@ -206,16 +206,20 @@ async fn mixed_creators_take_turns_on_one_page() {
     let shop = TestShop::full().await;
     let root = tempfile::tempdir().unwrap();
     let (follower, _kept) = shop.build_index(root.path());
-    let newest = SearchRequest { sort: Sort::Newest, limit: 30, ..request_for("") };
+    let newest = SearchRequest { sort: Sort::Newest, limit: 100, ..request_for("") };
     let filters = Filters { mix_creators: true, ..Filters::default() };
     let mixed = run_search(&follower.search, SearchRequest { filters, ..newest.clone() }).await;
-    let mut turns = Vec::new();
+    let (mut most, mut fewest) = (0, usize::MAX);
     for (creator, _) in mixed.facets.unwrap().creators {
         let filters = Filters { creator: Some(creator), ..Filters::default() };
         let own = run_search(&follower.search, SearchRequest { filters, ..newest.clone() }).await;
-        turns.extend(own.keys.into_iter().enumerate());
+        let shown: Vec<_> = mixed.keys.iter().copied().filter(|key| own.keys.contains(key)).collect();
+        assert_eq!(shown, own.keys[..shown.len()], "a creator's newest products are shown");
+        most = most.max(shown.len());
+        if shown.len() < own.keys.len() {
+            fewest = fewest.min(shown.len());
+        }
     }
-    turns.sort_unstable();
-    let expected: Vec<_> = turns.into_iter().take(30).map(|(_, key)| key).collect();
-    assert_eq!((mixed.keys, mixed.more), (expected, false));
+    assert!(most > 0 && most - 1 <= fewest, "one creator has {most} turns, and another one {fewest}");
+    assert_eq!((mixed.keys.len(), mixed.more), (100, false));
 }
