@@ -50,6 +50,7 @@ struct PickupsPage {
 
 struct SlotView {
     title: String,
+    zone: String,
     url: String,
     orders: u64,
     collected: u64,
@@ -63,7 +64,8 @@ impl SlotView {
             (product_with_variant(&item.product, &item.sku), item.units, item.units - item.collected_units)
         });
         SlotView {
-            title: format::slot_in(&totals.time_zone, &totals.slot),
+            title: format::slot(&totals.time_zone, &totals.slot),
+            zone: totals.time_zone.clone(),
             url: slot_url(&totals.slot.starts_at),
             orders: totals.orders,
             collected: totals.collected_orders,
