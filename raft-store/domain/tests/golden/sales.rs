@@ -74,6 +74,33 @@ pub fn shop() -> MemView {
     machine.view
 }
 
+/// A shop with a refund that the card cannot receive.
+pub fn shop_with_undeliverable_refund() -> MemView {
+    let mut machine = Machine::with_drop(1);
+    machine.run(members::ActivateVersion { version: 5 }).expect("the version is supported");
+    let order_id = machine.paid(1, 1, 1).0.id;
+    let requested_by = AccountId::from_u128(1);
+    let request = payments::RequestRefund {
+        order_id,
+        requested_by,
+        is_operator: false,
+        amount: None,
+        restock: true,
+        units: None,
+    };
+    machine.run(payments::Command::Refund(request)).expect("it is confirmed");
+    let attempt = machine.payment(1).refunds[0].attempt;
+    let result = payments::RefundOutcome::Failed { code: "expired_or_canceled_card".into() };
+    machine.run(payments::ReportRefund { order_id, number: 1, attempt, result }).expect("the attempt is current");
+    machine.view
+}
+
+#[test]
+fn rows_of_undeliverable_refunds_keep_their_keys() {
+    let own = shop_with_undeliverable_refund().0.into_iter().filter(|(key, _)| key[0] == keys::REFUND_UNDELIVERABLE);
+    check_bytes("rows-of-undeliverable-refunds.txt", own.map(|(key, value)| (hex(&key), value)).collect());
+}
+
 #[test]
 fn rows_of_changes_keep_their_keys() {
     let own =
