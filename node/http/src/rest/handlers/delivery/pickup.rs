@@ -61,6 +61,9 @@ pub async fn read(
 ) -> Result<ApiResponse<PickupChoice>, Problem> {
     let get = |view: &dyn View, order: &Order| shipping::address(view, order);
     let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, get).await?;
+    if order.pickup.is_none() {
+        return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-no-pickup")).at(index));
+    }
     let missing = || Problem::missing("detail-no-pickup-name").at(index);
     let slot = order.slot().ok_or_else(missing)?;
     if !is_paid(&order) && !may_see(&caller.0, &order) {

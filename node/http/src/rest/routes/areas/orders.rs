@@ -123,7 +123,7 @@ pub fn register(routes: &mut Registry) {
         .add::<op::ReadOrderPickup, _>(delivery::pickup::read)
         .scope(Right::Fulfil)
         .rejects_if(&NOT_FOUND, "there is none, or the name was deleted.")
-        .rejects_if(&WRONG_STATUS, "it is not paid, and the caller is the creator.");
+        .rejects_if(&WRONG_STATUS, "it is not picked up, or it is not paid and the caller is the creator.");
     routes
         .add::<op::ListPickups, _>(sales::pickups::list)
         .scope(Right::Read)
