@@ -7,6 +7,7 @@ use utoipa::{IntoParams, ToSchema};
 use super::Money;
 #[allow(deprecated)]
 pub use super::deprecated::Parcel;
+use super::lines::OrderLine;
 
 /// Where a parcel goes.
 #[skip_serializing_none]
@@ -59,7 +60,7 @@ pub struct Destination {
     /// ISO 3166-1, two upper-case letters. `ZZ` stands for every country that is not listed.
     #[schema(pattern = "^[A-Z]{2}$", example = "DE")]
     pub country: String,
-    /// The shipping cost per order, regardless of its units, in the currency of the product.
+    /// The shipping cost of an order with one unit, in the currency of the product.
     pub postage: Money,
     /// The tax rate included in price and shipping for this country, in percent, such as `19` or `8.875`; the drop's
     /// rate when absent.
@@ -210,10 +211,16 @@ pub struct OrderNames {
     /// The email address in the creator's current seller details; absent without them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seller_email: Option<String>,
+    /// All lines, with their names. `product` is that of the first.
+    #[serde(default)]
+    pub lines: Vec<OrderLine>,
+    /// The title of its drop, if that has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub drop_title: Option<String>,
 }
 
 impl OrderNames {
     pub fn new(order_id: String, product: String, seller: String) -> Self {
-        OrderNames { order_id, product, seller, seller_email: None }
+        OrderNames { order_id, product, seller, seller_email: None, lines: Vec::new(), drop_title: None }
     }
 }

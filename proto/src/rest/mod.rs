@@ -28,6 +28,8 @@ mod fallback;
 pub mod follows;
 pub mod guests;
 pub mod health;
+pub mod items;
+pub mod lines;
 pub mod links;
 pub mod list;
 pub mod messaging;

@@ -103,6 +103,16 @@ pub mod code {
     pub const WRONG_STATUS: &str = "wrong_status";
     /// 409: the order does not cost `expected_amount`.
     pub const AMOUNT_CHANGED: &str = "amount_changed";
+    /// 409: the drop has no cart, so its orders keep their one line.
+    pub const NO_CART: &str = "no_cart";
+    /// 409: the order has the maximum number of lines or units.
+    pub const CART_FULL: &str = "cart_full";
+    /// 409: the buyer would have more units of one product than its limit in the drop.
+    pub const PRODUCT_LIMIT_REACHED: &str = "product_limit_reached";
+    /// 409: an operator has taken the item's product down.
+    pub const ITEM_UNAVAILABLE: &str = "item_unavailable";
+    /// 409: the order shares a parcel with another one, so only the seller can change its address.
+    pub const SHARED_PARCEL: &str = "shared_parcel";
     /// 409: the order needs an address before it can be paid.
     pub const ADDRESS_REQUIRED: &str = "address_required";
     /// 409: the e-mail address of the account is not confirmed.

@@ -5,6 +5,7 @@ use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::Money;
+use super::lines::LineUnits;
 
 /// What is to be refunded: units and the shipping cost, or an amount. Without any of them, all that is left.
 #[skip_serializing_none]
@@ -16,6 +17,9 @@ pub struct QuoteRefund {
     /// Units, at their price. Until the order is shipped, the last ones include the shipping cost.
     #[param(maximum = 1_000)]
     pub units: Option<u32>,
+    /// In place of `units`: the units of each of the order's `lines`, in their order and separated by commas.
+    #[param(example = "0,1,0")]
+    pub line_units: Option<String>,
     /// Whether the shipping cost is refunded.
     pub shipping: Option<bool>,
     /// Any amount, in minor units; not together with `units` or `shipping`.
@@ -31,6 +35,9 @@ pub struct NewRefund {
     /// Units, at their price. Until the order is shipped, the last ones include the shipping cost.
     #[schema(maximum = 1_000)]
     pub units: Option<u32>,
+    /// In place of `units`, which an order with several lines takes only for all that are left.
+    #[schema(max_items = 100)]
+    pub lines: Option<Vec<LineUnits>>,
     /// Whether the shipping cost is refunded.
     pub shipping: Option<bool>,
     /// Any amount, in minor units; not together with `units` or `shipping`.

@@ -4,12 +4,14 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
+use super::lines::OrderLine;
 use super::models::ShippingAddress;
 use super::orders::{Dispute, OrderStatus};
 use super::pickup::SalePickup;
 use super::{Consistency, Money};
 
-/// An order that was paid or is free, as its seller sees it.
+/// An order that was paid or is free, as its seller sees it. Product, `sku`, `quantity`, `refunded_units` and
+/// `unit_price` describe the first of its `lines`.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
 #[builder(on(String, into))]
@@ -29,6 +31,16 @@ pub struct Sale {
     pub quantity: u32,
     /// Units that were refunded; all of them after a full refund.
     pub refunded_units: u32,
+    /// All lines, with their names.
+    #[serde(default)]
+    #[builder(default)]
+    pub lines: Vec<OrderLine>,
+    /// The title of its drop, if that has one.
+    pub drop_title: Option<String>,
+    /// `ord_…`: the other confirmed orders of the buyer that belong in the same parcel, earlier or later ones.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub same_parcel: Vec<String>,
     /// `confirmed`, `refunding` or `refunded`.
     pub status: OrderStatus,
     #[serde(deserialize_with = "super::fallback::or_unknown")]

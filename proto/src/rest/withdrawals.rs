@@ -5,6 +5,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use super::lines::LineUnits;
+
 /// The longest name in a notice, in characters.
 pub const NAME_MAX: usize = 100;
 
@@ -22,6 +24,10 @@ pub struct NewWithdrawalNotice {
     /// Where the sender can be reached. The acknowledgement always goes to the address of the buyer's account.
     #[schema(format = Email, max_length = 254)]
     pub email: String,
+    /// The units that are returned; the whole order when absent. Only the signed-in buyer can name them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_items = 100)]
+    pub lines: Option<Vec<LineUnits>>,
 }
 
 /// A withdrawal notice.

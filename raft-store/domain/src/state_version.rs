@@ -208,6 +208,9 @@ features! {
     MessagesAfterPayment = 5,
     /// Orders can be picked up, in time slots of their drop.
     Pickup = 5,
+    /// Drops have a title, items with their own product and price, and a shipping rate for further units. Orders have
+    /// several lines, which refunds and withdrawal notices name.
+    Carts = 5,
 }
 
 impl Feature {

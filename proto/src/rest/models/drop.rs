@@ -12,6 +12,7 @@ use crate::rest::checks::DropChecks;
 use crate::rest::delivery::Destination;
 use crate::rest::draws::{DropDraw, DropMode};
 use crate::rest::drops::{DropAccess, DropProduct, DropStatus, Item, NewItem};
+use crate::rest::items::{self, AdditionalPostage, ItemDetails, ShippingRate};
 use crate::rest::pickup::Pickup;
 use crate::rest::seller_details::SellerDetails;
 
@@ -178,7 +179,12 @@ pub struct ChangeDrop {
 pub struct Drop {
     /// `drp_…`
     pub id: String,
+    /// What it sells; with `item_details`, the product that stands for it.
     pub product: DropProduct,
+    /// To show in place of the product's name.
+    pub title: Option<String>,
+    /// `true` if an order can have several lines; absent otherwise.
+    pub cart: Option<bool>,
     /// `usr_…`
     pub creator_id: String,
     pub status: DropStatus,
@@ -190,6 +196,11 @@ pub struct Drop {
     pub ends_at: Option<String>,
     /// In the order in which they were given.
     pub items: Vec<Item>,
+    /// The product, price and picture of each of `items`, in their order. Absent if all are variants of `product` at its
+    /// price.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub item_details: Vec<ItemDetails>,
     /// `true` if it sells any number of units until `ends_at`; absent otherwise. Each variant then has a `stock` of
     /// 1,000,000,000: show `sold` and the time left, and not `available`.
     pub timed_edition: Option<bool>,
@@ -212,6 +223,11 @@ pub struct Drop {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub ships_to: Vec<Destination>,
+    /// The countries of `ships_to` to which each further unit costs more. Not part of `ships_to`, where earlier clients
+    /// reject unknown fields.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub additional_postage: Vec<AdditionalPostage>,
     /// Absent if orders cannot be picked up. Show its times in `time_zone`.
     pub pickup: Option<Pickup>,
     /// The ship-by date.
@@ -267,6 +283,21 @@ impl Drop {
     /// Whether it has an end instead of a quantity.
     pub fn is_timed_edition(&self) -> bool {
         self.timed_edition == Some(true)
+    }
+
+    /// Whether an order can have several lines.
+    pub fn has_cart(&self) -> bool {
+        self.cart == Some(true)
+    }
+
+    /// Its title, or else the name of its product.
+    pub fn name(&self) -> &str {
+        self.title.as_deref().unwrap_or(&self.product.name)
+    }
+
+    /// `ships_to` together with `additional_postage`.
+    pub fn shipping_rates(&self) -> Vec<ShippingRate> {
+        items::shipping_rates(&self.ships_to, &self.additional_postage)
     }
 }
 

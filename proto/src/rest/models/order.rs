@@ -5,11 +5,12 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use crate::rest::lines::OrderLine;
 use crate::rest::orders::{OrderShipping, OrderStatus, Payment};
 use crate::rest::pickup::OrderPickup;
 use crate::rest::{Money, Wide};
 
-/// An order.
+/// An order. `product_id`, `sku`, `quantity`, `unit_price` and `refunded_units` describe the first of its `lines`.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
@@ -28,7 +29,12 @@ pub struct Order {
     pub quantity: u32,
     /// The unit price.
     pub unit_price: Money,
-    /// The total for all units, including shipping.
+    /// One for each item, in the order in which they were added. Several only in a drop with a `cart`. Servers before
+    /// 0.4.0 send none.
+    #[serde(default)]
+    #[builder(default)]
+    pub lines: Vec<OrderLine>,
+    /// The total for all lines, including shipping.
     pub amount: Money,
     pub status: OrderStatus,
     #[schema(format = DateTime)]
@@ -57,6 +63,8 @@ pub struct Order {
     pub withdrawn_at: Option<String>,
     /// Absent if the order needs no shipping.
     pub shipping: Option<OrderShipping>,
+    /// `ord_…`: the buyer's earlier order whose parcel this one joins, at the rate for further units.
+    pub ships_with: Option<String>,
     /// Present if it is picked up, and then `shipping` is absent.
     pub pickup: Option<OrderPickup>,
     /// The drop's current message for buyers, only in `GET /v1/orders/{id}` while the order is `confirmed`. Absent

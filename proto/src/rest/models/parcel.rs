@@ -6,6 +6,7 @@ use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 use crate::rest::delivery::Address;
+use crate::rest::lines::OrderLine;
 
 /// `GET /v1/drops/{id}/shipments`: an order that is paid and not sent.
 #[skip_serializing_none]
@@ -15,9 +16,16 @@ use crate::rest::delivery::Address;
 pub struct Parcel {
     /// `ord_…`
     pub order_id: String,
+    /// Of the first line.
     pub sku: String,
-    /// Units, without refunded ones.
+    /// Units of the first line, without refunded ones.
     pub quantity: u32,
+    /// All lines, with their names. Ship their units that were not refunded.
+    #[serde(default)]
+    #[builder(default)]
+    pub lines: Vec<OrderLine>,
+    /// `ord_…`: the earlier order whose parcel this one joins.
+    pub ships_with: Option<String>,
     #[schema(format = DateTime)]
     pub ordered_at: String,
     /// Null if it was deleted.

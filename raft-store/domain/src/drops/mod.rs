@@ -35,6 +35,7 @@ mod early;
 mod edit;
 mod edition;
 mod hold;
+mod item_terms;
 mod ledger;
 mod messages;
 mod options;
@@ -61,6 +62,7 @@ pub(crate) use early::incoming_units;
 pub(crate) use hold::{
     HeldUnits, HoldError, check_hold, hold, note_wait, release, return_sold, sell_held, sold_out_variant,
 };
+pub use item_terms::{ItemTerms, TITLE_MAX};
 pub use ledger::{ChangeKind, StockChange, stock_changes};
 pub use messages::{
     Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply, Restock,

@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 
 use minicbor::{Decode, Encode};
 
-use super::PickupTerms;
+use super::{ItemTerms, PickupTerms, TITLE_MAX};
 use crate::{DAY_MS, Feature, MINUTE_MS, Money, PRICE_MAX};
 
 /// The allowed range of `offer_ms`.
@@ -51,6 +51,12 @@ impl Value for Money {
 impl Value for Box<PickupTerms> {
     fn removes(&self) -> bool {
         self.slots.is_empty()
+    }
+}
+
+impl Value for Vec<ItemTerms> {
+    fn removes(&self) -> bool {
+        self.is_empty()
     }
 }
 
@@ -148,6 +154,27 @@ drop_options! {
         feature: Feature::Pickup,
         changes_while_selling: true,
         is_valid: |pickup| pickup.is_valid(),
+    }
+    /// Shown in place of the product's name.
+    #[n(5)]
+    title: String {
+        feature: Feature::Carts,
+        changes_while_selling: true,
+        is_valid: |title| title.chars().count() <= TITLE_MAX && !title.contains(char::is_control),
+    }
+    /// Whether its orders can have several lines.
+    #[n(6)]
+    cart: bool {
+        feature: Feature::Carts,
+        changes_while_selling: false,
+        is_valid: |_| true,
+    }
+    /// One for each item, in the order of the stock. A command that replaces the items replaces or removes them, too.
+    #[n(7)]
+    item_terms: Vec<ItemTerms> {
+        feature: Feature::Carts,
+        changes_while_selling: false,
+        is_valid: |items| items.iter().all(|terms| terms.price.amount <= PRICE_MAX && terms.taken_down.is_none()),
     }
 }
 

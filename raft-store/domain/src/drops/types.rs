@@ -231,6 +231,9 @@ pub struct Destination {
     pub postage: u64,
     #[n(2)]
     pub tax_rate: Option<u32>,
+    /// What each unit after the first adds to `postage`. Absent for 0. Since state version 5.
+    #[n(3)]
+    pub additional_postage: Option<u64>,
 }
 
 impl SaleTerms {

@@ -22,6 +22,7 @@ mod access;
 mod conduct;
 mod id_filter;
 mod limits;
+mod lines;
 mod messages;
 mod movements;
 mod rewind;
@@ -37,6 +38,7 @@ pub(crate) use conduct::{
 };
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
 pub(crate) use limits::{claim_card, forget_claims};
+pub use lines::{LINES_MAX, Line, LineUnits, StoredLine};
 pub use messages::{Command, Event, OrderSummary, PlaceOrder, Rejection, Reply, Unlock};
 pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movements};
 pub(crate) use rewind::rewind_holds;
@@ -119,6 +121,8 @@ fn reserve(
         withdrawn_at: None,
         pickup: held.is_pickup_only.then(Box::default),
         claims,
+        more_lines: None,
+        withdrawn_units: None,
     };
     table::insert(tx, entry, &order);
     tx.emit(Event::Reserved(summary(&order)));

@@ -2,11 +2,12 @@
 
 use minicbor::{Decode, Encode};
 
+use super::StoredLine;
 use crate::claims::Claims;
 use crate::drops::Slot;
 use crate::{AccountId, Country, DropId, Money, OrderId, ProductId, Timestamp};
 
-/// The maximum number of units of an order.
+/// The maximum number of units of an order, in all its lines.
 pub const QUANTITY_MAX: u32 = 1_000;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode)]
@@ -45,6 +46,8 @@ impl Status {
     }
 }
 
+/// `product_id`, `sku`, `quantity`, `unit_price` and the `_units` fields are those of the first line: read
+/// [`Order::lines`] instead.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Order {
     #[n(0)]
@@ -95,6 +98,12 @@ pub struct Order {
     /// Present if it is picked up, and then `shipping` is absent. Since state version 5.
     #[n(18)]
     pub pickup: Option<Box<Pickup>>,
+    /// The lines after the first; absent without any. Since state version 5, like the next one.
+    #[n(19)]
+    pub more_lines: Option<Vec<StoredLine>>,
+    /// The units that a withdrawal notice names, if it is not for the whole order.
+    #[n(20)]
+    pub withdrawn_units: Option<u32>,
 }
 
 /// The pickup of an order. The buyer's name is stored in place of an address.
@@ -119,6 +128,12 @@ pub struct Shipping {
     /// When the first parcel was sent.
     #[n(2)]
     pub shipped_at: Option<Timestamp>,
+    /// The buyer's earlier order whose parcel this one joins, at the rate for further units. Since state version 5.
+    #[n(3)]
+    pub ships_with: Option<OrderId>,
+    /// The later orders that join the parcel of this one; absent without any. Since state version 5.
+    #[n(4)]
+    pub joined_by: Option<Vec<OrderId>>,
 }
 
 impl Order {
@@ -129,15 +144,9 @@ impl Order {
 
     /// The total price: all units and postage.
     pub fn amount(&self) -> Money {
-        let units = self.unit_price.checked_mul(self.quantity);
-        let units = units.expect("a price and a quantity within their limits have a product");
+        let units = self.subtotal();
         let postage = self.shipping.as_ref().map_or(0, |shipping| shipping.postage);
         Money { amount: units.amount + postage, ..units }
-    }
-
-    /// The units that were not refunded.
-    pub fn units_left(&self) -> u32 {
-        self.quantity - self.refunded_units.unwrap_or_default()
     }
 
     /// Whether it cannot be paid before the buyer gives an address.

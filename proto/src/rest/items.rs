@@ -1,0 +1,143 @@
+//! Items with their own product, price and picture, and shipping rates that grow with the units.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::ToSchema;
+
+use super::Money;
+use super::delivery::Destination;
+use super::drops::NewItem;
+
+/// The maximum number of items of a drop.
+pub const ITEMS_MAX: usize = 500;
+/// The longest title of a drop, in characters.
+pub const TITLE_MAX: usize = 200;
+
+/// An item of a drop, and how many units of it are for sale.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewDropItem {
+    /// 1 to 64 characters, different for each item.
+    #[schema(min_length = 1, max_length = 64, example = "L")]
+    pub sku: String,
+    /// 1 to 1,000,000,000 units. Required, except in a timed edition, which has no quantities.
+    #[schema(minimum = 1, maximum = 1_000_000_000)]
+    pub stock: Option<u64>,
+    /// `prd_…`, one of the creator's own; the drop's product when absent. A draft is published by the drop.
+    pub product_id: Option<String>,
+    /// In the drop's currency. When absent, the price of its product; for the drop's product, that of the drop.
+    pub price: Option<Money>,
+    /// The size or other variant, shown after the product's name. When absent, the `sku` if another item has the same
+    /// product.
+    #[schema(min_length = 1, max_length = 64, example = "Black / M")]
+    pub variant: Option<String>,
+    /// `pic_…`, one of its product's pictures; the first of them when absent.
+    pub picture_id: Option<String>,
+    /// The maximum number of units of its product that one customer may hold and buy, in all items with that product.
+    /// If several of them have one, it must be the same.
+    #[schema(minimum = 1)]
+    pub product_limit: Option<u32>,
+}
+
+impl From<NewItem> for NewDropItem {
+    fn from(NewItem { sku, stock }: NewItem) -> Self {
+        NewDropItem::builder().sku(sku).stock(stock).build()
+    }
+}
+
+/// `POST /v1/drops/{id}/items`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewDropItems {
+    /// With skus that the drop does not have yet. A drop has at most 500 items.
+    #[schema(min_items = 1, max_items = 500)]
+    pub items: Vec<NewDropItem>,
+}
+
+impl NewDropItems {
+    pub fn new(items: Vec<NewDropItem>) -> Self {
+        NewDropItems { items }
+    }
+}
+
+/// What an item of a drop sells, and at what price.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct ItemDetails {
+    pub sku: String,
+    /// `prd_…`
+    pub product_id: String,
+    /// The name of the product. Empty while that is taken down, except for its creator.
+    pub name: String,
+    /// The size or other variant, to show after `name`.
+    pub variant: Option<String>,
+    /// The unit price, which is fixed once the drop opens.
+    pub price: Money,
+    /// `pic_…`: its own picture, or else the first of its product.
+    pub picture_id: Option<String>,
+    /// The product's image, if it has no uploaded picture.
+    pub image_url: Option<String>,
+    /// The maximum number of units of its product that one customer may hold and buy.
+    pub product_limit: Option<u32>,
+    /// Whether people wait for it, so that its available units are not for sale.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub waitlisted: bool,
+    /// Whether an operator has taken its product down. It is not for sale then, and is not to be shown.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub taken_down: bool,
+}
+
+/// A country that a drop ships to, in a request.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ShippingRate {
+    /// ISO 3166-1, two upper-case letters. `ZZ` stands for every country that is not listed.
+    #[schema(pattern = "^[A-Z]{2}$", example = "DE")]
+    pub country: String,
+    /// The shipping cost of an order with one unit, in the currency of the product.
+    pub postage: Money,
+    /// What each further unit adds; 0 when absent.
+    pub additional_postage: Option<Money>,
+    /// The tax rate included in price and shipping for this country, in percent, such as `19` or `8.875`; the drop's
+    /// rate when absent.
+    #[schema(example = "19")]
+    pub tax_percent: Option<String>,
+}
+
+impl From<Destination> for ShippingRate {
+    fn from(Destination { country, postage, tax_percent }: Destination) -> Self {
+        ShippingRate { country, postage, additional_postage: None, tax_percent }
+    }
+}
+
+/// What each unit after the first adds to the shipping cost to a country.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct AdditionalPostage {
+    /// As in `ships_to`.
+    pub country: String,
+    pub postage: Money,
+}
+
+/// The rates of a response, as a request takes them.
+pub(super) fn shipping_rates(ships_to: &[Destination], additional: &[AdditionalPostage]) -> Vec<ShippingRate> {
+    let rate = |destination: &Destination| {
+        let additional = additional.iter().find(|additional| additional.country == destination.country);
+        let additional_postage = additional.map(|additional| additional.postage.clone());
+        ShippingRate { additional_postage, ..destination.clone().into() }
+    };
+    ships_to.iter().map(rate).collect()
+}

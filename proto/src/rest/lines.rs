@@ -1,0 +1,79 @@
+//! The lines of an order: one for each item that it holds.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::ToSchema;
+
+use super::Money;
+
+/// The maximum number of lines of an order.
+pub const LINES_MAX: usize = 100;
+
+/// Units of one item in an order.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct OrderLine {
+    pub sku: String,
+    /// `prd_…`
+    pub product_id: String,
+    /// Units, including refunded ones.
+    pub quantity: u32,
+    pub unit_price: Money,
+    /// Absent if there are none. An order leaves out those of its full refund; sales and receipts count them.
+    pub refunded_units: Option<u32>,
+    /// The units that a withdrawal notice names. Absent if it is for the whole order, or names none of this line.
+    pub withdrawn_units: Option<u32>,
+    /// The name that the product had when it was ordered. Absent in the `lines` of an order: receipts, sales, shipping
+    /// lists and `GET /v1/order_names` have it.
+    pub product: Option<String>,
+    /// The size or other variant, to show after `product`. Absent without one, and wherever `product` is.
+    pub variant: Option<String>,
+}
+
+impl OrderLine {
+    /// The price of all its units.
+    pub fn amount(&self) -> Money {
+        Money { amount: self.unit_price.amount.saturating_mul(self.quantity.into()), ..self.unit_price.clone() }
+    }
+
+    /// The units that were not refunded.
+    pub fn units_left(&self) -> u32 {
+        self.quantity.saturating_sub(self.refunded_units.unwrap_or_default())
+    }
+}
+
+/// `PUT /v1/orders/{id}/lines/{sku}`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct LineQuantity {
+    /// The units that the line is to have; 0 removes it. All lines together have at most 1,000.
+    #[schema(minimum = 0, maximum = 1_000)]
+    pub quantity: u32,
+}
+
+impl LineQuantity {
+    pub fn new(quantity: u32) -> Self {
+        LineQuantity { quantity }
+    }
+}
+
+/// Some units of one line, in a refund or a withdrawal notice.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct LineUnits {
+    #[schema(min_length = 1, max_length = 64)]
+    pub sku: String,
+    #[schema(minimum = 1, maximum = 1_000)]
+    pub units: u32,
+}
+
+impl LineUnits {
+    pub fn new(sku: impl Into<String>, units: u32) -> Self {
+        LineUnits { sku: sku.into(), units }
+    }
+}
