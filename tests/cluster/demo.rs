@@ -73,7 +73,7 @@ fn a_demo_restarts_killed_nodes_and_cleans_up() {
     let ports = Ports::reserve(Demo::PORTS).expect("there are free ports");
     let mut demo = Demo::start(&directory, Some(&ports)).expect("the program starts");
     let shop = drop_lines(&demo.wait_line("ready").unwrap());
-    assert_eq!(shop.len(), 7);
+    assert_eq!(shop.len(), 8);
 
     let killed = pid_of_node(&directory, 2);
     kill_process(killed, Signal::KILL).expect("it runs");

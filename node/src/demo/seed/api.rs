@@ -9,10 +9,11 @@ use livedrop_proto::rest::admin::AdminCreateAccount;
 use livedrop_proto::rest::api_keys::Sites;
 use livedrop_proto::rest::connect::{ConnectedStatus, PaymentRoute, SandboxReview, StartOnboarding};
 use livedrop_proto::rest::drops::{DropStage, ListDrops, ReadDrop, Restock};
+use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::list::LIMIT_MAX;
-use livedrop_proto::rest::models::{Drop, NewDrop, NewProduct, Product};
+use livedrop_proto::rest::models::{Drop, NewDrop, NewProduct, Product, ShippingAddress};
 use livedrop_proto::rest::operations::{self as op, Operation};
-use livedrop_proto::rest::orders::PlaceOrder;
+use livedrop_proto::rest::orders::{OrderStatus, PayOrder, PlaceOrder};
 use livedrop_proto::rest::pictures::Profile;
 use livedrop_proto::rest::problem::{Problem, code};
 use livedrop_proto::rest::products::ListProducts;
@@ -199,6 +200,33 @@ impl Api {
         let order = PlaceOrder { drop_id, sku, quantity, payment_method: Some(card.to_owned()) };
         let call = self.call(op::PlaceOrder::new(order)).with_token(&buyer.token).with_key(key);
         self.send("buy", call).await.map(drop)
+    }
+
+    /// Buys one unit of each item with one payment, or completes an interrupted attempt.
+    pub async fn buy_cart(
+        &self,
+        buyer: &SignedIn,
+        drop_id: &str,
+        skus: &[String],
+        address: ShippingAddress,
+    ) -> anyhow::Result<()> {
+        let token = &buyer.token;
+        let first =
+            PlaceOrder { drop_id: drop_id.to_owned(), sku: skus.first().cloned(), quantity: 1, payment_method: None };
+        let place = self.call(op::PlaceOrder::new(first)).with_token(token).with_key(format!("cart-{drop_id}"));
+        let id = self.send("start a cart", place).await?.id;
+        // A repeated request gets the order as it was placed.
+        let read = op::ReadOrder::new(&id);
+        if self.send("read an order", self.call(read).with_token(token)).await?.status != OrderStatus::Reserved {
+            return Ok(());
+        }
+        for sku in skus.iter().skip(1) {
+            let add = op::SetOrderLine::new(&id, sku, LineQuantity::new(1));
+            self.send("add to a cart", self.call(add).with_token(token)).await?;
+        }
+        self.send("set an address", self.call(op::SetOrderAddress::new(&id, address)).with_token(token)).await?;
+        let pay = op::PayOrder::new(&id, PayOrder { payment_method: "pm_card_ok".to_owned() });
+        self.send("pay", self.call(pay).with_token(token).with_key(format!("pay-{id}"))).await.map(drop)
     }
 
     /// A linearizable read of a drop.

@@ -3,6 +3,7 @@
 
 mod accounts;
 mod api;
+mod kiln;
 mod products;
 pub(super) mod traffic;
 
@@ -44,9 +45,9 @@ pub(super) struct SeededDrop {
 }
 
 impl SeededShop {
-    /// The drop for a test purchase.
+    /// The drop for a test purchase, which names no item.
     pub fn drop_to_buy(&self) -> &SeededDrop {
-        let live = self.drops.iter().find(|drop| drop.status == "live");
+        let live = self.drops.iter().find(|drop| drop.status == "live" && drop.name != kiln::TITLE);
         live.unwrap_or(&self.drops[0])
     }
 }
@@ -89,12 +90,15 @@ async fn fill(plan: &Plan) -> anyhow::Result<SeededShop> {
     // Where `python3 -m http.server 8000` serves the example page of a drop.
     api.name_site(&nora, "http://localhost:8000").await?;
     shown.sort_by_key(|shown| DROPS.iter().position(|drop| drop.product == shown.name));
+    // Last, because the home page begins with the newest drop.
+    let drop = kiln::seed(&api, &api.sign_in(&CREATORS[1]).await?, &buyers[0]).await?;
+    shown.insert(0, SeededDrop { id: drop.id, name: kiln::TITLE, status: api::json_string(&drop.status) });
     Ok(SeededShop { drops: shown })
 }
 
 /// The names of the sample products, which get drawings in place of photos.
 pub fn product_names() -> Vec<&'static str> {
-    PRODUCTS.iter().flatten().map(|product| product.name).collect()
+    PRODUCTS.iter().flatten().chain(&kiln::PIECES).map(|product| product.name).collect()
 }
 
 /// Creates the products and drops of one creator.

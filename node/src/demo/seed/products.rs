@@ -36,7 +36,7 @@ pub(super) struct DemoDrop {
     pub remaining: u64,
 }
 
-const fn product(
+pub(super) const fn product(
     name: &'static str,
     price_minor_units: u64,
     tags: &'static str,
@@ -209,8 +209,9 @@ mod tests {
 
     #[test]
     fn product_names_are_unique_and_each_drop_has_a_product() {
-        let names: BTreeSet<&str> = PRODUCTS.iter().flatten().map(|product| product.name).collect();
-        assert_eq!(names.len(), PRODUCTS.len() * 4);
+        let all = super::super::product_names();
+        let names: BTreeSet<&str> = all.iter().copied().collect();
+        assert_eq!(names.len(), all.len());
         let sold: BTreeSet<&str> = DROPS.iter().map(|drop| drop.product).collect();
         assert_eq!(sold.len(), DROPS.len());
         assert!(sold.is_subset(&names));
