@@ -43,6 +43,14 @@ pub struct NewDropItem {
     pub product_limit: Option<u32>,
 }
 
+impl NewDropItem {
+    /// Whether it names more than a sku and a stock.
+    pub fn has_terms(&self) -> bool {
+        let NewDropItem { sku: _, stock: _, product_id, price, variant, picture_id, product_limit } = self;
+        product_id.is_some() || price.is_some() || variant.is_some() || picture_id.is_some() || product_limit.is_some()
+    }
+}
+
 impl From<NewItem> for NewDropItem {
     fn from(NewItem { sku, stock }: NewItem) -> Self {
         NewDropItem::builder().sku(sku).stock(stock).build()
@@ -74,7 +82,7 @@ pub struct ItemDetails {
     pub sku: String,
     /// `prd_…`
     pub product_id: String,
-    /// The name of the product. Empty while that is taken down, except for its creator.
+    /// The name of the product. Empty while that is taken down, except in the responses to the creator's changes.
     pub name: String,
     /// The size or other variant, to show after `name`.
     pub variant: Option<String>,
@@ -94,6 +102,18 @@ pub struct ItemDetails {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub taken_down: bool,
+}
+
+/// What a card needs to know of the items of a drop. Items that are taken down do not count, unless all are.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct ItemSummary {
+    /// The number of different products.
+    pub products: u32,
+    pub lowest_price: Money,
+    pub highest_price: Money,
+    /// The units that are for sale: without those of items that are waitlisted or taken down.
+    pub available: u64,
 }
 
 /// A country that a drop ships to, in a request.

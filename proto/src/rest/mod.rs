@@ -57,6 +57,7 @@ pub mod studio;
 pub mod waitlist;
 pub mod webhooks;
 mod wide;
+mod widened;
 pub mod withdrawals;
 
 pub use list::List;

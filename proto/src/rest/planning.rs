@@ -8,6 +8,8 @@ use utoipa::{IntoParams, ToSchema};
 use super::Consistency;
 use super::delivery::Destination;
 use super::drops::NewItem;
+use super::items::{self, AdditionalPostage, NewDropItem, ShippingRate};
+use super::widened::{one_json_field, split, take_either};
 
 /// Whether a product is public.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -46,20 +48,48 @@ pub struct ListOwnProducts {
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
-#[serde(deny_unknown_fields)]
+#[serde(remote = "Self", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct NewDropDefaults {
-    /// Shipping rates: each country once, all in one currency.
-    #[serde(default)]
+    /// `shipping_rates` without further-unit rates.
+    #[serde(skip)]
     #[builder(default)]
-    #[schema(max_items = 60)]
     pub ships_to: Vec<Destination>,
+    /// Shipping rates: each country once, all in one currency.
+    #[serde(rename = "ships_to")]
+    #[schema(max_items = 60)]
+    pub shipping_rates: Option<Vec<ShippingRate>>,
     /// The tax that prices include, in percent, for countries without a rate of their own.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
     /// A public text about the seller, for drop pages and receipts, after the creator's seller details.
     #[schema(max_length = 500)]
     pub seller: Option<String>,
+}
+
+impl NewDropDefaults {
+    /// Takes `shipping_rates`, or else `ships_to`.
+    #[doc(hidden)]
+    pub fn take_rates(&mut self) -> Vec<ShippingRate> {
+        take_either(&mut Some(std::mem::take(&mut self.ships_to)), &mut self.shipping_rates).unwrap_or_default()
+    }
+}
+
+// As `one_json_field!`, for a released field that is not optional.
+impl Serialize for NewDropDefaults {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut sent = self.clone();
+        sent.shipping_rates = Some(sent.take_rates());
+        NewDropDefaults::serialize(&sent, serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for NewDropDefaults {
+    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let read = NewDropDefaults::deserialize(deserializer)?;
+        let (plain, shipping_rates) = split(read.shipping_rates.unwrap_or_default());
+        Ok(NewDropDefaults { ships_to: plain.unwrap_or_default(), shipping_rates, ..read })
+    }
 }
 
 /// The terms that a creator's new drops start from: in the studio, and with `use_defaults` in `POST /v1/drops`.
@@ -71,17 +101,28 @@ pub struct DropDefaults {
     /// Shipping rates, ordered by country.
     #[builder(default)]
     pub ships_to: Vec<Destination>,
+    /// The countries of `ships_to` to which each further unit costs more.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub additional_postage: Vec<AdditionalPostage>,
     /// The tax that prices include, in percent, for countries without a rate of their own.
     pub tax_percent: Option<String>,
     /// A text about the seller for receipts, after the creator's seller details.
     pub seller: Option<String>,
 }
 
+impl DropDefaults {
+    /// `ships_to` together with `additional_postage`.
+    pub fn shipping_rates(&self) -> Vec<ShippingRate> {
+        items::shipping_rates(&self.ships_to, &self.additional_postage)
+    }
+}
+
 /// `POST /v1/drops/{id}/duplicate`: the dates of the new drop, which are never copied, and optionally its stock.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
-#[serde(deny_unknown_fields)]
+#[serde(remote = "Self", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct DuplicateDrop {
     /// In the past or absent: live at once.
@@ -98,7 +139,27 @@ pub struct DuplicateDrop {
     pub ships_by: Option<String>,
     /// Required if the original has pickup, since slots are not copied. Without slots, the new drop has none.
     pub pickup: Option<super::pickup::Pickup>,
-    /// Other variants or quantities. Absent: all units of the original and of its early access, sold or not.
-    #[schema(min_items = 1, max_items = 100)]
+    /// `drop_items` that have only a sku and a stock.
+    #[serde(skip)]
     pub items: Option<Vec<NewItem>>,
+    /// Other items or quantities. One that has only the `sku` of an original item and a `stock` keeps its product and
+    /// price. Absent: all units of the original and of its early access, sold or not.
+    #[serde(rename = "items")]
+    #[schema(min_items = 1, max_items = 500)]
+    pub drop_items: Option<Vec<NewDropItem>>,
+    /// `true`: only the units that were not sold. The original must be over and hold no units. Not with `items`, nor for
+    /// a timed edition.
+    pub unsold_only: Option<bool>,
+}
+
+impl DuplicateDrop {
+    /// Takes `drop_items`, or else `items`.
+    #[doc(hidden)]
+    pub fn take_items(&mut self) -> Option<Vec<NewDropItem>> {
+        take_either(&mut self.items, &mut self.drop_items)
+    }
+}
+
+one_json_field! {
+    DuplicateDrop { items => drop_items }
 }

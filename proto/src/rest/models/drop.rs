@@ -12,19 +12,26 @@ use crate::rest::checks::DropChecks;
 use crate::rest::delivery::Destination;
 use crate::rest::draws::{DropDraw, DropMode};
 use crate::rest::drops::{DropAccess, DropProduct, DropStatus, Item, NewItem};
-use crate::rest::items::{self, AdditionalPostage, ItemDetails, ShippingRate};
+use crate::rest::items::{self, AdditionalPostage, ItemDetails, ItemSummary, NewDropItem, ShippingRate};
 use crate::rest::pickup::Pickup;
 use crate::rest::seller_details::SellerDetails;
+use crate::rest::widened::{one_json_field, split, take_either};
 
 /// `POST /v1/drops`.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
-#[serde(deny_unknown_fields)]
+#[serde(remote = "Self", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct NewDrop {
-    /// `prd_…`, one of the creator's own. A draft is published by the drop.
+    /// `prd_…`, one of the creator's own. A draft is published by the drop. If `items` name other products, this one stands
+    /// for the drop on cards, and sets its currency.
     pub product_id: String,
+    /// Shown in place of the product's name.
+    #[schema(max_length = 200, example = "Winter kiln")]
+    pub title: Option<String>,
+    /// `true`: an order can have several lines, which integrations must then read from its `lines`.
+    pub cart: Option<bool>,
     /// In the past or absent: live at once. A time may name a time zone instead of an offset, such as
     /// `2027-06-15T18:00[Europe/Berlin]`, which becomes the drop's `time_zone`.
     #[schema(format = DateTime)]
@@ -32,17 +39,21 @@ pub struct NewDrop {
     /// After `starts_at`; absent: never.
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
-    /// 1 to 100 variants with different skus. Either this or `stock`.
-    #[schema(min_items = 1, max_items = 100)]
+    /// `drop_items` that have only a sku and a stock.
+    #[serde(skip)]
     pub items: Option<Vec<NewItem>>,
+    /// 1 to 500 items with different skus. Either this or `stock`.
+    #[serde(rename = "items")]
+    #[schema(min_items = 1, max_items = 500)]
+    pub drop_items: Option<Vec<NewDropItem>>,
     /// Units of a single variant, whose sku is `default`; 1 to 1,000,000,000. Either this or `items`.
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
-    /// `true`: it sells any number of units until `ends_at`, which it needs. Leave out `stock`, `items`,
-    /// `low_stock_threshold` and `draw_at`.
+    /// `true`: it sells any number of units until `ends_at`, which it needs. Leave out `stock`, also in
+    /// `items`, as well as `low_stock_threshold` and `draw_at`.
     pub timed_edition: Option<bool>,
-    /// The variants of a timed edition, each once; one variant, `default`, when absent.
-    #[schema(min_items = 1, max_items = 100)]
+    /// The variants of a timed edition, each once, in place of `items`. Without both it has one variant, `default`.
+    #[schema(min_items = 1, max_items = 500)]
     pub skus: Option<Vec<String>>,
     /// The unit price, in the product's currency. When absent, the product's price; for early access, the one that its
     /// main drop was given.
@@ -63,9 +74,13 @@ pub struct NewDrop {
     #[builder(default)]
     #[schema(minimum = 0, maximum = 1_000_000_000, default = 0)]
     pub low_stock_threshold: u64,
-    /// The countries that it ships to, each once, at most 60. Absent or empty: no shipping.
-    #[schema(max_items = 60)]
+    /// `shipping_rates` without further-unit rates.
+    #[serde(skip)]
     pub ships_to: Option<Vec<Destination>>,
+    /// The countries that it ships to, each once, at most 60. Absent or empty: no shipping.
+    #[serde(rename = "ships_to")]
+    #[schema(max_items = 60)]
+    pub shipping_rates: Option<Vec<ShippingRate>>,
     /// Lets buyers pick up their orders, alone or beside `ships_to`. Without `ships_to` the drop ends with its last slot
     /// at the latest, and by default. Early access has the pickup of its main drop.
     pub pickup: Option<Pickup>,
@@ -111,12 +126,13 @@ pub struct NewDrop {
 
 /// `PATCH /v1/drops/{id}`: what is given changes, the rest stays. Bounds as in [`NewDrop`].
 ///
-/// While the drop sells, `ends_at`, `hold_seconds`, `offer_seconds` and `low_stock_threshold` can change, and
-/// `per_customer_limit` can be raised. `message_after_payment` can change then, and on its own also after the end.
+/// While the drop sells, `title`, `ends_at`, `hold_seconds`, `offer_seconds` and `low_stock_threshold` can change,
+/// `per_customer_limit` can be raised, and `ships_to` can gain countries.
+/// `message_after_payment` can change then, and on its own also after the end.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
-#[serde(deny_unknown_fields)]
+#[serde(remote = "Self", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ChangeDrop {
     /// A time zone that it names instead of an offset becomes the drop's `time_zone`.
@@ -124,15 +140,25 @@ pub struct ChangeDrop {
     pub starts_at: Option<String>,
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
-    /// Replaces all variants.
-    #[schema(min_items = 1, max_items = 100)]
+    /// An empty text removes it.
+    #[schema(max_length = 200)]
+    pub title: Option<String>,
+    /// Whether an order can have several lines.
+    pub cart: Option<bool>,
+    /// `drop_items` that have only a sku and a stock.
+    #[serde(skip)]
     pub items: Option<Vec<NewItem>>,
+    /// Replaces all items, with their products and prices. To add some, use `POST /v1/drops/{id}/items`.
+    #[serde(rename = "items")]
+    #[schema(min_items = 1, max_items = 500)]
+    pub drop_items: Option<Vec<NewDropItem>>,
     /// `true` removes the quantities. `false` needs `items`.
     pub timed_edition: Option<bool>,
     /// Replaces all variants of a timed edition.
-    #[schema(min_items = 1, max_items = 100)]
+    #[schema(min_items = 1, max_items = 500)]
     pub skus: Option<Vec<String>>,
-    /// In the drop's currency. Early access follows it, unless that has opened or has a price of its own.
+    /// In the drop's currency. Early access follows it, unless that has opened or has a price of its own. So do the
+    /// items of the drop's product that had the former price.
     pub price: Option<Money>,
     /// An empty text removes it. Buyers see the new text with their orders, and are not notified.
     #[schema(max_length = 2000)]
@@ -142,9 +168,13 @@ pub struct ChangeDrop {
     pub hold_seconds: Option<u32>,
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub low_stock_threshold: Option<u64>,
-    /// The countries that it ships to. Empty: no shipping.
-    #[schema(max_items = 60)]
+    /// `shipping_rates` without further-unit rates.
+    #[serde(skip)]
     pub ships_to: Option<Vec<Destination>>,
+    /// The countries that it ships to. Empty: no shipping. While the drop sells, it must repeat all its rates.
+    #[serde(rename = "ships_to")]
+    #[schema(max_items = 60)]
+    pub shipping_rates: Option<Vec<ShippingRate>>,
     /// Replaces place and slots; without slots it removes pickup. While the drop sells, only the slots can differ. Paid
     /// orders keep theirs.
     pub pickup: Option<Pickup>,
@@ -169,6 +199,11 @@ pub struct ChangeDrop {
     /// An empty text removes it.
     #[schema(example = "2027-03-01T00:00:00Z")]
     pub followers_since: Option<String>,
+}
+
+one_json_field! {
+    NewDrop { items => drop_items, ships_to => shipping_rates }
+    ChangeDrop { items => drop_items, ships_to => shipping_rates }
 }
 
 /// A drop and its stock.
@@ -196,11 +231,13 @@ pub struct Drop {
     pub ends_at: Option<String>,
     /// In the order in which they were given.
     pub items: Vec<Item>,
-    /// The product, price and picture of each of `items`, in their order. Absent if all are variants of `product` at its
-    /// price.
+    /// The product, price and picture of each of `items`, in their order. Absent in lists, and if all are variants of
+    /// `product` at its price.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub item_details: Vec<ItemDetails>,
+    /// Present, also in lists, exactly if the drop has `item_details`.
+    pub item_summary: Option<ItemSummary>,
     /// `true` if it sells any number of units until `ends_at`; absent otherwise. Each variant then has a `stock` of
     /// 1,000,000,000: show `sold` and the time left, and not `available`.
     pub timed_edition: Option<bool>,
@@ -315,6 +352,7 @@ macro_rules! drop_options {
         #[doc(hidden)]
         #[derive(Debug, Clone, Default, PartialEq, Eq)]
         pub struct DropOptions {
+            pub ships_to: Option<Vec<ShippingRate>>,
             $(pub $name: Option<$type>,)+
         }
     };
@@ -322,14 +360,23 @@ macro_rules! drop_options {
         impl $request {
             #[doc(hidden)]
             pub fn take_options(&mut self) -> DropOptions {
-                let $request { $($name,)+ $($other: _,)+ } = self;
-                DropOptions { $($name: $name.take(),)+ }
+                let $request { ships_to, shipping_rates, $($name,)+ $($other: _,)+ } = self;
+                DropOptions { ships_to: take_either(ships_to, shipping_rates), $($name: $name.take(),)+ }
+            }
+
+            /// Takes `drop_items`, or else `items`.
+            #[doc(hidden)]
+            pub fn take_items(&mut self) -> Option<Vec<NewDropItem>> {
+                take_either(&mut self.items, &mut self.drop_items)
             }
 
             /// Sets the options that are present.
             #[doc(hidden)]
             pub fn with_options(mut self, options: DropOptions) -> Self {
                 $(self.$name = options.$name.or(self.$name);)+
+                if let Some(rates) = options.ships_to {
+                    (self.ships_to, self.shipping_rates) = split(rates);
+                }
                 self
             }
         }
@@ -340,7 +387,6 @@ drop_options! {
     shared {
         hold_seconds: u32,
         offer_seconds: u32,
-        ships_to: Vec<Destination>,
         ships_by: String,
         tax_percent: String,
         seller: String,
@@ -352,12 +398,14 @@ drop_options! {
         price: Money,
         timed_edition: bool,
         pickup: Pickup,
+        title: String,
+        cart: bool,
     }
     NewDrop also has {
         product_id, starts_at, ends_at, items, stock, per_customer_limit, low_stock_threshold, mode, draw_at,
-        main_drop_id, use_defaults, skus,
+        main_drop_id, use_defaults, skus, drop_items,
     }
-    ChangeDrop also has { starts_at, ends_at, items, skus, per_customer_limit, low_stock_threshold }
+    ChangeDrop also has { starts_at, ends_at, items, drop_items, skus, per_customer_limit, low_stock_threshold }
 }
 
 // `#[schema]` takes only literals, and the domain does not depend on this crate. A test of the server compares the

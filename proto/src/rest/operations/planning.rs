@@ -1,6 +1,6 @@
 //! Preparing drops.
 
-use crate::rest::{List, models, planning};
+use crate::rest::{List, items, models, planning};
 
 operations! {
     /// List or search the caller's products, drafts included.
@@ -36,7 +36,8 @@ operations! {
 
     /// Schedule a new drop with the product, stock and terms of an existing one.
     ///
-    /// It has the product's current price. Limits, shipping, tax, protection and who may buy are copied; dates are not. Early
+    /// It has the product's current price; `item_details` keep theirs, and those taken down or retired are left out.
+    /// Limits, shipping, tax, protection and who may buy are copied; dates are not. Early
     /// access is not copied either: its units go into the new drop, to which `main_drop_id` can link a new one.
     DuplicateDrop(id: "`drp_…`, in any status.") {
         POST "/v1/drops/{id}/duplicate",
@@ -44,5 +45,16 @@ operations! {
         body: planning::DuplicateDrop,
         response: models::Drop,
         201: "The new drop. `Location` has its URL.",
+    }
+
+    /// Add items to a drop, until it ends.
+    ///
+    /// They are for sale at once if the drop is. Its other items stay as they are.
+    AddDropItems(id: "`drp_…`") {
+        POST "/v1/drops/{id}/items",
+        tag: "drops",
+        body: items::NewDropItems,
+        response: models::Drop,
+        200: "The drop with all its items.",
     }
 }
