@@ -50,6 +50,18 @@ async fn with_a_limit_the_run_ends_when_every_buyer_has_reached_it() {
 }
 
 #[tokio::test]
+async fn orders_are_spread_over_the_items_of_a_drop_with_a_cart() {
+    let cluster = Cluster::with_nodes(1).await;
+    let (ended, report) = bench(&cluster.endpoints, "--items 3 -c 1 --per-customer-limit 3 --warm-up 0 -d 60").await;
+    assert_eq!((ended.code, &report["purchases"]), (0, &12.into()), "{report:#}");
+    let shown = cluster.shell().run(&format!("drop show {} -o json", text_at(&report, "drop_id"))).await;
+    let drop: Value = serde_json::from_str(&shown.stdout).unwrap();
+    assert_eq!(drop["cart"], true);
+    let held: Vec<_> = drop["items"].as_array().unwrap().iter().map(|item| &item["held"]).collect();
+    assert_eq!(held, [4, 4, 4]);
+}
+
+#[tokio::test]
 async fn an_open_loop_keeps_its_rate() {
     let cluster = Cluster::with_nodes(3).await;
     let (ended, report) = bench(&cluster.endpoints, "-c 4 --rate 200 --duration 1 --warm-up 0").await;

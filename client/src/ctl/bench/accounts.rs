@@ -148,8 +148,13 @@ pub async fn create_creator(client: &Client) -> Result<(Client, String), Error> 
 
 /// Creates a product and a drop of it, and returns the drop's id.
 pub async fn create_drop(creator: &Client, mut drop: NewDrop) -> Result<String, Error> {
+    drop.product_id = create_product(creator).await?;
+    Ok(creator.sales().create_drop(&drop).await?.id)
+}
+
+/// Creates a product, and returns its id. All have the same price.
+pub async fn create_product(creator: &Client) -> Result<String, Error> {
     let product =
         NewProduct::builder().name("Benchmark").price(Money { amount: 4_999, currency: "EUR".to_owned() }).build();
-    drop.product_id = creator.sales().create_product(&product).await?.id;
-    Ok(creator.sales().create_drop(&drop).await?.id)
+    Ok(creator.sales().create_product(&product).await?.id)
 }

@@ -32,6 +32,9 @@ pub struct BenchPurchaseArgs {
     /// Units in the new drop [default: more than can be sold]
     #[arg(long, value_parser = clap::value_parser!(u64).range(1..=1_000_000_000))]
     units: Option<u64>,
+    /// Sell from a drop with a cart and this many items, each with its own product; orders take the items in turn
+    #[arg(long, conflicts_with_all = ["units", "drop"], value_parser = clap::value_parser!(u16).range(1..=500))]
+    items: Option<u16>,
     /// Accounts that buy in turn; each costs the nodes two password hashes
     #[arg(long, default_value_t = 64, value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     buyers: u32,
@@ -88,6 +91,8 @@ struct Purchases {
     load: Arc<Load>,
     tokens: Vec<String>,
     drop_id: String,
+    /// The items to buy in turn; `None` for the only one of a drop.
+    skus: Vec<Option<String>>,
     quantity: u32,
     pay: Option<String>,
     keys: Keys,
@@ -132,5 +137,6 @@ pub async fn run(context: &Context, args: &BenchPurchaseArgs) -> Result<Exit, Co
 fn purchases(load: Arc<Load>, args: &BenchPurchaseArgs, setup: &Setup) -> Purchases {
     let (tokens, drop_id) = (setup.tokens.clone(), setup.drop_id.clone());
     let pay = args.pay.clone();
-    Purchases { load, tokens, drop_id, quantity: args.quantity, pay, keys: Keys::random() }
+    let skus = args.items.map_or(vec![None], |count| (0..count).map(|item| Some(setup::sku(item))).collect());
+    Purchases { load, tokens, drop_id, skus, quantity: args.quantity, pay, keys: Keys::random() }
 }

@@ -67,23 +67,30 @@ pub fn digest(order_id: &[u8]) -> u64 {
 pub struct RequestTemplates {
     /// The bytes before the key, for each target.
     heads: Vec<Vec<u8>>,
-    body: Vec<u8>,
+    /// The bytes after the token, for each item.
+    tails: Vec<Vec<u8>>,
 }
 
 impl RequestTemplates {
     pub fn new(purchases: &Purchases) -> Self {
-        let Purchases { drop_id, quantity, pay, .. } = purchases;
-        let order =
-            PlaceOrder { drop_id: drop_id.clone(), sku: None, quantity: *quantity, payment_method: pay.clone() };
-        let request = op::PlaceOrder::new(order).encode();
-        let body = request.body.as_ref().expect("an order has a body");
-        let head = |target: &Target| {
-            let start = request_head(&request, &target.authority);
-            let length = body.content.len();
-            format!("{start}Content-Type: {}\r\nContent-Length: {length}\r\nIdempotency-Key: ", body.media_type)
-                .into_bytes()
+        let Purchases { drop_id, skus, quantity, pay, .. } = purchases;
+        let request = |sku: &Option<String>| {
+            let (drop_id, sku, payment_method) = (drop_id.clone(), sku.clone(), pay.clone());
+            op::PlaceOrder::new(PlaceOrder { drop_id, sku, quantity: *quantity, payment_method }).encode()
         };
-        RequestTemplates { heads: purchases.load.targets.iter().map(head).collect(), body: body.content.to_vec() }
+        let head = |target: &Target| {
+            format!("{}Idempotency-Key: ", request_head(&request(&None), &target.authority)).into_bytes()
+        };
+        let tail = |sku: &Option<String>| {
+            let body = request(sku).body.expect("an order has a body");
+            let headers =
+                format!("\r\nContent-Type: {}\r\nContent-Length: {}\r\n\r\n", body.media_type, body.content.len());
+            [headers.as_bytes(), &body.content[..]].concat()
+        };
+        RequestTemplates {
+            heads: purchases.load.targets.iter().map(head).collect(),
+            tails: skus.iter().map(tail).collect(),
+        }
     }
 
     /// Fills `buffer` with a purchase.
@@ -100,8 +107,7 @@ impl RequestTemplates {
         purchases.keys.write(buffer, connection, sequence);
         buffer.extend_from_slice(b"\r\nAuthorization: Bearer ");
         buffer.extend_from_slice(purchases.tokens[purchases.buyer(connection, sequence)].as_bytes());
-        buffer.extend_from_slice(b"\r\n\r\n");
-        buffer.extend_from_slice(&self.body);
+        buffer.extend_from_slice(&self.tails[(connection + sequence) % self.tails.len()]);
     }
 }
 

@@ -30,6 +30,7 @@ pub struct Profile {
     pub buyers: usize,
     pub quantity: u32,
     pub units: Option<u64>,
+    pub items: Option<u16>,
 }
 
 impl Report {
@@ -42,6 +43,7 @@ impl Report {
                 buyers: purchases.tokens.len(),
                 quantity: purchases.quantity,
                 units: args.units,
+                items: args.items,
             },
             purchases: run.counters.acknowledged,
             purchases_per_second: figures.per_second(run.counters.acknowledged),

@@ -4,9 +4,11 @@ use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
+use futures_util::stream::{self, StreamExt, TryStreamExt};
+use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::NewDrop;
 
-use super::super::accounts::{Tokens, create_creator, create_drop, patient_client};
+use super::super::accounts::{CONCURRENCY, Tokens, create_creator, create_drop, create_product, patient_client};
 use super::super::load::Load;
 use super::BenchPurchaseArgs;
 use crate::ctl::context::Context;
@@ -43,14 +45,28 @@ pub async fn prepare(context: &Context, args: &BenchPurchaseArgs, load: &Load) -
 
 async fn make_drop(client: &Client, args: &BenchPurchaseArgs) -> Result<String, Error> {
     let limit = if args.protected && args.per_customer_limit == 0 { u32::MAX } else { args.per_customer_limit };
-    let drop = NewDrop::builder()
+    let mut drop = NewDrop::builder()
         .product_id("")
         .stock(args.units.unwrap_or(DEFAULT_UNITS))
         .per_customer_limit(limit)
         .maybe_protected(args.protected.then_some(true))
         .hold_seconds(HOLD_SECONDS)
         .build();
-    create_drop(&create_creator(client).await?.0, drop).await
+    let (creator, _) = create_creator(client).await?;
+    if let Some(count) = args.items {
+        let item = async |number: u16| {
+            let product_id = create_product(&creator).await?;
+            Ok::<_, Error>(NewDropItem::builder().sku(sku(number)).stock(DEFAULT_UNITS).product_id(product_id).build())
+        };
+        drop.drop_items = Some(stream::iter(0..count).map(item).buffered(CONCURRENCY).try_collect().await?);
+        (drop.stock, drop.cart) = (None, Some(true));
+    }
+    create_drop(&creator, drop).await
+}
+
+/// The sku of an item in a drop with `--items`.
+pub fn sku(item: u16) -> String {
+    format!("item-{item}")
 }
 
 impl Setup {
