@@ -11,6 +11,7 @@ use livedrop_domain::{
     SessionId, Timestamp, View, draws, follows, members, products, state_version,
 };
 
+use crate::carts;
 use crate::draw;
 use crate::marketplace;
 use crate::node::Node;
@@ -203,7 +204,8 @@ impl Clients {
             return draw::next_command(terms, self.people[at].id, order_id, now, &mut self.random).into();
         }
         let quantity = self.random.in_range(1..3) as u32;
-        let place = PlaceOrder { order_id, buyer_id: self.people[at].id, drop_id, sku: None, quantity };
+        let sku = self.has_cart(drop_id).then(|| carts::any_sku(&mut self.random));
+        let place = PlaceOrder { order_id, buyer_id: self.people[at].id, drop_id, sku, quantity };
         match self.random.in_range(0..4) {
             0 => payments::Command::PlaceAndPay(payments::PlaceAndPay { place, terms: self.payment_terms() }).into(),
             _ => orders::Command::Place(place).into(),
@@ -230,8 +232,19 @@ impl Clients {
         }
         let Ok(Reply::Orders(orders::Reply::Placed(order))) = &decided.outcome.result else { return };
         let (order_id, buyer_id) = (order.id, order.buyer_id);
+        if self.has_cart(order.drop_id) {
+            for _ in 0..self.random.in_range(0..4) {
+                self.people[at].planned.push(carts::change_line(order, &mut self.random));
+            }
+        }
         let Some(next) = self.pay_or_cancel(order_id, buyer_id) else { return };
         self.people[at].planned.push(next);
+        if self.has_cart(order.drop_id) && self.random.chance(500) {
+            // Sent by the buyer's client, so that they follow the payment.
+            let seller = self.creator_of(order.drop_id);
+            self.people[at].planned.push(carts::change_line(order, &mut self.random));
+            self.people[at].planned.push(carts::refund_line(order, seller, &mut self.random));
+        }
         if self.random.chance(if self.is_marketplace { 400 } else { 100 }) {
             let amount = (self.is_marketplace && self.random.chance(500)).then(|| self.random.in_range(1..4_999));
             let refund = RequestRefund {
@@ -244,6 +257,10 @@ impl Clients {
             };
             self.people[0].planned.push(payments::Command::Refund(refund).into());
         }
+    }
+
+    fn has_cart(&self, drop_id: DropId) -> bool {
+        self.is_marketplace && carts::DROPS.contains(&drop_id)
     }
 
     fn creator_of(&self, drop_id: DropId) -> AccountId {

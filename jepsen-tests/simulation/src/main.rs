@@ -2,9 +2,10 @@
 //! are simulated; the domain, the store, consensus, the write path and the payment worker are the server's own code.
 //!
 //! In reading order: [`simulation`] (one run), [`node`], [`network`], [`faults`], [`clients`], [`draw`],
-//! [`marketplace`], [`invariants`], [`campaign`] (many runs).
+//! [`marketplace`], [`carts`], [`invariants`], [`campaign`] (many runs).
 
 mod campaign;
+mod carts;
 mod clients;
 mod draw;
 mod faults;

@@ -1,5 +1,5 @@
 //! Runs with several creators: two are paid on their own accounts at the gateway, and one through the shop's. One drop is
-//! protected, and buyers share mailboxes and a card.
+//! protected, and buyers share mailboxes and a card. Two have a [cart](crate::carts).
 
 use std::collections::BTreeMap;
 
@@ -11,6 +11,7 @@ use livedrop_domain::orders::{self, Status};
 use livedrop_domain::{AccountId, Command, DropId, FatalError, ProductId, View, payments};
 use livedrop_payments::gateway::IntentState;
 
+use crate::carts;
 use crate::clients::{self, CREATOR, PRODUCT, drop_id};
 use crate::faulty_gateway::GatewayLedger;
 use crate::invariants::{Violation, violation};
@@ -69,6 +70,7 @@ pub fn setup_commands(buyers: impl Iterator<Item = AccountId>, random: &mut Seed
     for seller in &SELLERS[..2] {
         commands.extend(onboarding(seller));
     }
+    commands.push(clients::product(carts::SECOND_PRODUCT, seller_of(carts::DROPS[0]).id));
     for (number, Seller { id, product, account, .. }) in (1..).zip(SELLERS) {
         let direct = account.map(|_| Mode::Live);
         let seller_terms = SellerTerms { direct, fee_basis_points: FEE_BASIS_POINTS, no_fee_countries: Vec::new() };
@@ -78,6 +80,9 @@ pub fn setup_commands(buyers: impl Iterator<Item = AccountId>, random: &mut Seed
             seller_terms: Some(Box::new(seller_terms)),
             ..clients::sale(number, random)
         };
+        if carts::DROPS.contains(&sale.drop_id) {
+            carts::add_to(&mut sale, random);
+        }
         if sale.drop_id == PROTECTED {
             let terms = NewTerms { verified_email: Some(true), per_card: Some(true), ..NewTerms::default() };
             (sale.terms, sale.per_customer_limit) = (Some(terms), PROTECTED_LIMIT);
@@ -175,10 +180,10 @@ fn check_shares(view: &dyn View) -> Result<(), Violation> {
         }
         let account = accounts::get(view, order.buyer_id).map_err(unreadable)?;
         if account.is_some_and(|account| account.email.starts_with("kim")) {
-            *units.entry(format!("mailbox {}", mailbox(order.buyer_id))).or_default() += order.quantity;
+            *units.entry(format!("mailbox {}", mailbox(order.buyer_id))).or_default() += order.units_left();
         }
         if payment.method == SHARED_CARD {
-            *units.entry("the shared card".to_owned()).or_default() += order.quantity;
+            *units.entry("the shared card".to_owned()).or_default() += order.units_left();
         }
     }
     match units.iter().find(|(_, units)| **units > PROTECTED_LIMIT) {

@@ -1,5 +1,5 @@
-//! Background load during the faults: payments, follows, event streams and concurrent edits. Each has a checker of its
-//! own.
+//! Background load during the faults: payments, carts, follows, event streams and concurrent edits. Each has a checker of
+//! its own.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,6 +9,7 @@ use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
 use livedrop_harness::gateway::{self, Gateway};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::workload::background_activity::{BackgroundActivity, Pace};
+use livedrop_harness::workload::cart_load::{CartLoad, counts_on_all_nodes};
 use livedrop_harness::workload::event_recorder::EventRecorder;
 use livedrop_harness::workload::followers::{FollowPeriods, Followers};
 use livedrop_harness::workload::payments::Payers;
@@ -16,7 +17,7 @@ use livedrop_harness::workload::registers::Registers;
 use livedrop_harness::workload::shop::Shop;
 use livedrop_harness::workload::stream_readers::{StreamReaders, Subscription};
 
-use crate::checker::{Verdict, charged_once, event_order, followers};
+use crate::checker::{Verdict, carts, charged_once, event_order, followers};
 
 /// Accounts that buy without being recorded, read their own stream, and follow.
 const BUYERS: usize = 20;
@@ -28,6 +29,7 @@ const PACE: Pace = Pace {
 };
 const PAYERS: usize = 12;
 const PAYMENT_INTERVAL: Duration = Duration::from_millis(300);
+const CART_BUYERS: usize = 4;
 const REGISTERS: usize = 4;
 const CHANGE_INTERVAL: Duration = Duration::from_millis(80);
 /// The feed is kept for longer than any round, so a reset would be an error.
@@ -40,6 +42,7 @@ pub struct BackgroundLoad {
     readers: StreamReaders,
     activity: BackgroundActivity,
     payers: Payers,
+    cart_load: CartLoad,
     registers: Registers,
 }
 
@@ -64,30 +67,53 @@ impl BackgroundLoad {
         gateway::add_random_faults(gateway, rng);
         let paid = shop.open_short_drop(1_000_000, 5).await?;
         let payers = Payers::start(&shop, &paid, PAYERS, PAYMENT_INTERVAL, SeededRng::new(rng.next_u64()));
+        let cart_load = CartLoad::start(&shop, CART_BUYERS, PAYMENT_INTERVAL, SeededRng::new(rng.next_u64())).await?;
         let registers = Registers::start(&shop, REGISTERS, CHANGE_INTERVAL, SeededRng::new(rng.next_u64()));
-        Ok(BackgroundLoad { shop, event_recorder, followers: following, readers, activity, payers, registers })
+        Ok(BackgroundLoad {
+            shop,
+            event_recorder,
+            followers: following,
+            readers,
+            activity,
+            payers,
+            cart_load,
+            registers,
+        })
     }
 
     /// Lets everything finish after the last fault, and checks the results.
     pub async fn finish(self, cluster: &mut Cluster, gateway: &Gateway) -> Result<Vec<(&'static str, Verdict)>> {
-        let BackgroundLoad { shop, event_recorder, followers: following, readers, activity, payers, registers } = self;
+        let BackgroundLoad {
+            shop,
+            event_recorder,
+            followers: following,
+            readers,
+            activity,
+            payers,
+            cart_load,
+            registers,
+        } = self;
         registers.finish().await;
         activity.finish().await?;
         let spans = following.finish().await?;
         gateway.plan(|plan| plan.clear());
-        let orders = payers.finish(&shop).await.context("payments")?;
+        let cart_drop = cart_load.drop_id.clone();
+        let (orders, final_carts) = tokio::join!(payers.finish(&shop), cart_load.finish(&shop));
+        let (mut orders, final_carts) = (orders.context("payments")?, final_carts.context("carts")?);
+        orders.extend(final_carts.iter().map(|cart| cart.report.clone()));
         let charged = charged_once::check(&gateway.ledger(), &orders);
 
         let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
         let index = cluster.applied_index(leader).await?;
         cluster.wait_applied(index, STATE_TIMEOUT).await?;
         let counted = count_followers(&shop, cluster, &spans).await?;
+        let lines = carts::check(&final_carts, &counts_on_all_nodes(cluster, &cart_drop).await?);
         let feed = event_recorder.until(index, spans.clone()).await?;
         let (logs, _) = readers.finish(STATE_TIMEOUT, |logs| feed.last(logs)).await?;
         let whole = event_recorder.until(cluster.applied_index(leader).await?, spans).await?;
         let chains: Vec<_> = logs.into_iter().map(|logs| whole.history_of(logs, &feed)).collect();
         let streams = event_order::check(&chains, KEEP_ENTRIES);
-        Ok(vec![("charged once, to the cent", charged), ("streams", streams), ("followers", counted)])
+        Ok(vec![("charged once, to the cent", charged), ("carts", lines), ("streams", streams), ("followers", counted)])
     }
 }
 

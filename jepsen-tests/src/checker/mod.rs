@@ -2,6 +2,7 @@
 //! (with examples), or is unproven because the history is insufficient. Unproven fails a run just as broken does.
 
 pub mod attempts;
+pub mod carts;
 pub mod charged_once;
 pub mod conservation;
 pub mod coverage;

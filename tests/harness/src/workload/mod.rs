@@ -5,6 +5,8 @@ pub mod background_activity;
 pub mod background_purchases;
 pub mod bulk_accounts;
 pub mod buyer;
+pub mod cart_load;
+pub mod carts;
 pub mod delivery;
 pub mod devices;
 pub mod draws;
