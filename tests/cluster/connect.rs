@@ -9,7 +9,7 @@ use livedrop_harness::gateway::{self, Balance, Gateway};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
-use livedrop_scenarios::earnings::{self, Mode};
+use livedrop_scenarios::earnings::{self, Mode, carts};
 use serde_json::{Value, json};
 
 use crate::seed;
@@ -27,6 +27,16 @@ async fn earnings_agree_with_the_books_of_connected_accounts() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn earnings_and_payouts_agree_with_the_books_of_the_operator() {
     run_earnings("earnings_and_payouts_agree_with_the_books_of_the_operator", Mode::Shop).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn carts_sell_each_piece_once_and_agree_with_the_books() {
+    let (seed, mode) = (seed("carts_sell_each_piece_once_and_agree_with_the_books"), Mode::Connect);
+    let size = carts::Parameters { mode, buyers: 60, pieces: 40, concurrency: 8, drops: 1, leader_kills: 1 };
+    let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
+    let options = earnings::options(Options::three(), mode, &gateway, folder.path()).unwrap();
+    let run = async |cluster: &mut Cluster| carts::run(cluster, &gateway, &seed, size).await;
+    Cluster::with(options, run).await.unwrap();
 }
 
 async fn run_earnings(test: &str, mode: Mode) {

@@ -2,6 +2,7 @@
 //! cent is with a buyer, a creator or the operator, and the earnings in all formats agree with the gateway's books.
 
 mod books;
+pub mod carts;
 mod orders;
 mod payouts;
 mod statements;
@@ -21,6 +22,7 @@ use livedrop_harness::workload::shop::Shop;
 use serde_json::json;
 
 use super::{Report, payments};
+use books::Expected;
 use orders::Placed;
 use payouts::Payouts;
 
@@ -74,7 +76,6 @@ struct Listing {
     drop_id: String,
     currency: &'static str,
     price: u64,
-    /// Drops with shipping also have tax.
     shipping: Option<u64>,
 }
 
@@ -98,7 +99,9 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, siz
     let (mut shop, mut rng) = (Shop::open(cluster, seed.seed(), size.concurrency).await?, seed.clone());
     let mut creators = Vec::new();
     for number in 0..size.creators {
-        creators.push(Creator::open(cluster, gateway, &shop, size, number, &mut rng).await?);
+        let mut creator = Creator::open(cluster, gateway, &shop, mode, number).await?;
+        creator.open_listings(3 * orders, &mut rng).await?;
+        creators.push(creator);
     }
 
     gateway::add_random_faults(gateway, seed);
@@ -126,22 +129,7 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, siz
     ));
     orders::describe(&placed, &mut report)?;
 
-    let settled = async || {
-        let expected = books::expected_earnings(gateway, &creators, &placed)?;
-        statements::check_json(&creators, &expected).await?;
-        Ok(expected)
-    };
-    let what = "the earnings to agree with the gateway";
-    let expected = wait::until_every(wait::PROGRAM_INTERVAL, what, PROGRESS_TIMEOUT, settled).await?;
-    sign_in_again(&mut shop, &mut creators).await?;
-    statements::check_exports(cluster, &creators, &expected).await?;
-    report.add_line(format!("{} totals agree in JSON, CSV and the operator's lists", expected.len()));
-    if mode == Mode::Shop {
-        payouts.pay(cluster, &creators, |available| available).await?;
-        report.add_line(format!("{} payouts were recorded once each, and rejected when repeated", payouts.count));
-    }
-    payouts.check_balances(&creators, &expected).await?;
-    books::check_every_cent(gateway, &creators, &expected, &payouts, &mut report)?;
+    Books { mode, placed: &placed, payouts }.check(cluster, gateway, &mut shop, &mut creators, &mut report).await?;
 
     let drops: Vec<&str> =
         creators.iter().flat_map(|creator| &creator.listings).map(|it| it.drop_id.as_str()).collect();
@@ -150,17 +138,48 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, siz
     Ok(report)
 }
 
-impl Creator {
-    async fn open(
+/// What was sold and paid out in a run.
+struct Books<'a> {
+    mode: Mode,
+    placed: &'a [Placed],
+    payouts: Payouts,
+}
+
+impl Books<'_> {
+    /// Waits until the earnings agree with the gateway, checks them in all formats, and returns them.
+    async fn check(
+        self,
         cluster: &Cluster,
         gateway: &Gateway,
-        shop: &Shop,
-        size: Parameters,
-        number: usize,
-        rng: &mut SeededRng,
-    ) -> Result<Self> {
+        shop: &mut Shop,
+        creators: &mut [Creator],
+        report: &mut Report,
+    ) -> Result<Expected> {
+        let Books { mode, placed, mut payouts } = self;
+        let settled = async || {
+            let expected = books::expected_earnings(gateway, creators, placed)?;
+            statements::check_json(creators, &expected).await?;
+            Ok(expected)
+        };
+        let what = "the earnings to agree with the gateway";
+        let expected = wait::until_every(wait::PROGRAM_INTERVAL, what, PROGRESS_TIMEOUT, settled).await?;
+        sign_in_again(shop, creators).await?;
+        statements::check_exports(cluster, creators, &expected).await?;
+        report.add_line(format!("{} totals agree in JSON, CSV and the operator's lists", expected.len()));
+        if mode == Mode::Shop {
+            payouts.pay(cluster, creators, |available| available).await?;
+            report.add_line(format!("{} payouts were recorded once each, and rejected when repeated", payouts.count));
+        }
+        payouts.check_balances(creators, &expected).await?;
+        books::check_every_cent(gateway, creators, &expected, &payouts, report)?;
+        Ok(expected)
+    }
+}
+
+impl Creator {
+    async fn open(cluster: &Cluster, gateway: &Gateway, shop: &Shop, mode: Mode, number: usize) -> Result<Self> {
         let shop = shop.with_new_creator(&format!("seller-{number}")).await?;
-        let account = match size.mode {
+        let account = match mode {
             Mode::Connect => Some(shop.connect(gateway, MARKETS[number % MARKETS.len()].1).await?),
             Mode::Shop => None,
         };
@@ -170,18 +189,22 @@ impl Creator {
             let response = shop.api.put(&url, &cluster.operator(1)?, json!({ "fee_basis_points": own_fee })).await?;
             response.expect_status(200, "setting a fee")?;
         }
-        let mut listings = Vec::new();
+        Ok(Creator { shop, account, fee_basis_points: own_fee.unwrap_or(FEE_PERCENT * 100), listings: Vec::new() })
+    }
+
+    async fn open_listings(&mut self, stock: usize, rng: &mut SeededRng) -> Result<()> {
+        let Creator { shop, listings, .. } = self;
         for (currency, _) in MARKETS {
             let (price, shipping) = (500 + rng.below(9_500), (rng.below(3) == 0).then(|| 1 + rng.below(999)));
             let product = shop.api.product_at(&shop.urls[0], &shop.creator, price, currency).await?;
-            let mut new = json!({ "product_id": product, "stock": 3 * size.orders, "hold_seconds": 600 });
+            let mut new = json!({ "product_id": product, "stock": stock, "hold_seconds": 600 });
             if let Some(amount) = shipping {
                 new["ships_to"] = json!([{ "country": "DE", "postage": { "amount": amount, "currency": currency } }]);
                 new["tax_percent"] = json!(TAX_PERCENT.to_string());
             }
             listings.push(Listing { drop_id: shop.open_drop_with(new).await?, currency, price, shipping });
         }
-        Ok(Creator { shop, account, fee_basis_points: own_fee.unwrap_or(FEE_PERCENT * 100), listings })
+        Ok(())
     }
 }
 

@@ -31,6 +31,7 @@ pub mod lost_entries;
 pub mod mail;
 pub mod mail_quota;
 pub mod many_followers;
+pub mod many_items;
 pub mod many_pages;
 pub mod membership;
 pub mod membership_change;

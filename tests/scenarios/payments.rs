@@ -3,16 +3,16 @@
 
 use std::time::{Duration, Instant};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 use futures_util::future::try_join_all;
 use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
 use livedrop_harness::gateway::{Connectivity, Gateway, add_random_faults, send_webhooks};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
+use livedrop_harness::workload::carts::{ItemCounts, counts_of};
 use livedrop_harness::workload::payments::{OrderReport, SETTLE_TIMEOUT};
 use livedrop_harness::workload::shop::Shop;
 use livedrop_jepsen::checker::{Verdict, charged_once};
-use serde_json::Value;
 
 use super::Report;
 
@@ -117,18 +117,14 @@ pub async fn check(
     for url in shop.urls.iter() {
         for drop_id in drops {
             let drop = shop.api.get(&format!("{url}/v1/drops/{drop_id}"), None).await?.body;
-            let counts = counts(&drop["items"][0]).context("a drop has counts")?;
-            let [stock, available, held, sold] = counts;
-            ensure!(stock == available + held + sold, "{url}: {stock} is not {available} + {held} + {sold}");
-            ensure!(held == 0, "{url}: {held} units are still held");
+            for (sku, ItemCounts { stock, available, held, sold }) in counts_of(&drop)? {
+                ensure!(stock == available + held + sold, "{url}: {stock} is not {available} + {held} + {sold}");
+                ensure!(held == 0, "{url}: {held} units of {sku} are still held");
+            }
         }
     }
     let hashes = cluster.hashes().await?;
     ensure!(hashes.iter().all(|read| read.hash == hashes[0].hash), "the states differ: {hashes:?}");
     report.add_line(format!("{} nodes have the same state at index {}", hashes.len(), hashes[0].index));
     Ok(())
-}
-
-fn counts(item: &Value) -> Option<[u64; 4]> {
-    Some([item["stock"].as_u64()?, item["available"].as_u64()?, item["held"].as_u64()?, item["sold"].as_u64()?])
 }

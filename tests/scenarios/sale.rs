@@ -153,7 +153,7 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, siz
 }
 
 /// Kills the leader each time when a further part of the orders is done.
-async fn kill_leaders(cluster: &mut Cluster, done: &AtomicUsize, orders: usize, kills: usize) -> Result<()> {
+pub(crate) async fn kill_leaders(cluster: &mut Cluster, done: &AtomicUsize, orders: usize, kills: usize) -> Result<()> {
     for kill in 1..=kills {
         wait::until("further orders", PROGRESS_TIMEOUT, async || {
             let done = done.load(Ordering::Relaxed);

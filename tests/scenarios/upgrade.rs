@@ -1,5 +1,7 @@
 //! A rolling upgrade from an older release, with a rollback before the new state version activates. Purchases and
-//! payments run throughout, and the leader is killed after each step.
+//! payments run throughout, and the leader is killed after each step. Afterwards a drop with a cart is sold.
+
+mod carts;
 
 use std::path::Path;
 use std::time::Duration;
@@ -25,7 +27,7 @@ const PURCHASES_BETWEEN_STEPS: u64 = 30;
 /// The exit code of a node that refuses its data directory.
 const REFUSED_EXIT_CODE: i32 = 78;
 
-/// The `livedropd` binaries of two releases.
+/// The `livedropd` binaries of two releases. The older one has its `livedropctl` beside it.
 #[derive(Debug, Clone, Copy)]
 pub struct Releases<'a> {
     pub older: &'a Path,
@@ -35,9 +37,12 @@ pub struct Releases<'a> {
 /// Needs a cluster that was started with the older release, and with [`gateway::with_gateway`].
 pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, releases: Releases<'_>) -> Result<Report> {
     let mut report = Report::new("upgrade, rollback and upgrade, with payments and a killed leader after each step");
+    let older_livedropctl = releases.older.with_file_name("livedropctl");
+    ensure!(older_livedropctl.is_file(), "the older release needs {} too", older_livedropctl.display());
     cluster.wait_state_version(OLDER_STATE_VERSION, STATE_TIMEOUT).await?;
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let (held, paid) = (shop.open_drop(1_000_000, 0).await?, shop.open_short_drop(1_000_000, 5).await?);
+    let pieces = shop.create_pieces(carts::PIECES, "EUR").await?;
     gateway::send_webhooks(gateway, &shop, seed, true);
     let probe = Probe::start(&shop, &held, &seed.seed().to_string());
     let payers = Payers::start(&shop, &paid, PAYERS, PAYMENT_INTERVAL, seed.clone());
@@ -55,6 +60,7 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, rel
         }
         let (state_version, builds) = versions(nodes.cluster, &shop).await?;
         ensure!(state_version == before.0, "state version {state_version} is active beside an older node");
+        carts::require_refusal(&shop, &pieces).await?;
         report.add_line(format!("{phase}: {builds:?}, state version {state_version}, equal hashes"));
     }
     nodes.replace_binary(last, releases.newer).await?;
@@ -65,8 +71,12 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, rel
 
     let undecided = probe.finish().await?;
     ensure!(undecided == 0, "{undecided} purchases were never decided");
-    let orders = payers.finish(&shop).await?;
-    payments::check(cluster, gateway, &shop, &[&paid], &orders, &mut report).await?;
+    let mut orders = payers.finish(&shop).await?;
+    let (cart_drop, cart) = carts::sell(&shop, &pieces).await?;
+    let commands = carts::read_with(&older_livedropctl, &shop, &cart_drop, &cart.order_id)?;
+    report.add_line(format!("a cart was sold, and {commands} commands of the older livedropctl show it and its drop"));
+    orders.push(cart);
+    payments::check(cluster, gateway, &shop, &[&paid, &cart_drop], &orders, &mut report).await?;
     conclude(cluster, &mut shop, &mut report).await?;
     Ok(report)
 }

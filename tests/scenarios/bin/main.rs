@@ -139,6 +139,38 @@ enum Scenario {
         #[arg(long, default_value_t = 10)]
         rounds: usize,
     },
+    /// A crowd fills, changes, abandons and pays carts of one-off pieces while leaders crash; refunds and disputes follow.
+    Carts {
+        /// Whose account buyers pay into; each in turn by default.
+        #[arg(long, value_enum)]
+        mode: Option<earnings::Mode>,
+        #[arg(long, default_value_t = 500, value_parser = clap::value_parser!(u16).range(1..))]
+        buyers: u16,
+        /// The pieces of each drop.
+        #[arg(long, default_value_t = 60, value_parser = clap::value_parser!(u16).range(1..=500))]
+        pieces: u16,
+        #[arg(long, default_value_t = 32, value_parser = clap::value_parser!(u16).range(1..))]
+        at_once: u16,
+        #[arg(long, default_value_t = 3)]
+        drops: usize,
+        /// How often the leader is killed during each drop.
+        #[arg(long, default_value_t = 2)]
+        kills: usize,
+    },
+    /// Compares the cost of a purchase, a read, a page view and a live update in two drops with a cart.
+    ManyItems {
+        /// The items of the smaller drop.
+        #[arg(long, default_value_t = 50)]
+        few: usize,
+        /// The items of the larger one.
+        #[arg(long, default_value_t = 500)]
+        many: usize,
+        #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..))]
+        rounds: u32,
+        /// Duration of each load in a round, in seconds.
+        #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u64).range(1..))]
+        seconds: u64,
+    },
     /// Random orders with postage, taxes and partial refunds, while limits, ends and stock change and leaders crash.
     Sale {
         #[arg(long, default_value_t = 5_000)]
@@ -389,7 +421,7 @@ enum Scenario {
     },
     /// A rolling upgrade and a rollback, with payments and killed leaders. Not part of `all`.
     Upgrade {
-        /// The livedropd of the last release.
+        /// The livedropd of the last release, with its livedropctl in the same folder.
         #[arg(long, value_name = "LIVEDROPD")]
         from: PathBuf,
     },
@@ -481,6 +513,8 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::PaymentRush { buyers: 4_000, bank_seconds: 20 },
         Scenario::RejectedRefunds { orders: 20_000, at_once: 32, calls_per_second: 2_000 },
         Scenario::Sale { orders: 5_000, at_once: 32, kills: 5 },
+        Scenario::Carts { mode: None, buyers: 500, pieces: 60, at_once: 32, drops: 3, kills: 2 },
+        Scenario::ManyItems { few: 50, many: 500, rounds: 3, seconds: 2 },
         Scenario::Addresses,
         Scenario::RestoreMidSale { units: 3_000 },
         Scenario::Closing { followers: 100_000, buyers: 200 },

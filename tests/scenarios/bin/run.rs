@@ -12,15 +12,16 @@ use livedrop_harness::prometheus::Prometheus;
 use livedrop_harness::push_service::PushService;
 use livedrop_harness::relay::{OpenSmtpd, Relay, Upstream};
 use livedrop_harness::rng::SeededRng;
+use livedrop_scenarios::earnings::{Mode, carts};
 use livedrop_scenarios::load_balancer::Balancer;
 use livedrop_scenarios::membership_change::Victim;
 use livedrop_scenarios::{
     Report, addresses, blackout, catch_up, closing, come_back, cpu_starvation, crash_matrix, disk_corruption, draw,
     draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, large_studio, load_balancer,
-    lost_entries, mail, mail_quota, many_followers, many_pages, membership, memory_plateau, opening, payment_rush,
-    payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds, reseller, restore_mid_sale,
-    retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load, sign_in_rush, slow_disk,
-    streams, upgrade, waitlist, wiped_node,
+    lost_entries, mail, mail_quota, many_followers, many_items, many_pages, membership, memory_plateau, opening,
+    payment_rush, payments, pictures, push, quorum, race, rate_limits, reach, rejected_refunds, reseller,
+    restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load, sell_out, sign_in_load,
+    sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
 };
 
 use super::Scenario;
@@ -117,6 +118,22 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let (creators, concurrency) = (creators.into(), at_once.into());
             let size = earnings::Parameters { mode, creators, orders, concurrency, rounds };
             let run = async |cluster: &mut Cluster| earnings::run(cluster, &gateway, seed, size).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::Carts { mode, buyers, pieces, at_once, drops, kills } => {
+            for mode in mode.map_or(vec![Mode::Shop, Mode::Connect], |mode| vec![mode]) {
+                let (gateway, folder) = (Gateway::start().await?, tempfile::tempdir()?);
+                let options = earnings::options(options.clone(), mode, &gateway, folder.path())?;
+                let (buyers, pieces, concurrency) = (buyers.into(), pieces.into(), at_once.into());
+                let size = carts::Parameters { mode, buyers, pieces, concurrency, drops, leader_kills: kills };
+                let run = async |cluster: &mut Cluster| carts::run(cluster, &gateway, seed, size).await;
+                reports.push(Cluster::with(options, run).await?);
+            }
+        }
+        Scenario::ManyItems { few, many, rounds, seconds } => {
+            let (rounds, round) = (rounds as usize, Duration::from_secs(seconds));
+            let size = many_items::Parameters { items: [few, many], rounds, round };
+            let run = async |cluster: &mut Cluster| many_items::measure(cluster, seed, size).await;
             reports.push(Cluster::with(options, run).await?);
         }
         Scenario::LargeStudio { products, drops, orders, rounds } => {

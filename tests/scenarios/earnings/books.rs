@@ -64,7 +64,7 @@ pub(super) fn expected_earnings(gateway: &Gateway, creators: &[Creator], placed:
             continue;
         }
         let listing = &creator.listings[order.listing];
-        let (shipping, Balance { refunded, disputed, .. }) = (listing.shipping.unwrap_or(0), charge.balance);
+        let (shipping, Balance { refunded, disputed, .. }) = (order.shipping.unwrap_or(0), charge.balance);
         let lost = if order.fate == Fate::DisputeLost { disputed } else { 0 };
         let totals = expected.entry((order.creator, listing.currency)).or_default();
         totals.orders += 1;
@@ -74,7 +74,7 @@ pub(super) fn expected_earnings(gateway: &Gateway, creators: &[Creator], placed:
         totals.disputes += lost;
         totals.open_disputes += disputed - lost;
         totals.fee += fee;
-        totals.tax += listing.shipping.map_or(0, |_| included_tax(order.amount - refunded - lost));
+        totals.tax += order.shipping.map_or(0, |_| included_tax(order.amount - refunded - lost));
     }
     ensure!(charges.is_empty(), "charges without an order: {charges:?}");
     Ok(expected)
@@ -101,7 +101,7 @@ fn check_charge(creator: &Creator, order: &Placed, charge: &Charge) -> Result<u6
 }
 
 /// Half a cent is rounded up.
-fn included_tax(paid: u64) -> u64 {
+pub(super) fn included_tax(paid: u64) -> u64 {
     (2 * paid * TAX_PERCENT + 100 + TAX_PERCENT) / (2 * (100 + TAX_PERCENT))
 }
 

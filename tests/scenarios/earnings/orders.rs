@@ -13,17 +13,19 @@ use serde_json::json;
 
 use super::{Creator, PROGRESS_TIMEOUT, Report};
 
-const DECLINED_CARD: &str = "4000000000000002";
+pub(super) const DECLINED_CARD: &str = "4000000000000002";
 
 /// An order, and what was done with it. Amounts are in minor units.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Placed {
     pub order_id: String,
-    buyer: usize,
+    pub buyer: usize,
     pub creator: usize,
     pub listing: usize,
     /// With shipping.
     pub amount: u64,
+    /// Orders with shipping also have tax.
+    pub shipping: Option<u64>,
     pub fate: Fate,
     /// The sum of the refunds that the creator made, in the shop and in the dashboard.
     pub refunded: u64,
@@ -87,7 +89,7 @@ pub(super) async fn place(
 
     let fate = if is_sold { FATES[number % FATES.len()] } else { Fate::NotSold };
     let amount = drop.price * quantity + drop.shipping.unwrap_or(0);
-    let mut placed = Placed { order_id, buyer, creator, listing, amount, fate, refunded: 0 };
+    let mut placed = Placed { order_id, buyer, creator, listing, amount, shipping: drop.shipping, fate, refunded: 0 };
     placed.refunded = refund_or_dispute(gateway, shop, &placed, rng).await?;
     Ok(placed)
 }

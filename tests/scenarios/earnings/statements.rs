@@ -70,9 +70,16 @@ async fn months(shop: &Shop) -> Result<Vec<String>> {
     serde_json::from_value(current(shop).await?["months"].take()).context("earnings list their months")
 }
 
-async fn read(shop: &Shop, who: &Account, path: &str) -> Result<Value> {
+pub(super) async fn read(shop: &Shop, who: &Account, path: &str) -> Result<Value> {
     let response = shop.until_decided(path, async |url: String| shop.api.get(&url, Some(who)).await).await?;
     Ok(response.expect_status(200, path)?.body)
+}
+
+/// The cells of each row by their column. No cell of these scenarios has a comma, a quote or a line break.
+pub(super) fn csv_rows(file: &Value) -> Result<Vec<BTreeMap<&str, &str>>> {
+    let mut rows = file.as_str().context("a CSV file is text")?.trim_start_matches('\u{feff}').lines();
+    let header = rows.next().context("a CSV file has a header")?.split(',');
+    Ok(rows.map(|row| header.clone().zip(row.split(',').map(|cell| cell.trim_matches('"'))).collect()).collect())
 }
 
 impl Lines {
@@ -85,18 +92,14 @@ impl Lines {
         Ok(())
     }
 
-    /// No cell of this scenario needs quotes.
     fn add_csv(&mut self, file: &Value) -> Result<()> {
-        let mut rows = file.as_str().context("a CSV file is text")?.trim_start_matches('\u{feff}').lines();
-        let header: Vec<&str> = rows.next().context("a CSV file has a header")?.split(',').collect();
-        for row in rows {
-            let cells: BTreeMap<&str, &str> = header.iter().copied().zip(row.split(',')).collect();
-            let cell = |name: &str| cells.get(name).copied().with_context(|| format!("no {name} in {row}"));
+        for row in csv_rows(file)? {
+            let cell = |name: &str| row.get(name).copied().with_context(|| format!("no {name} in {row:?}"));
             let currency = cell("currency")?;
             self.add(cell("creator_id")?, currency, |field| {
                 let (text, decimals) = (cell(field)?, if field == "orders" || currency == "JPY" { 0 } else { 2 });
                 let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-                ensure!(fraction.len() == decimals, "{field} needs {decimals} decimals in {row}");
+                ensure!(fraction.len() == decimals, "{field} needs {decimals} decimals in {row:?}");
                 Ok(format!("{whole}{fraction}").parse::<i64>()?)
             })?;
         }

@@ -1,0 +1,69 @@
+//! Compares the receipts and the exports of orders with the carts that were sold.
+
+use std::collections::BTreeMap;
+
+use anyhow::{Context, Result, ensure};
+use livedrop_harness::workload::shop::Shop;
+use serde_json::{Value, json};
+
+use super::super::books::{FIELDS, Totals, included_tax};
+use super::super::orders::Fate;
+use super::super::statements::{csv_rows, read};
+use super::{Cart, Creator, Line};
+
+/// The fields of earnings that the exports of orders have as columns.
+const SUMMED: [&str; 7] = ["sales", "shipping", "refunds", "disputes", "fee", "net", "tax"];
+
+pub(super) async fn check_receipts(shop: &Shop, sold: &[&Cart]) -> Result<()> {
+    for Cart { order, lines, .. } in sold {
+        let path = format!("/v1/orders/{}/receipt", order.order_id);
+        let receipt = read(shop, &shop.buyers[order.buyer], &path).await?;
+        let amounts = ["amount", "postage", "refunded"].map(|name| receipt[name]["amount"].as_u64());
+        let expected = [Some(order.amount), order.shipping, Some(order.refunded)];
+        ensure!(amounts == expected, "amount, shipping and refunds are {expected:?}: {receipt}");
+        let tax = included_tax(order.amount - order.refunded);
+        ensure!(order.fate == Fate::DisputeLost || receipt["tax"]["amount"] == tax, "the tax is {tax}: {receipt}");
+
+        let shown = |line: &Value| {
+            let refunded = line["refunded_units"].as_u64().unwrap_or(0);
+            json!([line["sku"], line["product"], line["quantity"], line["unit_price"]["amount"], refunded])
+        };
+        let bought = |Line { piece, is_refunded, .. }: &Line| {
+            json!([piece.sku, piece.name, 1, piece.price, u64::from(*is_refunded)])
+        };
+        let shown: Vec<Value> = receipt["lines"].as_array().context("a receipt has lines")?.iter().map(shown).collect();
+        let bought: Vec<Value> = lines.iter().map(bought).collect();
+        ensure!(shown == bought, "the lines are {}: {receipt}", Value::from(bought));
+    }
+    Ok(())
+}
+
+/// Both exports have one row for each sold line, and their columns add up to the orders and to the earnings.
+pub(super) async fn check_exports(creator: &Creator, sold: &[&Cart], totals: &Totals) -> Result<()> {
+    let Creator { shop, listings, .. } = creator;
+    for path in ["/v1/me/sales.csv".to_owned(), format!("/v1/drops/{}/orders.csv", listings[0].drop_id)] {
+        let file = read(shop, &shop.creator, &path).await?;
+        let rows = csv_rows(&file)?;
+        for (field, expected) in FIELDS.into_iter().zip(totals.values(creator)).filter(|(it, _)| SUMMED.contains(it)) {
+            let shown = sum(rows.iter(), field)?;
+            ensure!(shown == expected, "{path}: {field} adds up to {shown}, not {expected}");
+        }
+        for Cart { order, lines, .. } in sold {
+            let own: Vec<_> = rows.iter().filter(|row| row["id"] == order.order_id).collect();
+            let shown = own.iter().map(|row| [row["sku"], row["product_id"], row["quantity"], row["refunded_units"]]);
+            let bought = lines.iter().map(|Line { piece, is_refunded, .. }| {
+                [piece.sku.as_str(), piece.product_id.as_str(), "1", if *is_refunded { "1" } else { "0" }]
+            });
+            ensure!(shown.eq(bought), "{path}: {own:?} are not the rows of {lines:?}");
+            let sums = [sum(own.iter().copied(), "total")?, sum(own.iter().copied(), "refunds")?];
+            ensure!(sums == [order.amount as i64, order.refunded as i64], "{path}: {own:?} do not add up to {order:?}");
+        }
+    }
+    Ok(())
+}
+
+/// The sum of a column in minor units. Empty cells count as 0, as in a spreadsheet.
+fn sum<'a>(rows: impl Iterator<Item = &'a BTreeMap<&'a str, &'a str>>, column: &str) -> Result<i64> {
+    let cells = rows.map(|row| row[column]).filter(|cell| !cell.is_empty());
+    cells.map(|cell| cell.replace('.', "").parse::<i64>().with_context(|| format!("{column} is {cell}"))).sum()
+}
