@@ -1,4 +1,4 @@
-//! Looks up names and pictures of products for lists that contain only their ids.
+//! Looks up names and pictures of drops for lists that contain only their ids.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,29 +16,22 @@ use crate::t;
 pub struct ProductSummary {
     pub name: String,
     pub picture: String,
-    /// Whether it was looked up by a drop that only some can buy in.
+    /// Whether only some can buy in the drop.
     pub is_early_access: bool,
 }
 
-/// Products by the ids that they were requested with.
+/// By the ids of the drops.
 pub struct ProductLookup(BTreeMap<String, ProductSummary>);
 
 impl ProductLookup {
-    pub async fn for_products<'a>(context: &RequestContext, ids: impl Iterator<Item = &'a str>) -> Self {
-        let ids: BTreeSet<&str> = ids.collect();
-        let summaries =
-            join_all(ids.into_iter().map(async |id| Some((id.to_owned(), load_summary(context, id).await?)))).await;
-        ProductLookup(summaries.into_iter().flatten().collect())
-    }
-
-    /// Looks up the products of these drops.
+    /// Looks up what stands for each of these drops.
     pub async fn for_drops<'a>(context: &RequestContext, ids: impl Iterator<Item = &'a str>) -> Self {
         let ids: BTreeSet<&str> = ids.collect();
         let find = async |id: &str| {
             let read = op::ReadDrop::new(id).with_query(ReadDrop::new(Some(Consistency::Local)));
             let drop = context.api().get(read).await.ok()?;
-            let summary = load_summary(context, &drop.product.id).await?;
-            Some((id.to_owned(), ProductSummary { is_early_access: drop.access.is_some(), ..summary }))
+            let (name, picture) = (drop.name().to_owned(), ProductImage::of_drop(&drop).url(160));
+            Some((id.to_owned(), ProductSummary { name, picture, is_early_access: drop.access.is_some() }))
         };
         ProductLookup(join_all(ids.into_iter().map(find)).await.into_iter().flatten().collect())
     }
@@ -52,10 +45,4 @@ impl ProductLookup {
         };
         self.0.get(id).cloned().unwrap_or_else(unknown)
     }
-}
-
-async fn load_summary(context: &RequestContext, product_id: &str) -> Option<ProductSummary> {
-    let product = context.api().get(op::ReadProduct::new(product_id)).await.ok()?;
-    let picture = ProductImage::of(&product).url(160);
-    Some(ProductSummary { name: product.name, picture, is_early_access: false })
 }

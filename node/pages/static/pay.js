@@ -1,5 +1,5 @@
-// The checkout: fields and total follow the country, and Stripe's card field and wallets turn a card into a token.
-// Card numbers go to Stripe only. The server checks the address, and charges only the total that the form sends.
+// The checkout: fields and total follow the country and the cart, and Stripe's card field and wallets turn a card into a
+// token. Card numbers go to Stripe only. The server checks the address, and charges only what the form has shown.
 (() => {
   /** Stripe.js has no types here. @typedef {any} StripeObject */
   /** @type {StripeObject} */
@@ -10,6 +10,8 @@
   let createCardToken;
   /** The payments for which the bank has asked. @type {Set<string>} */
   const asked = new Set();
+  /** Whether a line is being changed, or a token created. Neither may begin during the other. */
+  let isBusy = false;
 
   /** @param {string} id @param {Document} page */
   const part = (id, page = document) => /** @type {HTMLElement} */ (page.getElementById(id));
@@ -18,6 +20,10 @@
   const field = (name) => /** @type {HTMLInputElement | null} */ (form().elements.namedItem(name));
   /** The total of a page, in Stripe's unit. @param {Document} page */
   const amountOf = (page = document) => Number(part("totals", page).dataset.amount);
+  /** Identifies the lines of a page, if they are those of a cart. @param {Document} page */
+  const cartOf = (page = document) => page.querySelector("#totals [name=cart]")?.getAttribute("value");
+  const orderUrl = () => form().action.replace(/\/\w+$/, "");
+  const formBody = () => new URLSearchParams(/** @type {any} */ (new FormData(form())));
 
   /** @param {string} text */
   const say = (text) => {
@@ -33,58 +39,98 @@
   };
 
   /** The checkout as it is for a country. @param {string} country */
-  const loadCountry = async (country) =>
-    readPage(await fetch(`/orders/${form().action.split("/").at(-2)}?${new URLSearchParams({ country })}`));
+  const loadCountry = async (country) => readPage(await fetch(`${orderUrl()}?${new URLSearchParams({ country })}`));
 
-  /**
-   * Shows the address fields and the total of another version of the page. What was typed stays.
-   * @param {Document} page
-   */
+  /** Shows the lines and the total of another version of the page. @param {Document} page */
+  const showTotals = (page) => {
+    // Shipping or a line makes a free order cost something, or the reverse.
+    if (part("totals", page).dataset.method !== part("totals").dataset.method) {
+      form().action = `${orderUrl()}/address`;
+      form().append(Object.assign(document.createElement("input"), { type: "hidden", name: "update" }));
+      form().submit();
+      return;
+    }
+    const canPay = part("pay") && !part("pay").hidden;
+    for (const id of ["item", "totals"]) part(id).replaceWith(part(id, page));
+    if (canPay) part("pay").hidden = false;
+    onNewTotal();
+  };
+
+  /** Shows its address fields as well. What was typed stays. @param {Document} page */
   const show = (page) => {
     const typed = new FormData(form());
     const focused = document.activeElement?.id;
-    const canPay = part("pay") && !part("pay").hidden;
     // A parsed page shows the content of <noscript>.
     for (const fallback of page.querySelectorAll("noscript")) fallback.remove();
-    for (const id of ["item", "address", "totals"]) part(id).replaceWith(part(id, page));
-    for (const input of part("address").querySelectorAll("input")) input.value = String(typed.get(input.name) ?? "");
-    if (canPay) part("pay").hidden = false;
-    part("address").closest("details")?.setAttribute("open", "");
+    if (part("address") && part("address", page)) {
+      part("address").replaceWith(part("address", page));
+      for (const input of part("address").querySelectorAll("input")) input.value = String(typed.get(input.name) ?? "");
+      part("address").closest("details")?.setAttribute("open", "");
+    }
+    showTotals(page);
     if (focused) part(focused)?.focus();
-    onNewTotal();
   };
 
   /** @param {string} country */
   const changeCountry = async (country) => {
     const page = await loadCountry(country);
-    if (field("country")?.value !== country) return;
-    if (part("totals", page).dataset.method === part("totals").dataset.method) {
-      show(page);
-      return;
-    }
-    // Shipping makes a free order cost something, or the reverse.
-    form().append(Object.assign(document.createElement("input"), { type: "hidden", name: "update" }));
-    form().submit();
+    if (field("country")?.value === country) show(page);
   };
 
-  /** Shows what is wrong with the address, without a new page that would empty the card field. */
-  const checkAddress = async () => {
-    if (!field("country")) return true;
-    const body = new URLSearchParams(/** @type {any} */ (new FormData(form())));
+  /** Changes a line without a new page, which would empty the card field. @param {HTMLButtonElement} button */
+  const changeLine = async (button) => {
+    const body = formBody();
+    body.set("quantity", button.value);
+    const response = await fetch(button.formAction, { method: "POST", body });
+    if (response.redirected) return location.assign(response.url);
+    showTotals(await readPage(response));
+    const isRefused = part("item").querySelector("[role=alert]");
+    ((!isRefused && button.id && part(button.id)) || part("item")).focus();
+  };
+
+  /** Shows what is wrong with the address, or that the cart or its total has changed. The card field stays. */
+  const checkForm = async () => {
+    if (!field("country") && !cartOf()) return true;
+    const body = formBody();
     body.set("check", "");
-    const response = await fetch(form().action, { method: "POST", body, redirect: "manual" }).catch(() => {
+    const response = await fetch(`${orderUrl()}/address`, { method: "POST", body, redirect: "manual" }).catch(() => {
       throw new Error(part("card-message").dataset.offline);
     });
-    if (response.status !== 422) return true;
+    if (![409, 422].includes(response.status)) return true;
     show(await readPage(response));
-    /** @type {HTMLElement | null} */ (form().querySelector("[aria-invalid]"))?.focus();
+    /** @type {HTMLElement} */ (form().querySelector("[aria-invalid]") ?? part("item")).focus();
     return false;
+  };
+
+  /** The fields of the address or the pickup. @returns {NodeListOf<HTMLInputElement>} */
+  const deliveryFields = () => form().querySelectorAll("#address :is(input, select), [name=pickup_name], [name=slot]");
+  const DRAFT = "checkout-draft";
+
+  /** Keeps what was typed in this tab, for a buyer who goes back for more items. */
+  const saveDraft = () => {
+    const values = Object.fromEntries([...deliveryFields()].map(({ name, value }) => [name, value]));
+    sessionStorage.setItem(DRAFT, JSON.stringify({ order: orderUrl(), values }));
+  };
+
+  const restoreDraft = async () => {
+    const { order, values } = JSON.parse(sessionStorage.getItem(DRAFT) ?? "{}");
+    if (!cartOf() || order !== orderUrl()) return sessionStorage.removeItem(DRAFT);
+    const country = field("country");
+    if (country && values.country && country.value !== values.country) {
+      country.value = values.country;
+      await changeCountry(values.country);
+    }
+    for (const input of deliveryFields()) {
+      if ((values[input.name] ?? input.value) === input.value) continue;
+      input.value = values[input.name];
+      input.closest("details")?.setAttribute("open", "");
+    }
   };
 
   /** @param {StripeObject} elements @param {object} params */
   const createToken = async (elements, params) => {
     // The bank sends the buyer back to the order.
-    const return_url = form().action.replace(/\/\w+$/, "");
+    const return_url = orderUrl();
     const { error, confirmationToken } = await stripe.createConfirmationToken({
       elements,
       params: { ...params, return_url },
@@ -138,7 +184,7 @@
     createCardToken = async () => {
       const { error } = await elements.submit();
       if (error) throw error;
-      return (await checkAddress()) ? createToken(elements, buyerParams(data)) : undefined;
+      return (await checkForm()) ? createToken(elements, buyerParams(data)) : undefined;
     };
     return elements;
   };
@@ -161,13 +207,15 @@
     const ships = countries.length > 0;
     /** The total that the wallet shows. */
     let shown = amountOf();
+    /** The lines that the page showed when the wallet was opened. */
+    let cart = cartOf();
     /** @param {number} amount */
     const setTotal = (amount) => {
       shown = amount;
       return elements.update({ amount });
     };
     const prices = () => {
-      const subtotal = Number(data.subtotal);
+      const subtotal = Number(part("totals").dataset.subtotal);
       const item = { name: data.item, amount: subtotal };
       if (!ships) return { lineItems: [item] };
       const amount = shown - subtotal;
@@ -187,6 +235,7 @@
       part("wallets").classList.toggle("ready", Boolean(event.availablePaymentMethods));
     });
     wallets.on("click", (/** @type {StripeObject} */ event) => {
+      cart = cartOf();
       // A wallet supplies an address, but not the name and the slot of a pickup.
       if (!field("slot") || form().reportValidity()) event.resolve(prices());
       else event.reject();
@@ -196,6 +245,11 @@
       const { country } = event.address;
       const page = countries.includes(country) && (await loadCountry(country).catch(() => undefined));
       if (!page || !amountOf(page)) return event.reject();
+      if (cartOf(page) !== cart) {
+        say(data.changed ?? "");
+        show(page);
+        return event.reject();
+      }
       await setTotal(amountOf(page));
       event.resolve(prices());
     });
@@ -211,11 +265,16 @@
           const { country } = event.shippingAddress.address;
           show(await loadCountry(country));
           fillAddress(event);
-          const isServed = field("country")?.value === country && amountOf() === confirmed;
-          if (!isServed || !(await checkAddress())) return event.paymentFailed({ reason: "invalid_shipping_address" });
+        }
+        if (cartOf() !== cart) throw new Error(data.changed);
+        const isServed = !ships || field("country")?.value === event.shippingAddress.address.country;
+        if (!isServed || amountOf() !== confirmed || !(await checkForm())) {
+          return event.paymentFailed({ reason: ships ? "invalid_shipping_address" : "fail" });
         }
         isWalletOpen = false;
-        pay(await createToken(elements, { payment_method_data: { billing_details: { email: data.email } } }));
+        const token = await createToken(elements, { payment_method_data: { billing_details: { email: data.email } } });
+        if (isBusy || cartOf() !== cart) throw new Error(data.changed);
+        pay(token);
       } catch (error) {
         say(/** @type {Error} */ (error).message);
         if (isWalletOpen) event.paymentFailed({ reason: "fail" });
@@ -263,19 +322,47 @@
     }
   });
 
+  document.addEventListener("input", ({ target }) => {
+    if (cartOf() && target instanceof Element && target.closest("#checkout")) saveDraft();
+  });
+
   // Before the listener of shop.js, which ignores a second submission.
   document.addEventListener(
     "submit",
     async (event) => {
-      if (event.target !== form() || !part("card-field") || field("payment_method")?.value) return;
+      if (event.target !== form()) return;
+      const button = /** @type {HTMLButtonElement | null} */ (event.submitter);
+      if (isBusy) return event.preventDefault();
+      if (button?.name === "more") return;
+      if (button?.name === "quantity") {
+        event.preventDefault();
+        isBusy = true;
+        // A new page says what went wrong. Setting a line twice does no harm.
+        await changeLine(button).catch(() => {
+          form().action = button.formAction;
+          form().append(
+            Object.assign(document.createElement("input"), { type: "hidden", name: "quantity", value: button.value }),
+          );
+          form().submit();
+        });
+        isBusy = false;
+        return;
+      }
+      if (!part("card-field") || field("payment_method")?.value) {
+        // The order has the address from now on.
+        if (cartOf()) sessionStorage.removeItem(DRAFT);
+        return;
+      }
       event.preventDefault();
-      const total = field("total")?.value;
+      const [total, cart] = [field("total")?.value, cartOf()];
       part("pay").toggleAttribute("disabled", true);
       say("");
+      isBusy = true;
       const token = await createCardToken?.().catch((error) => say(error.message));
+      isBusy = false;
       part("pay").toggleAttribute("disabled", false);
       // The total may have changed after the press, if the country was changed just before.
-      if (token && field("total")?.value === total) pay(token);
+      if (token && field("total")?.value === total && cartOf() === cart) pay(token);
     },
     true,
   );
@@ -286,4 +373,6 @@
   });
   document.addEventListener("htmx:after:swap", start);
   start();
+  // Browsers can refuse storage, and the form works without it.
+  restoreDraft().catch(() => {});
 })();

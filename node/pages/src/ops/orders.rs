@@ -15,6 +15,7 @@ use super::navigation::require_operator;
 use crate::error_page::PageError;
 use crate::form::{self, EmptyForm, Form};
 use crate::layout::{Frame, Page};
+use crate::orders::lines::{LineView, Pictures};
 use crate::orders::names::NameLookup;
 use crate::request_context::RequestContext;
 
@@ -24,7 +25,7 @@ struct OrderPage {
     frame: Frame,
     section: &'static str,
     order: Order,
-    product: String,
+    lines: Vec<LineView>,
     seller: String,
     buyer: AdminAccount,
     /// What has been refunded, or is being refunded.
@@ -44,7 +45,7 @@ async fn load(context: &RequestContext, id: &str) -> Result<OrderPage, PageError
     Ok(OrderPage {
         frame: context.frame(),
         section: "/ops/find",
-        product: names.product(&order.id, &order.product_id),
+        lines: Pictures::default().views(&order.drop_id, &names.lines(&order)),
         seller: names.seller(&order.id, ""),
         buyer: context.api().get(op::ReadAnyAccount::new(&order.buyer_id)).await?,
         refunded,

@@ -1,23 +1,28 @@
-//! The forms of an order's page: address or pickup, payment and cancellation.
+//! The forms of an order's page: lines, address or pickup, payment and cancellation.
 
-use axum::extract::Path;
+use axum::extract::{Path, Query};
 use http::StatusCode;
+use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{ExpectedAmount, HowToPay, OrderStatus, PayOrder};
 use livedrop_proto::rest::problem::code;
+use serde::Deserialize;
 
-use super::checkout::Input;
-use super::pickup;
+use super::checkout::{Input, Refusal};
 use super::show::render_page;
+use super::{cart, pickup};
 use crate::address::{self, TypedAddress};
 use crate::error_page::PageError;
 use crate::form::{EmptyForm, Form};
 use crate::layout::Page;
 use crate::request_context::RequestContext;
 
-/// Saves the address or the pickup. With the field `update` it shows the form for the selected country instead, and
-/// with `check` it only checks the address, which the script does before it asks Stripe for a token.
+/// The field with the [version](cart::version) of the lines that the form has shown.
+const CART: &str = "cart";
+
+/// Saves the address or the pickup. With the field `update` it shows the form for the selected country instead. With
+/// `check` it only says whether the form could be paid, which the script asks before it asks Stripe for a token.
 pub async fn set_address(
     context: RequestContext,
     Path(id): Path<String>,
@@ -25,20 +30,33 @@ pub async fn set_address(
 ) -> Result<Page, PageError> {
     context.require_account()?;
     if typed.contains_key("update") {
-        let input = Input { typed: Some((typed, Vec::new())), ..Input::default() };
-        return render_page(&context, &id, StatusCode::OK, input).await;
+        return show_again(&context, &id, typed, None).await;
+    }
+    // The total of a cart depends on its lines, and on whether the address is that of an earlier order.
+    if typed.contains_key("check") && typed.contains_key(CART) {
+        if let Some(page) = prepare(&context, &id, &typed).await? {
+            return Ok(page);
+        }
+        let total = context.api().get(op::ReadOrder::new(&id)).await?.amount.amount;
+        return match typed.get("total") == Some(&total.to_string()) {
+            true => Ok(to_order(&id)),
+            false => show_again(&context, &id, typed, Some(Refusal::NewTotal)).await,
+        };
     }
     let wrong = match typed.contains_key("check") {
         true => address::parse(&typed).err().unwrap_or_default(),
         false => match save_address(&context, &id, &typed).await {
             Ok(wrong) => wrong,
+            Err(PageError::Refused(problem)) if problem.code == code::SHARED_PARCEL => {
+                return show_again(&context, &id, typed, Some(Refusal::Other(problem.detail))).await;
+            }
             Err(error) => return back_to_order(&id, Err(error)),
         },
     };
     if wrong.is_empty() { Ok(to_order(&id)) } else { ask_again(&context, &id, typed, wrong).await }
 }
 
-/// Saves the address, if the form has one, and pays the total that the form has shown.
+/// Saves the address, if the form has one, and pays the lines and the total that the form has shown.
 pub async fn pay(
     context: RequestContext,
     Path(id): Path<String>,
@@ -47,34 +65,95 @@ pub async fn pay(
     context.require_account()?;
     let field = |name: &str| typed.get(name).cloned().ok_or_else(|| PageError::InvalidForm(format!("no `{name}`")));
     let (key, payment_method) = (field("key")?, field("payment_method")?);
-    let has_address = typed.contains_key("country") || pickup::is_submitted(&typed);
     // Forms of earlier versions have neither an address nor a total.
-    let total = match has_address || typed.contains_key("total") {
+    let total = match has_address(&typed) || typed.contains_key("total") {
         true => Some(field("total")?.parse::<u64>().map_err(|error| PageError::InvalidForm(error.to_string()))?),
         false => None,
     };
-    if has_address {
-        // A form that is sent again, as after the back button, must not change the address of a paid order.
-        if context.api().get(op::ReadOrder::new(&id)).await?.status != OrderStatus::Reserved {
-            return Ok(to_order(&id));
-        }
-        match save_address(&context, &id, &typed).await {
-            Ok(wrong) if wrong.is_empty() => {}
-            Ok(wrong) => return ask_again(&context, &id, typed, wrong).await,
-            Err(error) => return back_to_order(&id, Err(error)),
-        }
+    if let Some(page) = prepare(&context, &id, &typed).await? {
+        return Ok(page);
     }
     let pay = op::PayOrder::new(&id, PayOrder { payment_method })
         .with_query(HowToPay { hold_on_decline: Some(true) })
         .with_extra_query(total.map(ExpectedAmount::new).unwrap_or_default());
     match context.api().request(pay).idempotency_key(&key).send().await {
         Err(error) if error.code() == Some(code::AMOUNT_CHANGED) => {
-            let typed = has_address.then_some((typed, Vec::new()));
-            let input = Input { typed, has_new_total: true, ..Input::default() };
-            render_page(&context, &id, StatusCode::CONFLICT, input).await
+            show_again(&context, &id, typed, Some(Refusal::NewTotal)).await
+        }
+        Err(PageError::Refused(problem)) if problem.code == code::ITEM_UNAVAILABLE => {
+            show_again(&context, &id, typed, Some(Refusal::Other(problem.detail))).await
         }
         result => back_to_order(&id, result),
     }
+}
+
+/// Saves the address of a checkout. Returns the page to show if it cannot be paid as it was shown.
+async fn prepare(context: &RequestContext, id: &str, typed: &TypedAddress) -> Result<Option<Page>, PageError> {
+    if !has_address(typed) && !typed.contains_key(CART) {
+        return Ok(None);
+    }
+    let order = context.api().get(op::ReadOrder::new(id)).await?;
+    // A form that is sent again, as after the back button, must not change the address of a paid order.
+    if order.status != OrderStatus::Reserved {
+        return Ok(Some(to_order(id)));
+    }
+    if typed.get(CART).is_some_and(|shown| *shown != cart::version(&order)) {
+        return show_again(context, id, typed.clone(), Some(Refusal::NewLines)).await.map(Some);
+    }
+    if !has_address(typed) {
+        return Ok(None);
+    }
+    match save_address(context, id, typed).await {
+        Ok(wrong) if wrong.is_empty() => Ok(None),
+        Ok(wrong) => ask_again(context, id, typed.clone(), wrong).await.map(Some),
+        Err(error) => back_to_order(id, Err(error)).map(Some),
+    }
+}
+
+#[derive(Deserialize)]
+pub struct LineParams {
+    sku: Option<String>,
+}
+
+/// Sets the `quantity` of the line `sku`, or with `more` leads back to the drop. The buttons for both submit the whole
+/// checkout, so that what was typed stays. A button has only one value, so they put the sku into the query.
+pub async fn set_line(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(LineParams { sku }): Query<LineParams>,
+    Form(typed): Form<TypedAddress>,
+) -> Result<Page, PageError> {
+    context.require_account()?;
+    if typed.contains_key("more") {
+        return back_to_drop(&context, &id, &typed).await;
+    }
+    let quantity = typed.get("quantity").and_then(|quantity| quantity.trim().parse::<u32>().ok());
+    let Some((sku, quantity)) = sku.or_else(|| typed.get("sku").cloned()).zip(quantity) else {
+        return Err(PageError::InvalidForm("`sku` and `quantity` are needed".to_owned()));
+    };
+    let refusal =
+        match context.api().request(op::SetOrderLine::new(&id, &sku, LineQuantity::new(quantity))).send().await {
+            Ok(order) if order.status == OrderStatus::Cancelled => return Ok(to_drop(&order)),
+            Ok(_) => None,
+            Err(error) if error.code() == Some(code::HOLD_ENDED) => return Ok(to_order(&id)),
+            Err(PageError::Refused(problem)) if matches!(problem.status, 403 | 409 | 422 | 429) => {
+                Some(Refusal::Other(problem.detail))
+            }
+            Err(error) => return Err(error),
+        };
+    show_again(&context, &id, typed, refusal).await
+}
+
+/// Saves the address or the pickup if it is complete. The script keeps one that is not.
+async fn back_to_drop(context: &RequestContext, id: &str, typed: &TypedAddress) -> Result<Page, PageError> {
+    let order = context.api().get(op::ReadOrder::new(id)).await?;
+    if order.status == OrderStatus::Reserved
+        && has_address(typed)
+        && let Err(error) = save_address(context, id, typed).await
+    {
+        return back_to_order(id, Err(error));
+    }
+    Ok(to_drop(&order))
 }
 
 pub async fn cancel(
@@ -89,6 +168,10 @@ pub async fn cancel(
 /// The URL of a form, opened as a page.
 pub async fn back(Path(id): Path<String>) -> Page {
     to_order(&id)
+}
+
+fn has_address(typed: &TypedAddress) -> bool {
+    typed.contains_key("country") || pickup::is_submitted(typed)
 }
 
 /// Returns the names of the wrong fields, or none if the address or the pickup was saved.
@@ -108,6 +191,18 @@ async fn save_address(context: &RequestContext, id: &str, typed: &TypedAddress) 
     }
 }
 
+/// The order as it is now, with what was typed.
+async fn show_again(
+    context: &RequestContext,
+    id: &str,
+    typed: TypedAddress,
+    refusal: Option<Refusal>,
+) -> Result<Page, PageError> {
+    let status = if refusal.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
+    let typed = has_address(&typed).then_some((typed, Vec::new()));
+    render_page(context, id, status, Input { typed, refusal, ..Input::default() }).await
+}
+
 async fn ask_again(
     context: &RequestContext,
     id: &str,
@@ -120,6 +215,10 @@ async fn ask_again(
 
 fn to_order(id: &str) -> Page {
     Page::redirect(&format!("/orders/{id}"))
+}
+
+fn to_drop(order: &Order) -> Page {
+    Page::redirect(&format!("/drops/{}", order.drop_id))
 }
 
 /// Redirects to the order. If its status has changed in the meantime, the page shows that.

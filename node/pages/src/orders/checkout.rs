@@ -7,15 +7,18 @@ use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_texts::{Language, Value};
 
+use super::cart::Cart;
 use super::countries;
+use super::lines::LineView;
 use super::names::NameLookup;
 use super::payment_method::PaymentMethod;
 use super::pickup::{self, PickupForm};
+use super::postage::{Postage, expected_parcel};
 use crate::address::{self, AddressForm, TypedAddress};
 use crate::error_page::PageError;
 use crate::request_context::{RequestContext, random_token};
 use crate::seller::SellerView;
-use crate::{format, sale_terms, t};
+use crate::{format, sale_terms, t, text};
 
 /// What the request says about the form, beyond the stored order.
 #[derive(Default)]
@@ -28,8 +31,28 @@ pub struct Input {
     pub wants_pickup: Option<bool>,
     /// The countries of the browser's languages, the preferred one first.
     pub likely_countries: Vec<String>,
-    /// Whether a payment was refused because the total was not the one shown.
-    pub has_new_total: bool,
+    /// Why the request has not done what it asked for.
+    pub refusal: Option<Refusal>,
+}
+
+#[derive(Clone)]
+pub enum Refusal {
+    /// With the address, which is now saved, the total is not the one shown.
+    NewTotal,
+    /// The lines are not those shown.
+    NewLines,
+    /// In the words of the API.
+    Other(String),
+}
+
+impl Refusal {
+    pub fn message(&self, total: &str) -> String {
+        match self {
+            Refusal::NewTotal => text("checkout-new-total").with("total", total).to_string(),
+            Refusal::NewLines => text("checkout-new-lines").with("total", total).to_string(),
+            Refusal::Other(detail) => detail.clone(),
+        }
+    }
 }
 
 pub struct Checkout {
@@ -44,7 +67,9 @@ pub struct Checkout {
     /// With shipping to the selected country.
     pub total: Money,
     /// Labels and values of the summary, before the total.
-    pub rows: Vec<(&'static str, String)>,
+    pub rows: Vec<(String, String)>,
+    /// How the shipping cost comes about.
+    pub shipping_note: Option<String>,
     /// As in `includes 19% tax`.
     pub tax: Option<String>,
     pub method: PaymentMethod,
@@ -57,7 +82,7 @@ pub struct Checkout {
     pub legal_pages: Vec<(String, String)>,
     /// When the hold ends, in words, if that is more than an hour away.
     pub deadline: Option<Value>,
-    pub has_new_total: bool,
+    pub cart: Cart,
 }
 
 impl Checkout {
@@ -66,33 +91,37 @@ impl Checkout {
         order: &Order,
         drop: &Drop,
         names: &NameLookup,
+        lines: &[LineView],
         input: Input,
     ) -> Result<Self, PageError> {
         let chosen_method = input.typed.as_ref().and_then(|(typed, _)| typed.get("payment_method").cloned());
-        let (has_new_total, is_untouched) = (input.has_new_total, input.typed.is_none() && input.country.is_none());
+        let is_untouched = input.typed.is_none() && input.country.is_none();
         let (ships, has_slots) =
             (!drop.ships_to.is_empty(), !sale_terms::open_slots(drop, context.current_time()).is_empty());
-        let (address, pickup) = match pickup::is_chosen(order, drop, &input, has_slots) {
-            true => (None, Some(PickupForm::load(context, order, drop, input).await?)),
-            false if ships => (Some(address_form(context, order, drop, input).await?), None),
-            false => (None, None),
+        let (address, joins, pickup) = match pickup::is_chosen(order, drop, &input, has_slots) {
+            true => (None, None, Some(PickupForm::load(context, order, drop, input).await?)),
+            false if ships => {
+                let (form, joins) = address_form(context, order, drop, input).await?;
+                (Some(form), joins, None)
+            }
+            false => (None, None, None),
         };
         let known = address.as_ref().filter(|_| is_untouched).and_then(AddressForm::complete);
         let country = address.as_ref().map(AddressForm::country);
-        let shipping = country.and_then(|code| sale_terms::destination(&drop.ships_to, code)).map(|to| &to.postage);
+        let shipping = country.and_then(|code| Postage::new(order, drop, code, joins.as_deref()));
 
         let mut total = super::subtotal(order);
-        let item = super::item_name(order, &names.product(&order.id, &drop.product.name));
-        let mut rows = vec![(t("checkout-item"), item), (t("order-price"), super::price(order))];
-        if let Some((shipping, code)) = shipping.zip(country) {
-            total.amount += shipping.amount;
+        let mut rows: Vec<_> = lines.iter().map(|view| (view.label(), format::money(&view.amount))).collect();
+        if let Some((shipping, code)) = shipping.as_ref().zip(country) {
+            total.amount += shipping.amount.amount;
             let country = countries::name(code).unwrap_or(code);
-            rows.push((t("order-shipping"), format!("{} ({country})", format::money(shipping))));
+            rows.push((t("order-shipping").to_owned(), format!("{} ({country})", format::money(&shipping.amount))));
         }
         let now = context.current_time();
         let ships_by = drop.ships_by.as_ref().filter(|_| pickup.is_none());
-        rows.extend(ships_by.map(|day| (t("checkout-ships-by"), format::day(now, day))));
+        rows.extend(ships_by.map(|day| (t("checkout-ships-by").to_owned(), format::day(now, day))));
 
+        let cart = Cart::new(order, drop);
         let until = &order.hold_expires_at;
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {
@@ -103,13 +132,17 @@ impl Checkout {
             },
             can_switch: ships && (has_slots || pickup.is_some()),
             pickup,
-            method: PaymentMethod::new(context, order, drop, &total),
+            method: match cart.is_blocked() {
+                true => PaymentMethod::Blocked,
+                false => PaymentMethod::new(context, order, drop, &total),
+            },
             chosen_method: chosen_method.unwrap_or_default(),
             key: random_token(),
             seller: SellerView::of(drop).unwrap_or_else(|| SellerView::named(&names.seller(&order.id, ""))),
             legal_pages: legal_pages.map(|page| (page.path(), page.title.clone())).collect(),
             deadline: format::deadline(now, until).map(|words| format::near_as(until, &words)),
-            has_new_total,
+            shipping_note: shipping.and_then(|shipping| shipping.note),
+            cart,
             address,
             total,
             rows,
@@ -122,18 +155,22 @@ impl Checkout {
     }
 }
 
-/// The form with the order's address, else with the buyer's last one, else with a likely country.
+/// The form with the order's address, else with the buyer's last one, else with a likely country. And the order
+/// whose parcel this one joins at that address.
 async fn address_form(
     context: &RequestContext,
     order: &Order,
     drop: &Drop,
     input: Input,
-) -> Result<AddressForm, PageError> {
+) -> Result<(AddressForm, Option<String>), PageError> {
     let (api, query) = (context.api(), ReadAddress::with_phone());
-    let known = match order.shipping.as_ref().and_then(|shipping| shipping.country.as_ref()) {
-        Some(_) => api.get_optional(op::ReadOrderAddress::new(&order.id).with_query(query)).await?,
-        None => api.get_optional(op::ReadLatestAddress::new().with_query(query)).await?,
+    let has_address = order.shipping.as_ref().is_some_and(|shipping| shipping.country.is_some());
+    let known = match has_address {
+        true => api.get_optional(op::ReadOrderAddress::new(&order.id).with_query(query)).await?,
+        false => api.get_optional(op::ReadLatestAddress::new().with_query(query)).await?,
     };
+    let saved = known.as_ref().filter(|_| has_address).map(|known| known.postal());
+    let is_just_saved = matches!(input.refusal, Some(Refusal::NewTotal));
     let mut served = countries::all();
     served.retain(|(code, _)| sale_terms::destination(&drop.ships_to, code).is_some());
     let mut form = AddressForm::new(known, served);
@@ -163,7 +200,12 @@ async fn address_form(
     if let Some(guess) = guesses.find(|code| form.offers(code)) {
         form.suggest("country", guess);
     }
-    Ok(form)
+    let joins = match form.complete().filter(|_| drop.has_cart()) {
+        Some(shown) if is_just_saved || saved == Some(shown.postal()) => order.ships_with.clone(),
+        Some(shown) => expected_parcel(context, order, &shown).await?,
+        None => None,
+    };
+    Ok((form, joins))
 }
 
 /// The countries in an `Accept-Language` header, such as `AT` for `de-AT`. Browsers list them by preference.

@@ -8,12 +8,12 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
 
+use super::lines::{LineView, Pictures};
 use super::names::NameLookup;
 use super::show::was_sent;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::pagination::{ListPage, PageParams};
-use crate::product_lookup::ProductLookup;
 use crate::request_context::RequestContext;
 use crate::{format, t};
 
@@ -28,9 +28,7 @@ struct OrdersPage {
 struct OrderRow {
     id: String,
     reference: String,
-    /// As in `2 × Heron Tee, L`.
-    item: String,
-    picture: String,
+    lines: Vec<LineView>,
     status: &'static str,
     /// The tone of the status badge.
     tone: &'static str,
@@ -44,17 +42,14 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     context.require_account()?;
     let list = |page| op::ListOwnOrders::new().with_query(page);
     let ListPage { items, more } = from.fetch(&context, list, 20, "/orders").await?;
-    let products = ProductLookup::for_products(&context, items.iter().map(|order| order.product_id.as_str())).await;
+    let pictures = Pictures::load(&context, items.iter().map(|order| order.drop_id.as_str()).collect()).await;
     let ids: Vec<&str> = items.iter().map(|order| order.id.as_str()).collect();
     let names = NameLookup::load(&context, &ids).await?;
     let row = |order: Order| {
-        let product = products.get(&order.product_id);
-        let item = super::item_name(&order, &names.product(&order.id, &product.name));
         let (status, tone) = badge(&order);
         OrderRow {
             reference: order_reference(&order.id),
-            item: if order.quantity > 1 { format!("{} × {item}", order.quantity) } else { item },
-            picture: product.picture,
+            lines: pictures.views(&order.drop_id, &names.lines(&order)),
             status,
             tone,
             amount: format::money(&order.amount),

@@ -1,13 +1,16 @@
 //! A buyer's orders: the list, the checkout, the confirmation, receipts and withdrawals.
 
 pub mod actions;
+mod cart;
 pub mod checkout;
 mod confirmation;
 pub mod countries;
+pub mod lines;
 pub mod list;
 pub mod names;
 mod payment_method;
 mod pickup;
+mod postage;
 pub mod receipt;
 pub mod show;
 #[cfg(test)]
@@ -16,23 +19,15 @@ mod timeline;
 pub mod withdrawal;
 
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::drops::DEFAULT_SKU;
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::models::Order;
-
-use crate::format;
 
 /// The price of all units, without shipping.
 fn subtotal(order: &Order) -> Money {
-    Money { amount: order.unit_price.amount * u64::from(order.quantity), ..order.unit_price.clone() }
+    Money { amount: order.lines.iter().map(|line| line.amount().amount).sum(), ..order.amount.clone() }
 }
 
-/// `€45`, or `2 × €45`.
-fn price(order: &Order) -> String {
-    let price = format::money(&order.unit_price);
-    if order.quantity > 1 { format!("{} × {price}", order.quantity) } else { price }
-}
-
-/// `Heron Tee, L`
-fn item_name(order: &Order, product: &str) -> String {
-    if order.sku == DEFAULT_SKU { product.to_owned() } else { format!("{product}, {}", order.sku) }
+/// The units of all lines, including refunded ones.
+pub fn units(lines: &[OrderLine]) -> u32 {
+    lines.iter().map(|line| line.quantity).sum()
 }

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use livedrop_proto::rest::delivery::{OrderNames, ReadOrderNames};
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::list::LIMIT_MAX;
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
 
 use crate::error_page::PageError;
@@ -22,9 +24,25 @@ impl NameLookup {
         Ok(NameLookup(found))
     }
 
-    /// The name of the product of an order, or `current` if the order was not found.
+    /// What to call an order in a title or a sentence: its product, or the drop if it has several. `current` if the order
+    /// was not found.
     pub fn product(&self, order_id: &str, current: &str) -> String {
-        self.0.get(order_id).map_or(current, |names| names.product.as_str()).to_owned()
+        let Some(names) = self.0.get(order_id) else { return current.to_owned() };
+        let has_several = names.lines.windows(2).any(|pair| pair[0].product_id != pair[1].product_id);
+        names.drop_title.as_ref().filter(|_| has_several).unwrap_or(&names.product).clone()
+    }
+
+    /// The lines of `order` with their names. They can have changed since it was read, and its total is that of its own.
+    pub fn lines(&self, order: &Order) -> Vec<OrderLine> {
+        let named = self.0.get(&order.id).into_iter().flat_map(|names| &names.lines);
+        let named: BTreeMap<&str, &OrderLine> = named.map(|line| (line.sku.as_str(), line)).collect();
+        let mut lines = order.lines.clone();
+        for line in &mut lines {
+            if let Some(known) = named.get(line.sku.as_str()) {
+                (line.product, line.variant) = (known.product.clone(), known.variant.clone());
+            }
+        }
+        lines
     }
 
     /// The seller of an order, or `current` if the order was not found.

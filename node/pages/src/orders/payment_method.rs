@@ -15,6 +15,8 @@ pub enum PaymentMethod {
     Test(&'static [TestCard]),
     /// The shop has a checkout of its own.
     Elsewhere,
+    /// An item is no longer for sale.
+    Blocked,
 }
 
 /// What Stripe's script needs.
@@ -64,13 +66,14 @@ impl PaymentMethod {
         }
     }
 
-    /// For the script, which loads the page again when another country changes the method.
+    /// For the script, which loads the page again when another country or line changes the method.
     pub fn name(&self) -> &'static str {
         match self {
             PaymentMethod::Free => "free",
             PaymentMethod::Card(_) => "card",
             PaymentMethod::Test(_) => "test",
             PaymentMethod::Elsewhere => "elsewhere",
+            PaymentMethod::Blocked => "blocked",
         }
     }
 

@@ -6,7 +6,7 @@ use http::header::ACCEPT_LANGUAGE;
 use http::{HeaderMap, StatusCode};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::accounts::Role;
-use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
@@ -14,8 +14,10 @@ use livedrop_proto::rest::problem::code;
 use livedrop_texts::Value;
 use serde::Deserialize;
 
+use super::cart::Cart;
 use super::checkout::{Checkout, Input, likely_countries};
 use super::confirmation::Confirmation;
+use super::lines::{LineView, Pictures};
 use super::names::NameLookup;
 use super::payment_method::PaymentMethod;
 use super::receipt::has_receipt;
@@ -25,7 +27,6 @@ use crate::card_payments::CardPayments;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::live::order_version;
-use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
 use crate::{format, seller, t};
 
@@ -52,9 +53,11 @@ pub struct OrderFragment {
     order: Order,
     reference: String,
     title: &'static str,
-    /// The name of the product.
+    /// The name of the product, or of the drop.
     name: String,
-    picture: String,
+    lines: Vec<LineView>,
+    /// Why the last form has not done what it asked for.
+    refusal: Option<String>,
     total: String,
     /// What is being refunded, or was.
     refund: String,
@@ -82,16 +85,15 @@ impl askama::filters::HtmlSafe for OrderFragment {}
 impl OrderFragment {
     pub async fn load(context: &RequestContext, order: Order, input: Input) -> Result<Self, PageError> {
         let (api, ids) = (context.api(), [order.id.as_str()]);
-        // A drop or product that is taken down cannot be read, and its orders stay.
-        let (names, product, drop) = tokio::join!(
-            NameLookup::load(context, &ids),
-            api.get_optional(op::ReadProduct::new(&order.product_id)),
-            api.get_optional(op::ReadDrop::new(&order.drop_id)),
-        );
-        let (names, product, drop) = (names?, product?, drop?);
+        // A drop that is taken down cannot be read, and its orders stay.
+        let (names, drop) =
+            tokio::join!(NameLookup::load(context, &ids), api.get_optional(op::ReadDrop::new(&order.drop_id)));
+        let (names, drop) = (names?, drop?);
+        let lines = Pictures::of(&drop).views(&order.drop_id, &names.lines(&order));
+        let refusal = input.refusal.clone();
         let (checkout, confirmation) = match (order.status, &drop) {
             (OrderStatus::Reserved, Some(drop)) => {
-                (Some(Checkout::load(context, &order, drop, &names, input).await?), None)
+                (Some(Checkout::load(context, &order, drop, &names, &lines, input).await?), None)
             }
             (OrderStatus::Confirmed, _) => {
                 (None, Some(Confirmation::load(context, &order, drop.as_ref(), input).await?))
@@ -105,18 +107,20 @@ impl OrderFragment {
         let (now, until) = (context.current_time(), &order.hold_expires_at);
         let reference = order_reference(&order.id);
         let contact = |email| format!("{}?subject={reference}", seller::mailto(email));
-        let image = product.as_ref().map_or_else(|| ProductImage::unknown(&order.product_id), ProductImage::of);
+        let total = format::money(checkout.as_ref().map_or(&order.amount, |checkout| &checkout.total));
+        let is_taken_down = |drop: &Drop| drop.taken_down || Cart::new(&order, drop).is_blocked();
         Ok(OrderFragment {
             frame: context.frame(),
             title: title(&order, has_won),
-            name: names.product(&order.id, product.as_ref().map_or("", |product| &product.name)),
-            picture: image.url(160),
-            total: format::money(checkout.as_ref().map_or(&order.amount, |checkout| &checkout.total)),
+            name: names.product(&order.id, drop.as_ref().map_or("", Drop::name)),
+            lines,
+            refusal: refusal.as_ref().map(|refusal| refusal.message(&total)),
+            total,
             refund: format::money(&refund_amount(&order)),
             timer: time_left(now, until),
-            decline: was_declined.then(|| decline_reason(&order)),
+            decline: (was_declined && refusal.is_none()).then(|| decline_reason(&order)),
             card_key: context.card_payments().map(CardPayments::key),
-            is_taken_down: drop.as_ref().is_none_or(|drop| drop.taken_down),
+            is_taken_down: drop.as_ref().is_none_or(is_taken_down),
             stripe_account: drop.and_then(|drop| drop.stripe_account),
             may_be_charged: may_be_charged(&order),
             has_receipt: has_receipt(&order),
@@ -132,6 +136,11 @@ impl OrderFragment {
     /// The URL of the order's page, or of something under it.
     fn url(&self, rest: &str) -> String {
         format!("/orders/{}{rest}", self.order.id)
+    }
+
+    /// Where the buttons of a line are posted.
+    fn line_url(&self, sku: &str) -> String {
+        self.url(&format!("/lines?sku={}", format::percent_encode(sku)))
     }
 
     fn is_email_undeliverable(&self) -> bool {

@@ -3,6 +3,8 @@
 use askama::Template;
 use axum::extract::{Path, Query};
 use http::StatusCode;
+use livedrop_proto::rest::lines::LineUnits;
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
@@ -10,12 +12,14 @@ use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::withdrawals::{NewWithdrawalNotice, WithdrawalNotice};
 use serde::Deserialize;
 
+use super::lines::{LineView, Pictures};
+use super::names::NameLookup;
 use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
+use crate::form::{EmptyForm, Form, UploadForm};
 use crate::form_errors::FormErrors;
-use crate::format;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
+use crate::{format, t};
 
 /// The id of the error text of each field.
 const ERRORS: [(&str, &str); 3] =
@@ -27,6 +31,21 @@ struct FormPage {
     frame: Frame,
     typed: WithdrawalForm,
     errors: FormErrors,
+    /// Empty unless the visitor is the buyer.
+    lines: Vec<LineView>,
+}
+
+impl FormPage {
+    /// Whether the buyer can keep a part of the order.
+    fn has_choice(&self) -> bool {
+        self.lines.iter().map(|view| view.line.units_left()).sum::<u32>() > 1
+    }
+
+    /// As typed, and at first all units.
+    fn units(&self, position: &usize) -> String {
+        let all = || self.lines[*position].line.units_left().to_string();
+        self.typed.units.get(*position).cloned().unwrap_or_else(all)
+    }
 }
 
 #[derive(Template)]
@@ -34,6 +53,8 @@ struct FormPage {
 struct ReceivedPage {
     frame: Frame,
     notice: WithdrawalNotice,
+    /// What it names; empty if it is for the whole order.
+    items: Vec<String>,
 }
 
 #[derive(Template)]
@@ -42,6 +63,8 @@ struct NoticePage {
     frame: Frame,
     order_id: String,
     notice: Option<WithdrawalNotice>,
+    /// What it names; empty if it is for the whole order.
+    items: Vec<String>,
     can_revoke: bool,
     error: Option<String>,
 }
@@ -52,6 +75,9 @@ pub struct WithdrawalForm {
     name: String,
     order_id: String,
     email: String,
+    /// Of each line, if the form has shown them.
+    #[serde(skip)]
+    units: Vec<String>,
 }
 
 #[derive(Default, Deserialize)]
@@ -74,20 +100,79 @@ fn order_number(id: &str) -> String {
 pub async fn show_form(context: RequestContext, Query(params): Query<FormParams>) -> Result<Page, PageError> {
     let name = context.account().filter(|account| !account.is_guest()).map(|account| account.display_name.clone());
     let email = context.account().map(|account| account.email.clone());
-    let typed =
-        WithdrawalForm { name: name.unwrap_or_default(), order_id: params.order, email: email.unwrap_or_default() };
-    Page::render(&FormPage { frame: context.frame(), typed, errors: FormErrors::default() })
+    let lines = own_lines(&context, &params.order).await;
+    let (name, email) = (name.unwrap_or_default(), email.unwrap_or_default());
+    let typed = WithdrawalForm { name, order_id: params.order, email, units: Vec::new() };
+    // The form must work even if the order cannot be read.
+    let lines = lines.unwrap_or_default();
+    Page::render(&FormPage { frame: context.frame(), typed, errors: FormErrors::default(), lines })
 }
 
-pub async fn submit(context: RequestContext, Form(typed): Form<WithdrawalForm>) -> Result<Page, PageError> {
-    let notice = NewWithdrawalNotice::builder().name(&typed.name).order_id(&typed.order_id).email(&typed.email).build();
+pub async fn submit(context: RequestContext, form: UploadForm) -> Result<Page, PageError> {
+    let mut typed: WithdrawalForm = form.parse()?;
+    typed.units = form.fields.into_iter().filter(|(name, _)| name == "units").map(|(_, units)| units).collect();
+    let mut lines = Vec::new();
+    if !typed.units.is_empty() {
+        // Otherwise a notice for some units would be taken for one for the whole order.
+        context.require_account()?;
+        lines = own_lines(&context, &typed.order_id).await?;
+    }
+    let Some(part) = chosen_part(&lines, &typed.units) else {
+        let mut errors = FormErrors::default();
+        errors.summary = Some(t("withdrawal-units-error").to_owned());
+        let page = FormPage { frame: context.frame(), typed, errors, lines };
+        return Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
+    };
+    let items = part.iter().map(|(view, units)| item(view, *units)).collect();
+    let part: Vec<LineUnits> = part.iter().map(|(view, units)| LineUnits::new(&view.line.sku, *units)).collect();
+    let notice = NewWithdrawalNotice::builder().name(&typed.name).order_id(&typed.order_id).email(&typed.email);
+    let notice = notice.maybe_lines((!part.is_empty()).then_some(part)).build();
     match context.api().request(op::CreateWithdrawalNotice::new(notice)).send().await {
-        Ok(notice) => Page::render(&ReceivedPage { frame: context.frame(), notice }),
+        Ok(notice) => Page::render(&ReceivedPage { frame: context.frame(), notice, items }),
         Err(error) => {
             let (status, errors) = FormErrors::of_refusal(error, &ERRORS)?;
-            Page::render_with_status(status, &FormPage { frame: context.frame(), typed, errors })
+            Page::render_with_status(status, &FormPage { frame: context.frame(), typed, errors, lines })
         }
     }
+}
+
+/// The lines with their chosen units; empty for the whole order. `None` if a number is wrong, or all are 0.
+fn chosen_part<'a>(lines: &'a [LineView], typed: &[String]) -> Option<Vec<(&'a LineView, u32)>> {
+    if lines.len() != typed.len() {
+        return None;
+    }
+    let mut part = Vec::new();
+    for (view, units) in lines.iter().zip(typed) {
+        let units = if units.trim().is_empty() { 0 } else { units.trim().parse::<u32>().ok()? };
+        part.push((units <= view.line.units_left()).then_some((view, units))?);
+    }
+    if part.iter().all(|(view, units)| *units == view.line.units_left()) {
+        return Some(Vec::new());
+    }
+    part.retain(|(_, units)| *units > 0);
+    (!part.is_empty()).then_some(part)
+}
+
+/// `1 × Heron Tee, L`
+fn item(view: &LineView, units: u32) -> String {
+    format!("{units} × {}", view.name())
+}
+
+/// Empty unless `id` is that of a confirmed order of the visitor.
+async fn own_lines(context: &RequestContext, id: &str) -> Result<Vec<LineView>, PageError> {
+    let Some(account) = context.account().filter(|_| id.starts_with("ord_")) else { return Ok(Vec::new()) };
+    match context.api().get_optional(op::ReadOrder::new(id)).await? {
+        Some(order) if order.buyer_id == account.id && order.status == OrderStatus::Confirmed => {
+            load_lines(context, &order).await
+        }
+        _ => Ok(Vec::new()),
+    }
+}
+
+async fn load_lines(context: &RequestContext, order: &Order) -> Result<Vec<LineView>, PageError> {
+    let names = NameLookup::load(context, &[order.id.as_str()]).await?;
+    let pictures = Pictures::load(context, [order.drop_id.as_str()].into()).await;
+    Ok(pictures.views(&order.drop_id, &names.lines(order)))
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
@@ -122,6 +207,8 @@ async fn render_notice(
     }
     let notice = context.api().get_optional(op::ReadWithdrawalNotice::new(id)).await?;
     let can_revoke = matches!(order.status, OrderStatus::Paying | OrderStatus::Confirmed);
-    let page = NoticePage { frame: context.frame(), order_id: order.id, notice, can_revoke, error };
+    let lines = load_lines(context, &order).await?;
+    let items = lines.iter().filter_map(|view| Some(item(view, view.line.withdrawn_units?))).collect();
+    let page = NoticePage { frame: context.frame(), order_id: order.id, notice, items, can_revoke, error };
     Page::render_with_status(status, &page)
 }

@@ -5,7 +5,6 @@ seller-is-trader = Gewerblicher Verkäufer
 seller-is-private = Privatverkauf. EU-Verbraucherrechte wie das Widerrufsrecht gelten nicht.
 seller-contact = Verkäufer kontaktieren
 product-safety = Hersteller und Sicherheit
-checkout-item = Artikel
 checkout-email-shared = Der Verkäufer erhält mit deiner Bestellung deine E-Mail-Adresse.
 checkout-withdrawal = So widerrufst du
 
@@ -62,3 +61,24 @@ order-details = Details
 order-id = Bestell-ID: <code data-copy tabindex="0">{ $id }</code>
 orders-refunded = { $amount } erstattet
 receipt-number = Belegnummer: { $id }
+
+## Carts and the lines of an order
+
+checkout-one-more = Eins mehr
+checkout-one-fewer = Eins weniger
+checkout-remove = Entfernen
+checkout-continue = Weiter einkaufen
+checkout-new-lines = Dein Warenkorb wurde in einem anderen Tab oder Fenster geändert, und der Gesamtbetrag ist jetzt { $total }. Es wurde noch nichts abgebucht. Prüfe die Artikel und bezahle dann.
+checkout-cart-changed = Dein Warenkorb hat sich geändert, und es wurde nichts abgebucht. Prüfe die Artikel und bezahle dann.
+checkout-not-for-sale = Nicht mehr erhältlich
+checkout-blocked-cart = Etwas in deinem Warenkorb wird nicht mehr verkauft. Entferne es, um fortzufahren. Deine anderen Artikel bleiben reserviert.
+checkout-blocked = Dieser Artikel wird nicht mehr verkauft. Storniere die Bestellung und wähle dann einen anderen Artikel aus dem Drop.
+checkout-blocked-link = Du kannst noch nicht bezahlen: Ein Artikel wird nicht mehr verkauft.
+checkout-rates = Der Versand kostet { $first } für den ersten Artikel und { $further } für jeden weiteren.
+checkout-joins-parcel = Wird mit deiner Bestellung { $reference } verschickt, deshalb kostet der Versand nur { $further } je Artikel. Nach der Zahlung kann nur der Verkäufer die Adresse ändern.
+checkout-joins-parcel-free = Wird ohne Aufpreis mit deiner Bestellung { $reference } verschickt. Nach der Bestellung kann nur der Verkäufer die Adresse ändern.
+order-ships-with = In einem Paket mit deiner Bestellung { $reference }
+order-units-withdrawn = { $count } widerrufen
+withdrawal-units = Menge, die du zurückgibst
+withdrawal-units-error = Wähle mindestens einen Artikel und nicht mehr, als du hast.
+withdrawal-statement-chosen = Hiermit widerrufe ich den Vertrag über diese Artikel der Bestellung.

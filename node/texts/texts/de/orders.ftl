@@ -93,7 +93,6 @@ order-bank-declined = Die Zahlung wurde nicht angenommen. Es wurde nichts abgebu
 
 ## Preis und Paket
 
-order-price = Preis
 order-total = Gesamt
 order-ships-by = Versand bis { $day }.
 order-delayed = Verspätet, Versand bis { $day }: { $reason }

@@ -140,7 +140,6 @@ refund-available = Noch erstattbar
 refund-what = Was möchtest du erstatten?
 refund-all = Alles ({ $amount })
 refund-items = Artikel oder Versand
-refund-units = Anzahl
 refund-units-hint = Je { $amount }, höchstens { $count }
 refund-shipping = Versand erstatten ({ $amount })
 refund-custom = Einen anderen Betrag
@@ -272,3 +271,14 @@ shipping-imported-skipped = Ohne Versanddienst übersprungen: { $count }.
 shipping-import-failed = Nicht importierte Zeilen
 shipping-import-failed-note = Korrigiere sie unten und importiere noch einmal. Die anderen Zeilen werden nicht doppelt hinzugefügt.
 shipping-the-table = Die Tabelle
+
+## Lines and shared parcels
+
+sales-and-more = { $items } und { $count } mehr
+sales-status-partly-withdrawn = Teilweise widerrufen
+sales-partly-withdrawn = Der Kunde hat den Kauf der markierten Artikel am { $date } widerrufen.
+sales-address-same-parcel = Die Adresse ändert sich auch für die anderen Bestellungen in diesem Paket.
+refund-units-of = Menge von { $item }
+shipping-same-parcel = Im selben Paket:
+shipping-also = Auch Bestellung { $reference } als verschickt markieren
+shipping-edit-same-parcel = Speichern und Entfernen gelten auch für die anderen Bestellungen in diesem Paket.

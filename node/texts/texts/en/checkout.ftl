@@ -5,7 +5,6 @@ seller-is-trader = Business seller
 seller-is-private = Private seller. EU consumer rights, such as the right of withdrawal, do not apply.
 seller-contact = Contact the seller
 product-safety = Manufacturer and safety
-checkout-item = Item
 checkout-email-shared = The seller receives your email address with your order.
 checkout-withdrawal = How to withdraw
 
@@ -61,3 +60,24 @@ order-details = Details
 order-id = Order ID: <code data-copy tabindex="0">{ $id }</code>
 orders-refunded = { $amount } refunded
 receipt-number = Receipt number: { $id }
+
+## Carts and the lines of an order
+
+checkout-one-more = One more
+checkout-one-fewer = One fewer
+checkout-remove = Remove
+checkout-continue = Continue shopping
+checkout-new-lines = Your cart was changed in another tab or window, and your total is now { $total }. You have not been charged. Check the items, then pay.
+checkout-cart-changed = Your cart has changed, and you have not been charged. Check the items, then pay.
+checkout-not-for-sale = No longer for sale
+checkout-blocked-cart = Something in your cart is no longer for sale. Remove it to continue. Your other items stay reserved.
+checkout-blocked = This item is no longer for sale. Cancel the order, then choose another item from the drop.
+checkout-blocked-link = You cannot pay yet: an item is no longer for sale.
+checkout-rates = Shipping is { $first } for the first item and { $further } for each further item.
+checkout-joins-parcel = Ships with your order { $reference }, so shipping is only { $further } per item. After you pay, only the seller can change the address.
+checkout-joins-parcel-free = Ships with your order { $reference } at no extra cost. After you order, only the seller can change the address.
+order-ships-with = In one parcel with your order { $reference }
+order-units-withdrawn = { $count } withdrawn
+withdrawal-units = Quantity to return
+withdrawal-units-error = Choose at least one item, and no more than you have.
+withdrawal-statement-chosen = I hereby withdraw from the contract for these items of the order.

@@ -93,7 +93,6 @@ order-bank-declined = The payment was not accepted. You were not charged
 
 ## Price and parcel
 
-order-price = Price
 order-total = Total
 order-ships-by = Ships by { $day }.
 order-delayed = Delayed until { $day }: { $reason }

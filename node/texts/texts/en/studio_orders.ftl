@@ -141,7 +141,6 @@ refund-available = Available to refund
 refund-what = What do you want to refund?
 refund-all = Everything ({ $amount })
 refund-items = Items or shipping
-refund-units = Quantity
 refund-units-hint = { $amount } each, up to { $count }
 refund-shipping = Refund shipping ({ $amount })
 refund-custom = Another amount
@@ -281,3 +280,14 @@ shipping-imported-skipped = Skipped without a carrier: { $count }.
 shipping-import-failed = Rows that were not imported
 shipping-import-failed-note = Correct them below and import again. The other rows are not added twice.
 shipping-the-table = The table
+
+## Lines and shared parcels
+
+sales-and-more = { $items } and { $count } more
+sales-status-partly-withdrawn = Partially withdrawn
+sales-partly-withdrawn = The customer withdrew from the marked items on { $date }.
+sales-address-same-parcel = The address also changes for the other orders in this parcel.
+refund-units-of = Quantity of { $item }
+shipping-same-parcel = Same parcel:
+shipping-also = Also mark order { $reference } as shipped
+shipping-edit-same-parcel = Saving or removing it also applies to the other orders in this parcel.

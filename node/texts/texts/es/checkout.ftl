@@ -5,7 +5,6 @@ seller-is-trader = Vendedor profesional
 seller-is-private = Vendedor particular. No se aplican los derechos de los consumidores de la UE, como el de desistimiento.
 seller-contact = Contactar con el vendedor
 product-safety = Fabricante y seguridad
-checkout-item = Artículo
 checkout-email-shared = El vendedor recibe tu dirección de correo con el pedido.
 checkout-withdrawal = Cómo desistir
 
@@ -61,3 +60,24 @@ order-details = Detalles
 order-id = ID del pedido: <code data-copy tabindex="0">{ $id }</code>
 orders-refunded = Reembolso: { $amount }
 receipt-number = Número de recibo: { $id }
+
+## Carts and the lines of an order
+
+checkout-one-more = Uno más
+checkout-one-fewer = Uno menos
+checkout-remove = Quitar
+checkout-continue = Seguir comprando
+checkout-new-lines = Tu carrito ha cambiado en otra pestaña o ventana, y el total es ahora { $total }. Aún no se te ha cobrado nada. Revisa los artículos y paga.
+checkout-cart-changed = Tu carrito ha cambiado y no se te ha cobrado nada. Revisa los artículos y paga.
+checkout-not-for-sale = Ya no está a la venta
+checkout-blocked-cart = Algo de tu carrito ya no está a la venta. Quítalo para continuar. Tus otros artículos siguen reservados.
+checkout-blocked = Este artículo ya no está a la venta. Cancela el pedido y elige otro artículo del drop.
+checkout-blocked-link = Aún no puedes pagar: un artículo ya no está a la venta.
+checkout-rates = El envío cuesta { $first } por el primer artículo y { $further } por cada artículo adicional.
+checkout-joins-parcel = Se envía con tu pedido { $reference }, así que el envío solo cuesta { $further } por artículo. Después de pagar, solo el vendedor puede cambiar la dirección.
+checkout-joins-parcel-free = Se envía con tu pedido { $reference } sin coste adicional. Después, solo el vendedor puede cambiar la dirección.
+order-ships-with = En el mismo paquete que tu pedido { $reference }
+order-units-withdrawn = Desistimiento: { $count }
+withdrawal-units = Cantidad que devuelves
+withdrawal-units-error = Elige al menos un artículo, y no más de los que tienes.
+withdrawal-statement-chosen = Por la presente comunico que desisto del contrato de estos artículos del pedido.

@@ -93,7 +93,6 @@ order-bank-declined = El pago no se ha aceptado. No se te ha cobrado nada
 
 ## Precio y paquete
 
-order-price = Precio
 # As in English
 order-total = Total
 order-ships-by = Se envía como muy tarde el { $day }.

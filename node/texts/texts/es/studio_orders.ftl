@@ -147,7 +147,6 @@ refund-available = Disponible para reembolsar
 refund-what = ¿Qué quieres reembolsar?
 refund-all = Todo ({ $amount })
 refund-items = Artículos o envío
-refund-units = Cantidad
 refund-units-hint = { $amount } por unidad, hasta { $count }
 refund-shipping = Reembolsar el envío ({ $amount })
 refund-custom = Otro importe
@@ -287,3 +286,14 @@ shipping-imported-skipped = Omitidos por no tener transportista: { $count }.
 shipping-import-failed = Filas no importadas
 shipping-import-failed-note = Corrígelas abajo y vuelve a importar. Las demás filas no se añaden dos veces.
 shipping-the-table = La tabla
+
+## Lines and shared parcels
+
+sales-and-more = { $items } y { $count } más
+sales-status-partly-withdrawn = Desistimiento parcial
+sales-partly-withdrawn = El cliente desistió de los artículos marcados el { $date }.
+sales-address-same-parcel = La dirección cambia también en los demás pedidos de este paquete.
+refund-units-of = Cantidad de { $item }
+shipping-same-parcel = Mismo paquete:
+shipping-also = Marcar también el pedido { $reference } como enviado
+shipping-edit-same-parcel = Guardarlo o eliminarlo afecta también a los demás pedidos de este paquete.

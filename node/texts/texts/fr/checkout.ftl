@@ -5,7 +5,6 @@ seller-is-trader = Vendeur professionnel
 seller-is-private = Vendeur particulier. Les droits des consommateurs de l'UE, comme le droit de rétractation, ne s'appliquent pas.
 seller-contact = Contacter le vendeur
 product-safety = Fabricant et sécurité
-checkout-item = Article
 checkout-email-shared = Le vendeur reçoit votre adresse e-mail avec votre commande.
 checkout-withdrawal = Comment se rétracter
 
@@ -61,3 +60,24 @@ order-details = Détails
 order-id = Identifiant : <code data-copy tabindex="0">{ $id }</code>
 orders-refunded = Remboursé : { $amount }
 receipt-number = Numéro de reçu : { $id }
+
+## Carts and the lines of an order
+
+checkout-one-more = Un de plus
+checkout-one-fewer = Un de moins
+checkout-remove = Retirer
+checkout-continue = Continuer mes achats
+checkout-new-lines = Votre panier a été modifié dans un autre onglet ou une autre fenêtre, et le total est maintenant de { $total }. Rien n'a encore été débité. Vérifiez les articles, puis payez.
+checkout-cart-changed = Votre panier a changé, et rien n'a été débité. Vérifiez les articles, puis payez.
+checkout-not-for-sale = N'est plus en vente
+checkout-blocked-cart = Un article de votre panier n'est plus en vente. Retirez-le pour continuer. Vos autres articles restent réservés.
+checkout-blocked = Cet article n'est plus en vente. Annulez la commande, puis choisissez un autre article du drop.
+checkout-blocked-link = Vous ne pouvez pas encore payer : un article n'est plus en vente.
+checkout-rates = La livraison coûte { $first } pour le premier article et { $further } par article supplémentaire.
+checkout-joins-parcel = Expédiée avec votre commande { $reference } : la livraison ne coûte que { $further } par article. Après le paiement, seul le vendeur peut modifier l'adresse.
+checkout-joins-parcel-free = Expédiée sans frais avec votre commande { $reference }. Ensuite, seul le vendeur peut modifier l'adresse.
+order-ships-with = Dans le même colis que votre commande { $reference }
+order-units-withdrawn = Rétractation : { $count }
+withdrawal-units = Quantité à retourner
+withdrawal-units-error = Choisissez au moins un article, et pas plus que vous n'en avez.
+withdrawal-statement-chosen = Je vous notifie par la présente ma rétractation du contrat portant sur ces articles de la commande.

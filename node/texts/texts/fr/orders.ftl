@@ -93,7 +93,6 @@ order-bank-declined = Le paiement n'a pas été accepté. Rien n'a été débit�
 
 ## Prix et colis
 
-order-price = Prix
 # As in English
 order-total = Total
 order-ships-by = Expédié d'ici au { $day }.

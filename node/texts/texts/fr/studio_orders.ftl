@@ -149,7 +149,6 @@ refund-available = Encore remboursable
 refund-what = Que voulez-vous rembourser ?
 refund-all = Tout ({ $amount })
 refund-items = Des articles ou la livraison
-refund-units = Quantité
 refund-units-hint = { $amount } l’unité, jusqu’à { $count }
 refund-shipping = Rembourser la livraison ({ $amount })
 refund-custom = Un autre montant
@@ -289,3 +288,14 @@ shipping-imported-skipped = Ignorées, faute de transporteur : { $count }.
 shipping-import-failed = Lignes non importées
 shipping-import-failed-note = Corrigez-les ci-dessous et importez de nouveau. Les autres lignes ne sont pas ajoutées deux fois.
 shipping-the-table = Le tableau
+
+## Lines and shared parcels
+
+sales-and-more = { $items } et { $count } de plus
+sales-status-partly-withdrawn = Rétractation partielle
+sales-partly-withdrawn = Le client s’est rétracté pour les articles indiqués le { $date }.
+sales-address-same-parcel = L’adresse change aussi pour les autres commandes de ce colis.
+refund-units-of = Quantité de { $item }
+shipping-same-parcel = Même colis :
+shipping-also = Marquer aussi la commande { $reference } comme expédiée
+shipping-edit-same-parcel = L’enregistrement et la suppression valent aussi pour les autres commandes de ce colis.

@@ -8,7 +8,7 @@ use livedrop_proto::rest::sales::{Sale, SaleFilter, SalesCounts, SalesQuery, Sum
 use serde::Deserialize;
 
 use super::drop_picker::DropPicker;
-use super::order::as_sale;
+use super::order::as_sales;
 use super::query::{Found, given, order_url, read_up_to, unless_upgrading, url};
 use super::row::{OrderRow, fit_rows};
 use super::unpaid;
@@ -178,7 +178,7 @@ pub async fn read_counts(context: &RequestContext, drop_id: &str) -> Result<Opti
 async fn orders_of_drop(context: &RequestContext, picker: &DropPicker, cursor: &str) -> Result<Found<Sale>, PageError> {
     let Some(drop) = picker.selected() else { return Ok(Found::default()) };
     let found = read_up_to(context, |page| op::ListDropOrders::new(&drop.id).with_query(page), cursor, ROWS).await?;
-    let items = found.items.iter().map(|order| as_sale(order, drop.product.name.clone())).collect();
+    let items = as_sales(context, &found.items).await?;
     Ok(Found { items, next_cursor: found.next_cursor })
 }
 

@@ -1,7 +1,7 @@
 //! One order as its seller sees it, whether it is paid or not.
 
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::models::{Order, ShippingAddress};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus};
@@ -9,9 +9,10 @@ use livedrop_proto::rest::sales::{Fulfillment, Sale, SaleEvent, SaleEventKind, S
 
 use super::query::{order_url, unless_upgrading};
 use crate::error_page::PageError;
+use crate::orders::lines::is_withdrawal_settled;
 use crate::orders::names::NameLookup;
 use crate::request_context::RequestContext;
-use crate::text;
+use crate::{address, text};
 
 pub struct SellerOrder {
     pub sale: Sale,
@@ -31,8 +32,7 @@ impl SellerOrder {
         // Creators can also read what they have bought from others.
         let drop = api.get(op::ReadDrop::new(&order.drop_id)).await?;
         context.require_owner(&drop.creator_id)?;
-        let product = NameLookup::load(context, &[id]).await?.product(id, &drop.product.name);
-        let mut sale = as_sale(&order, product);
+        let mut sale = as_sale(&order, &NameLookup::load(context, &[id]).await?);
         if is_paid(order.status) && order.shipping.is_some() {
             sale.address = api.get_optional(op::ReadOrderAddress::new(id)).await?;
             for (number, sent) in (1..).zip(api.get(op::ListShipments::new(id)).await?.items) {
@@ -75,7 +75,23 @@ impl SellerOrder {
 
     /// The units that were not refunded.
     pub fn units_left(&self) -> u32 {
-        self.sale.quantity.saturating_sub(self.sale.refunded_units)
+        self.sale.lines.iter().map(|line| line.units_left()).sum()
+    }
+
+    pub fn units(&self) -> u32 {
+        crate::orders::units(&self.sale.lines)
+    }
+
+    /// The other orders of its parcel, unless they go to another address by now.
+    pub async fn same_parcel(&self, context: &RequestContext) -> Result<Vec<SellerOrder>, PageError> {
+        let mut others = Vec::new();
+        for id in &self.sale.same_parcel {
+            let other = SellerOrder::load(context, id).await?;
+            if is_same_address(other.sale.address.as_ref(), self.sale.address.as_ref()) {
+                others.push(other);
+            }
+        }
+        Ok(others)
     }
 
     /// A free order is refunded too, to take back its units.
@@ -124,8 +140,28 @@ fn is_paid(status: OrderStatus) -> bool {
     matches!(status, OrderStatus::Confirmed | OrderStatus::Refunding | OrderStatus::Refunded)
 }
 
-/// What an order of a drop's list says, in the shape of a sale.
-pub fn as_sale(order: &Order, product: String) -> Sale {
+/// When the buyer has withdrawn, if that still waits for a refund.
+pub fn open_withdrawal(sale: &Sale) -> Option<&String> {
+    sale.withdrawn_at.as_ref().filter(|_| sale.status == OrderStatus::Confirmed && !is_withdrawal_settled(&sale.lines))
+}
+
+/// Whether two orders that were joined still go to one place. Joining ignores case and spacing.
+pub fn is_same_address(one: Option<&ShippingAddress>, other: Option<&ShippingAddress>) -> bool {
+    let letters = |address: &ShippingAddress| {
+        let lines = address::lines(&address.postal()).concat().to_lowercase();
+        lines.chars().filter(|letter| letter.is_alphanumeric()).collect::<String>()
+    };
+    one.map(letters) == other.map(letters)
+}
+
+/// What the orders of a drop's list say, in the shape of sales.
+pub async fn as_sales(context: &RequestContext, orders: &[Order]) -> Result<Vec<Sale>, PageError> {
+    let ids: Vec<&str> = orders.iter().map(|order| order.id.as_str()).collect();
+    let names = NameLookup::load(context, &ids).await?;
+    Ok(orders.iter().map(|order| as_sale(order, &names)).collect())
+}
+
+fn as_sale(order: &Order, names: &NameLookup) -> Sale {
     let money = |amount| Money { amount, currency: order.amount.currency.clone() };
     let refunds = || order.payment.iter().flat_map(|payment| &payment.refunds);
     let sum = |is_done| {
@@ -148,7 +184,8 @@ pub fn as_sale(order: &Order, product: String) -> Sale {
         .reference(order_reference(&order.id))
         .drop_id(&order.drop_id)
         .product_id(&order.product_id)
-        .product(product)
+        .product(names.product(&order.id, ""))
+        .lines(names.lines(order))
         .sku(&order.sku)
         .quantity(order.quantity)
         .refunded_units(order.refunded_units.unwrap_or_default())

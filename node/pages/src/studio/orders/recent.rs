@@ -7,7 +7,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sales::{Sale, SalesQuery};
 use serde::Deserialize;
 
-use super::order::as_sale;
+use super::order::as_sales;
 use super::query::{unless_upgrading, url};
 use super::row::{OrderRow, fit_rows};
 use super::unpaid::held_units;
@@ -39,8 +39,7 @@ impl RecentOrders {
             Some(sales) => sales,
             None => {
                 let list = op::ListDropOrders::new(&drop.id).with_query(ListPage::first(ROWS));
-                let orders = context.api().get(list).await?.items;
-                orders.iter().map(|order| as_sale(order, drop.product.name.clone())).collect()
+                as_sales(context, &context.api().get(list).await?.items).await?
             }
         };
         let has_unpaid = held_units(context, drop).await? > 0;

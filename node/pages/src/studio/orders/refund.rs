@@ -10,15 +10,17 @@ use serde::Deserialize;
 
 use super::order::SellerOrder;
 use super::refund_form::{RefundForm, Refusal};
-use super::row::item;
+use super::row::{Item, items, items_left, product_with_variant};
 use crate::error_page::PageError;
 use crate::form::{UploadForm, field_error_text};
 use crate::layout::{Frame, Page};
+use crate::orders::lines::distinct_names;
 use crate::request_context::RequestContext;
-use crate::{format, t};
+use crate::{format, t, text};
 
 /// What the API's fields are called in its errors.
-const LABELS: [(&str, &str); 4] = [
+const LABELS: [(&str, &str); 5] = [
+    ("lines", "refund-the-units"),
     ("units", "refund-the-units"),
     ("shipping", "refund-the-shipping"),
     ("amount", "refund-the-amount"),
@@ -32,7 +34,18 @@ struct RefundPage {
     order: SellerOrder,
     typed: RefundForm,
     refusal: Refusal,
-    item: String,
+    items: Vec<Item>,
+}
+
+/// The field for the units of a line.
+struct LineField<'a> {
+    id: String,
+    label: String,
+    hint: String,
+    typed: &'a str,
+    error: Option<&'a str>,
+    /// Units without a price cannot be refunded one by one.
+    is_offered: bool,
 }
 
 impl RefundPage {
@@ -40,9 +53,21 @@ impl RefundPage {
         self.order.sale.amount.amount == 0
     }
 
-    /// Units without a price cannot be refunded one by one.
-    fn has_units(&self) -> bool {
-        self.order.units_left() > 0 && self.order.sale.unit_price.amount > 0
+    fn line_fields(&self) -> Vec<LineField<'_>> {
+        let lines = &self.order.sale.lines;
+        let mut fields = Vec::new();
+        for (position, (line, (product, variant))) in lines.iter().zip(distinct_names(lines)).enumerate() {
+            let hint = text("refund-units-hint").with("amount", format::money(&line.unit_price));
+            fields.push(LineField {
+                id: if position == 0 { "units".to_owned() } else { format!("units-{position}") },
+                label: text("refund-units-of").with("item", product_with_variant(&product, &variant)).to_string(),
+                hint: hint.with("count", line.units_left()).to_string(),
+                typed: self.typed.units.get(position).map_or("", String::as_str),
+                error: self.refusal.at_line(position),
+                is_offered: line.units_left() > 0 && line.unit_price.amount > 0,
+            });
+        }
+        fields
     }
 
     fn has_shipping(&self) -> bool {
@@ -51,7 +76,7 @@ impl RefundPage {
 
     /// Whether choosing among items and shipping can give anything but the whole order.
     fn has_parts(&self) -> bool {
-        self.has_shipping() || self.has_units() && self.order.units_left() > 1
+        self.has_shipping() || self.order.units_left() > 1 && self.line_fields().iter().any(|field| field.is_offered)
     }
 }
 
@@ -64,16 +89,18 @@ struct ReviewPage {
     quote: RefundQuote,
     amount: String,
     /// The units that are refunded, and what remains of the order.
-    item: Option<String>,
+    items: Vec<Item>,
     remaining: String,
 }
 
 pub async fn show(
     context: RequestContext,
     Path(id): Path<String>,
-    Query(typed): Query<RefundForm>,
+    Query(fields): Query<Vec<(String, String)>>,
 ) -> Result<Page, PageError> {
     let order = SellerOrder::load(&context, &id).await?;
+    let mut typed = RefundForm::new(&fields)?;
+    typed.suggest(&order);
     render_form(&context, StatusCode::OK, order, typed, Refusal::default())
 }
 
@@ -84,18 +111,18 @@ fn render_form(
     typed: RefundForm,
     refusal: Refusal,
 ) -> Result<Page, PageError> {
-    let sale = &order.sale;
-    let item = item(sale.quantity, &sale.product, &sale.sku);
-    Page::render_with_status(status, &RefundPage { frame: context.frame(), order, typed, refusal, item })
+    let items = items(&order.sale.lines, order.sale.lines.iter().map(|line| line.quantity));
+    Page::render_with_status(status, &RefundPage { frame: context.frame(), order, typed, refusal, items })
 }
 
 /// Shows the sum, and changes nothing.
 pub async fn review(
     context: RequestContext,
     Path(id): Path<String>,
-    Query(typed): Query<RefundForm>,
+    Query(fields): Query<Vec<(String, String)>>,
 ) -> Result<Page, PageError> {
     let order = SellerOrder::load(&context, &id).await?;
+    let typed = RefundForm::new(&fields)?;
     // The back button leads here after a refund, and must not offer the same one again.
     if !order.can_refund() || typed.seen.is_some_and(|seen| seen != order.sale.refundable.amount) {
         return render_form(&context, StatusCode::CONFLICT, order, typed, Refusal::new("", t("refund-changed")));
@@ -105,7 +132,7 @@ pub async fn review(
         Err(refusal) => return render_form(&context, StatusCode::UNPROCESSABLE_ENTITY, order, typed, refusal),
     };
     let quote = match order.is_sale {
-        true => context.api().get(op::QuoteRefund::new(&id).with_query(choice.to_query())).await,
+        true => context.api().get(op::QuoteRefund::new(&id).with_query(choice.to_query(&order))).await,
         false => Ok(choice.to_basic_quote(&order)),
     };
     let quote = match quote {
@@ -115,7 +142,11 @@ pub async fn review(
     Page::render(&ReviewPage {
         frame: context.frame(),
         amount: format::money(&quote.amount),
-        item: (quote.units > 0).then(|| item(quote.units, &order.sale.product, &order.sale.sku)),
+        items: match choice.units(&order) {
+            Some(units) => items(&order.sale.lines, units.into_iter()),
+            None if quote.units > 0 => items_left(&order.sale.lines),
+            None => Vec::new(),
+        },
         remaining: format::money(&order.money(quote.refundable.amount.saturating_sub(quote.amount.amount))),
         order,
         typed,
@@ -126,7 +157,7 @@ pub async fn review(
 /// Refunds what was confirmed. Submitted twice, it is refunded once.
 pub async fn submit(context: RequestContext, Path(id): Path<String>, form: UploadForm) -> Result<Page, PageError> {
     let order = SellerOrder::load(&context, &id).await?;
-    let typed: RefundForm = form.parse()?;
+    let typed = RefundForm::new(&form.fields)?;
     let sent = match typed.seen {
         Some(seen) => {
             let choice = match typed.choice(&order.sale.amount.currency) {
@@ -135,7 +166,7 @@ pub async fn submit(context: RequestContext, Path(id): Path<String>, form: Uploa
             };
             let (api, restock) = (context.api(), !typed.restock.is_empty());
             let call = match order.is_sale {
-                true => api.request(op::CreateRefund::new(&id, choice.to_request(restock, seen))),
+                true => api.request(op::CreateRefund::new(&id, choice.to_request(&order, restock, seen))),
                 false => api.request(op::RefundOrder::new(&id, choice.to_basic_request(restock, seen))),
             };
             call.idempotent().execute().await

@@ -6,13 +6,12 @@ use livedrop_proto::input::display_email;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus};
 use serde::Deserialize;
 
-use super::order::SellerOrder;
-use super::row::product_with_variant;
+use super::order::{SellerOrder, open_withdrawal};
 use super::status::{Badge, badges};
 use super::timeline::Timeline;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
-use crate::product_lookup::ProductLookup;
+use crate::orders::lines::{LineView, Pictures, is_partly_withdrawn};
 use crate::request_context::RequestContext;
 use crate::studio::shipping::carrier::LastCarrier;
 use crate::studio::shipping::shipment::{ShipmentFields, ShipmentView};
@@ -28,9 +27,9 @@ struct OrderPage {
     /// What needs the seller's attention.
     warnings: Vec<String>,
     badges: Vec<Badge>,
-    picture: String,
-    product: String,
-    subtotal: String,
+    lines: Vec<LineView>,
+    /// The other orders of its parcel.
+    same_parcel: Vec<SellerOrder>,
     sums: Vec<Sum>,
     /// The buyer's email address, and a link that begins a mail about the order.
     email: Option<(String, String)>,
@@ -62,9 +61,10 @@ pub async fn show(
 ) -> Result<Page, PageError> {
     let order = SellerOrder::load(&context, &id).await?;
     let sale = &order.sale;
-    let products = ProductLookup::for_products(&context, [sale.product_id.as_str()].into_iter()).await;
+    let pictures = Pictures::load(&context, [sale.drop_id.as_str()].into()).await;
+    let same_parcel = order.same_parcel(&context).await?;
     let new_shipment = match order.is_to_ship() {
-        true => Some(ShipmentFields::new(last_carrier.name(&context).await)),
+        true => Some(ShipmentFields::new(last_carrier.name(&context).await, &same_parcel)),
         false => None,
     };
     let subject = format::percent_encode(&text("sales-mail-subject").with("reference", &sale.reference).to_string());
@@ -74,9 +74,8 @@ pub async fn show(
         done: done(&params.done, &order),
         warnings: warnings(&order),
         badges: badges(sale),
-        picture: products.get(&sale.product_id).picture,
-        product: product_with_variant(&sale.product, &sale.sku),
-        subtotal: format::money(&order.money(subtotal(&order))),
+        lines: pictures.views(&sale.drop_id, &sale.lines),
+        same_parcel,
         sums: sums(&order),
         email: sale.buyer_email.as_ref().map(email),
         address: sale.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
@@ -115,14 +114,14 @@ fn warnings(order: &SellerOrder) -> Vec<String> {
         Some(Dispute::Lost) => Some(t("sales-dispute-lost").to_owned()),
         _ => None,
     };
-    let withdrawn_at = order.sale.withdrawn_at.as_ref().filter(|_| order.sale.status == OrderStatus::Confirmed);
-    let withdrawal = withdrawn_at.map(|at| text("sales-withdrawn").with("date", format::date(at)).to_string());
+    let words = if is_partly_withdrawn(&order.sale.lines) { "sales-partly-withdrawn" } else { "sales-withdrawn" };
+    let withdrawal = open_withdrawal(&order.sale).map(|at| text(words).with("date", format::date(at)).to_string());
     let rehearsal = order.is_open_rehearsal().then(|| t("sales-rehearsal").to_owned());
     dispute.into_iter().chain(withdrawal).chain(rehearsal).collect()
 }
 
 fn subtotal(order: &SellerOrder) -> u64 {
-    order.sale.unit_price.amount.saturating_mul(order.sale.quantity.into())
+    order.sale.lines.iter().map(|line| line.amount().amount).sum()
 }
 
 /// The lines below the items. Down to the net amount they add up as in the earnings and exports.

@@ -1,8 +1,11 @@
 //! The status of an order, as badges.
 
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus};
 use livedrop_proto::rest::sales::{Fulfillment, Sale};
 
+use super::order::open_withdrawal;
+use crate::orders::lines::is_partly_withdrawn;
 use crate::t;
 
 pub struct Badge {
@@ -19,8 +22,11 @@ impl Badge {
         Badge::new("sales-status-test", "bad")
     }
 
-    pub fn withdrawn() -> Self {
-        Badge::new("sales-status-withdrawn", "bad")
+    pub fn withdrawn(lines: &[OrderLine]) -> Self {
+        Badge::new(
+            if is_partly_withdrawn(lines) { "sales-status-partly-withdrawn" } else { "sales-status-withdrawn" },
+            "bad",
+        )
     }
 }
 
@@ -34,8 +40,8 @@ pub fn badges(sale: &Sale) -> Vec<Badge> {
             None => (sale.status == OrderStatus::Confirmed).then(|| Badge::new("pickup-to-collect", "warning")),
         }),
     };
-    let is_withdrawn = sale.withdrawn_at.is_some() && sale.status == OrderStatus::Confirmed;
-    [payment(sale)].into_iter().chain(fulfillment).chain(is_withdrawn.then(Badge::withdrawn)).collect()
+    let is_withdrawn = open_withdrawal(sale).is_some();
+    [payment(sale)].into_iter().chain(fulfillment).chain(is_withdrawn.then(|| Badge::withdrawn(&sale.lines))).collect()
 }
 
 fn payment(sale: &Sale) -> Badge {

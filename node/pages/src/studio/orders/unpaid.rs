@@ -9,7 +9,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::sales::Sale;
 use livedrop_proto::rest::studio::OwnDrops;
 
-use super::order::as_sale;
+use super::order::as_sales;
 use super::query::{Found, given, unless_upgrading};
 use crate::error_page::PageError;
 use crate::request_context::RequestContext;
@@ -80,8 +80,8 @@ async fn scan(context: &RequestContext, drop: &Drop, cursor: &str, mut held: u64
         let page = context.api().get(op::ListDropOrders::new(&drop.id).with_query(page)).await?;
         for order in page.items {
             if matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying) {
-                held = held.saturating_sub(order.quantity.into());
-                found.items.push(as_sale(&order, drop.product.name.clone()));
+                held = held.saturating_sub(crate::orders::units(&order.lines).into());
+                found.items.push(order);
             }
         }
         found.next_cursor = page.next_cursor.filter(|_| held > 0);
@@ -89,5 +89,5 @@ async fn scan(context: &RequestContext, drop: &Drop, cursor: &str, mut held: u64
             break;
         }
     }
-    Ok(found)
+    Ok(Found { items: as_sales(context, &found.items).await?, next_cursor: found.next_cursor })
 }

@@ -1,4 +1,4 @@
-//! Marks the selected orders as shipped, with one carrier and a tracking number each.
+//! Marks the selected orders as shipped, with one carrier and a tracking number for each parcel.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,8 @@ use livedrop_proto::rest::sales::Sale;
 
 use super::carrier::{LastCarrier, is_one_line};
 use super::list::PATH;
-use super::queue::{Scope, Selected, Selection};
+use super::parcels::{self, Parcel};
+use super::queue::{OrderToShip, Scope, Selected, Selection};
 use crate::error_page::PageError;
 use crate::form::UploadForm;
 use crate::form_errors::FormErrors;
@@ -23,6 +24,9 @@ use crate::{t, text};
 
 /// The names in all rows, in bytes.
 const NAMES_BYTES: usize = 4_000;
+/// The hidden field that names an order in the parcel of a row.
+const JOINED: &str = "joined";
+const JOINED_MAX: usize = 1_000;
 
 #[derive(Template)]
 #[template(path = "studio/shipping/bulk.html")]
@@ -31,13 +35,22 @@ struct BulkPage {
     scope: Scope,
     list_url: String,
     typed: Typed,
+    /// One for each parcel.
     rows: Vec<OrderRow>,
+    /// The ids of the orders besides the first of each parcel.
+    joined: Vec<String>,
     /// The references of selected orders that no longer wait for a shipment.
     left_out: Vec<String>,
     refused: Refused,
 }
 
-/// The form. The field of a tracking number has the id of its order as its name.
+impl BulkPage {
+    fn order_count(&self) -> usize {
+        self.rows.len() + self.joined.len()
+    }
+}
+
+/// The form. The field of a tracking number has the id of the parcel's first order as its name.
 #[derive(Default)]
 struct Typed {
     carrier: String,
@@ -49,9 +62,15 @@ impl Typed {
         self.numbers.get(order_id).map_or("", String::as_str)
     }
 
+    /// The number of an order, or else of another one in its parcel.
+    fn number_in_parcel(&self, order_id: &str, same_parcel: &[String]) -> Option<&str> {
+        let number = self.numbers.get(order_id).or_else(|| same_parcel.iter().find_map(|id| self.numbers.get(id)));
+        number.map(String::as_str).filter(|number| !number.is_empty())
+    }
+
     /// Whether a shipment as typed here was recorded already, because the form is submitted again.
     fn is_recorded(&self, sale: &Sale) -> bool {
-        let number = Some(self.number(&sale.id)).filter(|number| !number.is_empty());
+        let number = self.number_in_parcel(&sale.id, &sale.same_parcel);
         sale.shipments.iter().any(|shipment| shipment.carrier == self.carrier && shipment.number.as_deref() == number)
     }
 }
@@ -80,7 +99,9 @@ pub async fn show(
     if selection.is_empty() {
         return Ok(Page::redirect(&selection.scope.url(PATH, &[("empty", "1")])));
     }
-    let selected = selection.load(&context).await?;
+    let mut selected = selection.load(&context).await?;
+    let missing = parcels::missing(&context, &selected.to_ship).await?;
+    selected.to_ship.extend(missing.into_iter().filter(|order| order.obstacle().is_none()));
     let typed = Typed { carrier: last_carrier.name(&context).await, ..Typed::default() };
     render(&context, StatusCode::OK, selection.scope, selected, typed, Refused::default())
 }
@@ -90,15 +111,25 @@ fn render(
     status: StatusCode,
     scope: Scope,
     selected: Selected,
-    typed: Typed,
-    refused: Refused,
+    mut typed: Typed,
+    mut refused: Refused,
 ) -> Result<Page, PageError> {
-    let mut rows: Vec<OrderRow> = selected.to_ship.iter().map(|order| order.to_row(context.now())).collect();
+    let parcels = parcels::group(selected.to_ship);
+    // Another order of a parcel may be its first one now.
+    for Parcel { first, others } in &parcels {
+        let number = typed.number_in_parcel(&first.id, &first.same_parcel).map(str::to_owned);
+        typed.numbers.extend(number.map(|number| (first.id.clone(), number)));
+        if let Some(why) = others.iter().find_map(|order| refused.rows.remove(&order.id)) {
+            refused.rows.entry(first.id.clone()).or_insert(why);
+        }
+    }
+    let mut rows: Vec<OrderRow> = parcels.iter().map(|parcel| parcel.to_row(context.now())).collect();
     fit_rows(&mut rows, NAMES_BYTES);
     let page = BulkPage {
         frame: context.frame().with_linked_styles(),
         list_url: scope.url(PATH, &[]),
         left_out: selected.others.into_iter().map(|sale| sale.reference).collect(),
+        joined: parcels.into_iter().flat_map(|parcel| parcel.others).map(|order| order.id).collect(),
         scope,
         typed,
         rows,
@@ -109,18 +140,22 @@ fn render(
 
 pub async fn submit(context: RequestContext, last_carrier: LastCarrier, form: UploadForm) -> Result<Page, PageError> {
     context.require_creator()?;
-    let (mut typed, mut fields) = (Typed::default(), Vec::new());
+    let (mut typed, mut fields, mut joined) = (Typed::default(), Vec::new(), Vec::new());
     for (name, value) in form.fields {
         if name == "carrier" {
             typed.carrier = trim_invisible(&value).to_owned();
         } else if name.starts_with("ord_") {
             typed.numbers.insert(name.clone(), trim_invisible(&value).to_owned());
             fields.push(("order".to_owned(), name));
+        } else if name == JOINED {
+            joined.push(value);
         } else if name != "all" {
             fields.push((name, value));
         }
     }
-    let selection = Selection::new(&fields)?;
+    // Only the orders that the form has shown: one that has joined a parcel since was not packed.
+    let mut selection = Selection::new(&fields)?;
+    selection.ids.extend(joined.into_iter().take(JOINED_MAX));
     let mut selected = selection.load(&context).await?;
     let (scope, repeated) = (selection.scope, selected.others.iter().filter(|sale| typed.is_recorded(sale)).count());
     selected.others.retain(|sale| !typed.is_recorded(sale));
@@ -133,13 +168,13 @@ pub async fn submit(context: RequestContext, last_carrier: LastCarrier, form: Up
         let refused = Refused { summary: Some(t("shipping-changed").to_owned()), ..Refused::default() };
         return render(&context, StatusCode::CONFLICT, scope, selected, typed, refused);
     }
-    let parcel = |order_id: &String| NewParcel {
-        order_id: order_id.clone(),
+    let parcel = |order: &OrderToShip| NewParcel {
+        order_id: order.id.clone(),
         carrier: typed.carrier.clone(),
-        number: Some(typed.number(order_id).to_owned()).filter(|number| !number.is_empty()),
+        number: typed.number_in_parcel(&order.id, &order.same_parcel).map(str::to_owned),
         link: None,
     };
-    let parcels = selected.to_ship.iter().map(|order| parcel(&order.id)).collect();
+    let parcels = selected.to_ship.iter().map(parcel).collect();
     let done = match context.api().request(op::ShipOrders::new(ShipParcels { parcels })).send().await {
         Ok(done) => done,
         Err(error) => {

@@ -1,8 +1,11 @@
 //! The orders that are to be shipped, and those that were.
 
+use std::collections::BTreeMap;
+
 use askama::Template;
 use axum::extract::{Path, Query};
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::sales::SaleFilter;
 use serde::Deserialize;
 
@@ -43,6 +46,8 @@ struct ShippingPage {
     picker: DropPicker,
     tabs: Vec<Tab>,
     to_ship: Vec<OrderRow>,
+    /// By the id of an order to ship, the references of the others in its parcel.
+    same_parcel: BTreeMap<String, String>,
     /// Each with its latest shipment.
     shipped: Vec<(OrderRow, ShipmentView)>,
     more: Option<String>,
@@ -81,7 +86,7 @@ pub async fn show(
         params.status.clear();
     }
 
-    let (mut to_ship, mut shipped) = (Vec::new(), Vec::new());
+    let (mut to_ship, mut shipped, mut same_parcel) = (Vec::new(), Vec::new(), BTreeMap::new());
     let next_cursor = if params.status == SHIPPED {
         let list = |page| op::ListSales::new().with_query(page).with_extra_query(scope.to_query(SaleFilter::Shipped));
         let found = read_up_to(&context, list, &scope.cursor, SHIPPED_ROWS).await?;
@@ -94,6 +99,11 @@ pub async fn show(
     } else {
         let found = queue::read(&context, &scope, BATCH).await?;
         to_ship.extend(found.items.iter().map(|order| order.to_row(context.now())));
+        for order in found.items.iter().filter(|order| !order.same_parcel.is_empty()) {
+            let references: Vec<String> = order.same_parcel.iter().take(3).map(|id| order_reference(id)).collect();
+            let rest = if order.same_parcel.len() > references.len() { ", …" } else { "" };
+            same_parcel.insert(order.id.clone(), references.join(", ") + rest);
+        }
         let badges: usize = to_ship.iter().map(|row| row.badges.len()).sum();
         fit_rows(&mut to_ship, NAMES_BYTES.saturating_sub(badges * BADGE_BYTES));
         found.next_cursor
@@ -120,6 +130,7 @@ pub async fn show(
         params,
         picker,
         to_ship,
+        same_parcel,
         shipped,
     })
 }

@@ -5,6 +5,7 @@ mod bulk;
 pub mod carrier;
 mod files;
 mod list;
+mod parcels;
 mod pickups;
 mod queue;
 mod shared_addresses;

@@ -13,10 +13,11 @@ use crate::error_page::PageError;
 use crate::form::{self, Form};
 use crate::format;
 use crate::layout::{Frame, Page};
+use crate::orders::lines::distinct;
 use crate::pagination::PageParams;
 use crate::request_context::RequestContext;
 use crate::studio::orders::query::unless_upgrading;
-use crate::studio::orders::row::{OrderRow, product_with_variant};
+use crate::studio::orders::row::{OrderRow, items_left, product_with_variant};
 
 const URL: &str = "/studio/shipping/pickups";
 const ORDERS_PER_PAGE: usize = 100;
@@ -60,8 +61,10 @@ struct SlotView {
 
 impl SlotView {
     fn new(totals: &SlotTotals) -> Self {
-        let items = totals.items.iter().map(|item| {
-            (product_with_variant(&item.product, &item.sku), item.units, item.units - item.collected_units)
+        let names =
+            totals.items.iter().map(|item| (&*item.product, item.variant.as_deref().unwrap_or_default(), &*item.sku));
+        let items = totals.items.iter().zip(distinct(names)).map(|(item, (product, variant))| {
+            (product_with_variant(&product, &variant), item.units, item.units - item.collected_units)
         });
         SlotView {
             title: format::slot(&totals.time_zone, &totals.slot),
@@ -82,7 +85,7 @@ struct Row {
 impl Row {
     fn new(sale: &Sale, now: Timestamp) -> Self {
         let mut order = OrderRow::new(sale, now);
-        order.units = sale.quantity - sale.refunded_units;
+        order.items = items_left(&sale.lines);
         // Only what speaks against handing it over.
         order.badges.retain(|badge| badge.tone == "bad");
         Row { order, is_collected: sale.pickup.as_ref().is_some_and(|pickup| pickup.collected_at.is_some()) }
@@ -111,7 +114,7 @@ async fn render(context: &RequestContext, params: Params, refusal: Option<String
         let list = |page| op::ListSales::new().with_query(page).with_extra_query(query.clone());
         let position = PageParams { cursor: params.cursor.clone() };
         let page = position.fetch(context, list, ORDERS_PER_PAGE, &slot_url(&params.at)).await?;
-        rows = page.items.iter().map(|sale| Row::new(sale, now)).filter(|row| row.order.units > 0).collect();
+        rows = page.items.iter().map(|sale| Row::new(sale, now)).filter(|row| !row.order.items.is_empty()).collect();
         rows.sort_by_cached_key(|row: &Row| row.order.buyer.to_lowercase());
         more = page.more;
     }

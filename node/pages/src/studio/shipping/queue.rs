@@ -2,6 +2,7 @@
 
 use jiff::Timestamp;
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::{Parcel, ShippingAddress};
 use livedrop_proto::rest::operations as op;
@@ -12,9 +13,9 @@ use serde::Deserialize;
 use crate::error_page::PageError;
 use crate::format;
 use crate::request_context::RequestContext;
-use crate::studio::orders::order::SellerOrder;
+use crate::studio::orders::order::{SellerOrder, open_withdrawal};
 use crate::studio::orders::query::{Found, given, read_up_to, unless_upgrading, url};
-use crate::studio::orders::row::{Badge, OrderRow};
+use crate::studio::orders::row::{Badge, OrderRow, items_left};
 
 /// The orders on a page of the list, and so the most that are selected at once.
 pub const BATCH: usize = 50;
@@ -53,38 +54,39 @@ pub struct OrderToShip {
     pub id: String,
     pub buyer: String,
     pub address: Option<ShippingAddress>,
-    pub product: String,
-    pub sku: String,
-    /// Without refunded ones.
-    pub units: u32,
+    pub drop_id: String,
+    pub lines: Vec<OrderLine>,
+    /// The ids of the other orders of its parcel.
+    pub same_parcel: Vec<String>,
     pub ordered_at: String,
+    /// Absent once the withdrawn units are refunded.
     pub withdrawn_at: Option<String>,
     pub is_rehearsal: bool,
 }
 
 impl OrderToShip {
-    fn of_sale(sale: Sale) -> Self {
+    pub fn of_sale(sale: Sale) -> Self {
         OrderToShip {
             buyer: sale.buyer_label().unwrap_or_default().to_owned(),
-            units: sale.quantity.saturating_sub(sale.refunded_units),
+            withdrawn_at: open_withdrawal(&sale).cloned(),
             id: sale.id,
             address: sale.address,
-            product: sale.product,
-            sku: sale.sku,
+            drop_id: sale.drop_id,
+            lines: sale.lines,
+            same_parcel: sale.same_parcel,
             ordered_at: sale.paid_at,
-            withdrawn_at: sale.withdrawn_at,
             is_rehearsal: sale.rehearsal,
         }
     }
 
-    fn of_parcel(parcel: Parcel, product: &str) -> Self {
+    fn of_parcel(parcel: Parcel, drop_id: &str) -> Self {
         OrderToShip {
             id: parcel.order_id,
             buyer: parcel.address.as_ref().map(|address| address.name.clone()).unwrap_or_default(),
             address: parcel.address.map(ShippingAddress::from),
-            product: product.to_owned(),
-            sku: parcel.sku,
-            units: parcel.quantity,
+            drop_id: drop_id.to_owned(),
+            lines: parcel.lines,
+            same_parcel: Vec::new(),
             ordered_at: parcel.ordered_at,
             withdrawn_at: parcel.withdrawn_at,
             is_rehearsal: false,
@@ -92,8 +94,10 @@ impl OrderToShip {
     }
 
     /// Why it is shipped only if it is selected on its own.
-    fn obstacle(&self) -> Option<Badge> {
-        self.is_rehearsal.then(Badge::test_payment).or_else(|| self.withdrawn_at.is_some().then(Badge::withdrawn))
+    pub fn obstacle(&self) -> Option<Badge> {
+        self.is_rehearsal
+            .then(Badge::test_payment)
+            .or_else(|| self.withdrawn_at.is_some().then(|| Badge::withdrawn(&self.lines)))
     }
 
     pub fn to_row(&self, now: Timestamp) -> OrderRow {
@@ -101,9 +105,7 @@ impl OrderToShip {
             id: self.id.clone(),
             reference: order_reference(&self.id),
             buyer: self.buyer.clone(),
-            product: self.product.clone(),
-            sku: self.sku.clone(),
-            units: self.units,
+            items: items_left(&self.lines),
             country: self.address.as_ref().map(|address| address.country.clone()).unwrap_or_default(),
             age: format::ago(now, &self.ordered_at),
             badges: self.obstacle().into_iter().collect(),
@@ -126,10 +128,9 @@ pub async fn read(context: &RequestContext, scope: &Scope, limit: usize) -> Resu
     if scope.drop.is_empty() {
         return Ok(Found::default());
     }
-    let product = context.api().get(op::ReadDrop::new(&scope.drop)).await?.product.name;
     let found = read_up_to(context, |page| op::ListParcels::new(&scope.drop).with_query(page), &scope.cursor, limit);
     let found = found.await?;
-    let items = found.items.into_iter().map(|parcel| OrderToShip::of_parcel(parcel, &product)).collect();
+    let items = found.items.into_iter().map(|parcel| OrderToShip::of_parcel(parcel, &scope.drop)).collect();
     Ok(Found { items, next_cursor: found.next_cursor })
 }
 
@@ -185,7 +186,9 @@ impl Selection {
                 }
             }
         }
-        selected.to_ship.truncate(BATCH);
+        if self.is_all {
+            selected.to_ship.truncate(BATCH);
+        }
         Ok(selected)
     }
 }

@@ -1,6 +1,8 @@
 //! The orders that go to the same address, of one drop or of all, and refunding the chosen ones after a page that shows
 //! the amount.
 
+use std::collections::BTreeSet;
+
 use askama::Template;
 use axum::extract::{Path, Query};
 use http::StatusCode;
@@ -80,7 +82,7 @@ struct Row {
     name: String,
     /// The address without its name, in one line.
     place: String,
-    /// Empty in the list of one drop.
+    /// All its products. Empty in the list of a drop without items of their own.
     product: String,
     detail: String,
     is_shipped: bool,
@@ -88,7 +90,12 @@ struct Row {
 
 impl Row {
     fn new(order: &SharedAddressOrder, names_product: bool, now: Timestamp) -> Self {
-        let units = text("sales-units").with("count", order.quantity).to_string();
+        let units: u32 = order.lines.iter().map(|line| line.units_left()).sum();
+        let units = text("sales-units").with("count", units).to_string();
+        let mut seen = BTreeSet::new();
+        let products =
+            order.lines.iter().filter(|line| line.units_left() > 0).filter_map(|line| line.product.as_deref());
+        let products: Vec<&str> = products.filter(|product| seen.insert(*product)).collect();
         let mut details = vec![order_reference(&order.order_id), units, format::ago(now, &order.ordered_at)];
         details.extend(order.shipped_at.as_ref().map(|_| t("sales-status-shipped").to_owned()));
         let mut lines = address::lines(&order.address);
@@ -97,7 +104,7 @@ impl Row {
             id: order.order_id.clone(),
             name: order.address.name.clone(),
             place: lines.join(", "),
-            product: order.product_name.clone().filter(|_| names_product).unwrap_or_default(),
+            product: if names_product { products.join(", ") } else { String::new() },
             detail: details.join(" · "),
             is_shipped: order.shipped_at.is_some(),
         }
@@ -165,6 +172,7 @@ async fn groups_page(context: &RequestContext, params: GroupsParams) -> Result<G
         more = None;
     }
 
+    let names_products = picker.selected().is_none_or(|drop| drop.item_summary.is_some());
     let (skip, shown) = if is_single { (params.skip, BATCH) } else { (0, ORDERS_PER_GROUP) };
     let group = |shared: SharedAddress| {
         let next = shared.orders.get(skip.saturating_add(shown));
@@ -178,7 +186,7 @@ async fn groups_page(context: &RequestContext, params: GroupsParams) -> Result<G
                 .iter()
                 .skip(skip)
                 .take(shown)
-                .map(|order| Row::new(order, is_of_all, context.now()))
+                .map(|order| Row::new(order, names_products, context.now()))
                 .collect(),
             more: next
                 .map(|next| url(&path, &[("cursor", &params.cursor), ("group", &next.order_id), ("skip", &next_skip)])),

@@ -1,19 +1,20 @@
-//! One shipment of an order: recording, correcting and undoing it.
+//! One shipment of an order: recording, correcting and undoing it. The other orders of its parcel follow.
 
 use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::delivery::NewShipment;
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::sales::SaleShipment;
 use serde::Deserialize;
 
 use super::carrier::LastCarrier;
 use crate::error_page::PageError;
-use crate::form::{EmptyForm, Form};
+use crate::form::{EmptyForm, Form, UploadForm};
 use crate::form_errors::FormErrors;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
-use crate::studio::orders::order::SellerOrder;
+use crate::studio::orders::order::{SellerOrder, open_withdrawal};
 use crate::studio::orders::query::{given, order_url};
 use crate::studio::orders::row::shortened;
 
@@ -49,6 +50,9 @@ pub struct ShipmentForm {
     carrier: String,
     number: String,
     link: String,
+    /// The ids of the other orders that are marked as shipped with it.
+    #[serde(skip)]
+    joined: Vec<String>,
 }
 
 impl ShipmentForm {
@@ -57,6 +61,7 @@ impl ShipmentForm {
             carrier: shipment.carrier.clone(),
             number: shipment.number.clone().unwrap_or_default(),
             link: shipment.custom_link.clone().unwrap_or_default(),
+            joined: Vec::new(),
         }
     }
 
@@ -71,14 +76,49 @@ impl ShipmentForm {
 pub struct ShipmentFields {
     typed: ShipmentForm,
     errors: FormErrors,
+    /// The id and reference of each other order of the parcel that is to be shipped.
+    others: Vec<(String, String)>,
 }
 
 impl askama::filters::HtmlSafe for ShipmentFields {}
 
 impl ShipmentFields {
-    pub fn new(carrier: String) -> Self {
-        ShipmentFields { typed: ShipmentForm { carrier, ..ShipmentForm::default() }, errors: FormErrors::default() }
+    /// The orders of `same_parcel` are ticked, unless their buyer has withdrawn.
+    pub fn new(carrier: String, same_parcel: &[SellerOrder]) -> Self {
+        let wanted = same_parcel.iter().filter(|other| open_withdrawal(&other.sale).is_none());
+        let joined = wanted.map(|other| other.sale.id.clone()).collect();
+        let typed = ShipmentForm { carrier, joined, ..ShipmentForm::default() };
+        ShipmentFields { typed, errors: FormErrors::default(), others: to_ship(same_parcel) }
     }
+
+    fn is_ticked(&self, order_id: &str) -> bool {
+        self.typed.joined.iter().any(|id| id == order_id)
+    }
+}
+
+fn to_ship(orders: &[SellerOrder]) -> Vec<(String, String)> {
+    let orders = orders.iter().filter(|order| order.is_to_ship());
+    orders.map(|order| (order.sale.id.clone(), order.sale.reference.clone())).collect()
+}
+
+/// The ids of order and shipment for a shipment and for its copies in the other orders of the parcel. It comes last,
+/// since the copies are found by it when a form is sent again.
+async fn with_copies(
+    context: &RequestContext,
+    id: &str,
+    shipment_id: &str,
+) -> Result<Vec<(String, String)>, PageError> {
+    let order = SellerOrder::load(context, id).await?;
+    let mut all = Vec::new();
+    if let Some(own) = find(&order, parse_id(shipment_id)?).filter(|_| order.can_correct()) {
+        for other in order.same_parcel(context).await?.iter().filter(|other| other.can_correct()) {
+            let copy =
+                other.sale.shipments.iter().find(|sent| sent.carrier == own.carrier && sent.number == own.number);
+            all.extend(copy.map(|copy| (other.sale.id.clone(), copy.id.to_string())));
+        }
+    }
+    all.push((id.to_owned(), shipment_id.to_owned()));
+    Ok(all)
 }
 
 #[derive(Template)]
@@ -118,7 +158,7 @@ pub async fn show_new(
     if !order.can_ship() {
         return Ok(Page::redirect(&order.url()));
     }
-    let fields = ShipmentFields::new(last_carrier.name(&context).await);
+    let fields = ShipmentFields::new(last_carrier.name(&context).await, &order.same_parcel(&context).await?);
     Page::render(&ShipmentPage { frame: context.frame(), order, existing: None, fields })
 }
 
@@ -127,13 +167,20 @@ pub async fn create(
     context: RequestContext,
     Path(id): Path<String>,
     last_carrier: LastCarrier,
-    Form(typed): Form<ShipmentForm>,
+    form: UploadForm,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    match context.api().request(op::ShipOrder::new(&id, typed.to_request())).execute().await {
-        Ok(()) => Ok(done(&id, "ship").with_cookie(last_carrier.remember(&typed.carrier))),
-        Err(error) => render_refusal(&context, &id, None, Some(typed), error).await,
+    let mut typed: ShipmentForm = form.parse()?;
+    typed.joined = form.fields.into_iter().filter(|(name, _)| name == "joined").map(|(_, id)| id).collect();
+    for order_id in [vec![id.clone()], typed.joined.clone()].concat() {
+        match context.api().request(op::ShipOrder::new(&order_id, typed.to_request())).execute().await {
+            Ok(()) => {}
+            // It was refunded in the meantime.
+            Err(error) if order_id != id && error.code() == Some(code::WRONG_STATUS) => {}
+            Err(error) => return render_refusal(&context, &id, None, Some(typed), error).await,
+        }
     }
+    Ok(done(&id, "ship").with_cookie(last_carrier.remember(&typed.carrier)))
 }
 
 pub async fn show(context: RequestContext, Path((id, shipment_id)): Path<(String, String)>) -> Result<Page, PageError> {
@@ -141,7 +188,8 @@ pub async fn show(context: RequestContext, Path((id, shipment_id)): Path<(String
     let Some(shipment) = find(&order, parse_id(&shipment_id)?).filter(|_| order.can_correct()) else {
         return Ok(Page::redirect(&order.url()));
     };
-    let fields = ShipmentFields { typed: ShipmentForm::of(shipment), errors: FormErrors::default() };
+    let fields =
+        ShipmentFields { typed: ShipmentForm::of(shipment), errors: FormErrors::default(), others: Vec::new() };
     let existing = Some(ShipmentView::new(&id, shipment));
     Page::render(&ShipmentPage { frame: context.frame(), order, existing, fields })
 }
@@ -152,10 +200,13 @@ pub async fn correct(
     Form(typed): Form<ShipmentForm>,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    match context.api().request(op::CorrectShipment::new(&id, &shipment_id, typed.to_request())).execute().await {
-        Ok(()) => Ok(done(&id, "shipment")),
-        Err(error) => render_refusal(&context, &id, Some(parse_id(&shipment_id)?), Some(typed), error).await,
+    for (order, shipment) in with_copies(&context, &id, &shipment_id).await? {
+        let correction = op::CorrectShipment::new(&order, &shipment, typed.to_request());
+        if let Err(error) = context.api().request(correction).execute().await {
+            return render_refusal(&context, &id, Some(parse_id(&shipment_id)?), Some(typed), error).await;
+        }
     }
+    Ok(done(&id, "shipment"))
 }
 
 pub async fn undo(
@@ -164,10 +215,12 @@ pub async fn undo(
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    match context.api().request(op::UndoShipment::new(&id, &shipment_id)).execute().await {
-        Ok(()) => Ok(done(&id, "undo")),
-        Err(error) => render_refusal(&context, &id, Some(parse_id(&shipment_id)?), None, error).await,
+    for (order, shipment) in with_copies(&context, &id, &shipment_id).await? {
+        if let Err(error) = context.api().request(op::UndoShipment::new(&order, &shipment)).execute().await {
+            return render_refusal(&context, &id, Some(parse_id(&shipment_id)?), None, error).await;
+        }
     }
+    Ok(done(&id, "undo"))
 }
 
 async fn render_refusal(
@@ -182,6 +235,8 @@ async fn render_refusal(
     let shipment = shipment_id.and_then(|shipment_id| find(&order, shipment_id));
     let typed = typed.or_else(|| shipment.map(ShipmentForm::of)).unwrap_or_default();
     let existing = shipment.map(|shipment| ShipmentView::new(id, shipment));
-    let page = ShipmentPage { frame: context.frame(), order, existing, fields: ShipmentFields { typed, errors } };
+    let others = if existing.is_none() { to_ship(&order.same_parcel(context).await?) } else { Vec::new() };
+    let page =
+        ShipmentPage { frame: context.frame(), order, existing, fields: ShipmentFields { typed, errors, others } };
     Page::render_with_status(status, &page)
 }

@@ -1,18 +1,22 @@
-//! Packing slips, one per printed page.
+//! Packing slips, one per parcel and printed page.
+
+use std::collections::BTreeSet;
 
 use askama::Template;
 use axum::extract::{Path, Query};
 use livedrop_proto::rest::order_reference::order_reference;
 
 use super::list::PATH;
+use super::parcels::{self, Parcel};
 use super::queue::{self, BATCH, OrderToShip, Scope, Selection};
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
+use crate::orders::lines::{LineView, Pictures, is_partly_withdrawn};
 use crate::orders::names::NameLookup;
 use crate::pagination::PageParams;
 use crate::request_context::RequestContext;
-use crate::studio::orders::row::item;
-use crate::{address, format};
+use crate::studio::orders::row::product_with_variant;
+use crate::{address, format, text};
 
 /// The slips of one print job, for a seller who asks for more than a page of the list.
 const PRINT_RUN: usize = 500;
@@ -29,16 +33,41 @@ struct SlipsPage {
 }
 
 struct Slip {
-    reference: String,
+    references: String,
     date: String,
     /// The names are those that the order was placed under.
     seller: String,
-    item: String,
     /// Empty if it was deleted.
     address: Vec<String>,
     phone: Option<String>,
-    withdrawn_on: Option<String>,
+    orders: Vec<SlipOrder>,
+}
+
+struct SlipOrder {
+    reference: String,
+    /// Without those that were refunded.
+    lines: Vec<LineView>,
+    withdrawal: Option<String>,
     is_rehearsal: bool,
+}
+
+impl SlipOrder {
+    fn new(order: &OrderToShip, pictures: &Pictures) -> Self {
+        let mut lines = pictures.views(&order.drop_id, &order.lines);
+        lines.retain(|view| view.line.units_left() > 0);
+        let words = if is_partly_withdrawn(&order.lines) { "sales-partly-withdrawn" } else { "sales-withdrawn" };
+        SlipOrder {
+            reference: order_reference(&order.id),
+            lines,
+            withdrawal: order.withdrawn_at.as_ref().map(|at| text(words).with("date", format::date(at)).to_string()),
+            is_rehearsal: order.is_rehearsal,
+        }
+    }
+}
+
+/// `2 × Heron Tee · L`
+fn label(view: &LineView) -> String {
+    format!("{} × {}", view.line.units_left(), product_with_variant(&view.product, &view.variant))
 }
 
 /// The slips of the selected orders, or with `slips=page` or `slips=run` of all that are to be shipped.
@@ -48,7 +77,10 @@ pub async fn show(context: RequestContext, Query(fields): Query<Vec<(String, Str
     match fields.iter().find(|(name, _)| name == "slips") {
         Some((_, extent)) => show_all(&context, &selection.scope, extent == "run").await,
         None if selection.is_empty() => Ok(Page::redirect(&selection.scope.url(PATH, &[("empty", "1")]))),
-        None => Page::render(&page(&context, &selection.scope, selection.load(&context).await?.to_ship).await?),
+        None => {
+            let parcels = whole_parcels(&context, selection.load(&context).await?.to_ship).await?;
+            Page::render(&page(&context, &selection.scope, parcels).await?)
+        }
     }
 }
 
@@ -68,27 +100,43 @@ async fn show_all(context: &RequestContext, scope: &Scope, is_print_run: bool) -
     let found = queue::read(context, scope, limit).await?;
     let more = found.next_cursor.map(|cursor| url(&scope.at(&cursor), extent));
     let print_run = (more.is_some() && !is_print_run).then(|| url(scope, "run"));
-    Page::render(&SlipsPage { more, print_run, ..page(context, scope, found.items).await? })
+    let listed: BTreeSet<String> = found.items.iter().map(|order| order.id.clone()).collect();
+    let mut parcels = whole_parcels(context, found.items).await?;
+    // The orders of a parcel can be on several pages. It is printed once, with the greatest of their ids.
+    if scope.q.is_empty() {
+        parcels.retain(|parcel| parcel.orders().map(|order| &order.id).max().is_some_and(|id| listed.contains(id)));
+    }
+    Page::render(&SlipsPage { more, print_run, ..page(context, scope, parcels).await? })
 }
 
-async fn page(context: &RequestContext, scope: &Scope, orders: Vec<OrderToShip>) -> Result<SlipsPage, PageError> {
+async fn whole_parcels(context: &RequestContext, mut orders: Vec<OrderToShip>) -> Result<Vec<Parcel>, PageError> {
+    let missing = parcels::missing(context, &orders).await?;
+    orders.extend(missing);
+    Ok(parcels::group(orders))
+}
+
+async fn page(context: &RequestContext, scope: &Scope, parcels: Vec<Parcel>) -> Result<SlipsPage, PageError> {
     let creator = &context.require_creator()?.display_name;
-    let ids: Vec<&str> = orders.iter().map(|order| order.id.as_str()).collect();
-    let names = NameLookup::load(context, &ids).await?;
-    let slip = |order: OrderToShip| Slip {
-        reference: order_reference(&order.id),
-        date: format::date(&order.ordered_at),
-        seller: names.seller(&order.id, creator),
-        item: item(order.units, &names.product(&order.id, &order.product), &order.sku),
-        address: order.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
-        phone: order.address.and_then(|known| known.phone),
-        withdrawn_on: order.withdrawn_at.as_deref().map(format::date),
-        is_rehearsal: order.is_rehearsal,
+    let ids: Vec<&str> = parcels.iter().map(|parcel| parcel.first.id.as_str()).collect();
+    let drop_ids: BTreeSet<&str> =
+        parcels.iter().flat_map(Parcel::orders).map(|order| order.drop_id.as_str()).collect();
+    let (names, pictures) = (NameLookup::load(context, &ids).await?, Pictures::load(context, drop_ids).await);
+    let slip = |parcel: &Parcel| {
+        let (first, orders) = (&parcel.first, parcel.orders().map(|order| SlipOrder::new(order, &pictures)));
+        let orders: Vec<SlipOrder> = orders.collect();
+        Slip {
+            references: orders.iter().map(|order| order.reference.as_str()).collect::<Vec<_>>().join(" + "),
+            date: format::date(&first.ordered_at),
+            seller: names.seller(&first.id, creator),
+            address: first.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
+            phone: parcel.orders().find_map(|order| order.address.as_ref()?.phone.clone()),
+            orders,
+        }
     };
     Ok(SlipsPage {
         frame: context.frame().with_linked_styles(),
         list_url: scope.at("").url(PATH, &[]),
-        slips: orders.into_iter().map(slip).collect(),
+        slips: parcels.iter().map(slip).collect(),
         more: None,
         print_run: None,
     })

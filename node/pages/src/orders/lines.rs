@@ -1,0 +1,146 @@
+//! The lines of an order as pages show them, to its buyer and to its seller.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use futures_util::future::join_all;
+use livedrop_proto::rest::drops::{DEFAULT_SKU, ReadDrop};
+use livedrop_proto::rest::lines::OrderLine;
+use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::{Consistency, Money};
+
+use crate::product_image::ProductImage;
+use crate::request_context::RequestContext;
+
+const PICTURE_WIDTH: u32 = 160;
+
+pub struct LineView {
+    pub line: OrderLine,
+    pub product: String,
+    /// Empty if the product's name says all.
+    pub variant: String,
+    pub picture: String,
+    /// The price of all its units.
+    pub amount: Money,
+}
+
+impl LineView {
+    /// `Heron Tee, L`
+    pub fn name(&self) -> String {
+        if self.variant.is_empty() { self.product.clone() } else { format!("{}, {}", self.product, self.variant) }
+    }
+
+    /// `2 × Heron Tee, L`, without the number for one unit.
+    pub fn label(&self) -> String {
+        if self.line.quantity > 1 { format!("{} × {}", self.line.quantity, self.name()) } else { self.name() }
+    }
+
+    /// For the seller, whose products can have the same name: the sku, unless the name has it already.
+    pub fn sku(&self) -> Option<&str> {
+        let sku = self.line.sku.as_str();
+        (sku != DEFAULT_SKU && sku != self.product && !self.variant.ends_with(sku)).then_some(sku)
+    }
+}
+
+/// The product and variant of each line. Lines that would read the same get their sku.
+pub fn distinct_names(lines: &[OrderLine]) -> Vec<(String, String)> {
+    distinct(lines.iter().map(|line| {
+        (line.product.as_deref().unwrap_or(&line.sku), line.variant.as_deref().unwrap_or_default(), line.sku.as_str())
+    }))
+}
+
+/// As [`distinct_names`], for the product, variant and sku of anything.
+pub fn distinct<'a>(items: impl Iterator<Item = (&'a str, &'a str, &'a str)> + Clone) -> Vec<(String, String)> {
+    let mut skus: BTreeMap<(&str, &str), BTreeSet<&str>> = BTreeMap::new();
+    for (product, variant, sku) in items.clone() {
+        skus.entry((product, variant)).or_default().insert(sku);
+    }
+    let name = |(product, variant, sku): (&'a str, &'a str, &'a str)| {
+        let variant = match skus[&(product, variant)].len() {
+            1 => variant.to_owned(),
+            _ if variant.is_empty() => sku.to_owned(),
+            _ => format!("{variant}, {sku}"),
+        };
+        (product.to_owned(), variant)
+    };
+    items.map(name).collect()
+}
+
+/// Whether a withdrawal notice names some units instead of the whole order.
+pub fn is_partly_withdrawn(lines: &[OrderLine]) -> bool {
+    lines.iter().any(|line| line.withdrawn_units.is_some())
+}
+
+/// The withdrawn units of a line that still wait for their refund.
+pub fn units_to_refund(line: &OrderLine) -> u32 {
+    line.withdrawn_units.unwrap_or_default().saturating_sub(line.refunded_units.unwrap_or_default())
+}
+
+/// Whether the withdrawal of an order with these lines was of a part, and that part is refunded.
+pub fn is_withdrawal_settled(lines: &[OrderLine]) -> bool {
+    is_partly_withdrawn(lines) && lines.iter().all(|line| units_to_refund(line) == 0)
+}
+
+/// The pictures of the items of some drops, by the ids of those.
+#[derive(Default)]
+pub struct Pictures(BTreeMap<String, DropPictures>);
+
+struct DropPictures {
+    /// For a drop whose items are variants of one product.
+    cover: String,
+    by_sku: BTreeMap<String, String>,
+}
+
+impl Pictures {
+    pub fn of<'a>(drops: impl IntoIterator<Item = &'a Drop>) -> Self {
+        Pictures(drops.into_iter().map(|drop| (drop.id.clone(), DropPictures::of(drop))).collect())
+    }
+
+    /// The lines of a drop that cannot be read get a placeholder.
+    pub async fn load(context: &RequestContext, drop_ids: BTreeSet<&str>) -> Self {
+        let read = |id| op::ReadDrop::new(id).with_query(ReadDrop::new(Some(Consistency::Local)));
+        let reads: Vec<_> = drop_ids.into_iter().map(|id| context.api().get(read(id))).collect();
+        let drops: Vec<Drop> = join_all(reads).await.into_iter().flatten().collect();
+        Pictures::of(&drops)
+    }
+
+    /// `lines` have their names.
+    pub fn views(&self, drop_id: &str, lines: &[OrderLine]) -> Vec<LineView> {
+        let view = |(line, (product, variant)): (&OrderLine, (String, String))| {
+            let picture = match self.0.get(drop_id) {
+                Some(pictures) => pictures.by_sku.get(&line.sku).unwrap_or(&pictures.cover).clone(),
+                None => ProductImage::unknown(&line.product_id).url(PICTURE_WIDTH),
+            };
+            LineView { amount: line.amount(), line: line.clone(), product, variant, picture }
+        };
+        lines.iter().zip(distinct_names(lines)).map(view).collect()
+    }
+}
+
+impl DropPictures {
+    fn of(drop: &Drop) -> Self {
+        let by_sku = drop.item_details.iter().map(|item| {
+            let unknown = ProductImage::unknown(&item.product_id);
+            let (image_url, pictures) = (item.image_url.as_deref(), item.picture_id.as_slice());
+            let image = if item.taken_down {
+                unknown
+            } else {
+                ProductImage { name: &item.name, image_url, pictures, ..unknown }
+            };
+            (item.sku.clone(), image.url(PICTURE_WIDTH))
+        });
+        DropPictures { cover: ProductImage::of_drop(drop).url(PICTURE_WIDTH), by_sku: by_sku.collect() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_lines_that_would_read_the_same_get_their_sku() {
+        let items = [("Mug", "", "1"), ("Mug", "", "2"), ("Tee", "L", "3"), ("Tee", "L", "4"), ("Tee", "M", "5")];
+        let variants: Vec<String> = distinct(items.into_iter()).into_iter().map(|(_, variant)| variant).collect();
+        assert_eq!(variants, ["1", "2", "L, 3", "L, 4", "M"]);
+    }
+}

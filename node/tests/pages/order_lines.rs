@@ -1,0 +1,289 @@
+//! Orders with several lines and orders that share a parcel, from the checkout to the packing slip.
+
+use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_test_shop::{Shop, email, euros};
+use serde_json::{Value, json};
+
+use super::browser::{Browser, PageResponse};
+use super::sample_shop::{add_drop_of, add_product, sample_shop};
+
+const PAGE: &str = "/orders/ord_1";
+const FORM: &str = "/orders/ord_1/address";
+/// Its sku needs escaping in a URL.
+const BOWL: &str = "/orders/ord_1/lines?sku=bowl%2F%C3%A9";
+const LEIPZIG: [(&str, &str); 5] =
+    [("country", "DE"), ("name", "Kim Vogel"), ("line1", "Lindenweg 4"), ("postal_code", "04109"), ("city", "Leipzig")];
+
+/// `drp_kiln` has a cart: mugs and plates for €20, bowls for €30 and free stickers, three of each.
+async fn shop_with(terms: Value) -> Shop {
+    let shop = sample_shop().await;
+    let mut items = Vec::new();
+    for (id, sku, name, price) in [
+        ("mug", "mug", "Speckled Mug", 2_000),
+        ("bowl", "bowl/é", "Deep Bowl", 3_000),
+        ("plate", "plate", "Flat Plate", 2_000),
+        ("sticker", "sticker", "Kiln Sticker", 0),
+    ] {
+        add_product(&shop, id, name).await;
+        items.push(json!({"sku": sku, "stock": 3, "product_id": format!("prd_{id}"), "price": euros(price)}));
+    }
+    let mut all = json!({"title": "Winter kiln", "cart": true, "items": items, "stock": null, "per_customer_limit": 0});
+    all["low_stock_threshold"] = Value::Null;
+    all.as_object_mut().unwrap().extend(terms.as_object().unwrap().clone());
+    add_drop_of(&shop, "kiln", "prd_mug", all).await;
+    shop
+}
+
+/// Shipping is €5 for the first unit and €1 for each further one. Ada has two mugs and a bowl in `ord_1`.
+async fn cart() -> (Shop, Browser) {
+    let rate = json!({"country": "DE", "postage": euros(500), "additional_postage": euros(100)});
+    let shop = shop_with(json!({"ships_to": [rate]})).await;
+    reserve(&shop, "ord_1", "mug", 2).await;
+    set_line(&shop, "bowl%2F%C3%A9", 1).await;
+    let ada = Browser::signed_in(&shop, "ada").await;
+    (shop, ada)
+}
+
+async fn reserve(shop: &Shop, name: &str, sku: &str, quantity: u32) {
+    shop.advance(10);
+    let order =
+        shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_kiln", "sku": sku, "quantity": quantity})).await;
+    shop.name(name, order["id"].as_str().unwrap());
+}
+
+async fn set_line(shop: &Shop, sku: &str, quantity: u32) {
+    shop.call("ada", &format!("PUT /v1/orders/ord_1/lines/{sku}"), json!({"quantity": quantity})).await;
+}
+
+async fn pay_to_leipzig(shop: &Shop, order: &str) {
+    let address: serde_json::Map<_, _> =
+        LEIPZIG.iter().map(|(name, value)| ((*name).to_owned(), json!(value))).collect();
+    shop.call("ada", &format!("PUT /v1/orders/{order}/address"), address.into()).await;
+    shop.pay("ada", order).await;
+}
+
+/// Posts the hidden fields that a page has in the form for `form`, and `typed`, to `action`.
+async fn press(
+    browser: &mut Browser,
+    page: &PageResponse,
+    form: &str,
+    action: &str,
+    typed: &[(&str, &str)],
+) -> PageResponse {
+    let hidden = page.form(form);
+    let hidden = hidden.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+    browser.post(action, &hidden.chain(typed.iter().copied()).collect::<Vec<_>>()).await
+}
+
+async fn pay(browser: &mut Browser, page: &PageResponse, order: &str) -> PageResponse {
+    let typed = [&LEIPZIG[..], &[("payment_method", "pm_card_ok")]].concat();
+    press(browser, page, &format!("/orders/{order}/address"), &format!("/orders/{order}/pay"), &typed).await
+}
+
+async fn order(shop: &Shop, name: &str) -> Value {
+    shop.finish_payments().await;
+    shop.get("ada", &format!("/v1/orders/{name}")).await
+}
+
+#[track_caller]
+fn assert_page(page: &PageResponse, status: u16, parts: &[&str]) {
+    assert_eq!(page.status.as_u16(), status, "{}", page.text);
+    for part in parts {
+        assert!(page.text.contains(part), "{part} in\n{}", page.text);
+    }
+}
+
+#[tokio::test]
+async fn every_page_of_an_order_has_all_its_lines() {
+    let (shop, mut ada) = cart().await;
+    let checkout = ada.get(PAGE).await;
+    let rates = "Shipping is €5 for the first item and €1 for each further item.";
+    assert_page(&checkout, 200, &["2 × Speckled Mug", "Deep Bowl", "€7 (Germany)", rates, "Pay €77"]);
+    assert_eq!(pay(&mut ada, &checkout, "ord_1").await.location(), PAGE);
+    assert_eq!(order(&shop, "ord_1").await["amount"], euros(7_700));
+
+    let lines = ["Speckled Mug", "€40", "Deep Bowl", "€30"];
+    for url in [PAGE, "/orders", "/orders/ord_1/receipt", "/withdrawal?order=ord_1"] {
+        assert_page(&ada.get(url).await, 200, &lines);
+    }
+    assert_page(&Browser::signed_in(&shop, "ops").await.get("/ops/orders/ord_1").await, 200, &lines);
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert_page(&mira.get("/studio/orders/ord_1").await, 200, &lines);
+    for url in ["/studio", "/studio/orders", "/studio/shipping", "/studio/shipping/slips?all=on"] {
+        assert_page(&mira.get(url).await, 200, &["2 × Speckled Mug", "1 × Deep Bowl"]);
+    }
+    let stranger = Browser::signed_in(&shop, "ben").await.get("/withdrawal?order=ord_1").await;
+    assert!(!stranger.text.contains("Deep Bowl"), "{}", stranger.text);
+}
+
+#[tokio::test]
+async fn changing_a_line_keeps_what_was_typed() {
+    let (shop, mut ada) = cart().await;
+    let (shown, half) = (ada.get(PAGE).await, &LEIPZIG[..3]);
+    let more = press(&mut ada, &shown, FORM, BOWL, &[half, &[("quantity", "2")]].concat()).await;
+    assert_page(&more, 200, &["2 × Deep Bowl", "Pay €108", "value=\"Lindenweg 4\""]);
+    assert!(!more.text.contains("aria-invalid=\""), "{}", more.text);
+    let refused = press(&mut ada, &more, FORM, BOWL, &[half, &[("quantity", "4")]].concat()).await;
+    assert_page(&refused, 409, &["role=\"alert\"", "Pay €108", "value=\"Lindenweg 4\""]);
+
+    let back = press(&mut ada, &more, FORM, "/orders/ord_1/lines", &[&LEIPZIG[..], &[("more", "")]].concat()).await;
+    assert_eq!(back.location(), "/drops/drp_kiln");
+    assert_page(&ada.get(PAGE).await, 200, &["04109 Leipzig"]);
+
+    let removed = press(&mut ada, &more, FORM, "/orders/ord_1/lines", &[("sku", "mug"), ("quantity", "0")]).await;
+    assert_page(&removed, 200, &["Pay €66"]);
+    assert_eq!(press(&mut ada, &removed, FORM, BOWL, &[("quantity", "0")]).await.location(), "/drops/drp_kiln");
+    assert_eq!(order(&shop, "ord_1").await["status"], "cancelled");
+}
+
+#[tokio::test]
+async fn a_cart_that_was_changed_elsewhere_is_shown_before_it_is_charged() {
+    let (shop, mut ada) = cart().await;
+    let shown = ada.get(PAGE).await;
+    // The total stays the same.
+    set_line(&shop, "plate", 2).await;
+    set_line(&shop, "mug", 0).await;
+    let checked = press(&mut ada, &shown, FORM, FORM, &[&LEIPZIG[..], &[("check", "")]].concat()).await;
+    let again = pay(&mut ada, &shown, "ord_1").await;
+    for page in [&checked, &again] {
+        assert_page(page, 409, &["changed in another tab", "2 × Flat Plate", "Pay €77", "value=\"Leipzig\""]);
+    }
+    assert_eq!(order(&shop, "ord_1").await["payment"], Value::Null);
+    assert_eq!(pay(&mut ada, &again, "ord_1").await.location(), PAGE);
+    assert_eq!(order(&shop, "ord_1").await["status"], "confirmed");
+}
+
+#[tokio::test]
+async fn an_item_that_was_taken_down_is_removed_before_the_rest_is_paid() {
+    let (shop, mut ada) = cart().await;
+    let shown = ada.get(PAGE).await;
+    shop.call("ops", "PUT /v1/admin/takedowns/prd_bowl", json!({"ground": "illegal", "reason": "A copy."})).await;
+    let blocked = pay(&mut ada, &shown, "ord_1").await;
+    assert_page(&blocked, 409, &["No longer for sale", "Remove it to continue."]);
+    assert!(!blocked.text.contains("id=\"pay\""), "{}", blocked.text);
+    let rest = press(&mut ada, &blocked, FORM, BOWL, &[("quantity", "0")]).await;
+    assert_eq!(pay(&mut ada, &rest, "ord_1").await.location(), PAGE);
+    assert_eq!(order(&shop, "ord_1").await["amount"], euros(4_600));
+}
+
+#[tokio::test]
+async fn a_free_cart_is_confirmed_for_pickup_and_counted_per_item() {
+    let slot = json!({"starts_at": "2026-11-24T09:00:00Z", "ends_at": "2026-11-24T10:00:00Z"});
+    let shop = shop_with(json!({"pickup": {"place": "Market hall", "slots": [slot]}})).await;
+    reserve(&shop, "ord_1", "sticker", 2).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let shown = ada.get(PAGE).await;
+    assert_page(&shown, 200, &[">Confirm order</button>"]);
+    let typed = [("pickup_name", "Kim"), ("slot", "2026-11-24T09:00:00Z")];
+    assert_eq!(press(&mut ada, &shown, FORM, "/orders/ord_1/pay", &typed).await.location(), PAGE);
+    assert_eq!(order(&shop, "ord_1").await["status"], "confirmed");
+
+    reserve(&shop, "ord_2", "mug", 1).await;
+    shop.call("ada", "PUT /v1/orders/ord_2/lines/plate", json!({"quantity": 3})).await;
+    shop.call("ada", "PUT /v1/orders/ord_2/pickup", json!({"name": "Kim", "starts_at": typed[1].1})).await;
+    shop.pay("ada", "ord_2").await;
+    let list = Browser::signed_in(&shop, "mira").await.get("/studio/shipping/pickups?at=2026-11-24T09:00:00Z").await;
+    assert_page(&list, 200, &["<bdi>Flat Plate</bdi>", "3 × Flat Plate", "1 × Speckled Mug", "2 × Kiln Sticker"]);
+}
+
+#[tokio::test]
+async fn a_withdrawn_line_is_suggested_for_its_refund_and_restocked() {
+    let (shop, mut ada) = cart().await;
+    pay_to_leipzig(&shop, "ord_1").await;
+    let (form, address) = (ada.get("/withdrawal?order=ord_1").await, email("ada"));
+    let typed = |mugs, bowls| {
+        [("name", "Kim"), ("order_id", "ord_1"), ("email", address.as_str()), ("units", mugs), ("units", bowls)]
+    };
+    for (mugs, bowls) in [("0", "0"), ("3", "0")] {
+        let refused = press(&mut ada, &form, "/withdrawal", "/withdrawal", &typed(mugs, bowls)).await;
+        assert_page(&refused, 422, &["Choose at least one item", "value=\"Kim\""]);
+    }
+    assert_page(&press(&mut ada, &form, "/withdrawal", "/withdrawal", &typed("0", "1")).await, 200, &["1 × Deep Bowl"]);
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert_page(&mira.get("/studio/orders/ord_1").await, 200, &["Partially withdrawn", "1 withdrawn"]);
+    let refund = "/studio/orders/ord_1/refund";
+    assert_page(&mira.get(refund).await, 200, &["Quantity of Deep Bowl", "field-units-1-hint\" value=\"1\""]);
+    let too_many = mira.get(&format!("{refund}/review?what=items&units=&units=2")).await;
+    assert_page(&too_many, 422, &["field-units-1-error\">Enter 1 or fewer."]);
+    let review = mira.get(&format!("{refund}/review?what=items&units=&units=1")).await;
+    assert_page(&review, 200, &["1 × Deep Bowl", ">Refund €30</button>"]);
+    assert_eq!(press(&mut mira, &review, refund, refund, &[("restock", "on")]).await.status, 303);
+    assert_eq!(order(&shop, "ord_1").await["lines"][1]["refunded_units"], 1);
+    assert_eq!(shop.get("", "/v1/drops/drp_kiln").await["items"][1]["available"], 3);
+
+    let slip = mira.get("/studio/shipping/slips?all=on").await;
+    assert_page(&slip, 200, &["2 × Speckled Mug"]);
+    assert!(!slip.text.contains("Deep Bowl") && !slip.text.contains("withdrew"), "{}", slip.text);
+}
+
+/// Ada has paid `ord_1`, and `ord_2` with a plate for the same parcel.
+async fn shared_parcel() -> (Shop, Browser) {
+    let (shop, _) = cart().await;
+    pay_to_leipzig(&shop, "ord_1").await;
+    reserve(&shop, "ord_2", "plate", 1).await;
+    pay_to_leipzig(&shop, "ord_2").await;
+    let mira = Browser::signed_in(&shop, "mira").await;
+    (shop, mira)
+}
+
+async fn tracking_numbers(shop: &Shop) -> Vec<Value> {
+    let mut numbers = Vec::new();
+    for order in ["ord_1", "ord_2"] {
+        numbers.push(shop.get("ada", &format!("/v1/orders/{order}/shipments")).await["items"][0]["number"].clone());
+    }
+    numbers
+}
+
+#[tokio::test]
+async fn a_later_order_is_told_that_it_joins_the_parcel() {
+    let (shop, mut ada) = cart().await;
+    pay_to_leipzig(&shop, "ord_1").await;
+    reserve(&shop, "ord_2", "plate", 1).await;
+    let (shown, reference) = (ada.get("/orders/ord_2").await, order_reference(&shop.with_ids("ord_1")));
+    assert_page(&shown, 200, &[&format!("Ships with your order {reference}"), "Pay €21"]);
+
+    shop.call("mira", "POST /v1/orders/ord_1/shipments", json!({"carrier": "DHL"})).await;
+    let again = pay(&mut ada, &shown, "ord_2").await;
+    assert_page(&again, 409, &["your total is €25", "Pay €25"]);
+    assert_eq!(pay(&mut ada, &again, "ord_2").await.location(), "/orders/ord_2");
+}
+
+#[tokio::test]
+async fn the_orders_of_a_parcel_share_a_slip_and_a_tracking_number() {
+    const BULK: &str = "/studio/shipping/ship";
+    let (shop, mut mira) = shared_parcel().await;
+    for url in ["/studio/shipping/slips?order=ord_2", "/studio/shipping/slips?slips=page"] {
+        let slips = mira.get(url).await;
+        assert_page(&slips, 200, &["1 × Flat Plate", "2 × Speckled Mug", "1 × Deep Bowl"]);
+        assert_eq!(slips.text.matches("<address>").count(), 1);
+    }
+    let form = mira.get(&format!("{BULK}?order=ord_2")).await;
+    assert_page(&form, 200, &["Mark 2 orders as shipped"]);
+    for _ in 0..2 {
+        let done = press(&mut mira, &form, BULK, BULK, &[("carrier", "DHL"), ("ord_2", "001")]).await;
+        assert_page(&mira.get(done.location()).await, 200, &["2 orders marked as shipped."]);
+    }
+    assert_eq!(tracking_numbers(&shop).await, ["001", "001"]);
+}
+
+#[tokio::test]
+async fn corrections_apply_to_all_orders_of_a_parcel() {
+    let (shop, mut mira) = shared_parcel().await;
+    let moved = LEIPZIG.map(|(name, value)| (name, if name == "line1" { "Nebenweg 1" } else { value }));
+    let refused = Browser::signed_in(&shop, "ada").await.submit_form(PAGE, FORM, &moved).await;
+    assert_page(&refused, 409, &["role=\"alert\"", "value=\"Nebenweg 1\""]);
+    let address = "/studio/orders/ord_1/address";
+    assert_eq!(mira.submit_form(address, address, &moved).await.status, 303);
+    assert_eq!(shop.get("ada", "/v1/orders/ord_2/address").await["line1"], "Nebenweg 1");
+
+    let (page, ship) = (mira.get("/studio/orders/ord_1").await, "/studio/orders/ord_1/ship");
+    assert_page(&page, 200, &["name=\"joined\" value=\"ord_2\" checked"]);
+    press(&mut mira, &page, ship, ship, &[("carrier", "DHL"), ("number", "001"), ("joined", "ord_2")]).await;
+    let id = &shop.get("mira", "/v1/me/sales/ord_1").await["shipments"][0]["id"];
+    let edit = format!("/studio/orders/ord_1/shipments/{id}");
+    mira.submit_form(&edit, &edit, &[("carrier", "DHL"), ("number", "002")]).await;
+    assert_eq!(tracking_numbers(&shop).await, ["002", "002"]);
+    mira.submit_form(&edit, &format!("{edit}/undo"), &[]).await;
+    assert_eq!(tracking_numbers(&shop).await, [Value::Null, Value::Null]);
+}
