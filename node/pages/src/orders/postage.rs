@@ -32,13 +32,20 @@ impl Postage {
         let (amount, note) = match joins {
             Some(id) => {
                 let note = text(if further > 0 { "checkout-joins-parcel" } else { "checkout-joins-parcel-free" });
-                (further * units, Some(note.with("reference", order_reference(id))))
+                (
+                    further.min(first) + further * units.saturating_sub(1),
+                    Some(note.with("reference", order_reference(id))),
+                )
             }
             None => {
                 let note = (further > 0).then(|| text("checkout-rates").with("first", format::money(&money(first))));
                 (first + further * units.saturating_sub(1), note)
             }
         };
+        // What the order has for this country and parcel is what will be charged.
+        let saved = order.shipping.as_ref().filter(|saved| saved.country.as_deref() == Some(country));
+        let amount =
+            saved.filter(|_| order.ships_with.as_deref() == joins).map_or(amount, |saved| saved.postage.amount);
         let note = note.map(|note| note.with("further", format::money(&money(further))).to_string());
         Some(Postage { amount: money(amount), note })
     }
