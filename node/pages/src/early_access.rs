@@ -1,5 +1,7 @@
 //! A drop and its linked early access, shown as one.
 
+use std::collections::HashMap;
+
 use jiff::Timestamp;
 use livedrop_proto::rest::drops::{DropStats, DropStatus, ReadDrop};
 use livedrop_proto::rest::models::Drop;
@@ -36,8 +38,9 @@ pub async fn load_stats(
 
 /// The main drop has every variant of its early access, and the same currency.
 fn add(sum: &mut DropStats, early: DropStats) {
+    let others: HashMap<&str, _> = early.items.iter().map(|other| (other.sku.as_str(), other)).collect();
     for item in &mut sum.items {
-        if let Some(other) = early.items.iter().find(|other| other.sku == item.sku) {
+        if let Some(other) = others.get(item.sku.as_str()) {
             item.stock += other.stock;
             item.available += other.available;
             item.held += other.held;

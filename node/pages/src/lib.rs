@@ -235,6 +235,7 @@ fn routes() -> Router<Pages> {
         .route("/orders/{id}", get(orders::show::show))
         .route("/orders/{id}/address", get(orders::actions::back).post(orders::actions::set_address))
         .route("/orders/{id}/pay", get(orders::actions::back).post(orders::actions::pay))
+        .route("/orders/{id}/lines", get(orders::actions::back).post(orders::actions::set_line))
         .route("/orders/{id}/cancel", get(orders::actions::back).post(orders::actions::cancel))
         .route(
             "/orders/{id}/email",
@@ -268,6 +269,9 @@ fn routes() -> Router<Pages> {
         .route("/studio/drops", get(studio::drops::show))
         .route("/studio/drops/new", get(studio::planner::create::show).post(studio::planner::create::create))
         .route("/studio/drops/{id}/edit", get(studio::planner::edit::show).post(studio::planner::edit::save))
+        .route("/studio/drops/{id}/add", get(studio::planner::add::show).post(studio::planner::add::save))
+        .route("/studio/drops/{id}/items", get(studio::drop::items::show))
+        .route("/studio/drops/drafts", post(studio::planner::drafts::serve))
         .route("/studio/defaults", get(studio::planner::defaults::show).post(studio::planner::defaults::save))
         .route("/studio/drops/{id}", get(studio::drop::show))
         .route("/studio/drops/{id}/restock", get(studio::drop::stock::show_restock).post(studio::drop::stock::restock))
@@ -319,6 +323,7 @@ fn routes() -> Router<Pages> {
         .route("/ops/takedowns/{id}/restore", post(ops::takedowns::restore))
         .route("/ops/drops/{id}", post(ops::drops::change))
         .route("/ops/drops/{id}/orders", get(ops::drops::orders))
+        .route("/ops/drops/{id}/items", get(ops::drops::items))
         .route("/ops/payments", get(ops::queues::payments))
         .route("/ops/mail", get(ops::queues::mail))
         .route("/ops/mail/{id}/resend", post(ops::queues::resend))

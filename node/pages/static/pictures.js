@@ -3,80 +3,13 @@
   "use strict";
   // `assets.rs` puts the texts here.
   const t = TEXTS(document.documentElement.lang);
-  // In pixels: more than pages show, and an eighth of what a phone would send.
-  const SIDE_MAX = 2400;
-  // A node takes a few photos at a time, and refuses the others for now. The pauses between the tries grow, to a quarter
-  // of a minute in all.
-  const TRIES_MAX = 6;
   const list = document.getElementById("pictures");
   const choice = document.querySelector("input[name=picture]");
   const { form } = choice;
-  // Photos are read one by one, and sent one by one.
-  let [read, sent, waiting] = [Promise.resolve(), Promise.resolve(), 0];
+  let [sent, waiting] = [Promise.resolve(), 0];
 
   const announce = (text) => { document.getElementById("announcements").textContent = text; };
   const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
-
-  const draw = (bitmap, sideMax) => {
-    const scale = Math.min(1, sideMax / Math.max(bitmap.width, bitmap.height));
-    const [width, height] = [bitmap.width, bitmap.height].map((side) => Math.max(1, Math.round(side * scale)));
-    const canvas = make("canvas", { width, height });
-    const pen = canvas.getContext("2d");
-    // What is transparent would become black.
-    pen.fillStyle = "#fff";
-    pen.fillRect(0, 0, width, height);
-    pen.imageSmoothingQuality = "high";
-    pen.drawImage(bitmap, 0, 0, width, height);
-    return canvas;
-  };
-
-  // Browsers that guard against fingerprinting may give noise instead of what was drawn.
-  const isReadable = () => {
-    const pen = make("canvas", { width: 1, height: 1 }).getContext("2d");
-    pen.fillStyle = "#0f0";
-    pen.fillRect(0, 0, 1, 1);
-    const [red, green, blue] = pen.getImageData(0, 0, 1, 1).data;
-    return red < 9 && green > 246 && blue < 9;
-  };
-
-  // The photo upright, smaller, and without the place where it was taken. The file itself if this browser cannot do that.
-  const shrink = async (file, image) => {
-    try {
-      if (!isReadable()) return file;
-      const bitmap = await createImageBitmap(file, { imageOrientation: "from-image" });
-      image.src = draw(bitmap, 160).toDataURL("image/jpeg");
-      const photo = await new Promise((done) => { draw(bitmap, SIDE_MAX).toBlob(done, "image/jpeg", 0.9); });
-      bitmap.close();
-      return photo ?? file;
-    } catch {
-      return file;
-    }
-  };
-
-  const post = async (fields, tries = 1) => {
-    const body = new FormData();
-    body.append("form_token", form.elements.form_token.value);
-    for (const [name, value] of Object.entries(fields)) body.append(name, value);
-    const response = await fetch("/studio/pictures", { method: "POST", body }).catch(() => {});
-    if (response?.status === 503 && tries < TRIES_MAX) {
-      const seconds = Math.max(tries, Number(response.headers.get("retry-after")));
-      await new Promise((end) => { setTimeout(end, 1000 * seconds); });
-      return post(fields, tries + 1);
-    }
-    const answer = await response?.json().catch(() => {});
-    if (!response?.ok || !answer) throw new Error(answer?.detail ?? t("script-picture-not-sent"));
-    return answer;
-  };
-
-  const send = async (photo) => {
-    if ("bucket" in list.dataset) {
-      const { id, url } = await post({ bytes: photo.size });
-      // Without a media type, which the bucket would have to allow.
-      const stored = await fetch(url, { method: "PUT", body: new Blob([photo]) }).catch(() => {});
-      if (stored?.ok) return post({ upload: id });
-    }
-    return post({ picture: photo });
-  };
 
   const addButton = (item, textContent, className, act) => {
     const button = make("button", { type: "button", textContent, className: `plain ${className}` });
@@ -97,10 +30,10 @@
     item.append(image, note);
     list.append(item);
     waiting += 1;
-    read = read.then(() => shrink(file, image));
-    sent = Promise.all([read, sent]).then(async ([photo]) => {
+    const upload = window.uploads.send(form, file, image, "bucket" in list.dataset);
+    sent = Promise.allSettled([upload, sent]).then(async () => {
       try {
-        const { id } = await send(photo);
+        const id = await upload;
         image.src ||= `/pictures/${id}/160`;
         note.remove();
         // A new portrait replaces the last one.

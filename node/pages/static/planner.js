@@ -59,7 +59,8 @@
   let newestRequest = 0;
   const loadSummary = async () => {
     const request = ++newestRequest;
-    const body = new URLSearchParams([...new FormData(form)].map(([name, value]) => [name, String(value)]));
+    const typed = [...new FormData(form)].filter(([, value]) => typeof value === "string");
+    const body = new URLSearchParams(/** @type {string[][]} */ (typed));
     body.set("intent", "summary");
     const response = await fetch(form.action, { method: "POST", body, redirect: "error" }).catch(() => undefined);
     const html = response?.ok ? await response.text() : "";

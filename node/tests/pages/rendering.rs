@@ -59,7 +59,7 @@ const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-const CREATOR_PAGES: [&str; 44] = [
+const CREATOR_PAGES: [&str; 47] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
@@ -69,6 +69,9 @@ const CREATOR_PAGES: [&str; 44] = [
     "/studio/drops/new?from=drp_live",
     "/studio/drops/drp_soon/edit",
     "/studio/drops/drp_live/edit",
+    "/studio/drops/new?pick=prd_live&pick=prd_soon",
+    "/studio/drops/drp_live/add",
+    "/studio/drops/drp_live/items",
     "/studio/defaults",
     "/studio/drops/drp_live",
     "/studio/drops/drp_soon",

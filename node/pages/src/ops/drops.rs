@@ -1,4 +1,4 @@
-//! What operators do with any drop: list its orders, pause, resume, end, or cancel and refund it.
+//! What operators do with any drop: list its orders and items, pause, resume, end, or cancel and refund it.
 
 use askama::Template;
 use axum::extract::{Path, Query};
@@ -15,6 +15,7 @@ use crate::layout::{Frame, Page};
 use crate::pagination::{ListPage, PageParams};
 use crate::request_context::RequestContext;
 use crate::request_context::local_redirect;
+use crate::studio::drop::items::{ItemParams, ItemTable, Reader};
 
 /// A drop, with what cancelling it would refund.
 pub(super) struct DropRow {
@@ -56,6 +57,26 @@ pub async fn orders(
     let list = |page| op::ListDropOrders::new(&id).with_query(page);
     let ListPage { items: orders, more } = from.fetch(&context, list, 30, &format!("/ops/drops/{id}/orders")).await?;
     Page::render(&OrdersPage { frame: context.frame(), section: "/ops/takedowns", drop, orders, more })
+}
+
+#[derive(Template)]
+#[template(path = "ops/drop_items.html")]
+struct ItemsPage {
+    frame: Frame,
+    section: &'static str,
+    drop: Drop,
+    table: ItemTable,
+}
+
+pub async fn items(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(params): Query<ItemParams>,
+) -> Result<Page, PageError> {
+    require_operator(&context)?;
+    let drop = context.api().get(op::ReadDrop::new(&id)).await?;
+    let table = ItemTable::load(&context, &drop, params, Reader::Operator).await?;
+    Page::render(&ItemsPage { frame: context.frame(), section: "/ops/takedowns", drop, table })
 }
 
 #[derive(Deserialize)]

@@ -165,7 +165,7 @@ async fn subjects(context: &RequestContext, mut id: String) -> Result<Vec<Subjec
     if id.starts_with("drp_")
         && let Some(drop) = api.get_optional(op::ReadDrop::new(&id)).await?
     {
-        add(&drop.id, "Drop", "drops", drop.product.name);
+        add(&drop.id, "Drop", "drops", drop.name().to_owned());
         id = drop.product.id;
     }
     if id.starts_with("prd_")

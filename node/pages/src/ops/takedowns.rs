@@ -72,7 +72,7 @@ async fn load(context: &RequestContext, id: &str, from: &PageParams) -> Result<S
         let drop = api.get(op::ReadDrop::new(id)).await?;
         let page = (format!("/drops/{id}"), "View drop");
         let links = vec![page, review(&drop.product.id, "Its product"), review(&drop.creator_id, "Its creator")];
-        (SubjectKind::Drop, drop.product.name.clone(), links, ListPage { items: vec![drop], more: None })
+        (SubjectKind::Drop, drop.name().to_owned(), links, ListPage { items: vec![drop], more: None })
     } else if id.starts_with("prd_") {
         let product = api.get(op::ReadProduct::new(id)).await?;
         let links = vec![(format!("/products/{id}"), "View product"), review(&product.creator_id, "Its creator")];

@@ -2,6 +2,7 @@
 
 pub mod delay;
 mod heading;
+pub mod items;
 pub mod live;
 mod numbers;
 pub mod share;
@@ -20,7 +21,7 @@ use serde::Deserialize;
 
 use super::open_drops::OpenDrop;
 use super::orders::recent::{OldOrderParams, RecentOrders};
-use super::wording::{drop_name, duration, local_time};
+use super::wording::{drop_name, drop_price, duration, local_time};
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
@@ -37,6 +38,8 @@ const EARLY_DROPS_MAX: usize = 2;
 pub struct DropParams {
     created: Option<String>,
     saved: Option<String>,
+    /// A form was submitted whose items are in this drop already.
+    published: Option<String>,
 }
 
 #[derive(Template)]
@@ -84,6 +87,7 @@ pub async fn show(
     );
     let numbers = numbers?;
     let feedback = params.created.map(|_| t("watch-created")).or(params.saved.map(|_| t("form-saved")));
+    let feedback = feedback.or(params.published.map(|_| t("items-published-before")));
     Page::render(&DropPage {
         frame: context.frame(),
         name: drop_name(&drop),
@@ -103,7 +107,7 @@ pub async fn show(
 }
 
 /// A drop of the visitor.
-async fn load_own(context: &RequestContext, id: &str) -> Result<Drop, PageError> {
+pub async fn load_own(context: &RequestContext, id: &str) -> Result<Drop, PageError> {
     context.require_creator()?;
     let drop = context.api().get(op::ReadDrop::new(id)).await?;
     context.require_owner(&drop.creator_id)?;
@@ -148,7 +152,7 @@ fn facts(context: &RequestContext, drop: &Drop, alerts: &[AlertCounts]) -> Vec<(
         limit => format::number(u64::from(limit)),
     };
     let facts = [
-        ("watch-price", Some(format::money(&drop.product.price))),
+        ("watch-price", Some(drop_price(drop))),
         (if drop.status == DropStatus::Upcoming { "watch-opens" } else { "watch-opened" }, time(&drop.starts_at)),
         ("watch-entries-close", drop.draw.as_ref().and_then(|draw| time(&draw.draw_at))),
         ("watch-ends", drop.ends_at.as_deref().and_then(time)),

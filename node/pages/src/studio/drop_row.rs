@@ -25,6 +25,8 @@ pub struct DropRow {
     pub state: DropState,
     /// `Opens 3 March`, or the day on which it opened.
     pub when: String,
+    /// How many items it has, if they have their own products or prices.
+    pub items: Option<usize>,
     pub sold: u64,
     pub stock: u64,
     pub is_edition: bool,
@@ -76,6 +78,7 @@ impl DropRow {
             thumbnail: thumbnail(drop),
             state: DropState::of(&view),
             when: if view.class() == "upcoming" { text("drops-opens").with("day", day).to_string() } else { day },
+            items: drop.item_summary.as_ref().map(|_| drop.items.len()),
             sold: view.sold(),
             stock: view.stock(),
             is_edition: view.is_edition,

@@ -4,8 +4,7 @@ use livedrop_proto::rest::drops::{DropStage, ListDrops, OfProduct};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 
-use super::wording::drop_name;
-use crate::format;
+use super::wording::{drop_name, drop_price};
 use crate::request_context::RequestContext;
 
 pub struct OpenDrop {
@@ -32,7 +31,7 @@ impl OpenDrop {
         OpenDrop {
             id: drop.id.clone(),
             name: drop_name(drop),
-            price: format::money(&drop.product.price),
+            price: drop_price(drop),
             is_unlinked_early_access: drop.access.is_some() && drop.main_drop_id.is_none(),
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!  form ── all files ──────────────► store ───┐
-//!  pictures.js ─┬─ file by file ───► upload ──┴──► API ──► nodes or bucket
+//!  upload.js ───┬─ file by file ───► upload ──┴──► API ──► nodes or bucket
 //!               └─ address, file ─────────────────────────► bucket
 //! ```
 
@@ -31,7 +31,7 @@ pub struct PictureField {
     name: &'static str,
     is_portrait: bool,
     ids: Vec<String>,
-    /// Whether `pictures.js` sends the files into a bucket.
+    /// Whether `upload.js` sends the files into a bucket.
     has_bucket: bool,
     label: &'static str,
     hint: Option<&'static str>,
@@ -81,7 +81,7 @@ pub async fn store(context: &RequestContext, files: Vec<Bytes>) -> Result<(Vec<S
     Ok((ids, Some(refusals.join(" ")).filter(|why| !why.is_empty())))
 }
 
-/// What `pictures.js` sends instead of a file if there is a bucket.
+/// What `upload.js` sends instead of a file if there is a bucket.
 #[derive(Deserialize)]
 struct BucketForm {
     /// The size of the file that needs an address.
@@ -90,7 +90,7 @@ struct BucketForm {
     upload: Option<String>,
 }
 
-/// Passes one picture on to the API, and the answer back to `pictures.js`.
+/// Passes one picture on to the API, and the answer back to `upload.js`.
 pub async fn upload(context: RequestContext, mut form: UploadForm) -> Result<Response, PageError> {
     context.require_creator()?;
     let BucketForm { bytes, upload } = form.parse()?;

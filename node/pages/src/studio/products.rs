@@ -69,6 +69,7 @@ struct ProductsPage {
 }
 
 struct ProductRow {
+    id: String,
     url: String,
     name: String,
     thumbnail: String,
@@ -82,12 +83,12 @@ pub async fn list(context: RequestContext, Query(params): Query<ProductParams>) 
     Page::render(&ProductsPage { notice, ..load(&context, params, LIST).await? })
 }
 
-/// Asks which product a new drop sells, unless there is no choice. `was_deleted`: the requested one is gone.
+/// Asks which products a new drop sells, unless there is no choice. `was_deleted`: the requested one is gone.
 pub async fn pick(context: &RequestContext, params: ProductParams, was_deleted: bool) -> Result<Page, PageError> {
     let page = load(context, params, PICKER).await?;
     match &page.rows[..] {
         _ if was_deleted => Page::render(&ProductsPage { notice: Some(t("catalog-pick-another")), ..page }),
-        [] if page.params.is_unfiltered() => Ok(Page::redirect("/studio/products/new")),
+        [] if page.params.is_unfiltered() => Ok(Page::redirect(&format!("{PICKER}?items=on"))),
         [only] if page.params.is_unfiltered() => Ok(Page::redirect(&only.url)),
         _ => Page::render(&page),
     }
@@ -121,6 +122,7 @@ async fn load(context: &RequestContext, params: ProductParams, path: &'static st
             price: format::money(&product.price),
             is_draft: product.draft,
             name: product.name,
+            id: product.id,
         }
     };
     let rows = found.items.into_iter().map(row).collect();

@@ -1,10 +1,20 @@
-//! Refused input and times in words, for all forms of the studio.
+//! Refused input, times, drops and their items in words, for all forms of the studio.
+
+use std::borrow::Cow;
 
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use livedrop_proto::input::{InputError, find_time_zone};
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::drops::{DEFAULT_SKU, Item};
+use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::Drop;
 use livedrop_texts::{Text, TimeStyle, t, text, time, weekday};
+
+use crate::format;
+
+/// The most variants that the form of one product has rows for.
+const SIZES_MAX: usize = 100;
 
 /// Why the input of a field is refused: `Sizes: M is there twice.` `field` is the id of its name.
 pub fn refusal_of(field: &'static str, why: impl Into<Text>) -> String {
@@ -34,9 +44,60 @@ pub fn duration(seconds: u64) -> String {
 /// What the studio calls a drop. Early access has the same product as the sale to all.
 pub fn drop_name(drop: &Drop) -> String {
     match drop.access.is_some() {
-        true => text("inbox-early-access").with("product", &drop.product.name).to_string(),
-        false => drop.product.name.clone(),
+        true => text("inbox-early-access").with("product", drop.name()).to_string(),
+        false => drop.name().to_owned(),
     }
+}
+
+/// Whether it is more than one product in a few sizes at one price.
+pub fn has_own_items(drop: &Drop) -> bool {
+    drop.item_summary.is_some() || drop.has_cart() || drop.items.len() > SIZES_MAX
+}
+
+/// The details of each of a drop's items, also if they are all variants of its product.
+pub fn item_details(drop: &Drop) -> Cow<'_, [ItemDetails]> {
+    if !drop.item_details.is_empty() {
+        return Cow::Borrowed(&drop.item_details);
+    }
+    let details = |item: &Item| {
+        ItemDetails::builder()
+            .sku(item.sku.as_str())
+            .product_id(drop.product.id.as_str())
+            .name(drop.product.name.as_str())
+            .maybe_variant(Some(item.sku.as_str()).filter(|sku| *sku != DEFAULT_SKU))
+            .price(drop.product.price.clone())
+            .maybe_picture_id(drop.product.pictures.first().cloned())
+            .maybe_image_url(drop.product.image_url.clone())
+            .build()
+    };
+    drop.items.iter().map(details).collect()
+}
+
+/// What tells an item from the others of its drop: `Tee · M`, or `M` if the drop names the product.
+pub fn item_name(drop: &Drop, index: usize) -> String {
+    match drop.item_details.get(index) {
+        Some(ItemDetails { name, sku, .. }) if name.is_empty() => sku.clone(),
+        Some(ItemDetails { name, variant: Some(variant), .. }) => format!("{name} · {variant}"),
+        Some(details) => details.name.clone(),
+        None => drop.items.get(index).map(|item| item.sku.clone()).unwrap_or_default(),
+    }
+}
+
+/// `€24`, or `€24 – €64` if the prices differ.
+pub fn price_range<'a>(prices: impl IntoIterator<Item = &'a Money>) -> Option<String> {
+    let prices: Vec<&Money> = prices.into_iter().collect();
+    let lowest = prices.iter().min_by_key(|price| price.amount)?;
+    let highest = prices.iter().max_by_key(|price| price.amount).filter(|highest| *highest != lowest);
+    Some(match highest {
+        Some(highest) => format!("{} – {}", format::money(lowest), format::money(highest)),
+        None => format::money(lowest),
+    })
+}
+
+/// What the items of a drop cost.
+pub fn drop_price(drop: &Drop) -> String {
+    let prices = drop.item_summary.iter().flat_map(|summary| [&summary.lowest_price, &summary.highest_price]);
+    price_range(prices).unwrap_or_else(|| format::money(&drop.product.price))
 }
 
 /// A time as its creator has planned it: `Tue 15 Jun 2027, 18:00 in Europe/Berlin (UTC+02:00)`.

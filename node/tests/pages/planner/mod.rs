@@ -3,6 +3,7 @@
 mod create;
 mod defaults;
 mod edit;
+mod items;
 mod offers;
 mod pickup;
 mod products;

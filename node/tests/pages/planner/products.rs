@@ -92,7 +92,7 @@ async fn the_picker_is_skipped_if_there_is_no_choice() {
     let shop = sample_shop().await;
     shop.add_account("noor", "creator").await;
     let mut noor = Browser::signed_in(&shop, "noor").await;
-    assert_eq!(noor.get(PLANNER).await.location(), NEW_PRODUCT);
+    assert_eq!(noor.get(PLANNER).await.location(), "/studio/drops/new?items=on");
     shop.add_product("noor", "prd_only", json!({"name": "Map", "price": euros(900)})).await;
     assert_eq!(noor.get(PLANNER).await.location(), "/studio/drops/new?product=prd_only");
     for url in ["/studio/drops/new?product=prd_live", "/studio/drops/new?from=drp_live", "/studio/drops/drp_soon/edit"]
@@ -179,22 +179,19 @@ async fn the_form_shows_variants_and_images_and_an_edit_keeps_them() {
 }
 
 #[tokio::test]
-async fn the_planner_fills_in_only_the_variants_that_have_the_price_of_the_drop() {
+async fn a_link_with_a_price_fills_in_only_the_variants_that_have_it() {
     let shop = sample_shop().await;
     let variants =
         json!([{"name": "A4", "price": euros(3_000)}, {"name": "A1", "price": euros(14_500)}, {"name": "A5"}]);
     shop.add_product("mira", "prd_print", json!({"name": "Print", "price": euros(3_000), "variants": variants})).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let page = mira.get("/studio/drops/new?product=prd_print").await;
+    let page = mira.get("/studio/drops/new?product=prd_print&price=30").await;
     assert_eq!(["size0", "size1"].map(|name| value_of(&page, PLANNER, name)), ["A4", "A5"]);
-    assert!(page.text.contains("price=145.00\">€145") && !page.text.contains("value=\"A1\""), "{}", page.text);
-    let dearer = mira.get("/studio/drops/new?product=prd_print&price=145.00").await;
-    assert_eq!(["price", "size0"].map(|name| value_of(&dearer, PLANNER, name)), ["145.00", "A1"]);
-    assert!(!dearer.text.contains("name=\"size1\""), "{}", dearer.text);
     let drop = created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[("units0", "5"), ("ships", "no")]).await).await;
     assert_eq!((&drop["items"][0]["sku"], drop["items"].get(1)), (&json!("A4"), None));
 
     shop.call("mira", "PATCH /v1/products/prd_print", json!({"price": euros(14_500)})).await;
     let copy = mira.get(&format!("{PLANNER}?from={}", drop["id"].as_str().expect("it has an id"))).await;
-    assert!(copy.text.contains("<bdi>A4</bdi>") && !copy.text.contains("value=\"A4\""), "{}", copy.text);
+    let values = ["item_variant0", "item_price0", "item_units0"].map(|name| value_of(&copy, PLANNER, name));
+    assert_eq!(values, ["A4", "30", "5"], "a duplicate has the variant's price, not the product's new one");
 }

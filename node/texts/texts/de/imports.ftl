@@ -96,9 +96,6 @@ catalog-variants = Größen oder Varianten
 catalog-variants-hint = Optional. Eine pro Zeile, etwa „Schwarz / M“. Für einen eigenen Preis schreibst du „A1 = 145“.
 catalog-more-images = Weitere Bild-URLs
 catalog-more-images-hint = Eine pro Zeile. Sie sind zu sehen, solange die andere Website sie bereitstellt.
-variants-one-price = Alles in einem Drop kostet den Preis des Drops, aber die Varianten dieses Produkts haben eigene Preise.
-variants-choose-price = Plane für jeden Preis einen Drop: Wähle einen, um ein neues Formular mit seinen Varianten zu öffnen.
-variants-too-many = Ein Drop kann höchstens { $most } Varianten dieses Produkts enthalten.
 input-variant-name = `{ $line }` hat keinen Namen vor dem =
 input-variant-several = `{ $line }` sind vielleicht mehrere Varianten; schreib jede in eine eigene Zeile
 field-variant-twice = muss sich von den Namen der anderen Varianten unterscheiden

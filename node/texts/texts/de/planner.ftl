@@ -33,7 +33,7 @@ planner-ships = Versendest du es?
 planner-ships-yes = Ja, nach einer Adresse fragen
 planner-ships-no = Nein: digital, Ticket oder Abholung
 planner-rates = Versandkosten in { $currency }
-planner-rates-hint = Die Preise gelten pro Bestellung. Die Zeile eines Landes geht seiner Region vor.
+planner-rates-hint = Der Preis gilt für das erste Stück einer Bestellung, jedes weitere kann etwas dazu kosten. Die Zeile eines Landes geht seiner Region vor.
 planner-destination = Land
 planner-rate = Preis
 planner-rate-tax = USt. %
@@ -93,7 +93,7 @@ planner-receipts = Öffentlicher Verkäuferhinweis
 planner-receipt-note = Öffentlicher Hinweis auf Drop-Seite und Belegen (optional)
 planner-receipt-note-hint = Steht nach deinen Verkäuferangaben, ohne sie statt deines Namens. Alle können ihn lesen: Eine Abholadresse gehört in die Nachricht nach der Zahlung.
 planner-rules = Verkaufsregeln
-planner-rules-hint = Dieser Drop ist gestartet, daher stehen Preis, Versand und Steuer fest. Hat er eine Stückzahl, änderst du sie auf seiner Seite.
+planner-rules-hint = Dieser Drop ist gestartet, daher stehen Preise, Versandkosten und Steuer fest. Artikel und Bestand fügst du auf seiner Seite hinzu.
 
 planner-summary-units = { $count } Stück
 planner-summary-early = { $count } für den Vorabzugang

@@ -94,9 +94,6 @@ catalog-variants = Sizes or variants
 catalog-variants-hint = Optional. One per line, such as “Black / M”. For a price of its own, write “A1 = 145”.
 catalog-more-images = More image URLs
 catalog-more-images-hint = One per line. They are shown as long as the other site keeps them.
-variants-one-price = Everything in a drop sells at the drop's price, but this product's variants have prices of their own.
-variants-choose-price = Plan a drop for each price: choosing one starts a new form with its variants.
-variants-too-many = A drop can have at most { $most } of this product's variants.
 input-variant-name = `{ $line }` has no name before the =
 input-variant-several = `{ $line }` may be several variants; write each on its own line
 field-variant-twice = must differ from the names of the other variants

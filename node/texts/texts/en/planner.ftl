@@ -33,7 +33,7 @@ planner-ships = Do you ship it?
 planner-ships-yes = Yes, ask buyers for an address
 planner-ships-no = No, it's digital, a ticket or a pickup
 planner-rates = Shipping rates in { $currency }
-planner-rates-hint = Rates are per order. A country's own row overrides its region.
+planner-rates-hint = The rate is for an order's first unit, and each further unit can add to it. A country's own row overrides its region.
 planner-destination = Country
 planner-rate = Rate
 planner-rate-tax = Tax %
@@ -93,7 +93,7 @@ planner-receipts = Public seller note
 planner-receipt-note = Public note on the drop page and receipts (optional)
 planner-receipt-note-hint = Follows your seller details, or replaces your name if you have none. Anyone can read it: put a pickup address in the message after payment.
 planner-rules = Sale rules
-planner-rules-hint = This drop has opened, so its price, shipping and tax are fixed. If it has a quantity, change that on the drop's page.
+planner-rules-hint = This drop has opened, so its prices, shipping rates and tax are fixed. Add items and stock on the drop's page.
 
 planner-summary-units = { $count ->
     [one] { $count } unit

@@ -94,9 +94,6 @@ catalog-variants = Tallas o variantes
 catalog-variants-hint = Opcional. Una por línea, como «Negro / M». Para darle su propio precio, escribe «A1 = 145».
 catalog-more-images = Más URL de imágenes
 catalog-more-images-hint = Una por línea. Se muestran mientras el otro sitio las conserve.
-variants-one-price = En un drop todo se vende al precio del drop, pero las variantes de este producto tienen sus propios precios.
-variants-choose-price = Planifica un drop por cada precio: al elegir uno se abre un formulario nuevo con sus variantes.
-variants-too-many = Un drop puede incluir como máximo { $most } variantes de este producto.
 input-variant-name = `{ $line }` no tiene nombre antes del =
 input-variant-several = `{ $line }` pueden ser varias variantes; escribe cada una en su propia línea
 field-variant-twice = debe ser distinto de los nombres de las demás variantes

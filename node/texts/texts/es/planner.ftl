@@ -33,7 +33,7 @@ planner-ships = ¿Lo envías?
 planner-ships-yes = Sí, pedir una dirección
 planner-ships-no = No: es digital, una entrada o se recoge
 planner-rates = Tarifas de envío en { $currency }
-planner-rates-hint = Las tarifas son por pedido. La fila de un país prevalece sobre su región.
+planner-rates-hint = La tarifa es para la primera unidad de un pedido, y cada unidad extra puede sumar algo. La fila de un país prevalece sobre su región.
 planner-destination = País
 planner-rate = Tarifa
 planner-rate-tax = IVA %
@@ -93,7 +93,7 @@ planner-receipts = Nota pública del vendedor
 planner-receipt-note = Nota pública en la página del drop y los recibos (opcional)
 planner-receipt-note-hint = Va tras tus datos de vendedor o, si no tienes, en lugar de tu nombre. Cualquiera puede leerla: pon la dirección de recogida en el mensaje tras el pago.
 planner-rules = Reglas de venta
-planner-rules-hint = Este drop ya empezó, así que precio, envío e impuestos son fijos. Si tiene una cantidad, cámbiala en su página.
+planner-rules-hint = Este drop ya empezó, así que precios, tarifas de envío e impuestos son fijos. Añade artículos y existencias en su página.
 
 planner-summary-units = { $count ->
     [one] { $count } unidad

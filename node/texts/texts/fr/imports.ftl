@@ -95,9 +95,6 @@ catalog-variants = Tailles ou variantes
 catalog-variants-hint = Facultatif. Une par ligne, par exemple « Noir / M ». Pour un prix propre, écrivez « A1 = 145 ».
 catalog-more-images = Autres URL d’images
 catalog-more-images-hint = Une par ligne. Elles s’affichent tant que l’autre site les conserve.
-variants-one-price = Dans un drop, tout se vend au prix du drop, mais les variantes de ce produit ont leurs propres prix.
-variants-choose-price = Planifiez un drop par prix : en choisir un ouvre un nouveau formulaire avec ses variantes.
-variants-too-many = Un drop peut contenir au plus { $most } variantes de ce produit.
 input-variant-name = `{ $line }` n’a pas de nom avant le =
 input-variant-several = `{ $line }` désigne peut-être plusieurs variantes ; écrivez-en une par ligne
 field-variant-twice = doit différer des noms des autres variantes

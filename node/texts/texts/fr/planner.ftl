@@ -33,7 +33,7 @@ planner-ships = L'expédiez-vous ?
 planner-ships-yes = Oui, demander une adresse
 planner-ships-no = Non : numérique, billet ou retrait
 planner-rates = Tarifs de livraison en { $currency }
-planner-rates-hint = Les tarifs sont par commande. La ligne d'un pays prime sur sa région.
+planner-rates-hint = Le tarif vaut pour le premier exemplaire d’une commande, et chaque autre peut s’y ajouter. La ligne d’un pays prime sur sa région.
 planner-destination = Pays
 planner-rate = Tarif
 planner-rate-tax = TVA %
@@ -93,7 +93,7 @@ planner-receipts = Mention publique du vendeur
 planner-receipt-note = Mention publique sur la page du drop et les reçus (facultatif)
 planner-receipt-note-hint = Suit vos informations de vendeur ou, à défaut, remplace votre nom. Tout le monde peut la lire : mettez l’adresse de retrait dans le message après le paiement.
 planner-rules = Règles de vente
-planner-rules-hint = Ce drop est ouvert : son prix, sa livraison et ses taxes sont fixés. S’il a une quantité, modifiez-la sur sa page.
+planner-rules-hint = Ce drop est ouvert : ses prix, ses frais de port et ses taxes sont fixés. Ajoutez des articles et du stock sur sa page.
 
 planner-summary-units = { $count ->
     [one] { $count } unité

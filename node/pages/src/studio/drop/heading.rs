@@ -10,7 +10,7 @@ use crate::drop_view::DropView;
 use crate::layout::Frame;
 use crate::request_context::RequestContext;
 use crate::studio::drop_row::DropState;
-use crate::studio::wording::drop_name;
+use crate::studio::wording::{drop_name, has_own_items};
 
 #[derive(Template)]
 #[template(path = "studio/drop/heading.html")]
@@ -47,6 +47,8 @@ enum Action {
     Edit,
     EditMessage,
     Duplicate,
+    RunUnsold,
+    AddItems,
     Restock,
     SetAside,
     Delay,
@@ -83,8 +85,15 @@ fn primary_action(drop: &Drop, to_ship: u64) -> Action {
         DropStatus::Paused => Action::Resume,
         DropStatus::SoldOut | DropStatus::Ended if to_ship > 0 => Action::Ship,
         DropStatus::SoldOut => Action::Restock,
+        DropStatus::Ended if has_leftovers(drop) => Action::RunUnsold,
         DropStatus::Ended | DropStatus::Cancelled => Action::Duplicate,
     }
+}
+
+/// Whether it is over, and some of its many items are unsold.
+fn has_leftovers(drop: &Drop) -> bool {
+    let is_over = matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
+    is_over && has_own_items(drop) && !drop.is_timed_edition() && drop.items.iter().any(|item| item.available > 0)
 }
 
 fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
@@ -99,6 +108,8 @@ fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
         (Action::Preview, true),
         (Action::Edit, is_public),
         (Action::EditMessage, drop.status == DropStatus::Ended && !drop.taken_down),
+        (Action::AddItems, is_public),
+        (Action::RunUnsold, has_leftovers(drop) && !drop.taken_down),
         (Action::Duplicate, !drop.taken_down),
         (Action::Restock, is_public && !drop.is_timed_edition()),
         (Action::SetAside, is_open && !drop.is_timed_edition()),
@@ -125,6 +136,8 @@ impl Action {
             Action::Edit => ("watch-edit", below("edit")),
             Action::EditMessage => ("planner-message", below("edit")),
             Action::Duplicate => ("watch-duplicate", format!("/studio/drops/new?from={drop_id}")),
+            Action::RunUnsold => ("items-run-unsold", format!("/studio/drops/new?from={drop_id}&unsold=1")),
+            Action::AddItems => ("items-add", below("add")),
             Action::Restock => ("stock-add", below("restock")),
             Action::SetAside => ("stock-set-aside", below("withdraw")),
             Action::Delay => ("delay-title", below("delay")),

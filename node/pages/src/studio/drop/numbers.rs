@@ -3,7 +3,7 @@
 use askama::Template;
 use jiff::Timestamp;
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::drops::{DropStats, Item, SalesMinute};
+use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStats, Item, SalesMinute};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::sales::SalesSummary;
 use livedrop_texts::{t, text};
@@ -14,17 +14,22 @@ use crate::request_context::RequestContext;
 use crate::studio::chart::{Chart, Series};
 use crate::studio::period::Period;
 use crate::studio::revenue;
+use crate::studio::wording::item_name;
 use crate::{early_access, format};
 
 /// The last hour and the current minute.
 const MINUTES: usize = 61;
-/// More variants than these would make the page too large. The form for restocking has all.
+/// More variants than these would make the page too large. Another page has all.
 const VARIANTS_MAX: usize = 8;
+const NAME_MAX: usize = 80;
 
 #[derive(Template)]
 #[template(path = "studio/drop/numbers.html")]
 pub struct Numbers {
     drop: DropView,
+    /// The names of the first items. Empty if it sells one product without variants.
+    names: Vec<String>,
+    has_products: bool,
     pub stats: DropStats,
     pub to_ship: u64,
     /// Its label, amount and note.
@@ -46,7 +51,11 @@ impl Numbers {
             Some(summary) => (t("figure-revenue"), revenue::total_of_drop(summary, currency), t("watch-revenue-note")),
             None => (t("watch-charged"), format::money(&charged(&stats, currency)), t("watch-charged-note")),
         };
+        let is_plain = drop.item_details.is_empty() && matches!(&drop.items[..], [only] if only.sku == DEFAULT_SKU);
+        let named = if is_plain { 0 } else { drop.items.len().min(VARIANTS_MAX) };
         Ok(Numbers {
+            names: (0..named).map(|index| format::shorten(&item_name(drop, index), NAME_MAX)).collect(),
+            has_products: !drop.item_details.is_empty(),
             drop: early_access::view(drop, Some(&stats), now),
             to_ship: summary.as_ref().map_or(0, |summary| summary.counts.to_ship),
             revenue,
@@ -56,14 +65,8 @@ impl Numbers {
         })
     }
 
-    fn variants(&self) -> &[Item] {
-        &self.drop.items[..self.drop.items.len().min(VARIANTS_MAX)]
-    }
-
-    /// A page with all variants.
-    fn variants_url(&self) -> String {
-        let id = &self.drop.id;
-        if self.drop.is_edition { format!("/drops/{id}/ledger") } else { format!("/studio/drops/{id}/restock") }
+    fn variants(&self) -> Vec<(&String, &Item)> {
+        self.names.iter().zip(&self.drop.items).collect()
     }
 
     fn hidden_variants(&self) -> usize {

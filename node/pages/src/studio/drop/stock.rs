@@ -1,9 +1,9 @@
 //! Adding units to a drop, and taking unsold ones off sale.
 
 use askama::Template;
-use axum::extract::Path;
+use axum::extract::{Path, Query};
 use livedrop_proto::input;
-use livedrop_proto::rest::drops::{Restock, Withdraw};
+use livedrop_proto::rest::drops::{DEFAULT_SKU, Restock, Withdraw};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::t;
@@ -16,7 +16,7 @@ use crate::form::Form;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
-use crate::studio::wording::translated;
+use crate::studio::wording::{item_name, translated};
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -37,6 +37,9 @@ struct StockPage {
     frame: Frame,
     back: BackLink,
     drop: DropView,
+    /// The name of each item. Empty if it sells one product without variants.
+    names: Vec<String>,
+    has_products: bool,
     action: String,
     title: &'static str,
     note: &'static str,
@@ -44,8 +47,19 @@ struct StockPage {
     errors: FieldErrors,
 }
 
-pub async fn show_restock(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    render(&context, &id, Change::Restock, StockForm::default(), FieldErrors::default()).await
+impl StockPage {
+    fn label(&self) -> &'static str {
+        t(if self.has_products { "items-item" } else { "stock-variant" })
+    }
+}
+
+/// `?sku=` selects an item.
+pub async fn show_restock(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(form): Query<StockForm>,
+) -> Result<Page, PageError> {
+    render(&context, &id, Change::Restock, form, FieldErrors::default()).await
 }
 
 pub async fn show_withdraw(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
@@ -105,8 +119,12 @@ async fn render(
         Change::Restock => ("restock", t("stock-add"), t("stock-add-note")),
         Change::Withdraw => ("withdraw", t("stock-set-aside"), t("stock-set-aside-note")),
     };
+    let has_products = !drop.item_details.is_empty();
+    let is_plain = !has_products && matches!(&drop.items[..], [only] if only.sku == DEFAULT_SKU);
+    let names = (0..if is_plain { 0 } else { drop.items.len() }).map(|index| item_name(&drop, index)).collect();
     let (back, drop) = (BackLink::to(&drop), DropView::new(&drop, context.now()));
     let action = format!("{}/{path}", back.url);
-    let page = StockPage { frame: context.frame(), back, drop, action, title, note, typed, errors };
+    let page =
+        StockPage { frame: context.frame(), back, drop, names, has_products, action, title, note, typed, errors };
     Page::render_with_status(page.errors.status(), &page)
 }

@@ -5,14 +5,13 @@ use std::ops::RangeInclusive;
 use jiff::Timestamp;
 use livedrop_proto::input;
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::drops::NewItem;
 use livedrop_proto::rest::models::DropOptions;
 use livedrop_texts::{t, text};
 
 use super::field::{Field, MINUTE_SECONDS};
 use super::form::PlanForm;
 use super::rates::Rates;
-use super::stock;
+use super::stock::{self, Stock};
 use crate::studio::field_errors::FieldErrors;
 
 /// Its methods return `None`, or a stand-in, for input that is empty or invalid: nothing is sent if there are errors.
@@ -125,11 +124,12 @@ impl<'a> Checker<'a> {
     }
 }
 
-/// The field for the segments of a JSON pointer into a request that had these variants and rates.
-pub fn field_of(form: &PlanForm, items: &[NewItem], rates: &Rates, pointer: &[&str]) -> Option<String> {
+/// The field for the segments of a JSON pointer into a request that had this stock and these rates.
+pub fn field_of(form: &PlanForm, stock: &Stock, rates: &Rates, pointer: &[&str]) -> Option<String> {
     let (name, rest) = pointer.split_first()?;
     match *name {
-        "items" => Some(stock::field_of(form, items, rest)),
+        "items" => Some(stock::field_of(form, stock, rest)),
+        "price" | "product_id" if form.has(Field::Items) => None,
         "skus" => Some(stock::SIZES.id.to_owned()),
         "pickup" if matches!(rest, ["place"]) => Some(Field::Place.name().to_owned()),
         "pickup" if form.has(Field::Pickup) => Some(super::pickup::SLOTS.id.to_owned()),

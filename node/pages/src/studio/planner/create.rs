@@ -2,9 +2,10 @@
 
 use axum::extract::Query;
 use jiff::Timestamp;
-use livedrop_proto::rest::Money;
+use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::draws::DropMode;
-use livedrop_proto::rest::drops::{DropStatus, NewItem};
+use livedrop_proto::rest::drops::{DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::{Drop, NewDrop, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::{DropDefaults, NewDropDefaults};
@@ -14,21 +15,27 @@ use livedrop_texts::t;
 use super::check::{Checker, field_of};
 use super::field::Field;
 use super::form::{PlanForm, submitted};
+use super::items::{ItemRow, Origin};
 use super::page::{self, Purpose};
+use super::preview::Preview;
 use super::rates::Rates;
+use super::sources::{self, PICK, Units};
 use super::stock::{Stock, units};
 use super::summary::Summary;
+use super::{drafts, variants};
 use crate::error_page::PageError;
 use crate::form::UploadForm;
 use crate::layout::Page;
 use crate::request_context::RequestContext;
 use crate::studio::field_errors::FieldErrors;
+use crate::studio::product::usual_currency;
 use crate::studio::products::{self, ProductParams};
+use crate::studio::wording::has_own_items;
 
 type Fields = Vec<(String, String)>;
 
-/// The form for `?product=` or for a duplicate of `?from=`; without a product, the picker. Other parameters fill in the
-/// fields of their name.
+/// The form for `?product=`, for a table (`?items=on`, `?pick=`), or for a duplicate of `?from=`, with `&unsold=1` of what
+/// is left of it; without any of them, the picker. Other parameters fill in the fields of their name.
 pub async fn show(
     context: RequestContext,
     Query(fields): Query<Fields>,
@@ -44,6 +51,10 @@ pub async fn show(
         }
         None => None,
     };
+    let copies_table = original.as_ref().is_some_and(|(drop, _)| has_own_items(drop));
+    if copies_table || given(Field::Items.name()).is_some() || given(PICK).is_some() {
+        return show_table(&context, &fields, original).await;
+    }
     let product_id = given(Field::Product.name()).or(original.as_ref().map(|(drop, _)| drop.product.id.as_str()));
     let product = match product_id {
         Some(id) => Some(load_product(&context, id).await?).filter(|product| !product.retired),
@@ -56,34 +67,110 @@ pub async fn show(
         None => PlanForm::new(&defaults, currency),
     };
     form.receive(&fields, currency, &[]);
-    super::variants::fill_in(&mut form, &product);
+    variants::fill_in(&mut form, &product);
     form.set(Field::Product, &product.id);
-    if !form.has(Field::Price) {
+    if !form.has(Field::Price) && !form.has(Field::Items) {
         form.set(Field::Price, crate::format::plain_amount(&product.price));
     }
+    show_new(&context, &defaults, Some(&product), form, &FieldErrors::default()).await
+}
+
+async fn show_table(
+    context: &RequestContext,
+    fields: &[(String, String)],
+    original: Option<(Drop, Option<Drop>)>,
+) -> Result<Page, PageError> {
+    let defaults = context.api().get(op::ReadDropDefaults::new()).await?;
+    let products = sources::picked(context, fields).await?;
+    let prices = [
+        original.as_ref().map(|(drop, _)| &drop.product.price),
+        products.first().map(|product| &product.price),
+        defaults.ships_to.first().map(|to| &to.postage),
+    ];
+    let currency = match prices.into_iter().flatten().next() {
+        Some(price) => price.currency.clone(),
+        None => usual_currency(context).await?,
+    };
+    let (mut form, rows) = match &original {
+        Some((drop, early)) => {
+            let units = if submitted(fields, "unsold").is_some() { Units::Unsold } else { Units::Again };
+            let rows = sources::rows_of(context, drop, early.as_ref(), units).await?;
+            (PlanForm::copy_of(drop, early.as_ref(), &currency), rows)
+        }
+        None => (PlanForm::new(&defaults, &currency), Vec::new()),
+    };
+    form.receive(fields, &currency, &[]);
+    form.begin_table(rows, &currency);
+    let mut errors = FieldErrors::default();
+    sources::add_products(&mut form, &products, &currency, &mut errors);
+    show_new(context, &defaults, None, form, &errors).await
+}
+
+async fn show_new(
+    context: &RequestContext,
+    defaults: &DropDefaults,
+    product: Option<&Product>,
+    mut form: PlanForm,
+    errors: &FieldErrors,
+) -> Result<Page, PageError> {
     if !context.sends_mail() {
         form.set(Field::Protection, "");
     }
-    page::render(&context, purpose(&defaults), &product, &form, &FieldErrors::default())
+    page::render(context, purpose(defaults), product, &form, errors, None).await
 }
 
-pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadForm) -> Result<Page, PageError> {
+pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: UploadForm) -> Result<Page, PageError> {
     context.require_creator()?;
-    let product = load_product(&context, submitted(&fields, Field::Product.name()).unwrap_or_default()).await?;
-    let (mut form, currency) = (PlanForm::empty(), &product.price.currency);
+    let product = match submitted(&fields, Field::Items.name()) {
+        Some("on") => None,
+        _ => Some(load_product(&context, submitted(&fields, Field::Product.name()).unwrap_or_default()).await?),
+    };
+    let typed_currency = submitted(&fields, Field::Currency.name()).unwrap_or("EUR");
+    let currency = product.as_ref().map_or(typed_currency, |product| product.price.currency.as_str());
+    let mut form = PlanForm::empty();
     form.receive(&fields, currency, &[]);
-    super::variants::make_optional(&mut form, &product);
-    if submitted(&fields, "intent") == Some("summary") {
+    form.set(Field::Currency, currency);
+    if let Some(product) = &product {
+        variants::make_optional(&mut form, product);
+        if form.is(Field::Intent, Field::Items.name()) {
+            variants::spread(&mut form, product);
+        }
+    }
+    if form.is(Field::Intent, "summary") {
         return Page::render(&Summary::of(&form, currency, context.now()));
     }
+    if let Some(id) = published_before(&context, &form).await? {
+        return Ok(Page::redirect(&format!("/studio/drops/{id}?published=1")));
+    }
+    let mut errors = FieldErrors::default();
+    let has_new_rows = sources::update(&context, &mut form, (&fields, files), currency, &mut errors).await?;
     // `step` is the "Back" button of the released form.
-    let is_unfinished = form.press(&fields) || submitted(&fields, "step").is_some();
-    let mut checker = Checker::new(&form, currency, context.now());
-    if !is_unfinished && let Some(drop) = publish(&context, &mut checker, &product.price).await? {
+    let is_unfinished = form.press(&fields) || has_new_rows || submitted(&fields, "step").is_some();
+    let mut checker = Checker { errors, ..Checker::new(&form, currency, context.now()) };
+    let mut preview = None;
+    if form.is(Field::Intent, "preview") && !has_new_rows {
+        let Plan { stock, .. } = plan(&mut checker, product.as_ref());
+        preview = checker.errors.is_empty().then(|| Preview::of(&form, &stock));
+    } else if !is_unfinished && let Some(drop) = publish(&context, &mut checker, product.as_ref()).await? {
         return Ok(Page::redirect(&format!("/studio/drops/{}?created=1", drop.id)));
     }
     let defaults = context.api().get(op::ReadDropDefaults::new()).await?;
-    page::render(&context, purpose(&defaults), &product, &form, &checker.errors)
+    page::render(&context, purpose(&defaults), product.as_ref(), &form, &checker.errors, preview).await
+}
+
+/// The drop that has the products of this form's photos. A restored form has a new idempotency key, and must not put
+/// one-off pieces on sale twice.
+async fn published_before(context: &RequestContext, form: &PlanForm) -> Result<Option<String>, PageError> {
+    let has_photo = |row: &&ItemRow| row.origin == Origin::Photo && !row.product.is_empty();
+    let Some(row) = form.items.iter().find(has_photo) else { return Ok(None) };
+    let query = ListDrops { consistency: Some(Consistency::Linearizable), ..ListDrops::default() };
+    let list = op::ListDrops::new().with_query(query).with_extra_query(OfProduct::new(&row.product));
+    // If its early access is missing, the repeated request creates that.
+    let is_complete = |drop: &Drop| drop.early_drop_id.is_some() || !form.is(Field::Access, "early");
+    let mut drops = context.api().get(list).await?.items.into_iter();
+    let found =
+        drops.find(|drop| drop.status != DropStatus::Cancelled && drop.main_drop_id.is_none() && is_complete(drop));
+    Ok(found.map(|drop| drop.id))
 }
 
 fn purpose(defaults: &DropDefaults) -> Purpose<'static> {
@@ -112,42 +199,51 @@ async fn load_original(context: &RequestContext, id: &str) -> Result<(Drop, Opti
 struct Plan {
     main: NewDrop,
     early: Option<NewDrop>,
+    stock: Stock,
     rates: Rates,
 }
 
-fn plan(checker: &mut Checker, product_price: &Money) -> Plan {
+/// Without a `product`, the first item stands for the drop.
+fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
     let form = checker.form;
-    let skus = form.has(Field::Edition).then(|| checker.edition());
+    if form.has(Field::Edition) {
+        checker.check_edition();
+    }
+    let skus = (form.has(Field::Edition) && !form.has(Field::Items)).then(|| checker.edition());
     let stock = if skus.is_some() { Stock::default() } else { checker.stock() };
+    let cover = stock.main.first().filter(|_| form.has(Field::Items));
     let (rates, times, limit) = (checker.shipping(), checker.times(), checker.limit());
     let mut options = checker.options();
-    options.price = options.price.filter(|price| price != product_price);
+    options.price = match cover {
+        Some(cover) => cover.price.clone(),
+        None => options.price.filter(|price| product.is_none_or(|product| *price != product.price)),
+    };
     options.pickup = checker.pickup(&[]);
     let terms = NewDrop::builder()
-        .product_id(form.get(Field::Product))
-        .maybe_timed_edition(skus.is_some().then_some(true))
+        .product_id(cover.and_then(|cover| cover.product_id.as_deref()).unwrap_or(form.get(Field::Product)))
+        .maybe_timed_edition(form.has(Field::Edition).then_some(true))
         .maybe_skus(skus)
         .per_customer_limit(limit)
-        .maybe_ships_to(Some(rates.ships_to.clone()).filter(|ships_to| !ships_to.is_empty()))
+        .maybe_shipping_rates(Some(rates.ships_to.clone()).filter(|ships_to| !ships_to.is_empty()))
         .maybe_ships_by(checker.ships_by())
         .maybe_verified_email(form.is(Field::Protection, "email").then_some(true))
         .maybe_protected(checker.is_protected(limit).then_some(true))
         .build()
         .with_options(options);
-    let selling = |items: Vec<NewItem>| {
+    let selling = |items: Vec<NewDropItem>| {
         let mut drop = terms.clone();
         drop.low_stock_threshold = units(&items) / 10;
-        drop.items = drop.skus.is_none().then_some(items);
+        drop.drop_items = drop.skus.is_none().then_some(items);
         drop
     };
-    let mut main = selling(stock.main);
+    let mut main = selling(stock.main.clone());
     // A start in the past opens the drop at once. Without it no time would name the zone, in which receipts are dated.
     let needs_zone = [times.starts, times.draws, times.ends].iter().all(Option::is_none) && form.zone() != "UTC";
     main.starts_at = checker.with_zone(times.starts.or(needs_zone.then_some(Timestamp::UNIX_EPOCH)));
     main.ends_at = checker.with_zone(times.ends);
     main.mode = times.draws.map(|_| DropMode::Draw);
     main.draw_at = checker.with_zone(times.draws);
-    let mut early = form.is(Field::Access, "early").then(|| selling(stock.early));
+    let mut early = form.is(Field::Access, "early").then(|| selling(stock.early.clone()));
     if let Some(early) = &mut early {
         early.starts_at = checker.with_zone(times.early_starts);
         // Without its own, it follows the main drop's when they are corrected.
@@ -161,23 +257,26 @@ fn plan(checker: &mut Checker, product_price: &Money) -> Plan {
             checker.errors.add(Field::Code.name(), t("planner-error-no-access"));
         }
     }
-    Plan { main, early, rates }
+    Plan { main, early, stock, rates }
 }
 
 /// Schedules the drop and returns it, or records errors.
 async fn publish(
     context: &RequestContext,
     checker: &mut Checker<'_>,
-    product_price: &Money,
+    product: Option<&Product>,
 ) -> Result<Option<Drop>, PageError> {
-    let plan = plan(checker, product_price);
+    let plan = plan(checker, product);
+    if checker.errors.is_empty() && checker.form.has(Field::Items) {
+        drafts::complete(context, checker, &plan.stock).await?;
+    }
     if !checker.errors.is_empty() {
         return Ok(None);
     }
     match schedule(context, &plan).await {
         Ok(drop) => {
             if checker.form.has(Field::SaveDefaults) {
-                save_defaults(context, plan.main).await;
+                save_defaults(context, plan.main, plan.rates).await;
             }
             return Ok(Some(drop));
         }
@@ -185,9 +284,8 @@ async fn publish(
             checker.errors.add_general(t("planner-error-sent-before"));
         }
         Err(error) => {
-            let items = plan.main.items.as_deref().unwrap_or_default();
             let form = checker.form;
-            checker.errors.add_refusal(error, |pointer| field_of(form, items, &plan.rates, pointer))?;
+            checker.errors.add_refusal(error, |pointer| field_of(form, &plan.stock, &plan.rates, pointer))?;
         }
     }
     Ok(None)
@@ -218,9 +316,9 @@ async fn schedule(context: &RequestContext, plan: &Plan) -> Result<Drop, PageErr
 }
 
 /// The drop exists by now, so a failure must not look like a refusal of the form. The next form offers this again.
-async fn save_defaults(context: &RequestContext, drop: NewDrop) {
+async fn save_defaults(context: &RequestContext, drop: NewDrop, rates: Rates) {
     let defaults = NewDropDefaults::builder()
-        .ships_to(drop.ships_to.unwrap_or_default())
+        .maybe_shipping_rates(Some(rates.ships_to).filter(|ships_to| !ships_to.is_empty()))
         .maybe_tax_percent(drop.tax_percent)
         .maybe_seller(drop.seller)
         .build();

@@ -11,6 +11,7 @@ use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::rates::place_names;
 use super::rows::RowsView;
+use super::stock::Stock;
 use crate::error_page::PageError;
 use crate::form::UploadForm;
 use crate::layout::{Frame, Page};
@@ -46,21 +47,22 @@ pub async fn show(context: RequestContext, Query(params): Query<DefaultsParams>)
         None => usual_currency(&context).await?,
     };
     let mut form = PlanForm::empty();
-    form.set_terms(&defaults.ships_to, defaults.tax_percent.as_deref(), defaults.seller.as_deref(), &currency);
+    form.set_terms(&defaults, &currency);
     render(&context, &form, &currency, &FieldErrors::default(), params.saved.is_some()).await
 }
 
 pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm) -> Result<Page, PageError> {
     context.require_creator()?;
     let (mut form, currency) = (PlanForm::empty(), submitted(&fields, "currency").unwrap_or("EUR"));
-    form.receive(&fields, currency, &[]);
+    let known = context.api().get(op::ReadDropDefaults::new()).await?.shipping_rates();
+    form.receive(&fields, currency, &known);
     if form.press(&fields) {
         return render(&context, &form, currency, &FieldErrors::default(), false).await;
     }
     let mut checker = Checker::new(&form, currency, context.now());
     let rates = checker.rates();
     let defaults = NewDropDefaults::builder()
-        .ships_to(rates.ships_to.clone())
+        .shipping_rates(rates.ships_to.clone())
         .maybe_tax_percent(checker.tax())
         .maybe_seller(checker.given(Field::Seller))
         .build();
@@ -68,7 +70,7 @@ pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm
     if errors.is_empty() {
         match context.api().request(op::SetDropDefaults::new(defaults)).execute().await {
             Ok(()) => return Ok(Page::redirect("/studio/defaults?saved=1")),
-            Err(error) => errors.add_refusal(error, |pointer| field_of(&form, &[], &rates, pointer))?,
+            Err(error) => errors.add_refusal(error, |pointer| field_of(&form, &Stock::default(), &rates, pointer))?,
         }
     }
     render(&context, &form, currency, &errors, false).await

@@ -1,11 +1,12 @@
-//! Editing a drop: everything before it opens, its rules while it sells, and its message after the end.
+//! Editing a drop: everything before it opens, its rules and further countries while it sells, and its message after the end.
 //!
 //! Only what was changed is sent, because the fields cannot express every value that a drop may have. A form that is
 //! submitted twice therefore changes nothing the second time.
 
 use axum::extract::Path;
 use jiff::Timestamp;
-use livedrop_proto::rest::drops::{DropStatus, NewItem};
+use livedrop_proto::rest::drops::{DropStatus, Item};
+use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::{ChangeDrop, Drop, DropOptions};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
@@ -16,7 +17,9 @@ use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::page::{self, Purpose};
 use super::rates::Rates;
-use super::stock::units;
+use super::sources::{self, Units};
+use super::stock::{Stock, units, variant};
+use super::{drafts, variants};
 use crate::error_page::PageError;
 use crate::form::UploadForm;
 use crate::layout::Page;
@@ -35,7 +38,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
 pub async fn save(
     context: RequestContext,
     Path(id): Path<String>,
-    UploadForm { mut fields, .. }: UploadForm,
+    UploadForm { mut fields, files, .. }: UploadForm,
 ) -> Result<Page, PageError> {
     let (drop, current) = load(&context, &id).await?;
     let has_ended = drop.status == DropStatus::Ended;
@@ -48,20 +51,30 @@ pub async fn save(
         fields.retain(|(name, value)| !value.is_empty() || !kept.contains(&name.as_str()));
     }
     let (mut form, currency) = (current.clone(), &drop.product.price.currency);
-    form.receive(&fields, currency, &drop.ships_to);
-    if form.press(&fields) {
-        return render(&context, &drop, &form, &FieldErrors::default()).await;
+    form.receive(&fields, currency, &drop.shipping_rates());
+    let mut errors = FieldErrors::default();
+    let is_upcoming = drop.status == DropStatus::Upcoming;
+    if is_upcoming && form.is(Field::Intent, Field::Items.name()) && !form.has(Field::Items) {
+        variants::spread(&mut form, &context.api().get(op::ReadProduct::new(&drop.product.id)).await?);
+    }
+    let has_new_rows =
+        is_upcoming && sources::update(&context, &mut form, (&fields, files), currency, &mut errors).await?;
+    if form.press(&fields) || has_new_rows {
+        return render(&context, &drop, &form, &errors).await;
     }
     let mut checker = Checker::new(&form, currency, context.now());
-    let (mut change, rates) = changes(&mut checker, &current, &drop, context.sends_mail());
+    let (mut change, stock, rates) = changes(&mut checker, &current, &drop, context.sends_mail());
     // Another time zone must not move an end that the form did not show.
     if submitted(&fields, Field::Ends.name()).is_some() {
         change.ends_at = new_end(&mut checker, &current);
     }
+    if checker.errors.is_empty() && is_upcoming && form.has(Field::Items) && change.drop_items.is_some() {
+        drafts::complete(&context, &mut checker, &stock).await?;
+    }
     let mut errors = checker.errors;
     let saved = Page::redirect(&format!("/studio/drops/{id}?saved=1"));
     // The form was loaded before the drop opened, and has fields that the page no longer shows.
-    let is_outdated = drop.status != DropStatus::Upcoming && submitted(&fields, Field::Start.name()).is_some();
+    let is_outdated = !is_upcoming && submitted(&fields, Field::Start.name()).is_some();
     let only_message = ChangeDrop::builder().maybe_message_after_payment(change.message_after_payment.clone()).build();
     if has_ended && (!errors.is_empty() || change != only_message) {
         errors.add_general(t("planner-error-ended"));
@@ -77,8 +90,7 @@ pub async fn save(
         return Ok(saved);
     }
     // Setting units aside changes the ETag, but not the part of it that the API compares.
-    let has_stale_stock = change.items.is_some() && form.get(Field::Version) != current.get(Field::Version);
-    let items = change.items.clone().unwrap_or_default();
+    let has_stale_stock = change.drop_items.is_some() && form.get(Field::Version) != current.get(Field::Version);
     // A value that the drop had when the form was filled in would look like a change.
     let call = context.api().request(op::EditDrop::new(&id, change)).header("if-match", form.get(Field::Version));
     let result = if has_stale_stock { None } else { Some(call.execute().await) };
@@ -87,7 +99,7 @@ pub async fn save(
         Some(Err(error)) if error.code() != Some(code::CHANGED_SINCE) => {
             // The editor has no field for the time of a draw.
             let field = |pointer: &[&str]| {
-                field_of(&form, &items, &rates, pointer).filter(|field| field != Field::Draws.name())
+                field_of(&form, &stock, &rates, pointer).filter(|field| field != Field::Draws.name())
             };
             errors.add_refusal(error, field)?;
         }
@@ -108,6 +120,12 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
     super::message::load(context, &mut drop).await?;
     let mut form = PlanForm::of(&drop, &drop.product.price.currency);
     form.set(Field::Version, version);
+    if drop.status != DropStatus::Upcoming {
+        // The rows are for further countries.
+        form.rates.rows.clear();
+    } else if form.has(Field::Items) {
+        form.items = sources::rows_of(context, &drop, None, Units::Stock).await?;
+    }
     Ok((drop, form))
 }
 
@@ -118,11 +136,11 @@ async fn render(
     errors: &FieldErrors,
 ) -> Result<Page, PageError> {
     let product = context.api().get(op::ReadProduct::new(&drop.product.id)).await?;
-    page::render(context, Purpose::Edit(drop), &product, form, errors)
+    page::render(context, Purpose::Edit(drop), Some(&product), form, errors, None).await
 }
 
 /// What differs from `current`, which is the form of `drop` as it is stored.
-fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: bool) -> (ChangeDrop, Rates) {
+fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: bool) -> (ChangeDrop, Stock, Rates) {
     let form = checker.form;
     let is_new = |field: Field| form.get(field) != current.get(field);
     let limit = checker.limit();
@@ -148,17 +166,12 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
         checker.errors.add(Field::Price.name(), t("planner-error-price"));
     }
     change.timed_edition = is_new(Field::Edition).then_some(form.has(Field::Edition));
-    let has_new_variants = [Field::Edition, Field::HasSizes, Field::Stock].into_iter().any(is_new)
-        || form.sizes.rows != current.sizes.rows;
-    if has_new_variants && form.has(Field::Edition) {
-        change.skus = Some(checker.edition()).filter(|skus| !skus.iter().eq(drop.items.iter().map(|item| &item.sku)));
-    } else if has_new_variants {
-        change_stock(&mut change, checker.stock().main, drop);
-    }
-    let mut rates = Rates::default();
+    let stock = change_items(checker, &mut change, current, drop);
+    let (mut known, mut rates) = (drop.shipping_rates(), Rates::default());
+    known.sort_by(|one, other| one.country.cmp(&other.country));
     if is_new(Field::Ships) || form.rates.rows != current.rates.rows {
-        rates = checker.shipping();
-        change.ships_to = Some(rates.ships_to.clone()).filter(|ships_to| *ships_to != drop.ships_to);
+        rates = if is_upcoming || is_new(Field::Ships) { checker.shipping() } else { checker.rates_beside(&known) };
+        change.shipping_rates = Some(rates.ships_to.clone()).filter(|ships_to| *ships_to != known);
     }
     let has_new_times = form.slots.rows != current.slots.rows || is_upcoming && is_new(Field::Zone);
     let has_new_pickup = is_new(Field::Pickup) || form.has(Field::Pickup) && (is_new(Field::Place) || has_new_times);
@@ -182,7 +195,7 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
             checker.errors.add(Field::Code.name(), t("planner-error-no-access"));
         }
     }
-    (change, rates)
+    (change, stock, rates)
 }
 
 fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<String> {
@@ -197,13 +210,48 @@ fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<String> {
     checker.with_zone(ends)
 }
 
-fn change_stock(change: &mut ChangeDrop, items: Vec<NewItem>, drop: &Drop) {
-    let stocked = drop.items.iter().filter(|item| item.stock > 0);
-    let before: Vec<NewItem> = stocked.map(|item| NewItem { sku: item.sku.clone(), stock: item.stock }).collect();
-    if items != before || drop.is_timed_edition() {
+/// Puts new items or quantities into `change`, and returns them.
+fn change_items(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanForm, drop: &Drop) -> Stock {
+    let form = checker.form;
+    let is_new = |field: Field| form.get(field) != current.get(field);
+    let has_new_sizes = is_new(Field::HasSizes) || is_new(Field::Stock) || form.sizes.rows != current.sizes.rows;
+    let has_new_rows = is_new(Field::Items) || form.items != current.items;
+    // A form of an earlier version has the items as sizes with one price, which would replace their terms.
+    if current.has(Field::Items) && (has_new_sizes || change.price.is_some() || !form.has(Field::Items)) {
+        checker.errors.add_general(t("items-error-old-form"));
+        return Stock::default();
+    }
+    if !has_new_sizes && !has_new_rows && !is_new(Field::Edition) {
+        return Stock::default();
+    }
+    let is_edition = form.has(Field::Edition);
+    if is_edition {
+        checker.check_edition();
+    }
+    if is_edition && !form.has(Field::Items) {
+        change.skus = Some(checker.edition()).filter(|skus| !skus.iter().eq(drop.items.iter().map(|item| &item.sku)));
+        return Stock::default();
+    }
+    let stock = checker.stock();
+    let before: Vec<NewDropItem> = if current.has(Field::Items) {
+        Checker::new(current, checker.currency, checker.now).stock().main
+    } else {
+        let with_units = |item: &Item| {
+            let mut before = variant(&item.sku);
+            before.stock = Some(item.stock);
+            before
+        };
+        drop.items.iter().filter(|item| item.stock > 0).map(with_units).collect()
+    };
+    if stock.main != before || is_new(Field::Edition) {
         // A threshold that was chosen elsewhere stays.
         let follows_stock = drop.is_timed_edition() || drop.low_stock_threshold == units(&before) / 10;
-        change.low_stock_threshold = follows_stock.then(|| units(&items) / 10);
-        change.items = Some(items);
+        change.low_stock_threshold = (follows_stock && !is_edition).then(|| units(&stock.main) / 10);
+        change.drop_items = Some(stock.main.clone());
+        // Clients that know no items show the drop's price.
+        if let Some(cover) = stock.main.iter().find(|item| item.product_id.as_ref() == Some(&drop.product.id)) {
+            change.price = cover.price.clone().filter(|price| *price != drop.product.price);
+        }
     }
+    stock
 }

@@ -8,8 +8,8 @@ use super::field::Field;
 use super::stock::SIZES;
 
 impl Checker<'_> {
-    /// The variants of a timed edition. Records what contradicts one.
-    pub fn edition(&mut self) -> Vec<String> {
+    /// Records what contradicts a timed edition.
+    pub fn check_edition(&mut self) {
         let form = self.form;
         if !form.has(Field::Ends) {
             self.errors.add(Field::Ends.name(), t("planner-error-edition-end"));
@@ -17,6 +17,11 @@ impl Checker<'_> {
         if form.is(Field::Mode, "draw") {
             self.errors.add(Field::Draws.name(), t("planner-error-edition-draw"));
         }
+    }
+
+    /// The variants of a timed edition of one product.
+    pub fn edition(&mut self) -> Vec<String> {
+        let form = self.form;
         if !form.has(Field::HasSizes) {
             return vec![DEFAULT_SKU.to_owned()];
         }

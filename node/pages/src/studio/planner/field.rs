@@ -5,6 +5,7 @@ use livedrop_proto::rest::models::{Drop, DropOptions};
 
 use super::check::Checker;
 use crate::sale_terms::zone as zone_of;
+use crate::studio::wording::has_own_items;
 
 pub const MINUTE_SECONDS: u32 = 60;
 const HOUR_SECONDS: u32 = 3_600;
@@ -63,6 +64,28 @@ fields! {
     Version = "version" {}
     /// The drop that is duplicated.
     From = "from" {}
+    /// The key under which the browser keeps the unfinished form.
+    Draft = "draft" {}
+    /// The button that was pressed, unless it was the one that saves.
+    Intent = "intent" {}
+    /// `on` if the form has a table of items in place of one product.
+    Items = "items" { stored: |drop| has_own_items(drop).then(|| "on".to_owned()) }
+    /// Of a new table. Otherwise the product or the drop has it.
+    Currency = "currency" {}
+    /// The search for products to add to the table.
+    Find = "find" {}
+    Title = "title" {
+        api_name: Some("title"),
+        stored: |drop| drop.title.clone(),
+        send: |checker, options| options.title = checker.given(Field::Title).map(str::to_owned),
+        remove: Some(|options| options.title = Some(String::new())),
+    }
+    /// `on` if an order can have several items.
+    Cart = "cart" {
+        stored: |drop| drop.has_cart().then(|| "on".to_owned()),
+        send: |checker, options| options.cart = checker.form.has(Field::Cart).then_some(true),
+        remove: Some(|options| options.cart = Some(false)),
+    }
     /// Empty in a new drop: the product's.
     Price = "price" {
         api_name: Some("price"),

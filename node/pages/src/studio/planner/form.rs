@@ -1,21 +1,27 @@
 //! The planner's input, as it was typed.
 
 use std::borrow::Borrow;
+use std::collections::BTreeMap;
 
-use livedrop_proto::rest::delivery::Destination;
 use livedrop_proto::rest::drops::{DEFAULT_SKU, Item};
+use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::planning::DropDefaults;
 
 use super::field::Field;
+use super::items::{self, ItemRow};
 use super::rows::Rows;
 use super::{legacy, pickup, rates, stock};
+
+/// The limit per customer that a new table starts with: room for a mixed cart, but not for a whole kiln.
+const TABLE_LIMIT: u32 = 10;
 
 #[derive(Clone)]
 pub struct PlanForm {
     values: [String; Field::ALL.len()],
     pub sizes: Rows,
-    pub rates: Rows,
+    pub items: Vec<ItemRow>,
+    pub rates: Rows<4>,
     pub slots: Rows,
 }
 
@@ -23,7 +29,7 @@ impl PlanForm {
     pub fn empty() -> Self {
         let sizes = Rows::new(&stock::SIZES, stock::suggested_rows());
         let (rates, slots) = (Rows::new(&rates::RATES, Vec::new()), Rows::new(&pickup::SLOTS, Vec::new()));
-        PlanForm { values: std::array::from_fn(|_| String::new()), sizes, rates, slots }
+        PlanForm { values: std::array::from_fn(|_| String::new()), sizes, items: Vec::new(), rates, slots }
     }
 
     /// A new drop in `currency`. Whether it is shipped stays open, even if there are default rates.
@@ -32,7 +38,7 @@ impl PlanForm {
         for &field in Field::ALL {
             form.set(field, field.spec().initial);
         }
-        form.set_terms(&defaults.ships_to, defaults.tax_percent.as_deref(), defaults.seller.as_deref(), currency);
+        form.set_terms(defaults, currency);
         if *defaults == DropDefaults::default() {
             form.set(Field::SaveDefaults, "on");
         }
@@ -46,7 +52,7 @@ impl PlanForm {
             form.set(field, (field.spec().stored)(drop).unwrap_or_default());
         }
         form.set_stock(&drop.items, &[]);
-        form.rates.rows = rates::rows_of(&drop.ships_to, currency);
+        form.rates.rows = rates::rows_of(&drop.shipping_rates(), currency);
         form.slots.rows = pickup::rows_of(drop);
         form
     }
@@ -77,12 +83,17 @@ impl PlanForm {
 
     /// Takes over the submitted fields. Fields that the form did not have keep their value. `known` has the rates of the
     /// drop that is edited.
-    pub fn receive(&mut self, fields: &[(String, String)], currency: &str, known: &[Destination]) {
+    pub fn receive(&mut self, fields: &[(String, String)], currency: &str, known: &[ShippingRate]) {
         // Browsers do not send a checkbox that is off.
         if self.sizes.receive(fields) {
             self.set(Field::HasSizes, "");
         }
-        self.rates.receive(fields);
+        if self.rates.receive(fields) {
+            rates::keep_further(self, fields, currency, known);
+        }
+        if submitted(fields, Field::Items.name()).is_some() {
+            self.items = items::receive(fields);
+        }
         self.slots.receive(fields);
         for (name, value) in fields {
             if let Some(field) = Field::named(name) {
@@ -122,20 +133,35 @@ impl PlanForm {
         if self.has(Field::Zone) { self.get(Field::Zone) } else { "UTC" }
     }
 
-    pub fn set_terms(&mut self, ships_to: &[Destination], tax: Option<&str>, seller: Option<&str>, currency: &str) {
-        self.rates.rows = rates::rows_of(ships_to, currency);
-        self.set(Field::Tax, tax.unwrap_or_default());
-        self.set(Field::Seller, seller.unwrap_or_default());
+    pub fn set_terms(&mut self, defaults: &DropDefaults, currency: &str) {
+        self.rates.rows = rates::rows_of(&defaults.shipping_rates(), currency);
+        self.set(Field::Tax, defaults.tax_percent.as_deref().unwrap_or_default());
+        self.set(Field::Seller, defaults.seller.as_deref().unwrap_or_default());
+    }
+
+    /// Replaces the one product with a table of items. A drop that is neither edited nor copied gets a cart.
+    pub fn begin_table(&mut self, rows: Vec<ItemRow>, currency: &str) {
+        self.items = rows;
+        self.set(Field::Items, "on");
+        self.set(Field::Currency, currency);
+        self.set(Field::Price, "");
+        if !self.has(Field::From) && !self.has(Field::Version) {
+            self.set(Field::Cart, "on");
+            if self.is(Field::Limit, Field::Limit.spec().initial) {
+                self.set(Field::Limit, TABLE_LIMIT);
+            }
+        }
     }
 
     /// The form has the total of each variant, and the part of it that is for early access.
     fn set_stock(&mut self, main: &[Item], early: &[Item]) {
         let is_edition = self.has(Field::Edition);
+        let parts: BTreeMap<&str, u64> = early.iter().map(|item| (item.sku.as_str(), item.stock)).collect();
         let row = |item: &Item| {
             if is_edition {
                 return [item.sku.clone(), String::new(), String::new()];
             }
-            let part = early.iter().find(|other| other.sku == item.sku).map_or(0, |other| other.stock);
+            let part = parts.get(item.sku.as_str()).copied().unwrap_or_default();
             [item.sku.clone(), (item.stock + part).to_string(), if part > 0 { part.to_string() } else { String::new() }]
         };
         match main {

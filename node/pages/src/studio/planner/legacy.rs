@@ -2,17 +2,18 @@
 
 use livedrop_proto::input::{parse_ships_to, parse_sizes};
 use livedrop_proto::rest::delivery::Destination;
+use livedrop_proto::rest::items::ShippingRate;
 
 use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::rates;
+use super::rows::Row;
 
 /// Turns the old fields into today's. A list that cannot be read goes into the first cell, where it gets an error.
-pub fn convert(form: &mut PlanForm, fields: &[(String, String)], currency: &str, known: &[Destination]) {
-    if submitted(fields, "other_sizes").is_some() {
+pub fn convert(form: &mut PlanForm, fields: &[(String, String)], currency: &str, known: &[ShippingRate]) {
+    if ["other_sizes", "other_rates", Field::Items.name()].iter().any(|name| submitted(fields, name).is_some()) {
         return;
     }
-    let unreadable = |text: &str| vec![[text.to_owned(), String::new(), String::new()]];
     if let Some(text) = submitted(fields, "sizes") {
         let early = parse_sizes(form.get(Field::Early)).unwrap_or_default();
         let part = |name: &str| early.iter().find(|size| size.name == name).map(|size| size.stock.to_string());
@@ -29,14 +30,16 @@ pub fn convert(form: &mut PlanForm, fields: &[(String, String)], currency: &str,
     }
     if let Some(text) = submitted(fields, "ships_to") {
         form.set(Field::Ships, if text.is_empty() { "no" } else { "yes" });
-        // The old form did not show the tax rates of single countries.
-        let with_tax = |to: Destination| {
-            let tax_percent = known.iter().find(|it| it.country == to.country).and_then(|it| it.tax_percent.clone());
-            Destination { tax_percent, ..to }
+        // The old form did not show the tax rates of single countries, nor the rates for further units.
+        let completed = |to: Destination| {
+            let mut rate =
+                known.iter().find(|it| it.country == to.country).cloned().unwrap_or_else(|| to.clone().into());
+            rate.postage = to.postage;
+            rate
         };
         form.rates.rows = parse_ships_to(text, currency).map_or_else(
             |_| unreadable(text),
-            |ships_to| rates::rows_of(&ships_to.into_iter().map(with_tax).collect::<Vec<_>>(), currency),
+            |ships_to| rates::rows_of(&ships_to.into_iter().map(completed).collect::<Vec<_>>(), currency),
         );
     }
     // Its last step left out the fields that were empty.
@@ -52,4 +55,8 @@ pub fn convert(form: &mut PlanForm, fields: &[(String, String)], currency: &str,
     {
         form.set(Field::Access, "early");
     }
+}
+
+fn unreadable<const N: usize>(text: &str) -> Vec<Row<N>> {
+    vec![std::array::from_fn(|column| if column == 0 { text.to_owned() } else { String::new() })]
 }

@@ -1,21 +1,29 @@
 //! The form that plans a drop, duplicates one, or edits one.
 //!
-//! It is one page, and all its state is in its fields: the server stores no unfinished plans. Input is never guessed. A
-//! value that is missing, in the past or invalid is requested again, with the reason at its field.
+//! It is one page, for one product or for a table of items, and all its state is in its fields: the browser keeps
+//! unfinished plans (`drafts.js`), and the server only the products of their photos. Input is never guessed. A value that
+//! is missing, in the past or invalid is requested again, with the reason at its field.
 
+pub mod add;
 mod check;
 pub mod create;
 pub mod defaults;
+pub mod drafts;
 pub mod edit;
 mod edition;
 mod field;
+mod finder;
 mod form;
+mod items;
 mod legacy;
+mod listing;
 mod message;
 mod page;
 mod pickup;
+mod preview;
 mod rates;
 mod rows;
+mod sources;
 mod stock;
 mod summary;
 mod times;

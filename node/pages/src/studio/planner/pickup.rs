@@ -17,6 +17,7 @@ pub static SLOTS: Layout = Layout {
         Column { name: "slot_from", label: "planner-slot-from", attribute: ("type", "time") },
         Column { name: "slot_until", label: "planner-slot-until", attribute: ("type", "time") },
     ],
+    order: [0, 1, 2],
     add_label: "planner-add-slot",
     page_rows: 8,
     rows_max: Pickup::SLOTS_MAX,

@@ -1,10 +1,11 @@
 //! Shipping rates: a row for a country, for the European Union, or for the rest of the world.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::input::country::{EU, OTHER};
 use livedrop_proto::input::parse_amount;
-use livedrop_proto::rest::delivery::Destination;
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::items::ShippingRate;
 use livedrop_texts::{Language, t, text};
 
 use super::check::Checker;
@@ -14,18 +15,21 @@ use super::rows::{Column, Layout, Row};
 use crate::format::plain_amount;
 use crate::orders::countries;
 
-pub static RATES: Layout = Layout {
+pub static RATES: Layout<4> = Layout {
     id: "rates",
     columns: [
         Column { name: "country", label: "planner-destination", attribute: ("list", "countries") },
         Column { name: "postage", label: "planner-rate", attribute: ("inputmode", "decimal") },
         Column { name: "tax", label: "planner-rate-tax", attribute: ("inputmode", "decimal") },
+        Column { name: FURTHER, label: "planner-rate-further", attribute: ("inputmode", "decimal") },
     ],
+    order: [0, 1, 3, 2],
     add_label: "planner-add-rate",
     page_rows: 8,
     rows_max: DESTINATIONS_MAX,
 };
 
+const FURTHER: &str = "further";
 const DESTINATIONS_MAX: usize = 60;
 /// Stands for the members of the European Union that have no row of their own.
 const UNION: &str = "EU";
@@ -51,34 +55,66 @@ fn find_place(typed: &str) -> Option<&'static str> {
 
 /// The rows for these destinations. If they include the whole EU, one row stands for the members with the most frequent
 /// terms. Prices in another currency than `currency` are left blank.
-pub fn rows_of(ships_to: &[Destination], currency: &str) -> Vec<Row> {
-    let is_member = |to: &Destination| EU.contains(&to.country.as_str());
-    let is_alike =
-        |one: &Destination, other: &Destination| one.postage == other.postage && one.tax_percent == other.tax_percent;
-    let members: Vec<&Destination> = ships_to.iter().filter(|to| is_member(to)).collect();
-    let frequency = |to: &Destination| members.iter().filter(|other| is_alike(to, other)).count();
+pub fn rows_of(ships_to: &[ShippingRate], currency: &str) -> Vec<Row<4>> {
+    let is_member = |to: &ShippingRate| EU.contains(&to.country.as_str());
+    let is_alike = |one: &ShippingRate, other: &ShippingRate| {
+        (&one.postage, &one.additional_postage, &one.tax_percent)
+            == (&other.postage, &other.additional_postage, &other.tax_percent)
+    };
+    let members: Vec<&ShippingRate> = ships_to.iter().filter(|to| is_member(to)).collect();
+    let frequency = |to: &ShippingRate| members.iter().filter(|other| is_alike(to, other)).count();
     let union = members.iter().copied().max_by_key(|to| frequency(to));
     let union = union.filter(|to| members.len() == EU.len() && frequency(to) > 1);
-    let has_row = |to: &&Destination| !(is_member(to) && union.is_some_and(|union| is_alike(union, to)));
+    let has_row = |to: &&ShippingRate| !(is_member(to) && union.is_some_and(|union| is_alike(union, to)));
     let mut rows: Vec<_> = ships_to.iter().filter(has_row).map(|to| (to.country.as_str(), to)).collect();
     rows.extend(union.map(|to| (UNION, to)));
     rows.sort_by_key(|(code, _)| (*code == OTHER, *code == UNION));
     let places = places();
-    let row = |(code, to): (&str, &Destination)| {
+    let row = |(code, to): (&str, &ShippingRate)| {
         let name = places.iter().find(|(known, _)| *known == code).map_or(code, |(_, name)| *name);
-        let price = if to.postage.currency == currency { plain_amount(&to.postage) } else { String::new() };
-        [name.to_owned(), price, to.tax_percent.clone().unwrap_or_default()]
+        let typed = |price: &Money| if price.currency == currency { plain_amount(price) } else { String::new() };
+        let further = to.additional_postage.as_ref().map(typed).unwrap_or_default();
+        [name.to_owned(), typed(&to.postage), to.tax_percent.clone().unwrap_or_default(), further]
     };
     rows.into_iter().map(row).collect()
+}
+
+/// A form of an earlier version lacks the rate for further units. Its rows get those of `known`.
+pub fn keep_further(form: &mut PlanForm, fields: &[(String, String)], currency: &str, known: &[ShippingRate]) {
+    if fields.iter().any(|(name, _)| name.starts_with(FURTHER))
+        || known.iter().all(|to| to.additional_postage.is_none())
+    {
+        return;
+    }
+    let singles =
+        known.iter().filter_map(|to| Some((to.country.as_str(), plain_amount(to.additional_postage.as_ref()?))));
+    let mut by_place: BTreeMap<&str, String> = singles.collect();
+    let has_row: BTreeSet<&str> =
+        form.rates.filled().take(DESTINATIONS_MAX).filter_map(|(_, [place, ..])| find_place(place)).collect();
+    // That form's row of the Union may stand for members whose rates for further units differ.
+    let union = form.rates.filled().take(DESTINATIONS_MAX).find(|(_, [place, ..])| find_place(place) == Some(UNION));
+    if let Some([price, tax]) = union.map(|(_, [_, price, tax, _])| [price.to_owned(), tax.to_owned()]) {
+        let usual = rows_of(known, currency).into_iter().find(|[place, ..]| find_place(place) == Some(UNION));
+        let usual = usual.map(|[.., further]| further).unwrap_or_default();
+        for member in EU.into_iter().filter(|member| !has_row.contains(member)) {
+            if by_place.get(member).map_or("", String::as_str) != usual && known.iter().any(|to| to.country == member) {
+                form.rates.rows.push([member.to_owned(), price.clone(), tax.clone(), String::new()]);
+            }
+        }
+        by_place.insert(UNION, usual);
+    }
+    for [place, .., further] in form.rates.rows.iter_mut().take(DESTINATIONS_MAX) {
+        *further = find_place(place.trim()).and_then(|code| by_place.get(code)).cloned().unwrap_or_default();
+    }
 }
 
 /// Validated rates.
 #[derive(Default)]
 pub struct Rates {
     /// Ordered by country.
-    pub ships_to: Vec<Destination>,
-    /// The row of each destination.
-    rows: Vec<usize>,
+    pub ships_to: Vec<ShippingRate>,
+    /// The row of each destination that has one.
+    rows: Vec<Option<usize>>,
 }
 
 impl Checker<'_> {
@@ -94,10 +130,16 @@ impl Checker<'_> {
     }
 
     pub fn rates(&mut self) -> Rates {
+        self.rates_beside(&[])
+    }
+
+    /// The rows together with the rates of a drop that has opened, which no row can change.
+    pub fn rates_beside(&mut self, fixed: &[ShippingRate]) -> Rates {
         let form = self.form;
         let (mut by_place, mut seen) = (BTreeMap::new(), Vec::new());
-        for (row, [place, price, tax]) in form.rates.filled().take(DESTINATIONS_MAX + 1) {
-            let [place_field, price_field, tax_field] = [0, 1, 2].map(|column| form.rates.field(row, column));
+        for (row, [place, price, tax, further]) in form.rates.filled().take(DESTINATIONS_MAX + 1) {
+            let [place_field, price_field, tax_field, further_field] =
+                [0, 1, 2, 3].map(|column| form.rates.field(row, column));
             let code = find_place(place);
             if code.is_none() {
                 self.errors.add(&place_field, t("planner-error-country"));
@@ -110,21 +152,39 @@ impl Checker<'_> {
             }
             let postage = self.errors.parsed(&price_field, parse_amount(price, self.currency));
             let tax_percent = self.percent(&tax_field, tax);
+            let further = Some(further).filter(|typed| !typed.is_empty());
+            let further =
+                further.and_then(|typed| self.errors.parsed(&further_field, parse_amount(typed, self.currency)));
             if let (Some(code), Some(postage)) = (code, postage) {
-                by_place.insert(code, (row, postage, tax_percent));
+                let rate = ShippingRate::builder()
+                    .country(code)
+                    .postage(postage)
+                    .maybe_additional_postage(further.filter(|further| further.amount > 0))
+                    .maybe_tax_percent(tax_percent)
+                    .build();
+                by_place.insert(code, (Some(row), rate));
             }
         }
-        if let Some(union) = by_place.remove(UNION) {
+        for rate in fixed {
+            if let Some((Some(row), typed)) = by_place.insert(rate.country.as_str(), (None, rate.clone()))
+                && typed != *rate
+            {
+                self.errors.add(&form.rates.field(row, 0), t("planner-error-rate-fixed"));
+            }
+        }
+        if let Some((row, union)) = by_place.remove(UNION) {
             for member in EU {
-                by_place.entry(member).or_insert_with(|| union.clone());
+                let mut rate = union.clone();
+                member.clone_into(&mut rate.country);
+                by_place.entry(member).or_insert((row, rate));
             }
         }
         if by_place.len().max(seen.len()) > DESTINATIONS_MAX {
             self.errors.add(RATES.id, text("planner-error-many-rates").with("most", DESTINATIONS_MAX));
         }
         let mut rates = Rates::default();
-        for (code, (row, postage, tax_percent)) in by_place {
-            rates.ships_to.push(Destination { country: code.to_owned(), postage, tax_percent });
+        for (row, rate) in by_place.into_values() {
+            rates.ships_to.push(rate);
             rates.rows.push(row);
         }
         rates
@@ -134,8 +194,10 @@ impl Checker<'_> {
 impl Rates {
     /// The field for the rest of a pointer into `/ships_to`.
     pub fn field_of(&self, form: &PlanForm, pointer: &[&str]) -> String {
-        let row = pointer.first().and_then(|index| self.rows.get(index.parse::<usize>().ok()?));
-        let column = ["country", "postage", "tax_percent"].iter().position(|name| pointer.get(1) == Some(name));
-        row.map_or_else(|| RATES.id.to_owned(), |row| form.rates.field(*row, column.unwrap_or(0)))
+        let row = pointer.first().and_then(|index| *self.rows.get(index.parse::<usize>().ok()?)?);
+        let column = ["country", "postage", "tax_percent", "additional_postage"]
+            .iter()
+            .position(|name| pointer.get(1) == Some(name));
+        row.map_or_else(|| RATES.id.to_owned(), |row| form.rates.field(row, column.unwrap_or(0)))
     }
 }

@@ -10,7 +10,11 @@ use askama::filters::HtmlSafe;
 use crate::studio::field_errors::FieldErrors;
 
 /// The cells of a row, as they were typed.
-pub type Row = [String; 3];
+pub type Row<const N: usize = 3> = [String; N];
+
+fn blank<const N: usize>() -> Row<N> {
+    std::array::from_fn(|_| String::new())
+}
 
 pub struct Column {
     /// A cell's field has this name, followed by the row's index.
@@ -20,9 +24,12 @@ pub struct Column {
     pub attribute: (&'static str, &'static str),
 }
 
-pub struct Layout {
+pub struct Layout<const N: usize = 3> {
     pub id: &'static str,
-    pub columns: [Column; 3],
+    /// A new column comes last, because open forms carry the cells in this order.
+    pub columns: [Column; N],
+    /// The order in which the columns are shown.
+    pub order: [usize; N],
     /// The id of the label of the button that adds a row.
     pub add_label: &'static str,
     /// How many rows are shown at a time.
@@ -31,17 +38,17 @@ pub struct Layout {
 }
 
 #[derive(Clone)]
-pub struct Rows {
-    layout: &'static Layout,
-    pub rows: Vec<Row>,
+pub struct Rows<const N: usize = 3> {
+    layout: &'static Layout<N>,
+    pub rows: Vec<Row<N>>,
     /// What the form has filled into the first column by itself.
     pub suggested: Vec<String>,
     /// The row that a button has asked for.
     focus: Option<usize>,
 }
 
-impl Rows {
-    pub fn new(layout: &'static Layout, rows: Vec<Row>) -> Self {
+impl<const N: usize> Rows<N> {
+    pub fn new(layout: &'static Layout<N>, rows: Vec<Row<N>>) -> Self {
         Rows { layout, rows, suggested: Vec::new(), focus: None }
     }
 
@@ -51,7 +58,7 @@ impl Rows {
     }
 
     /// The rows that are not blank, with their indices and trimmed cells.
-    pub fn filled(&self) -> impl Iterator<Item = (usize, [&str; 3])> {
+    pub fn filled(&self) -> impl Iterator<Item = (usize, [&str; N])> {
         let trimmed = self.rows.iter().map(|row| row.each_ref().map(|cell| cell.trim())).enumerate();
         trimmed.filter(|(_, cells)| cells.iter().any(|cell| !cell.is_empty()))
     }
@@ -60,7 +67,7 @@ impl Rows {
     pub fn receive(&mut self, fields: &[(String, String)]) -> bool {
         let carried_name = format!("other_{}", self.layout.id);
         let Some((_, carried)) = fields.iter().find(|(name, _)| *name == carried_name) else { return false };
-        let mut rows = BTreeMap::<usize, Row>::new();
+        let mut rows = BTreeMap::<usize, Row<N>>::new();
         for line in carried.lines() {
             let mut cells = line.split('\t');
             if let Some(index) = cells.next().and_then(|index| index.parse().ok()) {
@@ -70,7 +77,7 @@ impl Rows {
         for (name, value) in fields {
             for (column, Column { name: prefix, .. }) in self.layout.columns.iter().enumerate() {
                 if let Some(index) = name.strip_prefix(prefix).and_then(|index| index.parse().ok()) {
-                    rows.entry(index).or_default()[column] = value.replace(['\t', '\r', '\n'], " ");
+                    rows.entry(index).or_insert_with(blank)[column] = value.replace(['\t', '\r', '\n'], " ");
                 }
             }
         }
@@ -83,7 +90,7 @@ impl Rows {
         match intent.strip_prefix(self.layout.id).and_then(|rest| rest.strip_prefix('-')) {
             Some("add") if self.rows.len() < self.layout.rows_max => {
                 self.focus = Some(self.rows.len());
-                self.rows.push(Row::default());
+                self.rows.push(blank());
             }
             Some(index) => self.focus = index.parse().ok().filter(|index| *index < self.rows.len()),
             None => {}
@@ -93,10 +100,10 @@ impl Rows {
     /// The page with the row that was asked for, or else with the first error.
     pub fn view(&self, errors: &FieldErrors) -> RowsView {
         let layout = self.layout;
-        let blank = [Row::default()];
-        let rows = if self.rows.is_empty() { &blank[..] } else { &self.rows };
+        let only = [blank()];
+        let rows = if self.rows.is_empty() { &only[..] } else { &self.rows };
         let error_of = |row, column| errors.of(&self.field(row, column));
-        let first_invalid = (0..rows.len()).find(|row| (0..3).any(|column| error_of(*row, column).is_some()));
+        let first_invalid = (0..rows.len()).find(|row| (0..N).any(|column| error_of(*row, column).is_some()));
         let first = self.focus.or(first_invalid).unwrap_or(0) / layout.page_rows * layout.page_rows;
         let shown = first..rows.len().min(first + layout.page_rows);
         let row_view = |row: usize| {
@@ -106,12 +113,15 @@ impl Rows {
                 is_invalid: error_of(row, column).is_some(),
                 has_focus: self.focus == Some(row) && column == 0,
             };
-            let reasons: Vec<&str> = (0..3).filter_map(|column| error_of(row, column)).collect();
-            RowView { index: row, cells: std::array::from_fn(cell), error: reasons.join(" ") }
+            let reasons: Vec<&str> = (0..N).filter_map(|column| error_of(row, column)).collect();
+            RowView { index: row, cells: layout.order.map(cell).into(), error: reasons.join(" ") }
         };
         let others = rows.iter().enumerate().filter(|(index, _)| !shown.contains(index));
         RowsView {
-            layout,
+            id: layout.id,
+            labels: layout.order.map(|column| layout.columns[column].label).into(),
+            add_label: layout.add_label,
+            rows_max: layout.rows_max,
             carried: others.map(|(index, row)| format!("{index}\t{}\n", row.join("\t"))).collect(),
             total: rows.len(),
             previous: first.checked_sub(layout.page_rows),
@@ -126,7 +136,10 @@ impl Rows {
 #[derive(Template)]
 #[template(path = "studio/planner/rows.html")]
 pub struct RowsView {
-    layout: &'static Layout,
+    id: &'static str,
+    labels: Vec<&'static str>,
+    add_label: &'static str,
+    rows_max: usize,
     rows: Vec<RowView>,
     /// The rows that are not shown: a line each, with its index and cells between tabs.
     carried: String,
@@ -143,7 +156,7 @@ impl HtmlSafe for RowsView {}
 
 struct RowView {
     index: usize,
-    cells: [CellView; 3],
+    cells: Vec<CellView>,
     error: String,
 }
 

@@ -1,11 +1,16 @@
 //! The units of a drop: one quantity or a row for each size, and the part that is for early access.
 
-use livedrop_proto::rest::drops::{DEFAULT_SKU, NewItem};
+use std::collections::BTreeMap;
+
+use livedrop_proto::rest::drops::DEFAULT_SKU;
+use livedrop_proto::rest::items::NewDropItem;
 use livedrop_texts::{t, text};
 
 use super::check::Checker;
 use super::field::Field;
 use super::form::PlanForm;
+use super::items::TABLE;
+use super::listing::cell_of;
 use super::rows::{Column, Layout, Row};
 
 pub static SIZES: Layout = Layout {
@@ -15,6 +20,7 @@ pub static SIZES: Layout = Layout {
         Column { name: "units", label: "planner-quantity", attribute: ("inputmode", "numeric") },
         Column { name: "early", label: "planner-early-part", attribute: ("inputmode", "numeric") },
     ],
+    order: [0, 1, 2],
     add_label: "planner-add-size",
     page_rows: 12,
     rows_max: 100,
@@ -31,20 +37,37 @@ pub fn suggested_rows() -> Vec<Row> {
 #[derive(Default)]
 pub struct Stock {
     /// What everyone can buy.
-    pub main: Vec<NewItem>,
-    pub early: Vec<NewItem>,
+    pub main: Vec<NewDropItem>,
+    pub early: Vec<NewDropItem>,
+    /// The row of each sku, in the sizes or in the table of items.
+    pub rows: BTreeMap<String, usize>,
 }
 
-pub fn units(items: &[NewItem]) -> u64 {
-    items.iter().map(|item| item.stock).sum()
+impl Stock {
+    /// The item of each row that is on sale, in either part.
+    pub fn by_row(&self) -> BTreeMap<usize, &NewDropItem> {
+        self.main.iter().chain(&self.early).filter_map(|item| Some((*self.rows.get(&item.sku)?, item))).collect()
+    }
+}
+
+pub fn units(items: &[NewDropItem]) -> u64 {
+    items.iter().filter_map(|item| item.stock).sum()
+}
+
+/// A variant of the drop's product, so far without units.
+pub fn variant(sku: &str) -> NewDropItem {
+    NewDropItem::builder().sku(sku).build()
 }
 
 impl Checker<'_> {
     pub fn stock(&mut self) -> Stock {
         let (form, mut stock) = (self.form, Stock::default());
+        if form.has(Field::Items) {
+            return self.listing(&[]);
+        }
         if !form.has(Field::HasSizes) {
             if let Some(total) = self.quantity(Field::Stock.name(), form.get(Field::Stock), 1) {
-                self.split(&mut stock, DEFAULT_SKU, total, (Field::Early.name(), form.get(Field::Early)));
+                self.split(&mut stock, variant(DEFAULT_SKU), total, (Field::Early.name(), form.get(Field::Early)));
             }
             self.check_parts(&stock, Field::Early.name());
             return stock;
@@ -62,8 +85,9 @@ impl Checker<'_> {
                 self.errors.add(&name_field, t("planner-error-size-twice"));
             }
             names.push(name);
+            stock.rows.insert(name.to_owned(), row);
             if let Some(total) = self.quantity(&quantity_field, quantity, 0) {
-                self.split(&mut stock, name, total, (&early_field, early));
+                self.split(&mut stock, variant(name), total, (&early_field, early));
             }
         }
         if stock.main.is_empty() && stock.early.is_empty() {
@@ -73,25 +97,27 @@ impl Checker<'_> {
         stock
     }
 
-    fn quantity(&mut self, field: &str, typed: &str, least: u64) -> Option<u64> {
+    pub fn quantity(&mut self, field: &str, typed: &str, least: u64) -> Option<u64> {
         if typed.is_empty() {
             self.errors.add(field, t("planner-error-quantity"));
         }
         self.count(field, typed, least..=STOCK_MAX)
     }
 
-    /// Adds a variant to the main drop and to early access, wherever it has units.
-    fn split(&mut self, stock: &mut Stock, sku: &str, total: u64, (early_field, early): (&str, &str)) {
+    /// Adds an item to the main drop and to early access, wherever it has units.
+    pub fn split(&mut self, stock: &mut Stock, item: NewDropItem, total: u64, (early_field, early): (&str, &str)) {
         let is_split = self.form.is(Field::Access, "early") && !early.is_empty();
         let early = if is_split { self.count(early_field, early, 0..=total).unwrap_or(0) } else { 0 };
         for (items, units) in [(&mut stock.main, total - early), (&mut stock.early, early)] {
             if units > 0 {
-                items.push(NewItem { sku: sku.to_owned(), stock: units });
+                let mut part = item.clone();
+                part.stock = Some(units);
+                items.push(part);
             }
         }
     }
 
-    fn check_parts(&mut self, stock: &Stock, field: &str) {
+    pub fn check_parts(&mut self, stock: &Stock, field: &str) {
         if self.form.is(Field::Access, "early") && stock.main.is_empty() != stock.early.is_empty() {
             let total = units(&stock.main) + units(&stock.early);
             self.errors.add(field, text("planner-error-early-part").with("count", total));
@@ -99,13 +125,15 @@ impl Checker<'_> {
     }
 }
 
-/// The field for the rest of a pointer into `/items`, which had these variants.
-pub fn field_of(form: &PlanForm, items: &[NewItem], pointer: &[&str]) -> String {
+/// The field for the rest of a pointer into `/items`, which had the main part of this stock.
+pub fn field_of(form: &PlanForm, stock: &Stock, pointer: &[&str]) -> String {
+    let item = pointer.first().and_then(|index| stock.main.get(index.parse::<usize>().ok()?));
+    let row = item.and_then(|item| stock.rows.get(&item.sku)).copied();
+    if form.has(Field::Items) {
+        return row.map_or_else(|| TABLE.to_owned(), |row| cell_of(pointer.get(1).copied()).field(row));
+    }
     if !form.has(Field::HasSizes) {
         return Field::Stock.name().to_owned();
     }
-    let item = pointer.first().and_then(|index| items.get(index.parse::<usize>().ok()?));
-    let row = item.and_then(|item| form.sizes.filled().find(|(_, [name, ..])| *name == item.sku));
-    let column = usize::from(pointer.get(1) == Some(&"stock"));
-    row.map_or_else(|| SIZES.id.to_owned(), |(row, _)| form.sizes.field(row, column))
+    row.map_or_else(|| SIZES.id.to_owned(), |row| form.sizes.field(row, usize::from(pointer.get(1) == Some(&"stock"))))
 }

@@ -9,7 +9,7 @@ use super::check::Checker;
 use super::field::Field;
 use super::form::PlanForm;
 use super::stock::{Stock, units};
-use crate::studio::wording::local_time;
+use crate::studio::wording::{local_time, price_range};
 
 #[derive(Template)]
 #[template(path = "studio/planner/summary.html")]
@@ -24,15 +24,18 @@ impl Summary {
     pub fn of(form: &PlanForm, currency: &str, now: Timestamp) -> Self {
         let mut checker = Checker::new(form, currency, now);
         let is_edition = form.has(Field::Edition);
-        let stock = if is_edition { Stock::default() } else { checker.stock() };
+        let stock = if is_edition && !form.has(Field::Items) { Stock::default() } else { checker.stock() };
         let (price, rates, times, limit) = (checker.price(), checker.shipping(), checker.times(), checker.limit());
         let slots = checker.pickup(&[]).map_or(0, |pickup| pickup.slots.len());
         let counted = |id, count: u64| (count > 0).then(|| text(id).with("count", count).to_string());
         let when = |is_so: bool, id| is_so.then(|| t(id).to_owned());
         let at = |id, at: Option<Timestamp>| Some(text(id).with("time", local_time(at?, form.zone())).to_string());
         let is_worldwide = rates.ships_to.iter().any(|to| to.country == livedrop_proto::input::country::OTHER);
+        let prices: Vec<_> = stock.main.iter().chain(&stock.early).filter_map(|item| item.price.clone()).collect();
         let lines = [
-            price.as_ref().map(crate::format::money),
+            counted("items-count", stock.rows.len() as u64).filter(|_| form.has(Field::Items)),
+            price_range(&prices).or(price.as_ref().map(crate::format::money)),
+            when(form.has(Field::Cart), "items-summary-cart"),
             when(is_edition, "edition-name"),
             counted("planner-summary-units", units(&stock.main) + units(&stock.early)),
             counted("planner-summary-early", units(&stock.early)),

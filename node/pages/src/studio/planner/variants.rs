@@ -1,48 +1,34 @@
-//! A product's variants as the rows of a new drop. A drop has one price, so variants with another are not filled in.
+//! A product's variants as the rows of a new drop, and the step from one product to a table of items.
 
-use std::collections::BTreeMap;
-
-use askama::Template;
-use askama::filters::HtmlSafe;
 use livedrop_proto::input::parse_amount;
-use livedrop_proto::rest::Money;
+use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::models::{Product, Variant};
 
 use super::field::Field;
 use super::form::PlanForm;
+use super::items::{Cell, ItemRow, Origin};
 use super::stock::{SIZES, suggested_rows};
-use crate::format;
-
-/// How many prices the note lists, and how many variants for each.
-const PRICES_MAX: usize = 12;
-const NAMES_MAX: usize = 5;
-
-/// The price in the form, or else the product's.
-fn price_of(form: &PlanForm, product: &Product) -> Money {
-    parse_amount(form.get(Field::Price), &product.price.currency).unwrap_or_else(|_| product.price.clone())
-}
+use crate::format::plain_amount;
 
 fn has_own_prices(product: &Product) -> bool {
-    product.variants.iter().any(|variant| variant.price.is_some())
+    product.variants.iter().any(|variant| variant.price.as_ref().is_some_and(|price| *price != product.price))
 }
 
-fn cost<'a>(variant: &'a Variant, product: &'a Product) -> &'a Money {
-    variant.price.as_ref().unwrap_or(&product.price)
-}
-
-/// Fills in the rows of a new form with the variants that have its price.
+/// Fills in the rows of a new form. Variants with prices of their own need a table, unless the form has a price.
 pub fn fill_in(form: &mut PlanForm, product: &Product) {
-    let (price, follows_any_price) = (price_of(form, product), !has_own_prices(product));
-    let fits = |variant: &&Variant| follows_any_price || *cost(variant, product) == price;
-    if form.has(Field::From) {
-        // A duplicate keeps its rows, but without a price of its own it gets the product's, which may have changed.
-        if price == product.price {
-            form.sizes.rows.retain(|[name, ..]| product.variants.iter().all(|it| it.name != *name || fits(&it)));
-        }
-    } else if !product.variants.is_empty() && !form.has(Field::Stock) && form.sizes.rows == suggested_rows() {
+    let is_blank = !form.has(Field::From) && !form.has(Field::Stock) && form.sizes.rows == suggested_rows();
+    let price = parse_amount(form.get(Field::Price), &product.price.currency).ok();
+    let needs_table = price.is_none() && (has_own_prices(product) || product.variants.len() > SIZES.rows_max);
+    if is_blank && needs_table {
+        form.begin_table(ItemRow::all_of(product), &product.price.currency);
+    } else if needs_table && form.has(Field::From) && form.has(Field::HasSizes) {
+        spread(form, product);
+    } else if is_blank && !product.variants.is_empty() {
+        let has_price = |variant: &&Variant| Some(variant.price.as_ref().unwrap_or(&product.price)) == price.as_ref();
+        let fitting = product.variants.iter().filter(|variant| !has_own_prices(product) || has_price(variant));
         form.set(Field::HasSizes, "on");
-        let fitting = product.variants.iter().filter(fits).take(SIZES.rows_max);
-        form.sizes.rows = fitting.map(|variant| [variant.name.clone(), String::new(), String::new()]).collect();
+        form.sizes.rows =
+            fitting.take(SIZES.rows_max).map(|variant| [variant.name.clone(), String::new(), String::new()]).collect();
     }
 }
 
@@ -51,51 +37,26 @@ pub fn make_optional(form: &mut PlanForm, product: &Product) {
     form.sizes.suggested = product.variants.iter().map(|variant| variant.name.clone()).collect();
 }
 
-/// What the creator must know about the variants. It lists all prices, so it stays true while another one is typed.
-#[derive(Template)]
-#[template(path = "studio/planner/variants.html")]
-pub struct VariantNotes {
-    /// Empty if the variants cost what the product costs.
-    prices: Vec<PriceGroup>,
-    has_more_prices: bool,
-    is_new: bool,
-    /// The most rows of a drop, if more variants have its price.
-    exceeded_limit: Option<usize>,
-}
-
-impl HtmlSafe for VariantNotes {}
-
-struct PriceGroup {
-    price: String,
-    names: String,
-    /// The planner with these variants.
-    url: String,
-}
-
-impl VariantNotes {
-    pub fn of(form: &PlanForm, product: &Product, is_new: bool) -> Self {
-        let mut by_amount = BTreeMap::<u64, Vec<&str>>::new();
-        for variant in &product.variants {
-            by_amount.entry(cost(variant, product).amount).or_default().push(&variant.name);
+/// Turns the form of one product into a table with the same quantities, at its price or else at those of the variants.
+pub fn spread(form: &mut PlanForm, product: &Product) {
+    let row = |[size, units, early]: [&str; 3]| {
+        let variant = product.variants.iter().find(|variant| variant.name == size);
+        let usual = plain_amount(variant.and_then(|variant| variant.price.as_ref()).unwrap_or(&product.price));
+        let mut row = ItemRow::of(product);
+        row.origin = Origin::Catalog;
+        // Links and early access know the items of an existing drop by these.
+        if form.has(Field::Version) && (!units.is_empty() || form.has(Field::Edition)) {
+            row.sku = if size.is_empty() { DEFAULT_SKU } else { size }.to_owned();
         }
-        let fitting = by_amount.get(&price_of(form, product).amount).map_or(0, Vec::len);
-        if by_amount.keys().all(|amount| *amount == product.price.amount) {
-            by_amount.clear();
-        }
-        let group = |(amount, names): (&u64, &Vec<&str>)| {
-            let price = Money { amount: *amount, currency: product.price.currency.clone() };
-            let shown = names.iter().copied().take(NAMES_MAX).chain((names.len() > NAMES_MAX).then_some("…"));
-            PriceGroup {
-                price: format::money(&price),
-                names: shown.collect::<Vec<_>>().join(", "),
-                url: format!("/studio/drops/new?product={}&price={}", product.id, price.decimal()),
-            }
-        };
-        VariantNotes {
-            prices: by_amount.iter().take(PRICES_MAX).map(group).collect(),
-            has_more_prices: by_amount.len() > PRICES_MAX,
-            is_new,
-            exceeded_limit: Some(SIZES.rows_max).filter(|most| is_new && fitting > *most),
-        }
-    }
+        row.with(Cell::Variant, size)
+            .with(Cell::Price, if form.has(Field::Price) { form.get(Field::Price) } else { &usual })
+            .with(Cell::Units, units)
+            .with(Cell::Early, early)
+    };
+    let rows = if form.has(Field::HasSizes) {
+        form.sizes.filled().map(|(_, cells)| row(cells)).collect()
+    } else {
+        vec![row(["", form.get(Field::Stock), form.get(Field::Early)])]
+    };
+    form.begin_table(rows, &product.price.currency);
 }

@@ -11,6 +11,9 @@ pub fn register(routes: &mut Registry) {
     routes.page(Method::POST, "/studio/products/new").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/products/{id}").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/products/{id}/retire").body_limit(BodyLimit::Pictures);
+    routes.page(Method::POST, "/studio/drops/new").body_limit(BodyLimit::Pictures);
+    routes.page(Method::POST, "/studio/drops/{id}/edit").body_limit(BodyLimit::Pictures);
+    routes.page(Method::POST, "/studio/drops/{id}/add").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/products/import").body_limit(BodyLimit::Followers);
     routes.page(Method::POST, "/studio/tables/products").body_limit(BodyLimit::Followers);
     routes.page(Method::POST, "/studio/followers").body_limit(BodyLimit::Followers);

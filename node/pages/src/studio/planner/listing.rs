@@ -1,0 +1,130 @@
+//! Reads the table of items as the items of a request.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use livedrop_proto::input::parse_amount;
+use livedrop_proto::rest::items::NewDropItem;
+use livedrop_texts::t;
+
+use super::check::Checker;
+use super::field::Field;
+use super::items::{Cell, ItemRow, Origin, TABLE};
+use super::stock::Stock;
+
+/// What a derived sku takes of a name and of a variant, in characters. That leaves room for a number within 64.
+const SKU_MAX: usize = 58;
+const SKU_VARIANT_MAX: usize = 30;
+
+impl Checker<'_> {
+    /// The items of the table. Those that get a new sku get none of `taken`.
+    pub fn listing(&mut self, taken: &[&str]) -> Stock {
+        let (form, mut stock) = (self.form, Stock::default());
+        let is_edition = form.has(Field::Edition);
+        // The first row of each product, and how many of its rows are on sale.
+        let mut products = BTreeMap::<&str, (usize, usize)>::new();
+        for (index, row) in form.items.iter().enumerate() {
+            products.entry(&row.product).or_insert((index, 0)).1 += usize::from(is_edition || !is_left_out(row));
+        }
+        let mut skus = Skus::new(&form.items, taken, products.len() == 1 && taken.is_empty());
+        let mut listed = BTreeSet::new();
+        for (index, row) in form.items.iter().enumerate().filter(|(_, row)| is_edition || !is_left_out(row)) {
+            if row.product.is_empty() {
+                self.errors.add(&Cell::Name.field(index), t("items-error-no-photo"));
+                continue;
+            }
+            let (first, count) = products[row.product.as_str()];
+            let (name, variant) = (form.items[first].get(Cell::Name), row.get(Cell::Variant));
+            if name.is_empty() && row.origin != Origin::Catalog {
+                self.errors.add(&Cell::Name.field(first), t("catalog-error-name"));
+            }
+            if variant.is_empty() && count > 1 {
+                self.errors.add(&Cell::Variant.field(index), t("items-error-variant"));
+            } else if !listed.insert((row.product.as_str(), variant)) {
+                self.errors.add(&Cell::Variant.field(index), t("items-error-variant-twice"));
+            }
+            if row.get(Cell::Price).is_empty() {
+                self.errors.add(&Cell::Price.field(index), t("items-error-price"));
+            }
+            let price =
+                self.errors.parsed(&Cell::Price.field(index), parse_amount(row.get(Cell::Price), self.currency));
+            let limit = Some(form.items[first].get(Cell::Limit)).filter(|typed| !matches!(*typed, "" | "0"));
+            let limit = limit.and_then(|typed| self.count(&Cell::Limit.field(first), typed, 1..=u64::from(u32::MAX)));
+            let item = NewDropItem::builder()
+                .sku(skus.of(row, name))
+                .product_id(row.product.as_str())
+                .maybe_price(price)
+                .maybe_variant(Some(variant).filter(|variant| !variant.is_empty()))
+                .maybe_picture_id(Some(row.picture.as_str()).filter(|id| !id.is_empty()))
+                .maybe_product_limit(limit.and_then(|limit| u32::try_from(limit).ok()))
+                .build();
+            stock.rows.insert(item.sku.clone(), index);
+            if is_edition {
+                stock.main.push(item);
+            } else if let Some(total) = self.quantity(&Cell::Units.field(index), row.get(Cell::Units), 0) {
+                self.split(&mut stock, item, total, (&Cell::Early.field(index), row.get(Cell::Early)));
+            }
+        }
+        if products.values().all(|(_, count)| *count == 0) {
+            self.errors.add(TABLE, t("items-error-none"));
+        }
+        if is_edition {
+            stock.early.clone_from(&stock.main);
+        } else {
+            self.check_parts(&stock, TABLE);
+        }
+        stock
+    }
+}
+
+/// A product brings all its variants, of which those without a quantity are not sold.
+fn is_left_out(row: &ItemRow) -> bool {
+    let is_suggested = row.origin == Origin::Catalog && !row.get(Cell::Variant).is_empty() && row.sku.is_empty();
+    row.get(Cell::Early).is_empty() && (row.get(Cell::Units) == "0" || row.get(Cell::Units).is_empty() && is_suggested)
+}
+
+/// Derives skus that people can read in exports. The same table always gives the same ones.
+struct Skus {
+    used: BTreeSet<String>,
+    /// The last number that each name was given.
+    numbers: BTreeMap<String, usize>,
+    has_one_product: bool,
+}
+
+impl Skus {
+    fn new(rows: &[ItemRow], taken: &[&str], has_one_product: bool) -> Self {
+        let used = rows.iter().map(|row| row.sku.clone()).chain(taken.iter().map(|sku| (*sku).to_owned())).collect();
+        Skus { used, numbers: BTreeMap::new(), has_one_product }
+    }
+
+    fn of(&mut self, row: &ItemRow, name: &str) -> String {
+        if !row.sku.is_empty() {
+            return row.sku.clone();
+        }
+        let cut = |text: &str, most: usize| text.chars().take(most).collect::<String>().trim().to_owned();
+        let base = match row.get(Cell::Variant) {
+            "" => cut(name, SKU_MAX),
+            variant if self.has_one_product => cut(variant, SKU_MAX),
+            variant => {
+                let ending = format!(" / {}", cut(variant, SKU_VARIANT_MAX));
+                cut(name, SKU_MAX - ending.chars().count()) + &ending
+            }
+        };
+        let (mut sku, number) = (base.clone(), self.numbers.entry(base.clone()).or_insert(1));
+        while !self.used.insert(sku.clone()) {
+            *number += 1;
+            sku = format!("{base} {number}");
+        }
+        sku
+    }
+}
+
+/// The cell that a field of an item in a request comes from.
+pub fn cell_of(api_name: Option<&str>) -> Cell {
+    match api_name {
+        Some("stock") => Cell::Units,
+        Some("price") => Cell::Price,
+        Some("variant") => Cell::Variant,
+        Some("product_limit") => Cell::Limit,
+        _ => Cell::Name,
+    }
+}

@@ -1,0 +1,169 @@
+//! Where the rows of a table of items come from: photos, ticked products, and a drop.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bytes::Bytes;
+use futures_util::future::try_join_all;
+use livedrop_proto::rest::drops::Item;
+use livedrop_proto::rest::items::ITEMS_MAX;
+use livedrop_proto::rest::models::{Drop, Product};
+use livedrop_proto::rest::operations as op;
+use livedrop_texts::text;
+
+use super::drafts;
+use super::field::Field;
+use super::form::{PlanForm, submitted};
+use super::items::{Cell, ItemRow, Origin, TABLE};
+use crate::error_page::PageError;
+use crate::format::plain_amount;
+use crate::request_context::RequestContext;
+use crate::studio::field_errors::FieldErrors;
+use crate::studio::wording::item_details;
+
+/// The name of the checkboxes of products.
+pub const PICK: &str = "pick";
+
+/// The visitor's products that are ticked in a form or a link.
+pub async fn picked(context: &RequestContext, fields: &[(String, String)]) -> Result<Vec<Product>, PageError> {
+    let ids: Vec<&str> = fields
+        .iter()
+        .filter(|(name, id)| name == PICK && !id.is_empty())
+        .map(|(_, id)| id.as_str())
+        .take(ITEMS_MAX)
+        .collect();
+    let products = load_all(context, ids).await?;
+    Ok(products.into_iter().filter(|product| !product.retired).collect())
+}
+
+async fn load_all(context: &RequestContext, ids: Vec<&str>) -> Result<Vec<Product>, PageError> {
+    let reads: Vec<_> = ids.into_iter().map(|id| context.api().get_optional(op::ReadProduct::new(id))).collect();
+    let found = try_join_all(reads).await?.into_iter().flatten();
+    Ok(found.filter(|product| context.require_owner(&product.creator_id).is_ok()).collect())
+}
+
+/// Adds the variants that the table does not have yet.
+pub fn add_products(form: &mut PlanForm, products: &[Product], currency: &str, errors: &mut FieldErrors) {
+    let key = |row: &ItemRow| (row.product.clone(), row.get(Cell::Variant).to_owned());
+    let mut listed: BTreeSet<_> = form.items.iter().map(key).collect();
+    for product in products {
+        if product.price.currency != currency {
+            errors.add(TABLE, text("items-error-currency").with("name", &product.name).with("currency", currency));
+            continue;
+        }
+        for row in ItemRow::all_of(product).into_iter().filter(|row| listed.insert(key(row))) {
+            if has_room(form, errors) {
+                form.items.push(row);
+            }
+        }
+    }
+}
+
+fn has_room(form: &PlanForm, errors: &mut FieldErrors) -> bool {
+    if form.items.len() >= ITEMS_MAX {
+        errors.add(TABLE, text("items-error-many").with("count", ITEMS_MAX));
+    }
+    form.items.len() < ITEMS_MAX
+}
+
+/// Adds and removes rows as a submitted table asks, and returns whether it has asked for any. Browsers with scripts send
+/// their photos beforehand.
+pub async fn update(
+    context: &RequestContext,
+    form: &mut PlanForm,
+    (fields, files): (&[(String, String)], Vec<Bytes>),
+    currency: &str,
+    errors: &mut FieldErrors,
+) -> Result<bool, PageError> {
+    if !form.has(Field::Items) {
+        return Ok(false);
+    }
+    let intent = submitted(fields, "intent").unwrap_or_default();
+    let removed = intent.strip_prefix("remove-").and_then(|index| index.parse::<usize>().ok());
+    if let Some(row) = removed.filter(|index| *index < form.items.len()).map(|index| form.items.remove(index))
+        && row.origin == Origin::Photo
+        && !row.product.is_empty()
+        && form.items.iter().all(|other| other.product != row.product)
+    {
+        drafts::discard(context, &row.product).await?;
+    }
+    let products = picked(context, fields).await?;
+    add_products(form, &products, currency, errors);
+    let has_new_rows = !products.is_empty() || !files.is_empty();
+    let photos: Vec<Option<Bytes>> = files.into_iter().map(Some).chain((intent == "piece").then_some(None)).collect();
+    for photo in photos {
+        if !has_room(form, errors) {
+            break;
+        }
+        let index = form.items.len();
+        let row = add_piece(context, photo, currency, index).await.unwrap_or_else(|error| {
+            errors.add(&Cell::Name.field(index), drafts::reason(&error));
+            ItemRow::piece(String::new(), Vec::new())
+        });
+        form.items.push(row);
+    }
+    Ok(has_new_rows)
+}
+
+async fn add_piece(
+    context: &RequestContext,
+    photo: Option<Bytes>,
+    currency: &str,
+    index: usize,
+) -> Result<ItemRow, PageError> {
+    let mut pictures = Vec::new();
+    if let Some(file) = photo {
+        pictures.push(context.api().request(op::UploadPicture::new(file)).send().await?.id);
+    }
+    let product = drafts::create(context, "", pictures.clone(), currency, &format!("piece-{index}")).await?;
+    Ok(ItemRow::piece(product, pictures))
+}
+
+/// Which units of a drop its rows have.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Units {
+    /// Its stock, to edit it.
+    Stock,
+    /// For another drop: all that it had, of the products that can still be sold.
+    Again,
+    /// The same, without those that are sold or held.
+    Unsold,
+}
+
+/// The rows of a drop. With `early`, they have the totals of both, and the part of its early access.
+pub async fn rows_of(
+    context: &RequestContext,
+    drop: &Drop,
+    early: Option<&Drop>,
+    units: Units,
+) -> Result<Vec<ItemRow>, PageError> {
+    let details = item_details(drop);
+    let ids: BTreeSet<&str> = details.iter().map(|item| item.product_id.as_str()).collect();
+    let products = load_all(context, ids.into_iter().collect()).await?;
+    let products: BTreeMap<&str, &Product> = products.iter().map(|product| (product.id.as_str(), product)).collect();
+    let count = |item: &Item| if units == Units::Unsold { item.available } else { item.stock };
+    let parts: BTreeMap<&str, u64> =
+        early.iter().flat_map(|early| &early.items).map(|item| (item.sku.as_str(), count(item))).collect();
+    let typed = |count: u64| if drop.is_timed_edition() { String::new() } else { count.to_string() };
+    let mut rows = Vec::new();
+    for (item, details) in drop.items.iter().zip(details.iter()) {
+        let product = products.get(details.product_id.as_str()).copied();
+        let part = parts.get(item.sku.as_str()).copied().unwrap_or_default();
+        let total = count(item) + part;
+        let is_gone = total == 0 || details.taken_down || product.is_none_or(|product| product.retired);
+        if is_gone && units != Units::Stock {
+            continue;
+        }
+        let mut row = product.map(ItemRow::of).unwrap_or_default();
+        (row.product, row.sku, row.origin) = (details.product_id.clone(), item.sku.clone(), Origin::Catalog);
+        row.picture = details.picture_id.clone().filter(|id| row.pictures.first() != Some(id)).unwrap_or_default();
+        rows.push(
+            row.with(Cell::Name, &details.name)
+                .with(Cell::Variant, details.variant.as_deref().unwrap_or_default())
+                .with(Cell::Price, plain_amount(&details.price))
+                .with(Cell::Units, typed(total))
+                .with(Cell::Early, if part > 0 { typed(part) } else { String::new() })
+                .with(Cell::Limit, details.product_limit.map(|limit| limit.to_string()).unwrap_or_default()),
+        );
+    }
+    Ok(rows)
+}
