@@ -79,6 +79,8 @@ bugs! {
     ClaimKept,
     /// A node uses its system clock although the others contradict it.
     UncheckedClock,
+    /// The first line of an order with several is not released.
+    LineNotReleased,
 }
 
 /// Whether the fault is active: never, in this build.
@@ -116,16 +118,20 @@ mod switch {
     use super::Bug;
     use crate::Timestamp;
 
-    static ACTIVE: OnceLock<Bug> = OnceLock::new();
+    static ACTIVE: OnceLock<Option<Bug>> = OnceLock::new();
+
+    fn named(name: &str) -> Option<Bug> {
+        Bug::ALL.iter().copied().find(|bug| format!("{bug:?}") == name)
+    }
 
     /// Activates the fault with this name; `false` if there is none. Only the first call has an effect.
     pub fn activate(name: &str) -> bool {
-        let bug = Bug::ALL.iter().find(|bug| format!("{bug:?}") == name);
-        bug.is_some_and(|bug| ACTIVE.set(*bug).is_ok())
+        named(name).is_some_and(|bug| ACTIVE.set(Some(bug)).is_ok())
     }
 
+    /// Programs that do not call [`activate`], such as real nodes, take the name from the variable `INJECTED_BUG`.
     pub fn is_active(bug: Bug) -> bool {
-        ACTIVE.get() == Some(&bug)
+        *ACTIVE.get_or_init(|| named(&std::env::var("INJECTED_BUG").ok()?)) == Some(bug)
     }
 
     pub fn clock_override() -> Option<Timestamp> {

@@ -8,10 +8,12 @@ mod draws;
 mod early;
 mod earnings;
 mod follows;
+mod items;
 mod messaging;
 mod money;
 mod notices;
 mod notifications;
+mod parcels;
 mod pictures;
 mod products;
 mod sales;
@@ -100,6 +102,10 @@ pub enum Violation {
     Claim { drop: DropId, what: &'static str },
     #[error("{drop} {what}")]
     EarlyAccess { drop: DropId, what: &'static str },
+    #[error("{drop} {what}")]
+    Items { drop: DropId, what: &'static str },
+    #[error("{order} {what}")]
+    Lines { order: OrderId, what: &'static str },
     #[error("{subject} {what}")]
     Takedown { subject: String, what: &'static str },
     #[error("{what}")]
@@ -122,6 +128,8 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
     follows::check(view)?;
     notifications::check(view)?;
     shipping::check(view)?;
+    parcels::check(view)?;
+    items::check(view)?;
     messaging::check(view)?;
     pictures::check(view)?;
     products::check(view)?;
@@ -154,15 +162,10 @@ fn check_stock(view: &dyn View) -> Result<(), Violation> {
         if order.id > newest {
             return Err(Violation::NewestOrderId { order: order.id, newest });
         }
-        let restocked = order.restocked_units.unwrap_or_default();
-        let (sums, count) = match money::units_state(&order, payments.get(&order.id)) {
-            money::UnitsState::Held => (&mut held, order.quantity),
-            money::UnitsState::Sold => (&mut sold, order.quantity - restocked),
-            // Units that were refunded before, and not restocked, stay sold.
-            money::UnitsState::Released => (&mut sold, order.refunded_units.unwrap_or_default() - restocked),
-        };
-        if count > 0 {
-            *sums.entry((order.drop_id, order.sku)).or_default() += u64::from(count);
+        let state = money::units_state(&order, payments.get(&order.id));
+        let sums = if state == money::UnitsState::Held { &mut held } else { &mut sold };
+        for (line, count) in order.lines().map(|line| (line, state.counted(&line))).filter(|(_, count)| *count > 0) {
+            *sums.entry((order.drop_id, line.sku.to_owned())).or_default() += u64::from(count);
             let limit_drop = limit_drops.get(&order.drop_id).copied().unwrap_or(order.drop_id);
             *units.entry((limit_drop, order.buyer_id)).or_default() += u64::from(count);
         }

@@ -67,7 +67,7 @@ pub const DROP_BY_STAGE: u8 = 0x32;
 pub const DROP_BY_CREATOR: u8 = 0x33;
 /// `time, drop`: the next scheduled transition of a drop.
 pub const DROP_DUE: u8 = 0x34;
-/// `drop, account` → units held or bought.
+/// `drop, account` → units held or bought. With `product` appended: those of a product with a limit.
 pub const CUSTOMER_UNITS: u8 = 0x35;
 /// `drop` → statistics of its orders.
 pub const DROP_STATS: u8 = 0x36;

@@ -167,7 +167,10 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
             }
             reply.into()
         }
-        Command::Drops(command) => drops::apply(tx, entry, command)?.into(),
+        Command::Drops(command) => {
+            let reply = drops::apply(tx, entry, command)?;
+            sellers::mark_copied_items(tx, entry, reply)?.into()
+        }
         Command::Orders(command) => orders::apply(tx, entry, command)?.into(),
         Command::Payments(command) => payments::apply(tx, entry, command)?.into(),
         Command::Sandbox(command) => sandbox::apply(tx, entry, command)?.into(),

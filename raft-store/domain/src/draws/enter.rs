@@ -12,8 +12,8 @@ use crate::{ApplyError, DropId, Entry, FatalError, accounts, drops, orders, wait
 /// drop if its time has come, as a purchase does.
 ///
 /// Rejects, in this order: `DropNotFound`, `NoDraw`, `NotOpen`, `Paused` or `Ended`, `Closed`, `UnknownSku`,
-/// `BadQuantity`, `EmailNotVerified`, `AccessNeeded`, `LimitReached`, `MailboxEntered`, `Full`, `IdTaken`. Emits
-/// nothing of its own.
+/// `drops::TakenDown`, `BadQuantity`, `EmailNotVerified`, `AccessNeeded`, `LimitReached`,
+/// `orders::ProductLimitReached`, `MailboxEntered`, `Full`, `IdTaken`. Emits nothing of its own.
 pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply, ApplyError> {
     let Enter { drop_id, alias, account_id, sku, quantity, order_id, is_verified, is_returning } = command;
     let drop = drops::get(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
@@ -31,11 +31,15 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, command: Enter) -> Result<Reply,
         ensure_open(entry, terms)?;
     }
     let item = drops::stock(tx, drop_id)?.index_of(sku.as_deref()).ok_or(Rejection::UnknownSku)? as u16;
+    ensure(!drops::is_item_stopped_at(tx, &drop, item.into())?, drops::Rejection::TakenDown)?;
     ensure((1..=waitlist::QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
     let email = orders::check_access(tx, &drop, account_id)?.map_err(Rejection::from)?;
     // Nothing is sold before the draw, so the account has no units yet.
     let limit = drop.per_customer_limit;
     ensure(limit == 0 || quantity <= limit, Rejection::LimitReached { limit })?;
+    if let Some(limit) = drop.exceeded_product_limit(tx, item.into(), account_id, quantity)? {
+        return Err(orders::Rejection::ProductLimitReached { limit }.into());
+    }
     let before = table::entrant(tx, drop_id, alias)?;
     let takes_part = before.as_ref().is_some_and(|before| before.status == EntrantStatus::In);
     // An entry keeps the mailbox that it was made with.

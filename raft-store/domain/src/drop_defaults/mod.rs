@@ -40,7 +40,7 @@ pub fn get(view: &dyn View, creator: AccountId) -> Result<DropDefaults, FatalErr
 /// Rejects: `BadField`, also before state version 4.
 pub(crate) fn apply(tx: &mut Tx, command: Command) -> Result<Reply, ApplyError> {
     let Command::Set(Set { creator_id, mut defaults }) = command;
-    defaults.ships_to.sort_by_key(|destination| destination.country);
+    defaults.ships_to = drops::storable_destinations(tx, defaults.ships_to)?;
     let DropDefaults { ships_to, currency, tax_rate, seller } = defaults.clone();
     let has_currency = currency.is_some() != ships_to.is_empty();
     let terms = SaleTerms { ships_to, tax_rate, seller, ..SaleTerms::default() };
@@ -73,8 +73,12 @@ mod tests {
     const CREATOR: AccountId = AccountId::from_u128(1);
 
     fn defaults(countries: &[&str]) -> DropDefaults {
-        let to =
-            |code: &&str| Destination { country: code.parse().expect("two letters"), postage: 490, tax_rate: None };
+        let to = |code: &&str| Destination {
+            country: code.parse().expect("two letters"),
+            postage: 490,
+            tax_rate: None,
+            additional_postage: None,
+        };
         let ships_to = countries.iter().map(to).collect();
         DropDefaults { ships_to, currency: Some(Currency::EUR), tax_rate: Some(19_000), seller: Some("Ada".into()) }
     }

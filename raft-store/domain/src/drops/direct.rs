@@ -1,10 +1,10 @@
 //! Drops whose buyers pay the creator directly. They sell only while the creator's account is active.
 
-use super::{Drop, Event, Phase, SaleTerms, table};
+use super::{Drop, Event, Phase, table};
 use crate::keys::{self, key};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{DropId, Entry, FatalError, Money, View, connect};
+use crate::{DropId, Entry, FatalError, View, connect};
 
 /// The most drops that one command pauses.
 const PAUSES_MAX: usize = 100;
@@ -17,12 +17,13 @@ impl Drop {
 
     /// Whether its buyers can be charged, for units or shipping.
     pub(super) fn is_paid(&self) -> bool {
-        is_paid(self.unit_price, self.terms.as_deref())
+        let has_price = match self.item_terms() {
+            [] => self.unit_price.amount > 0,
+            items => items.iter().any(|terms| terms.price.amount > 0),
+        };
+        let mut destinations = self.terms.iter().flat_map(|terms| &terms.ships_to);
+        has_price || destinations.any(|to| to.postage > 0 || to.additional_postage.is_some())
     }
-}
-
-pub(super) fn is_paid(price: Money, terms: Option<&SaleTerms>) -> bool {
-    price.amount > 0 || terms.is_some_and(|terms| terms.ships_to.iter().any(|to| to.postage > 0))
 }
 
 /// Whether the account that buyers pay can take payments.
@@ -44,6 +45,10 @@ pub(super) fn index(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
     match (before.and_then(live_key), live_key(drop)) {
         (None, Some(row)) => tx.put_empty(row),
         (Some(row), None) => tx.delete(row),
+        (Some(old), Some(new)) if old != new => {
+            tx.delete(old);
+            tx.put_empty(new);
+        }
         _ => {}
     }
 }

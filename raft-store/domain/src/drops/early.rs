@@ -3,11 +3,16 @@
 //! Both are drops with their own stock, orders and waitlists. They share one limit, and early access ends when the main
 //! sale starts. From then on its available units move to the main drop, also those that come back later. The ledgers
 //! show a move as `SetAside` in one drop and `Restocked` in the other, which released verifiers can check.
+//!
+//! Each has its own item terms, but the same sku means the same product in both.
+
+use std::collections::BTreeMap;
 
 use super::hold::reset_stock_alerts;
+use super::schedule::items_max;
 use super::{
-    ChangeKind, Drop, Event, ITEMS_MAX, Item, Phase, Rejection, STOCK_MAX, Stage, Stock, ledger, table, transitions,
-    waitlist_link,
+    ChangeKind, Drop, Event, Item, ItemTerms, Phase, Rejection, STOCK_MAX, Stage, Stock, item_terms, ledger, table,
+    transitions, waitlist_link,
 };
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -40,7 +45,7 @@ pub(super) fn get_linked(view: &dyn View, id: DropId) -> Result<Drop, FatalError
 
 /// Links a new drop, which is not stored yet, to its main drop, and sets its end and its pickup.
 ///
-/// Rejects: `BadEarlyAccess`, `TakenDown`, `PickupFixed`. Emits `Edited` for the main drop.
+/// Rejects: `BadEarlyAccess`, `TakenDown`, `PickupFixed`, `SkuTaken`. Emits `Edited` for the main drop.
 pub(super) fn link(tx: &mut Tx, entry: &Entry, early: &mut Drop, stock: &Stock) -> Result<(), ApplyError> {
     let Some(main_id) = early.main_drop_id else { return Ok(()) };
     let before = table::get(tx, main_id)?.ok_or(Rejection::BadEarlyAccess)?;
@@ -52,8 +57,8 @@ pub(super) fn link(tx: &mut Tx, entry: &Entry, early: &mut Drop, stock: &Stock) 
     ensure(!super::is_stopped(tx, &before)?, Rejection::TakenDown)?;
     ensure(early.pickup().is_none() || early.pickup() == before.pickup(), Rejection::PickupFixed)?;
     early.options.pickup.clone_from(&before.options.pickup);
-    extend_main_stock(tx, entry, &before, stock)?;
-    let main = Drop { early_drop_id: Some(early.id), version: entry.index, ..before.clone() };
+    let mut main = Drop { early_drop_id: Some(early.id), version: entry.index, ..before.clone() };
+    extend_main_stock(tx, entry, &mut main, (early, stock), 0)?;
     table::put(tx, &main, Some(&before));
     emit_edited(tx, &main, None);
     Ok(())
@@ -74,23 +79,28 @@ fn fits(early: &Drop, main: &Drop) -> bool {
 /// and the end of early access follow the main drop, and cannot be changed on their own. So does its price, unless it has
 /// its own.
 ///
-/// Rejects: `BadEarlyAccess`, `PickupFixed`, `LimitNotRaised`. Emits `Edited` for the linked drop if it changes.
-pub(super) fn follow_edit(tx: &mut Tx, entry: &Entry, edited: &Drop, stock: &mut Stock) -> Result<(), ApplyError> {
+/// Rejects: `BadEarlyAccess`, `PickupFixed`, `SkuTaken`, `LimitNotRaised`. Emits `Edited` for the linked drop if it
+/// changes.
+pub(super) fn follow_edit(
+    tx: &mut Tx,
+    entry: &Entry,
+    unedited: &Drop,
+    edited: &mut Drop,
+    stock: &mut Stock,
+) -> Result<(), ApplyError> {
     let Some(linked_id) = edited.linked_drop_id() else { return Ok(()) };
     let before = get_linked(tx, linked_id)?;
     if edited.main_drop_id.is_some() {
         ensure(fits(edited, &before), Rejection::BadEarlyAccess)?;
         ensure(edited.pickup() == before.pickup(), Rejection::PickupFixed)?;
-        if extend_main_stock(tx, entry, &before, stock)? {
-            table::put(tx, &Drop { version: entry.index, ..before.clone() }, Some(&before));
-            emit_edited(tx, &before, None);
-        }
-        return Ok(());
+        return extend_main(tx, entry, &before, (edited, stock), 0);
     }
     ensure(edited.is_timed_edition() == before.is_timed_edition(), Rejection::BadEarlyAccess)?;
-    add_missing_variants(edited, stock, &table::stock(tx, linked_id)?)?;
+    let early_stock = table::stock(tx, linked_id)?;
+    ensure_same_products((edited, stock), 0, (&before, &early_stock))?;
+    add_missing_variants(tx, (edited, stock), (&before, &early_stock))?;
     let mut early = Drop { per_customer_limit: edited.per_customer_limit, ..before.clone() };
-    early.follow_price(edited);
+    early.follow_price(unedited, edited);
     early.options.pickup.clone_from(&edited.options.pickup);
     super::pickup::ensure_same_place(&early, &before)?;
     if let Some(terms) = &mut early.terms {
@@ -122,21 +132,87 @@ pub(super) fn follow_edit(tx: &mut Tx, entry: &Entry, edited: &Drop, stock: &mut
     Ok(())
 }
 
-/// Gives the main stock every variant of early access, so that all units can move. Rejects: `BadEarlyAccess`.
-fn add_missing_variants(drop: &Drop, main: &mut Stock, early: &Stock) -> Result<(), ApplyError> {
-    for item in &early.0 {
-        if main.item(&item.sku).is_none() {
-            main.0.push(drop.new_item(item.sku.clone(), 0));
-        }
-    }
-    ensure(main.0.len() <= ITEMS_MAX, Rejection::BadEarlyAccess)
+/// The index of each sku.
+fn indices(stock: &Stock) -> BTreeMap<String, usize> {
+    stock.0.iter().enumerate().map(|(index, item)| (item.sku.clone(), index)).collect()
 }
 
-/// [`add_missing_variants`] for the stored stock. Returns whether any was missing.
-fn extend_main_stock(tx: &mut Tx, entry: &Entry, main: &Drop, early: &Stock) -> Result<bool, ApplyError> {
+/// Checks the items of a command, which begin at `first` in the stock of its drop. Rejects: `SkuTaken`.
+fn ensure_same_products(
+    (drop, stock): (&Drop, &Stock),
+    first: usize,
+    (linked, linked_stock): (&Drop, &Stock),
+) -> Result<(), ApplyError> {
+    let linked_indices = indices(linked_stock);
+    for (item, (index, counts)) in (0..).zip(stock.0.iter().enumerate().skip(first)) {
+        let linked_product = linked_indices.get(&counts.sku).map(|index| linked.product_and_price(*index).0);
+        let is_same = linked_product.is_none_or(|product| product == drop.product_and_price(index).0);
+        ensure(is_same, Rejection::SkuTaken { item })?;
+    }
+    Ok(())
+}
+
+/// Gives the main drop every item of early access, so that all units can move. An item keeps its terms, except that a
+/// variant of the cover at the price of its drop gets that of the main drop. Rejects: `BadEarlyAccess`.
+fn add_missing_variants(
+    view: &dyn View,
+    (main, stock): (&mut Drop, &mut Stock),
+    (early, early_stock): (&Drop, &Stock),
+) -> Result<(), ApplyError> {
+    let (known, was_paid) = (indices(stock), main.is_paid());
+    let has_terms = !main.item_terms().is_empty() || !early.item_terms().is_empty();
+    let mut limits = item_terms::limits(main.item_terms());
+    if limits.is_empty() {
+        limits.insert(main.product_id, None);
+    }
+    for (index, item) in early_stock.0.iter().enumerate().filter(|(_, item)| !known.contains_key(&item.sku)) {
+        if has_terms {
+            let terms = early.item_terms().get(index).cloned().unwrap_or_else(|| early.implied_terms(&item.sku));
+            let is_implied = (terms.product_id, terms.price) == (early.product_id, early.unit_price);
+            let price = if is_implied { main.unit_price } else { terms.price };
+            let product_limit = limits.get(&terms.product_id).copied().unwrap_or(terms.product_limit);
+            main.item_terms_mut(stock).push(ItemTerms { price, product_limit, ..terms });
+        }
+        stock.0.push(main.new_item(item.sku.clone(), 0));
+    }
+    if main.is_paid() && !was_paid {
+        // Without a settlement the shop would be paid in place of the creator, and take no fee.
+        ensure(early.is_paid(), Rejection::BadEarlyAccess)?;
+        main.settlement.clone_from(&early.settlement);
+    }
+    ensure(stock.0.len() <= items_max(view)?, Rejection::BadEarlyAccess)
+}
+
+/// Gives a stored main drop the items that a command has given its early access, from index `first` on.
+///
+/// Rejects: `SkuTaken`, `BadEarlyAccess`. Emits `Edited` for the main drop if any was missing.
+pub(super) fn extend_main(
+    tx: &mut Tx,
+    entry: &Entry,
+    before: &Drop,
+    early: (&Drop, &Stock),
+    first: usize,
+) -> Result<(), ApplyError> {
+    let mut main = Drop { version: entry.index, ..before.clone() };
+    if extend_main_stock(tx, entry, &mut main, early, first)? {
+        table::put(tx, &main, Some(before));
+        emit_edited(tx, &main, None);
+    }
+    Ok(())
+}
+
+/// [`add_missing_variants`] for the stored stock. Returns whether any was missing. The caller stores the drop.
+fn extend_main_stock(
+    tx: &mut Tx,
+    entry: &Entry,
+    main: &mut Drop,
+    early: (&Drop, &Stock),
+    first: usize,
+) -> Result<bool, ApplyError> {
     let mut stock = table::stock(tx, main.id)?;
     let known = stock.0.len();
-    add_missing_variants(main, &mut stock, early)?;
+    ensure_same_products(early, first, (main, &stock))?;
+    add_missing_variants(tx, (main, &mut stock), early)?;
     if stock.0.len() == known {
         return Ok(false);
     }
@@ -189,8 +265,9 @@ pub(super) fn hand_over(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), F
 fn move_units(tx: &mut Tx, entry: &Entry, early: &mut Drop, main: &Drop) -> Result<(), FatalError> {
     let (mut source, mut target) = (table::stock(tx, early.id)?, table::stock(tx, main.id)?);
     let (mut emptied, mut filled) = (Vec::new(), Vec::new());
+    let to_indices = indices(&target);
     for (from_index, from) in source.0.iter_mut().enumerate() {
-        let to_index = target.index_of(Some(&from.sku));
+        let to_index = to_indices.get(&from.sku).copied();
         let to_index = to_index
             .ok_or_else(|| FatalError::new("moving units", format!("{} has no variant {}", main.id, from.sku)))?;
         let to = &mut target.0[to_index];

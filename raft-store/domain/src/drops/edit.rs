@@ -1,18 +1,22 @@
-use super::schedule::{items_are_well_formed, storable_terms, storable_time_zone};
+use super::schedule::{items_are_well_formed, storable_destinations, storable_terms, storable_time_zone};
 use super::types::HOLD_MS_RANGE;
-use super::{Drop, Edit, Event, Phase, Rejection, Reply, after_payment, edition, ledger, of_creator, table};
+use super::{
+    Drop, Edit, Event, NewTerms, Phase, Rejection, Reply, after_payment, edition, item_terms, ledger, of_creator, table,
+};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, Feature, seller_details, state_version};
+use crate::{ApplyError, Entry, FatalError, Feature, View, seller_details, state_version};
 
 /// Edits a drop that has not started. While it sells, since state version 3, its end, hold, low-stock threshold and
 /// some of its options can be changed, and its limit per customer be raised: orders and their terms stay as they are. So
 /// does its time zone, in which receipts are dated. A drop that has not started copies the seller details again.
-/// The message after payment can also be changed after the end.
+/// Since state version 5 countries can be added while it sells, and the message after payment be changed after the end.
 ///
-/// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `WrongCurrency`,
-/// `BadTerms`, `PickupFixed`, `BadPickup`, `LimitNotRaised`, `EndsTooEarly`, `BadDraw`, `BadEdition`,
-/// `BadEarlyAccess`. Emits `Edited`. A drop whose new start is not in the future opens with the next tick.
+/// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `WrongCurrency`, those of
+/// [`item_terms::check`], `BadTerms`, `PickupFixed`, `BadPickup`, `LimitNotRaised`, `EndsTooEarly`, `BadDraw`, `BadEdition`,
+/// `BadEarlyAccess`, `SkuTaken`.
+///
+/// Emits `Edited`. A drop whose new start is not in the future opens with the next tick.
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, ApplyError> {
     let before = of_creator(tx, command.drop_id, command.creator_id)?;
     let has_started = before.phase != Phase::Scheduled;
@@ -22,7 +26,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     let changes_only_message = has_started && after_payment::is_only_change(&command, &options);
     let changes_only_rules = command.starts_at.is_none()
         && command.items.is_none()
-        && command.terms.is_none()
+        && command.terms.as_ref().map_or(Ok(true), |terms| only_adds_countries(tx, &before, terms))?
         && options.can_change_while_selling();
     let is_selling = matches!(before.phase, Phase::Live | Phase::Paused) && before.ends_at > entry.now;
     let is_allowed = !has_started
@@ -38,6 +42,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     }
     let new_price = options.price;
     ensure(new_price.is_none_or(|price| price.currency == before.unit_price.currency), Rejection::WrongCurrency)?;
+    let has_item_terms = options.item_terms.is_some();
     let starts_at = command.starts_at.unwrap_or(before.starts_at);
     let mut drop = Drop {
         unit_price: new_price.unwrap_or(before.unit_price),
@@ -54,12 +59,29 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     };
     let items_fit = command.items.as_deref().map_or(Ok(true), |items| items_are_well_formed(tx, items))?;
     ensure(items_fit && HOLD_MS_RANGE.contains(&drop.hold_ms), Rejection::BadField)?;
+    let mut drafts = Vec::new();
+    if has_item_terms {
+        let fits = match &command.items {
+            _ if drop.item_terms().is_empty() => true,
+            Some(items) => item_terms::are_for(drop.item_terms(), items.iter().map(|item| item.sku.as_str())),
+            None => {
+                let stock = table::stock(tx, drop.id)?;
+                item_terms::are_for(drop.item_terms(), stock.0.iter().map(|item| item.sku.as_str()))
+            }
+        };
+        ensure(fits, Rejection::BadField)?;
+        drafts = item_terms::check(tx, &drop, drop.item_terms(), before.product_ids())?;
+    } else if command.items.is_some() {
+        drop.options.item_terms = None;
+    } else {
+        drop.reprice_cover_items(before.unit_price);
+    }
     drop.terms = storable_terms(tx, entry, before.terms.as_deref(), command.terms)?;
     super::pickup::ensure_same_place(&drop, &before)?;
     super::pickup::fit_end(&mut drop, command.ends_at.is_none().then_some(&before))?;
     if drop.is_paid() && !before.is_paid() {
         drop.settlement = crate::connect::settlement(tx, drop.creator_id, command.seller_terms)?;
-    } else if new_price.is_some() && !drop.is_paid() {
+    } else if (new_price.is_some() || drop.item_terms() != before.item_terms()) && !drop.is_paid() {
         drop.settlement = None;
     }
     if !has_started {
@@ -85,8 +107,9 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
         }
         None => table::stock(tx, drop.id)?,
     };
-    super::early::follow_edit(tx, entry, &drop, &mut stock)?;
+    super::early::follow_edit(tx, entry, &before, &mut drop, &mut stock)?;
     // No rejections from here on.
+    item_terms::publish(tx, entry, &drafts)?;
     drop.low_stock_notified &= drop.for_sale(&stock) <= drop.low_stock_threshold;
     drop.sold_out &= drop.for_sale(&stock) == 0;
     table::put(tx, &drop, Some(&before));
@@ -106,10 +129,24 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
     Ok(Reply::Changed(drop, stock))
 }
 
+/// Whether the terms only add countries that could not be shipped to. The others keep their rates, also those that the
+/// rate for all other countries covers: receipts read the tax rate from the drop.
+fn only_adds_countries(view: &dyn View, drop: &Drop, new: &NewTerms) -> Result<bool, FatalError> {
+    let (Some(old), Some(ships_to)) = (drop.terms.as_deref().filter(|_| drop.ships()), &new.ships_to) else {
+        return Ok(false);
+    };
+    let sets_nothing_else = NewTerms { ships_to: None, ..new.clone() } == NewTerms::default();
+    let ships_to = storable_destinations(view, ships_to.clone())?;
+    Ok(sets_nothing_else
+        && Feature::Carts.is_active(view)?
+        && old.ships_to.iter().all(|destination| ships_to.contains(destination))
+        && ships_to.iter().all(|to| old.destination(to.country).is_none_or(|known| known == to)))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::drops::{Command, DropOptions, NewItem, NewTerms, Schedule, Status, get};
+    use crate::drops::{Command, DropOptions, NewItem, Schedule, Status, get};
     use crate::orders;
     use crate::state_machine::testing::{Machine, change_status, draw_terms, drop, empty_edit, terms};
 

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use super::types::STOCK_MAX;
 use super::{
-    ChangeKind, Drop, Event, Phase, Rejection, Reply, Restock, Withdraw, cache, ledger, of_creator, table, transitions,
-    waitlist_link,
+    ChangeKind, Drop, Event, Phase, Rejection, Reply, Restock, Withdraw, cache, ledger, of_creator, product_limit,
+    table, transitions, waitlist_link,
 };
 use crate::error::ensure;
 use crate::fault_injection::Bug;
@@ -28,7 +28,7 @@ pub(crate) struct HeldUnits {
 pub(crate) struct AllowedHold {
     pub drop: Rc<Drop>,
     /// The index of the variant.
-    item: usize,
+    pub item: usize,
     quantity: u32,
     buyer: AccountId,
     /// What the buyer will have, if the drop has a limit.
@@ -44,14 +44,16 @@ pub(crate) enum HoldError {
     Ended,
     DrawOnly,
     UnknownSku,
+    ItemUnavailable,
     LimitReached { limit: u32 },
+    ProductLimitReached { limit: u32 },
     SoldOut,
 }
 
 /// Checks whether a buyer may have `quantity` units of a live drop.
 ///
-/// Errors, in this order: `NotFound`, `NotOpen`, `Paused` or `Ended`, `DrawOnly`, `UnknownSku`, `LimitReached`,
-/// `SoldOut`, which includes units reserved for the waitlist.
+/// Errors, in this order: `NotFound`, `NotOpen`, `Paused` or `Ended`, `DrawOnly`, `UnknownSku`, `ItemUnavailable`,
+/// `LimitReached`, `ProductLimitReached`, `SoldOut`, which includes units reserved for the waitlist.
 pub(crate) fn check_hold(
     tx: &mut Tx,
     entry: &Entry,
@@ -82,11 +84,17 @@ pub(crate) fn check_hold(
         let counts = stock.0[item].clone();
         available += super::incoming_units(tx, &before, &counts)?;
     }
+    if super::is_item_stopped_at(tx, &before, item)? {
+        return Ok(Err(HoldError::ItemUnavailable));
+    }
     let limit = before.per_customer_limit;
     let units =
         if limit == 0 { 0 } else { table::units_of(tx, before.limit_drop_id(), buyer)?.saturating_add(quantity) };
     if units > limit {
         return Ok(Err(HoldError::LimitReached { limit }));
+    }
+    if let Some(limit) = before.exceeded_product_limit(tx, item, buyer, quantity)? {
+        return Ok(Err(HoldError::ProductLimitReached { limit }));
     }
     if available < u64::from(quantity) || before.is_waitlisted(item) {
         return Ok(Err(HoldError::SoldOut));
@@ -106,9 +114,17 @@ pub(crate) fn hold(tx: &mut Tx, entry: &Entry, allowed: AllowedHold) -> Result<H
     if drop.per_customer_limit != 0 {
         table::put_units(tx, drop.limit_drop_id(), buyer, units);
     }
+    product_limit::count(tx, &drop, item, buyer, quantity.into())?;
     let (held, left) = hold_units(tx, &drop, item, quantity, entry.now.after_ms(drop.hold_ms))?;
     raise_stock_alerts(tx, entry, &drop, opens_now, left);
     Ok(held)
+}
+
+/// [`hold`] for an existing order. The ledger finds only the units that an order was placed with, so these get a row.
+pub(crate) fn hold_more(tx: &mut Tx, entry: &Entry, allowed: AllowedHold) -> Result<HeldUnits, FatalError> {
+    let AllowedHold { ref drop, item, quantity, buyer, .. } = allowed;
+    ledger::record(tx, entry, drop, ChangeKind::Held, item as u16, quantity.into(), Some(buyer));
+    hold(tx, entry, allowed)
 }
 
 /// Moves units of the variant at `item` from available to held. Returns the number of units for sale afterwards.
@@ -129,7 +145,7 @@ pub(super) fn hold_units(
     stock.0[item].shift(-moved, moved, 0);
     let (sku, left) = (stock.0[item].sku.clone(), drop.for_sale(stock));
     cache::put_stock(tx);
-    let (product_id, unit_price, ships) = (drop.product_id, drop.unit_price, drop.ships());
+    let ((product_id, unit_price), ships) = (drop.product_and_price(item), drop.ships());
     Ok((HeldUnits { product_id, sku, unit_price, expires_at, ships, is_pickup_only: drop.is_pickup_only() }, left))
 }
 
@@ -220,7 +236,7 @@ pub(crate) fn sell_held(tx: &mut Tx, id: DropId, sku: &str, quantity: u32) -> Re
     Ok(())
 }
 
-/// Returns units of a buyer and reduces their count for the per-customer limit.
+/// Returns units of a buyer and reduces their counts for the limits.
 fn return_units(
     tx: &mut Tx,
     entry: &Entry,
@@ -239,6 +255,7 @@ fn return_units(
         );
     }
     let item = shift_counts(tx, id, sku, moved)?;
+    product_limit::count(tx, &drop, item.into(), buyer, -i64::from(quantity))?;
     ledger::record(tx, entry, &drop, ChangeKind::GivenBack, item, quantity.into(), Some(buyer));
     waitlist_link::notify_units_freed(tx, &drop);
     let left = drop.for_sale(cache::stock(tx, id)?);
@@ -283,7 +300,7 @@ fn shift_counts(
 
 /// Adds units of one variant to a drop that has not ended.
 ///
-/// Rejects, in this order: `NotFound`, `WrongStatus`, `NoQuantity`, `UnknownSku`, `BadField` (zero, or too many).
+/// Rejects, in this order: `NotFound`, `WrongStatus`, `NoQuantity`, `UnknownSku`, `TakenDown`, `BadField`.
 /// Emits `Restocked`, unless the variant has waiters, who get the units first; `Edited` while they are kept for a draw.
 pub(super) fn restock(tx: &mut Tx, entry: &Entry, command: Restock) -> Result<Reply, ApplyError> {
     let drop = of_creator(tx, command.drop_id, command.creator_id)?;
@@ -292,6 +309,7 @@ pub(super) fn restock(tx: &mut Tx, entry: &Entry, command: Restock) -> Result<Re
     ensure(!drop.is_timed_edition(), Rejection::NoQuantity)?;
     let mut stock = table::stock(tx, drop.id)?;
     let index = stock.index_of(Some(&command.sku)).ok_or(Rejection::UnknownSku)?;
+    ensure(!super::is_item_stopped_at(tx, &drop, index)?, Rejection::TakenDown)?;
     let item = &mut stock.0[index];
     let remaining = STOCK_MAX - item.stock;
     ensure((1..=remaining).contains(&command.quantity), Rejection::BadField)?;

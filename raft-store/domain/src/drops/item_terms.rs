@@ -2,10 +2,15 @@
 //!
 //! The terms are part of the drop and not of its stock, which every purchase writes.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use minicbor::{Decode, Encode};
 
-use super::Drop;
-use crate::{Money, PictureId, ProductId};
+use super::{Drop, Rejection, Stock};
+use crate::error::ensure;
+use crate::products::{self, Product};
+use crate::transaction::Tx;
+use crate::{ApplyError, Entry, FatalError, Money, PRICE_MAX, PictureId, ProductId, View};
 
 /// The longest title of a drop, in characters.
 pub const TITLE_MAX: usize = 200;
@@ -38,6 +43,14 @@ impl ItemTerms {
     pub fn is_taken_down(&self) -> bool {
         self.taken_down == Some(true)
     }
+
+    /// Whether a command may have them.
+    pub(super) fn is_valid(&self) -> bool {
+        self.price.amount <= PRICE_MAX
+            && self.variant.as_ref().is_none_or(|variant| variant.chars().count() <= TITLE_MAX)
+            && self.product_limit != Some(0)
+            && self.taken_down.is_none()
+    }
 }
 
 impl Drop {
@@ -68,4 +81,80 @@ impl Drop {
             None => Some(sku).filter(|sku| *sku != "default"),
         }
     }
+
+    /// Its cover and the products of its items.
+    pub fn product_ids(&self) -> BTreeSet<ProductId> {
+        self.item_terms().iter().map(|terms| terms.product_id).chain([self.product_id]).collect()
+    }
+
+    /// The terms that an item has in a drop without item terms.
+    pub(super) fn implied_terms(&self, sku: &str) -> ItemTerms {
+        ItemTerms {
+            sku: sku.to_owned(),
+            product_id: self.product_id,
+            price: self.unit_price,
+            variant: (sku != "default").then(|| sku.to_owned()),
+            picture_id: None,
+            product_limit: None,
+            taken_down: None,
+        }
+    }
+
+    /// Its item terms, to add to them. A drop without any gets the implied ones for the items of `stock`.
+    pub(super) fn item_terms_mut(&mut self, stock: &Stock) -> &mut Vec<ItemTerms> {
+        if self.options.item_terms.is_none() {
+            self.options.item_terms = Some(stock.0.iter().map(|item| self.implied_terms(&item.sku)).collect());
+        }
+        self.options.item_terms.get_or_insert_default()
+    }
 }
+
+/// The limit of each product that has items.
+pub(super) fn limits(terms: &[ItemTerms]) -> BTreeMap<ProductId, Option<u32>> {
+    terms.iter().map(|terms| (terms.product_id, terms.product_limit)).collect()
+}
+
+/// Whether there are terms for exactly these skus, in their order.
+pub(super) fn are_for<'a>(terms: &'a [ItemTerms], skus: impl Iterator<Item = &'a str>) -> bool {
+    terms.iter().map(|terms| terms.sku.as_str()).eq(skus)
+}
+
+/// Checks the terms of a command for `drop`, and returns the products that are drafts. The products in `known` were
+/// checked when the drop got them: one that was retired since must not block a correction of another item.
+///
+/// Rejects, for the first flawed item: `ItemProduct`, `ItemCurrency`, `ItemLimit`.
+pub(super) fn check(
+    view: &dyn View,
+    drop: &Drop,
+    terms: &[ItemTerms],
+    mut known: BTreeSet<ProductId>,
+) -> Result<Vec<Product>, ApplyError> {
+    let currency = drop.unit_price.currency;
+    let (mut drafts, mut limits) = (Vec::new(), BTreeMap::new());
+    for (item, terms) in (0..).zip(terms) {
+        if known.insert(terms.product_id) {
+            let is_for_sale = |product: &Product| product.creator_id == drop.creator_id && !product.retired;
+            let product = products::get(view, terms.product_id)?.filter(is_for_sale);
+            let product = product.ok_or(Rejection::ItemProduct { item })?;
+            ensure(product.price.currency == currency, Rejection::ItemCurrency { item })?;
+            drafts.extend(Some(product).filter(Product::is_draft));
+        }
+        ensure(terms.price.currency == currency, Rejection::ItemCurrency { item })?;
+        let limit = *limits.entry(terms.product_id).or_insert(terms.product_limit);
+        ensure(limit == terms.product_limit, Rejection::ItemLimit { item })?;
+    }
+    Ok(drafts)
+}
+
+/// Publishes the drafts that [`check`] found. Earlier writes are flushed: the command cannot be rejected any more.
+pub(super) fn publish(tx: &mut Tx, entry: &Entry, drafts: &[Product]) -> Result<(), FatalError> {
+    for draft in drafts {
+        products::publish(tx, entry, draft)?;
+        // Reads search all pending writes.
+        tx.flush();
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests;

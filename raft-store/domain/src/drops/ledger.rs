@@ -7,7 +7,7 @@ use minicbor::{Decode, Decoder, Encode};
 
 use super::{Drop, Stock};
 use crate::transaction::Tx;
-use crate::view::ScanOrder;
+use crate::view::{Row, ScanOrder};
 use crate::{AccountId, DropId, Entry, FatalError, Timestamp, View, codec, keys};
 
 /// What changed the units for sale, besides orders.
@@ -30,7 +30,8 @@ pub struct StockChange {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
 #[cbor(index_only)]
 pub enum ChangeKind {
-    /// The first stock, all variants in order; a later one of a scheduled drop replaces it.
+    /// The first stock, all variants in order; a later one of a scheduled drop replaces it. Items that are added
+    /// continue it.
     #[n(0)]
     Stocked,
     #[n(1)]
@@ -43,6 +44,9 @@ pub enum ChangeKind {
     /// Marks the order of this account and entry as an offer.
     #[n(4)]
     Offered,
+    /// Added to an existing order. Since state version 5.
+    #[n(5)]
+    Held,
 }
 
 fn change_key(drop: DropId, index: u64) -> [u8; 25] {
@@ -86,8 +90,21 @@ pub fn stock_changes(
     limit: usize,
 ) -> Result<Vec<(u64, Vec<StockChange>)>, FatalError> {
     let end = keys::prefix_end(&keys::of_id(keys::STOCK_CHANGE, drop.bytes()));
-    view.scan(&change_key(drop, from), &end, ScanOrder::Forward, limit)?
-        .iter()
+    decode_rows(&view.scan(&change_key(drop, from), &end, ScanOrder::Forward, limit)?)
+}
+
+/// The changes of at most `limit` log entries before `before`, newest first.
+pub(crate) fn stock_changes_before(
+    view: &dyn View,
+    drop: DropId,
+    before: u64,
+    limit: usize,
+) -> Result<Vec<(u64, Vec<StockChange>)>, FatalError> {
+    decode_rows(&view.scan(&change_key(drop, 0), &change_key(drop, before), ScanOrder::Backward, limit)?)
+}
+
+fn decode_rows(rows: &[Row]) -> Result<Vec<(u64, Vec<StockChange>)>, FatalError> {
+    rows.iter()
         .map(|(row, bytes)| {
             let index = keys::u64_at(row, 17);
             let index = index.ok_or_else(|| FatalError::new("reading a stock ledger", "a key without a log index"))?;

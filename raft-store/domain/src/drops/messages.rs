@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Destination, DrawTerms, Drop, DropId, DropOptions, Item, Stock};
+use super::{Destination, DrawTerms, Drop, DropId, DropOptions, Item, ItemTerms, Stock};
 use crate::typed::replies;
 use crate::{AccountId, ProductId, Timestamp};
 
@@ -28,6 +28,9 @@ pub enum Command {
     /// Since state version 3.
     #[n(8)]
     Withdraw(#[n(0)] Withdraw),
+    /// Since state version 5.
+    #[n(9)]
+    AddItems(#[n(0)] AddItems),
 }
 
 /// Schedules a drop. It goes live at `starts_at`, or with this entry if that is not in the future.
@@ -136,8 +139,25 @@ pub struct Edit {
     pub terms: Option<NewTerms>,
     #[cbor(n(11), with = "super::options::encoding", has_nil)]
     pub options: DropOptions,
-    /// For a free drop that gets postage. Since state version 4.
+    /// For a free drop that gets a price or postage. Since state version 4.
     #[n(12)]
+    pub seller_terms: Option<Box<crate::connect::SellerTerms>>,
+}
+
+/// Adds items to a drop that has not ended.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct AddItems {
+    #[n(0)]
+    pub drop_id: DropId,
+    #[n(1)]
+    pub creator_id: AccountId,
+    #[n(2)]
+    pub items: Vec<NewItem>,
+    /// One for each of `items`, in their order. Without a limit, an item gets the one that its product has in the drop.
+    #[n(3)]
+    pub terms: Vec<ItemTerms>,
+    /// For a free drop that gets an item with a price.
+    #[n(4)]
     pub seller_terms: Option<Box<crate::connect::SellerTerms>>,
 }
 
@@ -249,6 +269,7 @@ replies! {
     Cancel(Cancel) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
     Delay(Delay) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
     Withdraw(Withdraw) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
+    AddItems(AddItems) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
 }
 
 /// Number 6 was a rejection that no longer exists (cancelling a drop with orders). It must not be reused.
@@ -327,6 +348,40 @@ pub enum Rejection {
     /// Pickup or its place would change after the opening, or differ from that of the main drop.
     #[n(24)]
     PickupFixed,
+    /// The product of the item at this index in the command does not exist, is retired, or belongs to another creator.
+    /// Since state version 5, like the next ones.
+    #[n(25)]
+    ItemProduct {
+        #[n(0)]
+        item: u16,
+    },
+    /// The item's price or product is not in the currency of the drop.
+    #[n(26)]
+    ItemCurrency {
+        #[n(0)]
+        item: u16,
+    },
+    /// An operator has taken down the item's product.
+    #[n(27)]
+    ItemTakenDown {
+        #[n(0)]
+        item: u16,
+    },
+    /// The drop has the item's sku already, or its linked drop has it for another product.
+    #[n(28)]
+    SkuTaken {
+        #[n(0)]
+        item: u16,
+    },
+    /// The item's limit differs from that of another item of its product.
+    #[n(29)]
+    ItemLimit {
+        #[n(0)]
+        item: u16,
+    },
+    /// The drop would have more than [`ITEMS_MAX`](super::ITEMS_MAX) items.
+    #[n(30)]
+    TooManyItems,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -24,6 +24,7 @@
 //!                  └─────────────return_sold─────────────┘
 //! ```
 
+mod add_items;
 mod after_payment;
 mod cache;
 mod cancellation;
@@ -35,12 +36,14 @@ mod early;
 mod edit;
 mod edition;
 mod hold;
+mod item_takedown;
 mod item_terms;
 mod ledger;
 mod messages;
 mod options;
 mod pickup;
 mod price;
+mod product_limit;
 mod restore;
 mod schedule;
 mod table;
@@ -60,19 +63,24 @@ pub(crate) use direct::pause_on_account;
 pub(crate) use draw_link::{close_draw, fail_draw, finish_draw};
 pub(crate) use early::incoming_units;
 pub(crate) use hold::{
-    HeldUnits, HoldError, check_hold, hold, note_wait, release, return_sold, sell_held, sold_out_variant,
+    AllowedHold, HeldUnits, HoldError, check_hold, hold, hold_more, note_wait, release, return_sold, sell_held,
+    sold_out_variant,
 };
+pub use item_takedown::is_item_taken_down;
+pub(crate) use item_takedown::{is_item_stopped, is_item_stopped_at, set_items_taken_down};
 pub use item_terms::{ItemTerms, TITLE_MAX};
+pub(crate) use ledger::stock_changes_before;
 pub use ledger::{ChangeKind, StockChange, stock_changes};
 pub use messages::{
-    Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply, Restock,
-    Resume, Schedule, Withdraw,
+    AddItems, Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, Pause, Rejection, Reply,
+    Restock, Resume, Schedule, Withdraw,
 };
 pub use options::{DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
 pub use pickup::{PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
+pub use product_limit::product_units_of;
 pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
-pub(crate) use schedule::terms_are_well_formed;
+pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
 pub use table::{Filter, get, list, of_product, starting, stock, units_of};
 pub(crate) use table::{all, due, ensure_product_index, list_after, was_in_drop};
 pub use takedown::is_taken_down;
@@ -81,8 +89,9 @@ pub(crate) use takedown::{
 };
 pub(crate) use transitions::apply_schedule;
 pub use types::{
-    DESTINATIONS_MAX, DRAW_GAP_MAX_MS, Destination, DrawTerms, Drop, HOLD_MS_RANGE, ITEMS_MAX, Item, Phase,
-    SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, SaleTerms, Stage, Status, Stock, TAX_RATE_MAX, TERMS_TEXT_MAX, TakedownMark,
+    DESTINATIONS_MAX, DRAW_GAP_MAX_MS, Destination, DrawTerms, Drop, HOLD_MS_RANGE, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS,
+    Item, Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, SaleTerms, Stage, Status, Stock, TAX_RATE_MAX, TERMS_TEXT_MAX,
+    TakedownMark,
 };
 pub(crate) use waitlist_link::{
     free_waitlisted_units, hold_for_waitlist, queue_waitlists, refresh_reply, set_waitlist_demand,
@@ -115,6 +124,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Cancel(command) => change_status::cancel(tx, entry, command),
         Command::Delay(command) => change_status::delay(tx, entry, command),
         Command::Withdraw(command) => hold::withdraw(tx, entry, command),
+        Command::AddItems(command) => add_items::add_items(tx, entry, command),
     }
 }
 

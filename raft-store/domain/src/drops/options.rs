@@ -174,7 +174,7 @@ drop_options! {
     item_terms: Vec<ItemTerms> {
         feature: Feature::Carts,
         changes_while_selling: false,
-        is_valid: |items| items.iter().all(|terms| terms.price.amount <= PRICE_MAX && terms.taken_down.is_none()),
+        is_valid: |items| items.iter().all(ItemTerms::is_valid),
     }
 }
 

@@ -1,5 +1,7 @@
 //! A drop's own price, which can be corrected until the drop opens. Since state version 5.
 
+use std::collections::BTreeMap;
+
 use super::{Drop, Phase, table};
 use crate::{DropId, FatalError, Money, View};
 
@@ -15,11 +17,36 @@ impl Drop {
         self.main_drop_id.is_some() && self.phase == Phase::Scheduled && self.options.price.is_none()
     }
 
-    /// Takes the own price of its main drop, if it follows that. If it was free, it is settled like the main drop.
-    pub(super) fn follow_price(&mut self, main: &Drop) {
-        let Some(price) = main.options.price.filter(|_| self.follows_main_price()) else { return };
+    /// Gives the drop's new price to the items of the cover that had its old one.
+    pub(super) fn reprice_cover_items(&mut self, old: Money) {
+        for terms in self.options.item_terms.iter_mut().flatten() {
+            if (terms.product_id, terms.price) == (self.product_id, old) {
+                terms.price = self.unit_price;
+            }
+        }
+    }
+
+    /// The price of each sku, where the drop has one.
+    fn prices(&self) -> impl Fn(&str) -> Option<Money> {
+        let prices: BTreeMap<&str, Money> = self.item_terms().iter().map(|it| (it.sku.as_str(), it.price)).collect();
+        let implied = prices.is_empty().then_some(self.unit_price);
+        move |sku: &str| prices.get(sku).copied().or(implied)
+    }
+
+    /// Takes the own price of its edited main drop, if it follows that, and the new prices of the items that cost the
+    /// same in both. If it was free, it is settled like the main drop.
+    pub(super) fn follow_price(&mut self, main_before: &Drop, main: &Drop) {
+        if !self.follows_main_price() {
+            return;
+        }
         let was_paid = self.is_paid();
-        self.unit_price = price;
+        self.unit_price = main.options.price.unwrap_or(self.unit_price);
+        let (old_price, new_price) = (main_before.prices(), main.prices());
+        for terms in self.options.item_terms.iter_mut().flatten() {
+            if old_price(&terms.sku) == Some(terms.price) {
+                terms.price = new_price(&terms.sku).unwrap_or(terms.price);
+            }
+        }
         match (was_paid, self.is_paid()) {
             (false, true) => self.settlement.clone_from(&main.settlement),
             (true, false) => self.settlement = None,

@@ -1,10 +1,12 @@
+use std::collections::BTreeSet;
+
 use super::types::{
-    DESTINATIONS_MAX, HOLD_MS_RANGE, ITEMS_MAX, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, TAX_RATE_MAX, TERMS_TEXT_MAX,
-    ZONE_MAX,
+    DESTINATIONS_MAX, HOLD_MS_RANGE, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX,
+    TAX_RATE_MAX, TERMS_TEXT_MAX, ZONE_MAX,
 };
 use super::{
-    Drop, DropOptions, Event, NewItem, NewTerms, Phase, Rejection, Reply, SaleTerms, Schedule, ledger, table,
-    transitions,
+    Destination, Drop, DropOptions, Event, NewItem, NewTerms, Phase, Rejection, Reply, SaleTerms, Schedule, item_terms,
+    ledger, table, transitions,
 };
 use crate::error::ensure;
 use crate::products;
@@ -14,11 +16,11 @@ use crate::{
 };
 
 /// Schedules a drop of a product, by default at the product's current price; it is live at once if it starts now or
-/// earlier. A product that is a draft is published.
+/// earlier. Products that are drafts are published.
 ///
 /// Rejects, in this order: `products::NotFound`, `products::Retired`, `BadField`, `BadTerms`, `EndsTooEarly`,
-/// `BadDraw`, `IdTaken`, `WrongCurrency`, `connect::Inactive`, `BadPickup`, `BadEdition`, `BadEarlyAccess`,
-/// `TakenDown`, `PickupFixed`. Emits `Scheduled` or `Live`.
+/// `BadDraw`, `IdTaken`, `WrongCurrency`, those of [`item_terms::check`], `connect::Inactive`, `BadPickup`,
+/// `BadEdition`, `BadEarlyAccess`, `TakenDown`, `PickupFixed`, `SkuTaken`. Emits `Scheduled` or `Live`.
 pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<Reply, ApplyError> {
     let product = products::for_sale_by(tx, command.product_id, command.creator_id)?;
     let starts_at = command.starts_at.unwrap_or(entry.now).max(entry.now);
@@ -28,7 +30,9 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     let time_zone = storable_time_zone(tx, command.time_zone)?;
     let state_version = state_version::current(tx)?;
     let options = command.options.known_in(state_version);
-    ensure(options.are_valid(), Rejection::BadField)?;
+    let skus = command.items.iter().map(|item| item.sku.as_str());
+    let new_terms = options.item_terms.as_deref().unwrap_or_default();
+    ensure(options.are_valid() && (new_terms.is_empty() || item_terms::are_for(new_terms, skus)), Rejection::BadField)?;
     let terms = storable_terms(tx, entry, None, command.terms)?;
     ensure(ends_at > starts_at, Rejection::EndsTooEarly)?;
     let draw = command.draw.filter(|_| Feature::Draws.is_in(state_version));
@@ -40,10 +44,6 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     let main_drop_id = command.main_drop_id.filter(|_| Feature::EarlyAccess.is_in(state_version));
     ensure(options.price.is_none_or(|price| price.currency == product.price.currency), Rejection::WrongCurrency)?;
     let unit_price = options.price.or(super::price::inherited(tx, main_drop_id)?).unwrap_or(product.price);
-    let settlement = match super::direct::is_paid(unit_price, terms.as_deref()) {
-        true => connect::settlement(tx, command.creator_id, command.seller_terms)?,
-        false => None,
-    };
     let mut drop = Drop {
         id: command.drop_id,
         creator_id: command.creator_id,
@@ -71,9 +71,13 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         main_drop_id,
         early_drop_id: None,
         moved_units: None,
-        settlement,
+        settlement: None,
         draw,
     };
+    let drafts = item_terms::check(tx, &drop, drop.item_terms(), BTreeSet::from([product.id]))?;
+    if drop.is_paid() {
+        drop.settlement = connect::settlement(tx, command.creator_id, command.seller_terms)?;
+    }
     super::pickup::fit_end(&mut drop, None)?;
     ensure(drop.draw.as_ref().is_none_or(|draw| draw.fits(starts_at, drop.ends_at)), Rejection::BadDraw)?;
     super::edition::ensure_well_formed(&drop)?;
@@ -81,6 +85,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     super::early::link(tx, entry, &mut drop, &stock)?;
     // No rejections from here on.
     products::publish(tx, entry, &product)?;
+    item_terms::publish(tx, entry, &drafts)?;
     if starts_at == entry.now {
         transitions::open(tx, entry, &mut drop);
     } else {
@@ -92,11 +97,16 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     Ok(Reply::Scheduled(drop, stock))
 }
 
+/// The maximum number of items of a drop in the active state version.
+pub(super) fn items_max(view: &dyn View) -> Result<usize, FatalError> {
+    Ok(if Feature::Carts.is_active(view)? { ITEMS_MAX } else { ITEMS_MAX_WITHOUT_CARTS })
+}
+
 /// At least one variant, with unique names and at least one unit each.
 pub(super) fn items_are_well_formed(view: &dyn View, items: &[NewItem]) -> Result<bool, FatalError> {
-    let is_valid = (1..=ITEMS_MAX).contains(&items.len())
+    let is_valid = (1..=items_max(view)?).contains(&items.len())
         && items.iter().all(|item| !item.sku.is_empty() && (1..=STOCK_MAX).contains(&item.stock))
-        && items.iter().enumerate().all(|(at, item)| items[..at].iter().all(|other| other.sku != item.sku));
+        && items.iter().map(|item| &item.sku).collect::<BTreeSet<_>>().len() == items.len();
     Ok(is_valid && length::each_at_most(view, SKU_MAX, items.iter().map(|item| item.sku.as_str()))?)
 }
 
@@ -124,9 +134,8 @@ pub(super) fn storable_terms(
         new
         && Feature::SaleTerms.is_active(view)?
     {
-        if let Some(mut ships_to) = ships_to {
-            ships_to.sort_by_key(|destination| destination.country);
-            terms.ships_to = ships_to;
+        if let Some(ships_to) = ships_to {
+            terms.ships_to = storable_destinations(view, ships_to)?;
         }
         if let Some(day) = ships_by {
             ensure(is_foreseeable(entry, day), Rejection::BadTerms)?;
@@ -160,6 +169,19 @@ pub(super) fn storable_terms(
     Ok((terms != SaleTerms::default()).then(|| Box::new(terms)))
 }
 
+/// Ordered by country. Older programs do not know `additional_postage`, so it counts only since state version 5.
+pub(crate) fn storable_destinations(
+    view: &dyn View,
+    mut ships_to: Vec<Destination>,
+) -> Result<Vec<Destination>, FatalError> {
+    let is_known = Feature::Carts.is_active(view)?;
+    for destination in &mut ships_to {
+        destination.additional_postage = destination.additional_postage.filter(|postage| is_known && *postage > 0);
+    }
+    ships_to.sort_by_key(|destination| destination.country);
+    Ok(ships_to)
+}
+
 /// Whether a day is near enough to be promised.
 pub(super) fn is_foreseeable(entry: &Entry, day: u32) -> bool {
     day <= entry.now.day().saturating_add(SHIPS_BY_DAYS_MAX)
@@ -171,7 +193,7 @@ pub(crate) fn terms_are_well_formed(view: &dyn View, terms: &SaleTerms) -> Resul
     let mut tax_rates = ships_to.iter().filter_map(|destination| destination.tax_rate).chain(terms.tax_rate);
     let is_valid = ships_to.len() <= DESTINATIONS_MAX
         && ships_to.is_sorted_by(|one, other| one.country < other.country)
-        && ships_to.iter().all(|destination| destination.postage <= PRICE_MAX)
+        && ships_to.iter().all(|to| to.postage.max(to.additional_postage.unwrap_or_default()) <= PRICE_MAX)
         && tax_rates.all(|rate| rate <= TAX_RATE_MAX);
     Ok(is_valid && length::each_at_most(view, TERMS_TEXT_MAX, terms.seller.as_deref())?)
 }
@@ -179,7 +201,7 @@ pub(crate) fn terms_are_well_formed(view: &dyn View, terms: &SaleTerms) -> Resul
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::drops::{Command, DRAW_GAP_MAX_MS, Destination, DrawTerms, Status, get, messages};
+    use crate::drops::{Command, DRAW_GAP_MAX_MS, DrawTerms, Status, get, messages};
     use crate::state_machine::testing::{Machine, draw_terms, drop, terms};
 
     fn status(machine: &Machine) -> Status {
@@ -305,6 +327,7 @@ mod tests {
         for invalid in [
             changed(|ships_to| ships_to.push(ships_to[0].clone())),
             changed(|ships_to| ships_to[0].postage = PRICE_MAX + 1),
+            changed(|ships_to| ships_to[0].additional_postage = Some(PRICE_MAX + 1)),
             changed(|ships_to| ships_to[0].tax_rate = Some(TAX_RATE_MAX + 1)),
             NewTerms { tax_rate: Some(TAX_RATE_MAX + 1), ..terms() },
             NewTerms { ships_by: Some(machine.now.day() + SHIPS_BY_DAYS_MAX + 1), ..terms() },

@@ -18,8 +18,8 @@ fn stage_key(drop: &Drop) -> Vec<u8> {
     key(keys::DROP_BY_STAGE, &[&[drop.stage() as u8], &drop.id.bytes()])
 }
 
-fn product_key(drop: &Drop) -> [u8; 33] {
-    keys::of_ids(keys::DROP_BY_PRODUCT, drop.product_id.bytes(), drop.id.bytes())
+fn product_key(product: ProductId, drop: DropId) -> [u8; 33] {
+    keys::of_ids(keys::DROP_BY_PRODUCT, product.bytes(), drop.bytes())
 }
 
 fn customer_key(drop: DropId, account: AccountId) -> [u8; 33] {
@@ -62,10 +62,24 @@ pub(super) fn put(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
     }
     if before.is_none() {
         tx.put_empty(keys::of_ids(keys::DROP_BY_CREATOR, drop.creator_id.bytes(), drop.id.bytes()));
-        tx.put_empty(product_key(drop));
     }
+    index_products(tx, drop, before);
     if let Some(due) = due_key(drop).filter(|due| before.and_then(due_key).as_ref() != Some(due)) {
         tx.put_empty(due);
+    }
+}
+
+/// Only a drop that has not opened can lose a product.
+fn index_products(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
+    if before.is_some_and(|before| before.item_terms() == drop.item_terms()) {
+        return;
+    }
+    let (old, new) = (before.map(Drop::product_ids).unwrap_or_default(), drop.product_ids());
+    for product in old.difference(&new) {
+        tx.delete(product_key(*product, drop.id));
+    }
+    for product in new.difference(&old) {
+        tx.put_empty(product_key(*product, drop.id));
     }
 }
 
@@ -188,7 +202,7 @@ pub(crate) fn list_after(view: &dyn View, after: Option<DropId>, limit: usize) -
 
 /// Adds a drop to the index by product if it is missing: older versions did not write it.
 pub(crate) fn ensure_product_index(tx: &mut Tx, drop: &Drop) -> Result<(), FatalError> {
-    let key = product_key(drop);
+    let key = product_key(drop.product_id, drop.id);
     if tx.get(&key)?.is_none() {
         tx.put_empty(key);
     }

@@ -4,13 +4,13 @@
 //! product may have more drops than one entry can mark. Until ticks have marked them all, a [`Fence`] stops them.
 //! Purchases look for fences only while there are any, which the row of the state version says.
 
-use super::{Drop, Event, Phase, Stock, TakedownMark, cache, change_status, direct, table};
+use super::{Drop, Event, ItemTerms, Phase, Stock, TakedownMark, cache, change_status, direct, item_takedown, table};
 use crate::keys;
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
 use crate::{AccountId, DropId, Entry, FatalError, ProductId, View, state_version};
 
-/// Stops all drops of a creator or of a product.
+/// Stops all drops of a creator, or all items of a product.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Fence {
     Creator(AccountId),
@@ -34,7 +34,7 @@ fn payments_key(id: DropId) -> Vec<u8> {
 
 /// Raises or lowers a fence. Writes nothing if nothing changes.
 pub(crate) fn set_fence(tx: &mut Tx, fence: Fence, is_raised: bool) -> Result<(), FatalError> {
-    if tx.get(&fence_key(fence))?.is_some() == is_raised {
+    if has_fence(tx, fence)? == is_raised {
         return Ok(());
     }
     if is_raised {
@@ -51,11 +51,21 @@ pub(crate) fn any_fence(view: &dyn View) -> Result<bool, FatalError> {
     Ok(!view.scan(&keys::TAKEDOWN_FENCE, &end, ScanOrder::Forward, 1)?.is_empty())
 }
 
-/// Whether the drop is taken down: itself, or with its product or its creator.
+pub(super) fn has_fence(view: &dyn View, fence: Fence) -> Result<bool, FatalError> {
+    Ok(view.get(&fence_key(fence))?.is_some())
+}
+
+/// Whether the drop is taken down: itself, or with its creator or the products of all its items.
 pub fn is_taken_down(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
-    Ok(drop.takedown.is_some()
-        || view.get(&fence_key(Fence::Creator(drop.creator_id)))?.is_some()
-        || view.get(&fence_key(Fence::Product(drop.product_id)))?.is_some())
+    if drop.takedown.is_some() || has_fence(view, Fence::Creator(drop.creator_id))? {
+        return Ok(true);
+    }
+    for terms in drop.item_terms() {
+        if !item_takedown::is_down(view, terms)? {
+            return Ok(false);
+        }
+    }
+    Ok(!drop.item_terms().is_empty() || has_fence(view, Fence::Product(drop.product_id))?)
 }
 
 /// [`is_taken_down`] for purchases and payments: it reads no row unless there are fences.
@@ -64,13 +74,16 @@ pub(crate) fn is_stopped(tx: &Tx, drop: &Drop) -> Result<bool, FatalError> {
     if tx.may_have_fences { is_taken_down(tx, drop) } else { Ok(drop.takedown.is_some()) }
 }
 
-/// Marks a drop behind a fence now, before it would open or make an offer.
+/// Marks a drop or its items behind a fence now, before it would open or make an offer.
 pub(crate) fn stop_if_fenced(tx: &mut Tx, entry: &Entry, id: DropId) -> Result<(), FatalError> {
     if tx.may_have_fences
         && let Some(drop) = cache::get(tx, id)?
-        && is_taken_down(tx, &drop)?
     {
-        set_taken_down(tx, entry, &drop, true)?;
+        let marked = item_takedown::set_items_taken_down(tx, entry, &drop, item_takedown::is_down)?;
+        let drop = marked.as_ref().unwrap_or(&*drop);
+        if is_taken_down(tx, drop)? {
+            set_taken_down(tx, entry, drop, true)?;
+        }
     }
     Ok(())
 }
@@ -87,7 +100,9 @@ pub(crate) fn set_taken_down(tx: &mut Tx, entry: &Entry, before: &Drop, is_down:
     if is_down {
         stop(tx, &mut drop, &stock);
     } else {
-        tx.delete(payments_key(drop.id));
+        if !drop.item_terms().iter().any(ItemTerms::is_taken_down) {
+            tx.delete(payments_key(drop.id));
+        }
         let resumes = drop.takedown.take().is_some_and(|mark| mark.resumes);
         if resumes && drop.phase == Phase::Paused && drop.ends_at > entry.now && direct::is_payable(tx, &drop)? {
             change_status::reopen(tx, entry, &mut drop, &stock);
@@ -103,8 +118,12 @@ fn stop(tx: &mut Tx, drop: &mut Drop, stock: &Stock) {
         _ => drop.takedown = Some(TakedownMark { resumes: false }),
     }
     if stock.0.iter().any(|item| item.held > 0) {
-        tx.put(payments_key(drop.id), &None::<Position>);
+        begin_cancelling_payments(tx, drop.id);
     }
+}
+
+pub(super) fn begin_cancelling_payments(tx: &mut Tx, id: DropId) {
+    tx.put(payments_key(id), &None::<Position>);
 }
 
 /// Pauses a drop that would be live without its takedown. Emits `Paused`.
@@ -114,7 +133,7 @@ pub(super) fn pause(tx: &mut Tx, drop: &mut Drop) {
     tx.emit(Event::Paused { drop_id: drop.id, creator_id: drop.creator_id });
 }
 
-/// The next taken-down drop that may have payments in progress, and how far its orders were searched for them.
+/// The next drop that may have payments in progress for what is taken down, and how far its orders were searched.
 pub(crate) fn next_with_payments(view: &dyn View) -> Result<Option<(DropId, Option<Position>)>, FatalError> {
     let Some((row, _)) = transaction::rows_before(view, &keys::TAKEDOWN_PAYMENTS, None, 1)?.pop() else {
         return Ok(None);

@@ -6,8 +6,10 @@ use super::DropOptions;
 use crate::seller_details::SellerDetails;
 use crate::{AccountId, Country, DAY_MS, DropId, Money, ProductId, Timestamp};
 
-/// The maximum number of variants of a drop.
-pub const ITEMS_MAX: usize = 100;
+/// The maximum number of items of a drop.
+pub const ITEMS_MAX: usize = 500;
+/// [`ITEMS_MAX`] before state version 5.
+pub const ITEMS_MAX_WITHOUT_CARTS: usize = 100;
 /// The longest sku, in characters.
 pub const SKU_MAX: usize = 64;
 /// The maximum number of units of a variant, including all restocks.
@@ -76,6 +78,7 @@ pub struct Drop {
     pub id: DropId,
     #[n(1)]
     pub creator_id: AccountId,
+    /// The cover, if it has [item terms](Drop::item_terms).
     #[n(2)]
     pub product_id: ProductId,
     /// Its own price, else its main drop's own, else the product's when the drop was scheduled. Fixed once it opens.
@@ -280,7 +283,8 @@ impl Drop {
     /// Whether consecutive purchases write its stock once. Other drops with terms do not, since that would change the
     /// hashes of state version 3.
     pub(crate) fn shares_writes(&self) -> bool {
-        self.is_plain() || self.limits_cards() && self.draw.is_none() && self.waitlisted_items.is_none()
+        let may_share = || self.limits_cards() || self.has_cart() || !self.item_terms().is_empty();
+        self.is_plain() || may_share() && self.draw.is_none() && self.waitlisted_items.is_none()
     }
 
     /// Whether only those may order who have its code, or have followed its creator for long enough.
@@ -301,20 +305,17 @@ impl Drop {
 
     /// Whether the variant at this index in the stock has waiters.
     pub fn is_waitlisted(&self, item: usize) -> bool {
-        self.waitlisted_items
-            .as_ref()
-            .is_some_and(|items| items.iter().any(|waitlisted| usize::from(*waitlisted) == item))
+        let items = self.waitlisted_items.as_deref().unwrap_or_default();
+        items.binary_search_by_key(&item, |waitlisted| usize::from(*waitlisted)).is_ok()
     }
 
-    /// The number of units for sale: those of variants without waiters.
+    /// The number of units for sale: those of items that have no waiters and are not taken down.
     pub fn for_sale(&self, stock: &Stock) -> u64 {
-        match self.waitlisted_items {
-            None => stock.available(),
-            Some(_) => {
-                let items = stock.0.iter().enumerate().filter(|(index, _)| !self.is_waitlisted(*index));
-                items.map(|(_, item)| item.available).sum()
-            }
+        if self.waitlisted_items.is_none() && self.item_terms().is_empty() {
+            return stock.available();
         }
+        let is_for_sale = |index: usize| !self.is_waitlisted(index) && !self.is_item_marked(index);
+        stock.0.iter().enumerate().filter(|(index, _)| is_for_sale(*index)).map(|(_, item)| item.available).sum()
     }
 
     pub fn status(&self) -> Status {
@@ -425,7 +426,12 @@ mod tests {
     #[test]
     fn country_without_a_destination_of_its_own_is_another_country() {
         let country = |code: &str| code.parse::<Country>().expect("two letters");
-        let to = |code, postage, tax_rate| Destination { country: country(code), postage, tax_rate };
+        let to = |code, postage, tax_rate| Destination {
+            country: country(code),
+            postage,
+            tax_rate,
+            additional_postage: None,
+        };
         let terms = SaleTerms {
             ships_to: vec![to("CH", 900, Some(0)), to("DE", 490, None), to("ZZ", 2_490, None)],
             tax_rate: Some(19_000),

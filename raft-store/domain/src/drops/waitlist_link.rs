@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::hold::{HeldUnits, hold_units, reset_stock_alerts};
-use super::{ChangeKind, Drop, Event, Phase, Reply, cache, ledger, table};
+use super::{ChangeKind, Drop, Event, Phase, Reply, cache, ledger, product_limit, table};
 use crate::transaction::Tx;
 use crate::{AccountId, DropId, Entry, FatalError, Timestamp};
 
@@ -62,16 +62,17 @@ pub(crate) fn set_waitlist_demand(
 }
 
 /// Free units of a live drop that are reserved for waitlists: variants in order, with their numbers of units. There are
-/// none while the drop awaits its draw. The stock is decoded once per entry.
+/// none while the drop awaits its draw, or of an item that is taken down. The stock is decoded once per entry.
 pub(crate) fn free_waitlisted_units(tx: &mut Tx, drop: &Drop) -> Result<Vec<(u16, u64)>, FatalError> {
     let Some(items) = drop.waitlisted_items.as_ref().filter(|_| !drop.awaits_draw()) else { return Ok(Vec::new()) };
     let stock = cache::stock(tx, drop.id)?;
     let available = |item: u16| stock.0.get(usize::from(item)).map_or(0, |counts| counts.available);
-    Ok(items.iter().map(|item| (*item, available(*item))).filter(|(_, available)| *available > 0).collect())
+    let items = items.iter().filter(|item| !drop.is_item_marked(usize::from(**item)));
+    Ok(items.map(|item| (*item, available(*item))).filter(|(_, available)| *available > 0).collect())
 }
 
 /// Holds up to `max_quantity` units of the variant at `item` for the next waiter, limited by the available units and
-/// the per-customer limit. Returns the number of units, or `None` for zero.
+/// the limits per customer. Returns the number of units, or `None` for zero.
 pub(crate) fn hold_for_waitlist(
     tx: &mut Tx,
     entry: &Entry,
@@ -87,6 +88,7 @@ pub(crate) fn hold_for_waitlist(
     let limit = drop.per_customer_limit;
     let units = if limit == 0 { 0 } else { table::units_of(tx, drop.limit_drop_id(), buyer)? };
     let allowed = if limit == 0 { u32::MAX } else { limit.saturating_sub(units) };
+    let allowed = allowed.min(product_limit::remaining(tx, &drop, index, buyer)?);
     let quantity = max_quantity.min(allowed).min(u32::try_from(available).unwrap_or(u32::MAX));
     if quantity == 0 {
         return Ok(None);
@@ -94,6 +96,7 @@ pub(crate) fn hold_for_waitlist(
     if limit != 0 {
         table::put_units(tx, drop.limit_drop_id(), buyer, units + quantity);
     }
+    product_limit::count(tx, &drop, index, buyer, quantity.into())?;
     let (held, _) = hold_units(tx, &drop, index, quantity, expires_at)?;
     ledger::record(tx, entry, &drop, ChangeKind::Offered, item, quantity.into(), Some(buyer));
     Ok(Some((held, quantity)))

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Violation;
-use super::money::{UnitsState, units_state};
+use super::money::units_state;
 use crate::claims::{self, DropClaims, Kind};
 use crate::drops::Drop;
 use crate::orders::Order;
@@ -61,11 +61,8 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
 
 /// The units that count against the limit: those that were not released or restocked.
 fn counted_units(order: &Order, payment: Option<&Payment>) -> u32 {
-    let restocked = order.restocked_units.unwrap_or_default();
-    match units_state(order, payment) {
-        UnitsState::Held | UnitsState::Sold => order.quantity - restocked,
-        UnitsState::Released => order.refunded_units.unwrap_or_default() - restocked,
-    }
+    let state = units_state(order, payment);
+    order.lines().map(|line| state.counted(&line)).sum()
 }
 
 /// Returns the drops that are in the due index.

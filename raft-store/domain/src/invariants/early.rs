@@ -17,7 +17,12 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
             continue;
         }
         let main_stock = drops::stock(view, linked_id)?;
+        let is_same_product = |(index, item): (usize, &drops::Item)| {
+            let in_main = main_stock.index_of(Some(&item.sku));
+            in_main.is_none_or(|in_main| linked.product_and_price(in_main).0 == drop.product_and_price(index).0)
+        };
         let rules = [
+            (stock.0.iter().enumerate().all(is_same_product), "has a sku that is another product in its main drop"),
             (drop.has_limit_of(&linked), "has another limit than its main drop"),
             (stock.0.iter().all(|item| main_stock.item(&item.sku).is_some()), "has a variant that cannot move"),
             (linked.stage() != Stage::Ended || drop.stage() == Stage::Ended, "outlives its main drop"),

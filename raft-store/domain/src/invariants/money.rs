@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::Violation;
-use crate::orders::{DropStats, Order, Status};
+use crate::orders::{DropStats, Line, Order, Status};
 use crate::payments::{Payment, Stage};
 use crate::{DropId, OrderId, View, orders, payments};
 
@@ -14,6 +14,17 @@ pub(super) enum UnitsState {
     Sold,
     /// Released: for sale again, or sold to another buyer.
     Released,
+}
+
+impl UnitsState {
+    /// The units of a line that are held or sold, and count against limits.
+    pub(super) fn counted(self, line: &Line) -> u32 {
+        match self {
+            UnitsState::Held | UnitsState::Sold => line.quantity - line.restocked_units,
+            // Units that were refunded before, and not restocked, stay sold.
+            UnitsState::Released => line.refunded_units - line.restocked_units,
+        }
+    }
 }
 
 /// How the units of an order must be accounted for.
@@ -47,16 +58,14 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
         if !status_matches(order.status, payment) {
             return violation("the order's status matches its payment's stage");
         }
-        let (refunded, restocked) =
-            (order.refunded_units.unwrap_or_default(), order.restocked_units.unwrap_or_default());
-        if restocked > refunded || refunded > order.quantity {
+        if order.lines().any(|line| line.restocked_units > line.refunded_units || line.refunded_units > line.quantity) {
             return violation("no more units are refunded than ordered, and no more restocked than refunded");
         }
         let Some(payment) = payment else { continue };
-        if payment.refunds.iter().filter_map(|refund| refund.units).sum::<u32>() != refunded {
+        if payment.refunds.iter().filter_map(|refund| refund.units).sum::<u32>() != order.units() - order.units_left() {
             return violation("its refunds are of as many units as the order counts");
         }
-        // After a decline, the buyer may have chosen another country and so another postage.
+        // After a decline, the buyer may have chosen another country or other lines.
         if payment.amount != order.amount() && payment.stage != Stage::Declined {
             return violation("its amount is the order's");
         }
@@ -127,11 +136,11 @@ fn check_stats(view: &dyn View, orders: &[Order], payments: &BTreeMap<OrderId, P
             Status::Cancelled => stats.cancelled_orders += 1,
             status @ (Status::Confirmed | Status::Refunding | Status::Refunded) => {
                 stats.confirmed_orders += 1;
-                stats.confirmed_units += u64::from(order.quantity);
+                stats.confirmed_units += u64::from(order.units());
                 // Saturating, like the stored value.
                 stats.revenue = stats.revenue.saturating_add(order.amount().amount);
                 stats.refunded = stats.refunded.saturating_add(payment.map_or(0, Payment::refunded));
-                stats.refunded_units += u64::from(order.refunded_units.unwrap_or_default());
+                stats.refunded_units += u64::from(order.units() - order.units_left());
                 if status == Status::Refunded {
                     stats.refunded_orders += 1;
                     stats.refunded_units += u64::from(order.units_left());

@@ -19,6 +19,17 @@ const INDEXES: [u8; 5] = [
 pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     let is_settled = !sellers::has_work(view)?;
     for (drop, _) in drops::all(view)? {
+        for (index, terms) in drop.item_terms().iter().enumerate() {
+            let must_be_down = sellers::must_item_be_down(view, terms)?;
+            let what = match () {
+                () if must_be_down && !drops::is_item_taken_down(view, &drop, index)? => {
+                    "sells an item despite a takedown"
+                }
+                () if is_settled && terms.is_taken_down() != must_be_down => "has an item with the wrong mark",
+                () => continue,
+            };
+            return Err(Violation::Takedown { subject: drop.id.to_string(), what });
+        }
         let must_be_down = sellers::must_be_down(view, &drop)?;
         let what = match () {
             () if must_be_down && !drops::is_taken_down(view, &drop)? => "is for sale despite a takedown",

@@ -21,6 +21,7 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
         for item in waitlisted {
             let is_due = due.contains(&drop.id);
             let free = stock.0.get(usize::from(item)).is_none_or(|item| item.available > 0);
+            let free = free && !drop.is_item_marked(usize::from(item));
             let what = match drop.phase {
                 Phase::Scheduled => "is of a scheduled drop",
                 Phase::Live if free && !is_due && !drop.awaits_draw() => "is not offered free units",

@@ -135,7 +135,7 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
     use drops::Event::*;
     use orders::Event as Order;
     match event {
-        Event::Orders(Order::Reserved(_) | Order::Paying(_)) => None,
+        Event::Orders(Order::Reserved(_) | Order::Changed(_) | Order::Paying(_)) => None,
         Event::Orders(Order::Withdrawn(_) | Order::WithdrawalRevoked(_)) => None,
         Event::Orders(Order::Confirmed(order)) => Some((Kind::OrderConfirmed, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::Failed(order)) => Some((Kind::OrderFailed, Recipient::Account(order.buyer_id))),

@@ -3,8 +3,8 @@
 use minicbor::{Decode, Encode};
 
 use super::{Event, Subject, is_creator_hidden, table};
-use crate::drops::{self, Drop, Fence, Filter};
-use crate::orders::{self, Status};
+use crate::drops::{self, Drop, Fence, Filter, ItemTerms};
+use crate::orders::{self, Order, Status};
 use crate::transaction::{self, Tx};
 use crate::{DropId, Entry, FatalError, View, codec, keys, payments};
 
@@ -25,12 +25,41 @@ fn progress_key(subject: Subject) -> Vec<u8> {
     [&keys::TAKEDOWN_SWEEP[..], &subject.bytes()].concat()
 }
 
-/// Whether the drop, its linked drop, its product or its creator gives a reason to take it down.
+/// Whether the drop, its linked drop, its products or its creator give a reason to take it down.
 pub(crate) fn must_be_down(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
     Ok(is_down(view, Subject::Drop(drop.id))?
         || drop.linked_drop_id().map_or(Ok(false), |id| is_down(view, Subject::Drop(id)))?
-        || is_down(view, Subject::Product(drop.product_id))?
+        || are_all_products_down(view, drop)?
         || is_down(view, Subject::Creator(drop.creator_id))?)
+}
+
+fn are_all_products_down(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
+    for terms in drop.item_terms() {
+        if !must_item_be_down(view, terms)? {
+            return Ok(false);
+        }
+    }
+    Ok(!drop.item_terms().is_empty() || is_down(view, Subject::Product(drop.product_id))?)
+}
+
+pub(crate) fn must_item_be_down(view: &dyn View, terms: &ItemTerms) -> Result<bool, FatalError> {
+    is_down(view, Subject::Product(terms.product_id))
+}
+
+/// Marks what a command has copied from early access to its main drop, and returns the reply with these marks. The
+/// command's own items were checked before it.
+pub(crate) fn mark_copied_items(tx: &mut Tx, entry: &Entry, reply: drops::Reply) -> Result<drops::Reply, FatalError> {
+    let (drops::Reply::Scheduled(drop, _) | drops::Reply::Changed(drop, _)) = &reply;
+    if drop.linked_drop_id().is_none() {
+        return Ok(reply);
+    }
+    let main = drops::get(tx, drop.limit_drop_id())?.filter(|main| !main.item_terms().is_empty());
+    let Some(main) = main else { return Ok(reply) };
+    let main = drops::set_items_taken_down(tx, entry, &main, must_item_be_down)?.unwrap_or(main);
+    if must_be_down(tx, &main)? != main.takedown.is_some() {
+        update_drop(tx, entry, &main)?;
+    }
+    drops::refresh_reply(tx, reply)
 }
 
 /// Whether the subject itself gives a reason. Each change of this calls [`begin`].
@@ -84,6 +113,8 @@ fn advance(tx: &mut Tx, entry: &Entry, progress: Progress, limit: usize) -> Resu
 }
 
 fn update_drop(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), FatalError> {
+    let marked = drops::set_items_taken_down(tx, entry, drop, must_item_be_down)?;
+    let drop = marked.as_ref().unwrap_or(drop);
     let is_hidden = must_be_down(tx, drop)?;
     drops::set_taken_down(tx, entry, drop, is_hidden)?;
     // A drop behind a fence may be marked already, and its streams are still open.
@@ -91,6 +122,10 @@ fn update_drop(tx: &mut Tx, entry: &Entry, drop: &Drop) -> Result<(), FatalError
         tx.emit(Event::VisibilityChanged { subject: Subject::Drop(drop.id), is_hidden });
     }
     Ok(())
+}
+
+fn has_marked_line(drop: &Drop, order: &Order) -> bool {
+    drop.takedown.is_some() || order.lines().any(|line| drop.terms_of(line.sku).is_some_and(ItemTerms::is_taken_down))
 }
 
 fn next_progress(view: &dyn View) -> Result<Option<Progress>, FatalError> {
@@ -112,7 +147,9 @@ pub(crate) fn sweep(tx: &mut Tx, entry: &Entry, limit: usize) -> Result<usize, F
     if let Some((drop, position)) = drops::next_with_payments(tx)? {
         let orders = orders::of_drop(tx, drop, position, limit)?;
         let (done, last) = (orders.len(), orders.last().map(|(position, _)| *position));
-        for (_, order) in orders.into_iter().filter(|(_, order)| order.status == Status::Paying) {
+        let stored = drops::get(tx, drop)?;
+        let is_stopped = |order: &Order| stored.as_ref().is_none_or(|drop| has_marked_line(drop, order));
+        for (_, order) in orders.into_iter().filter(|(_, order)| order.status == Status::Paying && is_stopped(order)) {
             payments::cancel_unpaid(tx, entry, order)?;
             tx.flush();
         }

@@ -258,6 +258,10 @@ fn drop_event(view: &dyn View, command: &drops::Command) -> Result<AuditEvent, F
             let units = format!("{}-{}", it.sku, it.quantity);
             event(Actor::Account(it.creator_id), Action::DropWithdrawn, it.drop_id, units)
         }
+        AddItems(it) => {
+            let added = format!("items+{}", it.items.len());
+            event(Actor::Account(it.creator_id), Action::DropEdited, it.drop_id, added)
+        }
     })
 }
 
@@ -341,6 +345,7 @@ fn payment_event(
         Pay(_)
         | PayAmount(_)
         | PlaceAndPay(_)
+        | PlaceAndPayAmount(_)
         | Report(_)
         | ReportRefund(_)
         | ReportDispute(_)

@@ -56,6 +56,8 @@ fn writes_rows_of_account(command: &Command) -> bool {
 fn actor(command: &Command) -> Option<AccountId> {
     match command {
         Command::Orders(orders::Command::Place(it)) => Some(it.buyer_id),
+        Command::Orders(orders::Command::SetLine(it)) => Some(it.buyer_id),
+        Command::Orders(orders::Command::LeaveParcel(it)) => Some(it.buyer_id),
         Command::Orders(orders::Command::Unlock(it)) => Some(it.account_id),
         Command::Payments(command) => payment_actor(command),
         Command::Waitlist(waitlist::Command::Join(it)) => Some(it.account_id),
@@ -108,6 +110,7 @@ fn payment_actor(command: &payments::Command) -> Option<AccountId> {
         Pay(it) => Some(it.buyer_id),
         PayAmount(it) => Some(it.pay.buyer_id),
         PlaceAndPay(it) => Some(it.place.buyer_id),
+        PlaceAndPayAmount(it) => Some(it.purchase.place.buyer_id),
         Cancel(it) => Some(it.buyer_id),
         CancelHold(it) => it.creator_id,
         Refund(it) => Some(it.requested_by),
@@ -135,6 +138,7 @@ fn drop_actor(command: &drops::Command) -> AccountId {
         Pause(it) | Resume(it) | End(it) | Cancel(it) => it.creator_id,
         Delay(it) => it.creator_id,
         Withdraw(it) => it.creator_id,
+        AddItems(it) => it.creator_id,
     }
 }
 

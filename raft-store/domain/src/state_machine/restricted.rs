@@ -4,19 +4,28 @@
 use crate::error::ensure;
 use crate::messages::Command;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, DropId, draws, drops, follows, handles, messaging, products, sellers, waitlist};
+use crate::{
+    AccountId, ApplyError, DropId, FatalError, Feature, ProductId, draws, drops, follows, handles, messaging, products,
+    sellers, waitlist,
+};
 
 pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
     match command {
         Command::Drops(drops::Command::Schedule(it)) => {
             ensure_may_sell(tx, it.creator_id)?;
-            match products::get(tx, it.product_id)?.filter(|product| product.creator_id == it.creator_id) {
-                Some(product) => ensure(!sellers::is_product_blocked(tx, &product)?, drops::Rejection::TakenDown),
-                None => Ok(()),
-            }
+            ensure(!is_blocked(tx, it.product_id, it.creator_id)?, drops::Rejection::TakenDown)?;
+            ensure_items_may_sell(tx, it.creator_id, it.options.item_terms.as_deref().unwrap_or_default())
         }
-        // Both notify followers.
-        Command::Drops(drops::Command::Edit(it)) => ensure_not_taken_down(tx, it.drop_id, Some(it.creator_id)),
+        // These notify followers.
+        Command::Drops(drops::Command::Edit(it)) => {
+            ensure_not_taken_down(tx, it.drop_id, Some(it.creator_id))?;
+            ensure_edited_items_may_sell(tx, it)
+        }
+        Command::Drops(drops::Command::AddItems(it)) => {
+            ensure_may_sell(tx, it.creator_id)?;
+            ensure_not_taken_down(tx, it.drop_id, Some(it.creator_id))?;
+            ensure_items_may_sell(tx, it.creator_id, &it.terms)
+        }
         Command::Drops(drops::Command::Restock(it)) => ensure_not_taken_down(tx, it.drop_id, Some(it.creator_id)),
         Command::Waitlist(waitlist::Command::Join(it)) => ensure_not_taken_down(tx, it.drop_id, None),
         Command::Draws(draws::Command::Enter(it)) => ensure_not_taken_down(tx, it.drop_id, None),
@@ -26,6 +35,34 @@ pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
         }
         Command::Handles(handles::Command::Set(it)) => ensure_may_choose_handle(tx, it),
         _ => Ok(()),
+    }
+}
+
+/// A product that does not exist, or belongs to another creator, is left to the command.
+fn is_blocked(tx: &Tx, id: ProductId, creator: AccountId) -> Result<bool, FatalError> {
+    let product = products::get(tx, id)?.filter(|product| product.creator_id == creator);
+    product.map_or(Ok(false), |product| sellers::is_product_blocked(tx, &product))
+}
+
+fn ensure_items_may_sell(tx: &Tx, creator: AccountId, items: &[drops::ItemTerms]) -> Result<(), ApplyError> {
+    if items.is_empty() || !Feature::Carts.is_active(tx)? {
+        return Ok(());
+    }
+    for (item, terms) in (0..).zip(items.iter().take(drops::ITEMS_MAX)) {
+        ensure(!is_blocked(tx, terms.product_id, creator)?, drops::Rejection::ItemTakenDown { item })?;
+    }
+    Ok(())
+}
+
+fn ensure_edited_items_may_sell(tx: &Tx, edit: &drops::Edit) -> Result<(), ApplyError> {
+    match edit.options.item_terms.as_deref() {
+        None if edit.items.is_none() => Ok(()),
+        // Items that lose their terms become variants of the cover.
+        None | Some([]) => match drops::get(tx, edit.drop_id)?.filter(|drop| !drop.item_terms().is_empty()) {
+            Some(drop) => ensure(!is_blocked(tx, drop.product_id, edit.creator_id)?, drops::Rejection::TakenDown),
+            None => Ok(()),
+        },
+        Some(items) => ensure_items_may_sell(tx, edit.creator_id, items),
     }
 }
 

@@ -67,7 +67,7 @@ pub fn signing_key(id: &str) -> accounts::SigningKey {
 pub fn terms() -> NewTerms {
     let to = |country: &str, postage| {
         let country = country.parse().expect("two letters");
-        drops::Destination { country, postage, tax_rate: None }
+        drops::Destination { country, postage, tax_rate: None, additional_postage: None }
     };
     let (ships_to, seller) = (vec![to("ZZ", 1_490), to("DE", 490)], "Ada, 1 Lamp Street".to_owned());
     NewTerms {
@@ -158,7 +158,7 @@ impl Machine {
         let address = shipping::SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
         let (order_id, buyer_id) = (OrderId::from_u128(order), self.buyer(buyer));
         let country = country.parse().expect("two letters");
-        let set = shipping::SetAddress { order_id, buyer_id, country, address };
+        let set = shipping::SetAddress { order_id, buyer_id, country, address, ships_with: None };
         self.run(shipping::Command::SetAddress(set)).map(|reply| match reply {
             Reply::Shipping(shipping::Reply::AddressSet(order)) => order,
             other => panic!("no address was set: {other:?}"),

@@ -13,9 +13,9 @@ use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, drops, or
 /// An account that waits already keeps its position and order id, and may lower the quantity. An account with an open
 /// offer of the variant gets it as the reply, so that a repeated request does not join again behind its own offer.
 ///
-/// Rejects, in this order: `DropNotFound`, `NotOpen` or `Ended`, `DrawOnly`, `UnknownSku`, `BadQuantity`,
-/// `EmailNotVerified`, `AccessNeeded`, `AlreadyWaiting`, `orders::MustWait`, `LimitReached`, `MailboxLimitReached`, `MailboxWaiting`,
-/// `UnitsAvailable`, `LineFull`, `IdTaken`. Emits nothing of its own.
+/// Rejects, in this order: `DropNotFound`, `NotOpen` or `Ended`, `DrawOnly`, `UnknownSku`, `drops::TakenDown`,
+/// `BadQuantity`, `EmailNotVerified`, `AccessNeeded`, `AlreadyWaiting`, `orders::MustWait`, `LimitReached`,
+/// `orders::ProductLimitReached`, `MailboxLimitReached`, `MailboxWaiting`, `UnitsAvailable`, `LineFull`, `IdTaken`. Emits nothing of its own.
 pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, ApplyError> {
     let Join { drop_id, account_id, sku, quantity, order_id } = command;
     let drop = drops::get(tx, drop_id)?.ok_or(Rejection::DropNotFound)?;
@@ -31,6 +31,7 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
     let stock = drops::stock(tx, drop_id)?;
     let index = stock.index_of(sku.as_deref()).ok_or(Rejection::UnknownSku)?;
     let item = index as u16;
+    ensure(!drops::is_item_stopped_at(tx, &drop, index)?, drops::Rejection::TakenDown)?;
     ensure((1..=QUANTITY_MAX).contains(&quantity), Rejection::BadQuantity)?;
     let email = orders::check_access(tx, &drop, account_id)?.map_err(Rejection::from)?;
     match table::account_entry(tx, drop_id, account_id)? {
@@ -52,6 +53,9 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, command: Join) -> Result<Reply, A
     let units =
         if limit == 0 { 0 } else { drops::units_of(tx, drop.limit_drop_id(), account_id)?.saturating_add(quantity) };
     ensure(units <= limit, Rejection::LimitReached { limit })?;
+    if let Some(limit) = drop.exceeded_product_limit(tx, index, account_id, quantity)? {
+        return Err(orders::Rejection::ProductLimitReached { limit }.into());
+    }
     let mailbox = Mailbox::read(tx, &drop, email.as_deref())?;
     if let Some(mailbox) = &mailbox {
         ensure(quantity <= mailbox.remaining(), Rejection::MailboxLimitReached { limit })?;

@@ -130,7 +130,7 @@ fn offer_to_waiter(
     table::put_entry(tx, drop_id, account_id, &WaitlistEntry { item, sequence, offered: Some(order_id) });
     let quantity = order.quantity;
     let needs_input = order.needs_address() || order.pickup.is_some();
-    if drop.unit_price.amount == 0 && !needs_input && Feature::FreeOrders.is_active(tx)? {
+    if order.unit_price.amount == 0 && !needs_input && Feature::FreeOrders.is_active(tx)? {
         payments::confirm_free(tx, entry, order)?;
     }
     tx.emit(Event::Offered { drop_id, creator_id, account_id, order_id, quantity, expires_at });

@@ -288,7 +288,9 @@ fn a_guest_who_has_unsubscribed_stays_so_and_gets_receipts_again() {
 fn set_address(machine: &mut Machine, order: u128) {
     let address = shipping::SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
     let (order_id, country) = (OrderId::from_u128(order), "DE".parse().unwrap());
-    machine.run(shipping::SetAddress { order_id, buyer_id: guest(), country, address }).expect("it is reserved");
+    machine
+        .run(shipping::SetAddress { order_id, buyer_id: guest(), country, address, ships_with: None })
+        .expect("it is reserved");
 }
 
 fn pay(machine: &mut Machine) {

@@ -1,0 +1,66 @@
+//! The limit per customer of one product in a drop. Since state version 5.
+//!
+//! Units are counted for the items that have a limit, which cannot change once the drop has opened. Early access and
+//! its main drop share the counts, and each compares them with its own limit.
+
+use super::Drop;
+use crate::keys::{self, key};
+use crate::transaction::{self, Tx};
+use crate::{AccountId, FatalError, ProductId, View};
+
+impl Drop {
+    /// The limit of the product of the item at this index in the stock.
+    pub fn product_limit(&self, item: usize) -> Option<u32> {
+        self.item_terms().get(item)?.product_limit
+    }
+
+    /// The limit of an item's product, if `quantity` more units would exceed it for the account.
+    pub(crate) fn exceeded_product_limit(
+        &self,
+        view: &dyn View,
+        item: usize,
+        account: AccountId,
+        quantity: u32,
+    ) -> Result<Option<u32>, FatalError> {
+        let remaining = remaining(view, self, item, account)?;
+        Ok(self.product_limit(item).filter(|_| quantity > remaining))
+    }
+}
+
+fn units_key(drop: &Drop, account: AccountId, product: ProductId) -> Vec<u8> {
+    key(keys::CUSTOMER_UNITS, &[&drop.limit_drop_id().bytes(), &account.bytes(), &product.bytes()])
+}
+
+/// The units of a product with a limit that the account holds or has bought.
+pub fn product_units_of(
+    view: &dyn View,
+    drop: &Drop,
+    account: AccountId,
+    product: ProductId,
+) -> Result<u32, FatalError> {
+    Ok(transaction::read_row(view, &units_key(drop, account, product), "a customer's units of a product")?.unwrap_or(0))
+}
+
+/// How many more units of an item the limit of its product allows the account.
+pub(super) fn remaining(view: &dyn View, drop: &Drop, item: usize, account: AccountId) -> Result<u32, FatalError> {
+    let Some(limit) = drop.product_limit(item) else { return Ok(u32::MAX) };
+    Ok(limit.saturating_sub(product_units_of(view, drop, account, drop.product_and_price(item).0)?))
+}
+
+/// Adds to the account's units of an item's product, if that has a limit.
+///
+/// # Panics
+///
+/// If more units are given back than were counted.
+pub(super) fn count(tx: &mut Tx, drop: &Drop, item: usize, account: AccountId, units: i64) -> Result<(), FatalError> {
+    if drop.product_limit(item).is_none() {
+        return Ok(());
+    }
+    let (product, _) = drop.product_and_price(item);
+    let before = product_units_of(tx, drop, account, product)?;
+    match u32::try_from(i64::from(before) + units).expect("no count is ever negative") {
+        0 => tx.delete(units_key(drop, account, product)),
+        units => tx.put(units_key(drop, account, product), &units),
+    }
+    Ok(())
+}
