@@ -20,7 +20,13 @@ pub struct DropView {
     /// `drp_…`
     pub id: String,
     pub status: DropStatus,
+    /// The lowest, if they differ.
     pub price: Money,
+    pub prices_differ: bool,
+    /// See [`has_items`].
+    pub has_items: bool,
+    /// Whether it has only the items of one product, so that updates of the whole drop do not apply to it.
+    pub is_part: bool,
     pub starts_at: String,
     pub ends_at: Option<String>,
     pub items: Vec<Item>,
@@ -94,11 +100,15 @@ struct BadgeFragment<'a> {
 
 impl DropView {
     pub fn new(drop: &Drop, now: Timestamp) -> Self {
+        let (price, highest) = price_bounds(drop);
         DropView {
             is_taken_down: drop.taken_down,
             id: drop.id.clone(),
             status: drop.status,
-            price: drop.product.price.clone(),
+            price: price.clone(),
+            prices_differ: highest != price,
+            has_items: has_items(drop),
+            is_part: false,
             starts_at: drop.starts_at.clone(),
             ends_at: drop.ends_at.clone(),
             items: drop.items.clone(),
@@ -128,7 +138,21 @@ impl DropView {
             entrants: 0,
         });
         let is_edition = ends_at.is_some() && draw.is_none() && items.iter().all(|item| item.stock == Item::UNLIMITED);
-        Some(DropView { is_taken_down: false, id, status, price, starts_at, ends_at, items, is_edition, draw, now })
+        Some(DropView {
+            is_taken_down: false,
+            id,
+            status,
+            price,
+            prices_differ: false,
+            has_items: false,
+            is_part: false,
+            starts_at,
+            ends_at,
+            items,
+            is_edition,
+            draw,
+            now,
+        })
     }
 
     /// The status as a CSS class.
@@ -190,7 +214,7 @@ impl DropView {
     }
 
     pub fn price_text(&self) -> String {
-        format::money(&self.price)
+        lowest_price(&self.price, self.prices_differ)
     }
 
     pub fn opens_in(&self) -> String {
@@ -259,6 +283,30 @@ impl DrawView {
             entrants: draw.entrants,
         }
     }
+}
+
+/// Whether a drop has item details or a cart, and so is shown item by item.
+pub fn has_items(drop: &Drop) -> bool {
+    drop.has_cart() || drop.item_summary.is_some()
+}
+
+/// The lowest and the highest price of a drop. Lists have only the summary of its items.
+pub fn price_bounds(drop: &Drop) -> (&Money, &Money) {
+    let prices = || drop.item_details.iter().filter(|item| !item.taken_down).map(|item| &item.price);
+    let bounds = prices().min_by_key(|price| price.amount).zip(prices().max_by_key(|price| price.amount));
+    let summary = drop.item_summary.as_ref().map(|summary| (&summary.lowest_price, &summary.highest_price));
+    bounds.or(summary).unwrap_or((&drop.product.price, &drop.product.price))
+}
+
+/// `€24`, or `from €24` if the prices differ.
+pub fn price_range<'a>(prices: impl Iterator<Item = &'a Money> + Clone) -> String {
+    let lowest = prices.clone().min_by_key(|price| price.amount);
+    lowest.map(|lowest| lowest_price(lowest, prices.into_iter().any(|other| other != lowest))).unwrap_or_default()
+}
+
+fn lowest_price(price: &Money, prices_differ: bool) -> String {
+    let price = format::money(price);
+    if prices_differ { text("item-price-from").with("price", price).to_string() } else { price }
 }
 
 /// Renders a template that cannot fail, as it only writes to memory.

@@ -70,8 +70,25 @@ pub struct Participation {
 /// An order that holds units.
 pub struct UnpaidOrder {
     pub id: String,
+    /// The units of all lines.
     pub quantity: u32,
+    pub lines: Vec<UnpaidLine>,
+    /// Whether a payment is under way, so that its lines cannot change.
+    pub is_paying: bool,
     pub hold_expires_at: String,
+}
+
+impl UnpaidOrder {
+    pub fn units_of(&self, sku: &str) -> u32 {
+        self.lines.iter().find(|line| line.sku == sku).map_or(0, |line| line.quantity)
+    }
+}
+
+pub struct UnpaidLine {
+    pub sku: String,
+    pub quantity: u32,
+    /// The price of all its units, in minor units of the drop's currency.
+    pub amount: u64,
 }
 
 /// An entry in a draw.

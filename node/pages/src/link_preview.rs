@@ -11,7 +11,7 @@ use livedrop_proto::rest::models::{Drop, Product};
 use serde_json::{Value, json};
 
 use crate::branding::Branding;
-use crate::drop_view::{DropView, render};
+use crate::drop_view::{DropView, price_bounds, render};
 use crate::product_image::ProductImage;
 use crate::{format, links, t, text};
 
@@ -103,7 +103,7 @@ impl LinkPreview {
         now: Timestamp,
     ) -> Self {
         let view = DropView::new(drop, now);
-        let (name, stock) = (&drop.product.name, view.stock());
+        let (name, stock) = (drop.name(), view.stock());
         let creator = creator.map_or(t("creator-former"), |creator| creator.display_name.as_str());
         let pieces = match drop.ends_at.as_ref().filter(|_| view.is_edition) {
             Some(end) => text("edition-preview").with("time", moment(drop, end, now)),
@@ -111,7 +111,7 @@ impl LinkPreview {
         };
         let pieces = pieces.with("creator", creator);
         let named = |id| text(id).with("name", name).to_string();
-        let priced = format!("{name} · {}", format::money(&drop.product.price));
+        let priced = format!("{name} · {}", view.price_text());
         // `PreOrder` would claim that it can be ordered now.
         let (title, description, availability) = match drop.status {
             DropStatus::Upcoming => {
@@ -141,14 +141,19 @@ impl LinkPreview {
         };
         let preview = LinkPreview::new(branding, &format!("/drops/{}", drop.id), "product", title, description);
         let preview = preview.with_photo([ProductImage::of(product)]);
-        let offer = json!({
+        let mut offer = json!({
             "@type": "Offer",
-            "price": format::plain_amount(&drop.product.price),
+            "price": format::plain_amount(&view.price),
             "priceCurrency": drop.product.price.currency,
             "availability": format!("https://schema.org/{availability}"),
             "availabilityStarts": drop.starts_at,
             "seller": {"@type": "Person", "name": creator},
         });
+        if view.prices_differ {
+            offer["@type"] = json!("AggregateOffer");
+            offer["lowPrice"] = offer["price"].clone();
+            offer["highPrice"] = json!(format::plain_amount(price_bounds(drop).1));
+        }
         let mut data =
             json!({"@type": "Product", "name": name, "description": beginning(&product.description), "offers": offer});
         if let Some(end) = &drop.ends_at {

@@ -25,7 +25,8 @@ pub fn summary(drop: &Drop, now: Timestamp) -> String {
     let pickup = drop.pickup.as_ref().filter(|_| !open_slots(drop, now).is_empty());
     let words = if drop.ships_to.is_empty() { "terms-pickup-only" } else { "terms-pickup-too" };
     let pickup = pickup.map(|pickup| text(words).with("place", &pickup.place).to_string());
-    let parts = [lowest_postage(&drop.ships_to), ships_by, pickup, included_tax(drop, None)];
+    let further = (!drop.additional_postage.is_empty()).then(|| t("cart-shipping-grows").to_owned());
+    let parts = [lowest_postage(&drop.ships_to), further, ships_by, pickup, included_tax(drop, None)];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
@@ -45,6 +46,21 @@ pub fn postage_list(ships_to: &[Destination]) -> String {
     let places = postage_by_place(ships_to).into_iter();
     let each = places.map(|(places, postage)| format!("{places} {}", format::money(postage)));
     each.collect::<Vec<_>>().join(t("list-separator"))
+}
+
+/// [`postage_list`], and what each further unit adds: `Germany €4.90. Each further item: Germany €1`.
+pub fn shipping_rates(drop: &Drop) -> String {
+    let first = postage_list(&drop.ships_to);
+    if drop.additional_postage.is_empty() {
+        return first;
+    }
+    let further = drop.shipping_rates().into_iter().map(|rate| Destination {
+        postage: rate.additional_postage.unwrap_or(Money { amount: 0, ..rate.postage }),
+        country: rate.country,
+        tax_percent: None,
+    });
+    let further = postage_list(&further.collect::<Vec<_>>());
+    text("cart-shipping-rates").with("first", first).with("further", further).to_string()
 }
 
 /// `includes 19% tax`, if the seller has set a rate: that of a country, or of all places that the drop is sent to.

@@ -1,33 +1,34 @@
-// The purchase form of a drop, which also works without this script.
+// The purchase form and the opening of a drop, which also work without this script.
 (() => {
+  const prepare = (/** @type {HTMLFormElement} */ form) => {
+    // A live update replaces the attribute `checked`, but not what a script or the visitor has selected.
+    const selected = /** @type {HTMLInputElement | null} */ (form.querySelector(".sizes :checked"));
+    if (selected) selected.checked = true;
+
+    // A stranger's page is shared, so it comes without an idempotency key. The history entry remembers the key, so that
+    // the same choice is the same order after the back button too.
+    const key = /** @type {HTMLInputElement} */ (form.elements.namedItem("key"));
+    /** @type {{ choice: string, key: string } | null} */
+    let sent = key.value ? null : history.state;
+
+    form.addEventListener("submit", (event) => {
+      // The Enter key presses the first button, which may belong to an earlier status.
+      if (event.submitter && !event.submitter.offsetParent) {
+        event.preventDefault();
+        const visible = [...form.querySelectorAll("button")].find((button) => button.offsetParent);
+        setTimeout(() => visible?.click());
+        return;
+      }
+      const fields = new FormData(form);
+      const choice = ["sku", "quantity", "email"].map((name) => fields.get(name)).join();
+      if (sent?.choice === choice) key.value = sent.key;
+      else if (sent || !key.value) key.value = crypto.getRandomValues(new Uint32Array(4)).join("-");
+      sent = { choice, key: key.value };
+      history.replaceState(sent, "");
+    });
+  };
   const form = /** @type {HTMLFormElement | null} */ (document.querySelector("form.buy"));
-  if (!form) return;
-
-  // A live update replaces the attribute `checked`, but not what a script or the visitor has selected.
-  const selected = /** @type {HTMLInputElement | null} */ (form.querySelector(".sizes :checked"));
-  if (selected) selected.checked = true;
-
-  // A stranger's page is shared, so it comes without an idempotency key. The history entry remembers the key, so that
-  // the same choice is the same order after the back button too.
-  const key = /** @type {HTMLInputElement} */ (form.elements.namedItem("key"));
-  /** @type {{ choice: string, key: string } | null} */
-  let sent = key.value ? null : history.state;
-
-  form.addEventListener("submit", (event) => {
-    // The Enter key presses the first button, which may belong to an earlier status.
-    if (event.submitter && !event.submitter.offsetParent) {
-      event.preventDefault();
-      const visible = [...form.querySelectorAll("button")].find((button) => button.offsetParent);
-      setTimeout(() => visible?.click());
-      return;
-    }
-    const fields = new FormData(form);
-    const choice = ["sku", "quantity", "email"].map((name) => fields.get(name)).join();
-    if (sent?.choice === choice) key.value = sent.key;
-    else if (sent || !key.value) key.value = crypto.getRandomValues(new Uint32Array(4)).join("-");
-    sent = { choice, key: key.value };
-    history.replaceState(sent, "");
-  });
+  if (form) prepare(form);
 
   // Usually the live updates report the opening. If they have failed, the page asks once the countdown is over.
   const countdown = () => document.querySelector(".state [data-opens]");

@@ -4,12 +4,29 @@
 //
 // The visitor selects a size and a quantity, types an email address and presses once. That opens a window of the shop, which reserves
 // the units and shows the checkout. This page never learns about the order or the visitor's account.
+//
+// A drop with item details or a cart shows its items instead, each of which opens in the shop.
 (() => {
   /**
    * @typedef {{ amount: number, currency: string }} Money
+   * @typedef {object} Details
+   * @property {string} sku
+   * @property {string} name
+   * @property {string} [product_id]
+   * @property {string} [variant]
+   * @property {Money} price
+   * @property {string} [picture_id]
+   * @property {string | null} [image_url]
+   * @property {boolean} [waitlisted]
+   * @property {boolean} [taken_down]
    * @typedef {object} Drop
+   * @property {string} [title]
+   * @property {boolean} [cart]
+   * @property {Details[]} [item_details]
+   * @property {{ place: string, slots: { ends_at: string }[] }} [pickup]
+   * @property {unknown[]} [additional_postage]
    * @property {{ name: string, price: Money, pictures?: string[], image_url: string | null }} product
-   * @property {{ sku: string, stock: number, available: number, sold: number }[]} items
+   * @property {{ sku: string, stock: number, available: number, held: number, sold: number }[]} items
    * @property {boolean} [timed_edition]
    * @property {number} per_customer_limit
    * @property {{ postage: Money }[]} [ships_to]
@@ -33,6 +50,8 @@
   ];
   // The most units that the shop accepts for an order.
   const ORDER_MAX = 1_000;
+  // The most tiles that are shown. The drop's page has all.
+  const TILES_MAX = 12;
   const STYLES = `
     :host { display: block; max-width: 22rem; min-height: 1px; }
     img { display: block; width: 100%; margin-bottom: .75rem; border-radius: .75rem; }
@@ -46,6 +65,10 @@
     option { background: Canvas; color: CanvasText; }
     button { margin-top: .75rem; border-width: 2px; border-radius: 1.5rem; font-weight: 600; cursor: pointer; }
     button:disabled { opacity: .6; cursor: default; }
+    :host(.wide) { max-width: 48rem; }
+    .items { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(45%, 10rem), 1fr)); gap: 1rem; margin-top: .75rem; }
+    .item { min-width: 0; color: inherit; text-decoration: none; overflow-wrap: anywhere; }
+    .item img { aspect-ratio: 1; margin-bottom: .4rem; object-fit: cover; }
     [hidden] { display: none; }`;
 
   const script = /** @type {HTMLScriptElement} */ (document.currentScript);
@@ -90,7 +113,10 @@
   const email = create("input", { type: "email", name: "email", autocomplete: "email", required: true });
   const emailField = create("label", {}, t("embed-email"), email);
   const button = create("button");
-  const form = create("form", {}, picture, name, price, stock, shipping, sizeField, quantityField, emailField, button);
+  const pickup = create("small", { dir: "auto" });
+  const grid = create("div", { className: "items" });
+  const terms = [name, price, stock, shipping, pickup];
+  const form = create("form", {}, picture, ...terms, grid, sizeField, quantityField, emailField, button);
 
   const root = create("div").attachShadow({ mode: "open" });
   const style = new CSSStyleSheet();
@@ -114,12 +140,23 @@
     return (amount / 10 ** digits).toLocaleString(language, { style: "currency", currency, ...places });
   };
 
-  const describeShipping = (/** @type {Drop} */ { ships_to = [] }) => {
+  const describeShipping = (/** @type {Drop} */ { ships_to = [], additional_postage }) => {
     const rates = ships_to.map(({ postage }) => postage).sort((one, other) => one.amount - other.amount);
     if (!rates.length) return "";
     const isFlat = rates.every(({ amount }) => amount === rates[0].amount);
+    if (additional_postage) return t("embed-shipping-from", money(rates[0]));
     if (!rates[0].amount) return t(isFlat ? "embed-free-shipping" : "embed-some-free-shipping");
     return t(isFlat ? "embed-shipping" : "embed-shipping-from", money(rates[0]));
+  };
+
+  const describePickup = (/** @type {Drop} */ { pickup, ships_to }) => {
+    if (!pickup?.slots.some(({ ends_at }) => Date.parse(ends_at) > now())) return "";
+    return `${t(ships_to?.length ? "embed-pickup" : "embed-pickup-only")} · ${pickup.place}`;
+  };
+
+  const describePrices = (/** @type {Details[]} */ items) => {
+    const [lowest, ...others] = items.map((item) => item.price).sort((one, other) => one.amount - other.amount);
+    return others.some(({ amount }) => amount !== lowest.amount) ? t("embed-from", money(lowest)) : money(lowest);
   };
 
   const describeTime = (/** @type {number} */ at, isEnd = false) => {
@@ -138,6 +175,57 @@
 
   const isOnSale = () => drop?.status === "live" && !["open", "closed"].includes(drop.draw?.status ?? "");
 
+  // Empty for a drop that sells the sizes of one product, one in each order.
+  const listItems = (/** @type {Drop} */ { product, items, item_details, cart }) => {
+    if (!item_details && !cart) return [];
+    const { name, price, image_url, pictures } = product;
+    /** @type {(sku: string) => Details} */
+    const ofProduct = (sku) => ({ sku, name, price, image_url, picture_id: pictures?.[0] });
+    const joined = items.map((counts, index) => ({ ...counts, ...(item_details?.[index] ?? ofProduct(counts.sku)) }));
+    return joined.filter((item) => !item.taken_down);
+  };
+
+  const describeItems = (/** @type {ReturnType<typeof listItems>} */ items) => {
+    if (items.some(({ available, waitlisted }) => available && !waitlisted)) return "";
+    return t(items.some(({ available, held }) => available || held) ? "embed-reserved" : "embed-sold-out");
+  };
+
+  const showItems = (/** @type {ReturnType<typeof listItems>} */ items) => {
+    /** @type {Map<string, typeof items>} */
+    const tiles = new Map();
+    for (const item of items) {
+      const key = `${item.product_id} ${item.picture_id}`;
+      if (!tiles.get(key)?.push(item)) tiles.set(key, [item]);
+    }
+    // What can be bought comes first, if not all fit.
+    const all = [...tiles.values()];
+    if (all.length > TILES_MAX) all.sort((one, other) => Number(!!describeItems(one)) - Number(!!describeItems(other)));
+    const links = all.slice(0, TILES_MAX).map((tile) => {
+      const [{ sku, name, variant, picture_id, image_url }] = tile;
+      const src = picture_id ? `${shop}/pictures/${picture_id}/480` : image_url;
+      return create(
+        "a",
+        { className: "item", href: `${page}?${new URLSearchParams({ sku })}`, target: "_blank" },
+        src ? create("img", { alt: "", loading: "lazy", src }) : "",
+        create("b", { dir: "auto" }, variant && tile.length === 1 ? `${name} · ${variant}` : name),
+        describePrices(tile),
+        create("small", {}, describeItems(tile)),
+      );
+    });
+    // Links that stay keep the focus.
+    for (const [index, link] of links.entries()) {
+      const former = grid.children[index];
+      if (!former) grid.append(link);
+      else if (!former.isEqualNode(link)) former.replaceWith(link);
+    }
+    while (grid.children.length > links.length) grid.lastChild?.remove();
+    grid.hidden = !links.length;
+    root.host.classList.toggle("wide", links.length > 1);
+  };
+
+  // Everything but buying one product happens on the drop's page.
+  const sellsHere = () => isOnSale() && !drop?.item_details && !drop?.cart;
+
   const showSizes = (/** @type {Drop} */ { items }) => {
     const skus = items.map(({ sku }) => sku);
     // The first option is empty, so that nobody buys a size without selecting it.
@@ -155,32 +243,36 @@
   const show = (/** @type {Drop} */ drop) => {
     const { product, items, status } = drop;
     const source = product.pictures ? `${shop}/pictures/${product.pictures[0]}/960` : product.image_url;
-    picture.hidden = !source;
-    if (source && picture.getAttribute("src") !== source) picture.src = source;
-    name.textContent = product.name;
-    price.textContent = money(product.price);
-    const left = items.reduce((sum, { available }) => sum + available, 0);
+    const listed = listItems(drop);
+    picture.hidden = !source || listed.length > 0;
+    if (source && !picture.hidden && picture.getAttribute("src") !== source) picture.src = source;
+    name.textContent = drop.title ?? product.name;
+    price.textContent = listed.length ? describePrices(listed) : money(product.price);
+    const left = (listed.length ? listed : items).reduce((sum, { available }) => sum + available, 0);
     stock.textContent = isOnSale() ? t("embed-left", left.toLocaleString(language)) : "";
     if (drop.timed_edition && isOnSale()) {
       const sold = items.reduce((sum, item) => sum + item.sold, 0).toLocaleString(language);
       stock.textContent = `${t("embed-sold", sold)} · ${describeTime(Date.parse(drop.ends_at), true)}`;
     }
     shipping.textContent = describeShipping(drop);
-    showSizes(drop);
-    // Everything but buying happens on the drop's page.
+    pickup.textContent = describePickup(drop);
+    showItems(listed);
+    if (listed.length) sizeField.hidden = true;
+    else showSizes(drop);
     const most = Math.min(
       drop.per_customer_limit || ORDER_MAX,
       ORDER_MAX,
       Math.max(...items.map((item) => item.stock)),
     );
     quantity.max = String(most);
-    quantityField.hidden = quantity.disabled = !isOnSale() || most < 2;
-    emailField.hidden = !isOnSale();
-    form.noValidate = !isOnSale();
+    quantityField.hidden = quantity.disabled = !sellsHere() || most < 2;
+    emailField.hidden = !sellsHere();
+    form.noValidate = !sellsHere();
     button.disabled = ["paused", "ended", "cancelled"].includes(status);
     if (button.disabled) button.textContent = t(status === "paused" ? "embed-paused" : "embed-ended");
     else if (status === "upcoming") button.textContent = describeTime(Date.parse(drop.starts_at));
     else if (status === "sold_out") button.textContent = t("embed-sold-out");
+    else if (isOnSale() && !sellsHere()) button.textContent = t("embed-all-items");
     else button.textContent = t(isOnSale() ? "embed-reserve" : "embed-draw");
     if (!root.firstChild) root.append(form);
   };
@@ -238,7 +330,7 @@
     if (!sizeField.hidden && sizes.value) choice.set("sku", sizes.value);
     if (!quantity.disabled && quantity.valueAsNumber > 1) choice.set("quantity", String(quantity.valueAsNumber));
     const query = String(choice) && `?${choice}`;
-    const opened = isOnSale()
+    const opened = sellsHere()
       ? open(`${page}/express${query}`, "_blank", "popup,width=480,height=800")
       : open(page + query, "_blank");
     if (!opened) location.assign(page + query);

@@ -32,6 +32,16 @@ pub struct Link {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub restricted: bool,
+    /// For a product, the title of that drop, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub drop_title: Option<String>,
+    /// For a product, its first item in that drop, if the drop has `item_details`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sku: Option<String>,
+    /// `true` if the product's items in that drop have different prices; absent otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub prices_differ: bool,
 }
 
 /// `GET /v1/links`.

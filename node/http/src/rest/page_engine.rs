@@ -6,7 +6,7 @@ use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::notifications::InboxQuery;
 use livedrop_domain::{AccountId, FatalError, View, accounts, follows, messaging, orders};
-use livedrop_pages::engine::{Call, Engine, Participation, Pending, Reply, SignedIn, UnpaidOrder};
+use livedrop_pages::engine::{Call, Engine, Participation, Pending, Reply, SignedIn, UnpaidLine, UnpaidOrder};
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
 use livedrop_texts::text;
@@ -155,7 +155,12 @@ fn read_participation(view: &dyn View, drop: &Drop, account: AccountId) -> Resul
     };
     let unpaid_order = order.map(|order| UnpaidOrder {
         id: order.id.to_string(),
-        quantity: order.quantity,
+        quantity: order.units(),
+        lines: order
+            .lines()
+            .map(|line| UnpaidLine { sku: line.sku.to_owned(), quantity: line.quantity, amount: line.amount().amount })
+            .collect(),
+        is_paying: order.status == orders::Status::Paying,
         hold_expires_at: format::time(order.held_until()),
     });
     Ok(Participation { unpaid_order, waiting, ..Participation::default() })

@@ -3,9 +3,11 @@
 use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::drops::{DropAccess, DropStage, DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 
+use super::{grid, items};
 use crate::error_page::PageError;
 use crate::links::Links;
 use crate::request_context::RequestContext;
@@ -14,7 +16,12 @@ use crate::t;
 /// A drop with its product and creator. Only insiders can load one that is taken down, so that must not be shared.
 pub struct Listing {
     pub drop: Drop,
+    /// The drop's product; while that is taken down, the first that is still on sale.
     pub product: Product,
+    /// Empty unless the drop has item details or a cart.
+    pub items: Vec<ItemDetails>,
+    /// The indexes of the items on each tile of the grid.
+    pub tiles: Vec<Vec<usize>>,
     /// Absent once the account is closed; buyers still look at past drops.
     pub creator: Option<Creator>,
     /// The id of a drop in which some can buy the same product already, and who they are.
@@ -27,17 +34,44 @@ pub struct Listing {
 impl Listing {
     pub async fn load(context: &RequestContext, drop: Drop) -> Result<Self, PageError> {
         let (product, creator, early_access, links) = tokio::join!(
-            context.api().get(op::ReadProduct::new(&drop.product.id)),
+            read_product(context, &drop),
             context.api().get_optional(op::ReadCreator::new(&drop.creator_id)),
             find_early_access(context, &drop),
             Links::load(context, [drop.id.as_str(), drop.creator_id.as_str()]),
         );
         let (path, creator_path) = (links.path(&drop.id), links.path(&drop.creator_id));
-        Ok(Listing { drop, product: product?, creator: creator?, early_access, path, creator_path })
+        let items = items::details(&drop);
+        let tiles = grid::tiles(&items);
+        Ok(Listing { drop, product: product?, items, tiles, creator: creator?, early_access, path, creator_path })
+    }
+
+    pub fn has_items(&self) -> bool {
+        !self.items.is_empty()
+    }
+
+    /// The index of an item that is not taken down.
+    pub fn shown_item(&self, sku: &str) -> Option<usize> {
+        self.items.iter().position(|item| item.sku == sku && !item.taken_down)
+    }
+
+    /// The place of an item in the grid, with its `#`.
+    pub fn anchor(&self, index: usize) -> String {
+        let tile = self.tiles.iter().find(|tile| tile.contains(&index));
+        tile.map(|tile| format!("#item-{}", tile[0])).unwrap_or_default()
     }
 
     pub fn creator_name(&self) -> &str {
         self.creator.as_ref().map_or_else(|| t("creator-former"), |creator| creator.display_name.as_str())
+    }
+}
+
+async fn read_product(context: &RequestContext, drop: &Drop) -> Result<Product, PageError> {
+    let cover = context.api().get(op::ReadProduct::new(&drop.product.id)).await;
+    match (cover, drop.item_details.iter().find(|item| !item.taken_down)) {
+        (Err(PageError::Refused(problem)), Some(item)) if problem.status == 404 => {
+            context.api().get(op::ReadProduct::new(&item.product_id)).await
+        }
+        (cover, _) => cover,
     }
 }
 

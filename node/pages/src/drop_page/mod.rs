@@ -4,9 +4,15 @@
 //! ```text
 //!  Listing (public reads) ──language, time──► PublicPart ──► SharedDrop (cached) ──┐
 //!                                                                                  ├──► the page
-//!  Visitor (their own read), Feedback ──────► Panel ───────────────────────────────┘
+//!  Visitor (their own read), Feedback ──────► Panel, CartBar ──────────────────────┘
 //! ```
+//!
+//! A drop with item details or a cart shows a `Grid`, or the `ItemView` that the link names.
 
+mod cart_bar;
+mod grid;
+mod item_view;
+mod items;
 mod listing;
 mod panel;
 mod public_part;
@@ -14,6 +20,9 @@ mod purchase_form;
 mod shared_drop;
 mod visitor;
 
+pub use cart_bar::CartBar;
+pub use item_view::ItemView;
+pub use items::{Availability, ItemState, fingerprint, label as item_label};
 pub use listing::Listing;
 pub use panel::Panel;
 pub use public_part::PublicPart;

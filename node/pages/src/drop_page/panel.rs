@@ -8,7 +8,7 @@ use askama::filters::HtmlSafe;
 use livedrop_proto::rest::waitlist::WaitlistPlace;
 
 use super::purchase_form::PurchaseForm;
-use super::{Listing, Visitor};
+use super::{ItemView, Listing, Visitor, items};
 use crate::draw_result::position_in_line;
 use crate::drop_view::DropView;
 use crate::engine::UnpaidOrder;
@@ -29,6 +29,10 @@ pub struct Panel<'a> {
     hold: Option<Hold>,
     /// The place on the waitlist or the result of the draw.
     standing: Option<Standing>,
+    /// The item that the visitor waits for, if the drop has several.
+    awaited: Option<String>,
+    /// The item or size that the visitor has entered the draw for, if there is a choice.
+    entered: Option<String>,
     form: Option<PurchaseForm<'a>>,
     asks_for_email: bool,
     has_access_code: bool,
@@ -50,18 +54,31 @@ struct Standing {
 }
 
 impl<'a> Panel<'a> {
-    pub fn new(context: &RequestContext, listing: &'a Listing, visitor: &'a Visitor, feedback: &'a Feedback) -> Self {
+    pub fn new(
+        context: &RequestContext,
+        listing: &'a Listing,
+        item: Option<&ItemView>,
+        visitor: &'a Visitor,
+        feedback: &'a Feedback,
+    ) -> Self {
         let drop = DropView::new(&listing.drop, context.now());
-        let has_form = drop.is_open() && !visitor.awaits_draw();
+        let is_grid = listing.has_items() && item.is_none();
+        let has_form = drop.is_open() && !visitor.awaits_draw() && (!is_grid || feedback.code.is_some());
+        let label = |sku: &str| listing.items.iter().find(|item| item.sku == sku).map(items::label);
+        // The cart bar shows an order, but not that it is an offer.
+        let hold = visitor.unpaid_order.as_ref().filter(|order| !listing.has_items() || is_offer(visitor, order));
+        let entry = visitor.entry.as_ref().filter(|_| drop.has_sizes());
         let has_access_code = listing.drop.access.as_ref().is_some_and(|access| access.code);
         Panel {
             frame: context.frame(),
             listing,
             visitor,
             feedback,
-            hold: visitor.unpaid_order.as_ref().map(|order| Hold::new(context, visitor, order)),
+            hold: hold.map(|order| Hold::new(context, visitor, order)),
             standing: Standing::new(&drop, visitor),
-            form: has_form.then(|| PurchaseForm::new(context, &listing.drop, &drop, visitor, feedback)),
+            awaited: visitor.waiting.as_ref().and_then(|place| label(&place.sku)),
+            entered: entry.map(|entry| label(&entry.sku).unwrap_or_else(|| entry.sku.clone())),
+            form: has_form.then(|| PurchaseForm::new(context, listing, item, &drop, visitor, feedback)),
             asks_for_email: context.account().is_none() && context.offers_guests(),
             has_access_code: has_access_code && !visitor.is_creator && feedback.code.is_none(),
             drop,
@@ -71,18 +88,25 @@ impl<'a> Panel<'a> {
 
 impl Hold {
     fn new(context: &RequestContext, visitor: &Visitor, order: &UnpaidOrder) -> Self {
-        let is_offer = visitor.waiting.as_ref().is_some_and(|place| place.order_id.as_ref() == Some(&order.id));
-        let headline = match (is_offer, &visitor.entry) {
+        let headline = match (is_offer(visitor, order), &visitor.entry) {
             (true, Some(_)) => t("drop-won"),
             (true, None) => t("shop-your-turn"),
             (false, _) => t("drop-in-checkout").with("count", order.quantity),
         };
-        let (until, now) = (&order.hold_expires_at, context.now());
-        let deadline = match format::deadline(now, until) {
-            Some(date) => t("drop-held-until").with("time", format::near_as(until, &date)),
-            None => t("drop-held-for").with("time", format::timer(until, format::countdown(now, until))),
-        };
-        Hold { headline, deadline, checkout_url: format!("/orders/{}", order.id) }
+        Hold { headline, deadline: deadline(context, order), checkout_url: format!("/orders/{}", order.id) }
+    }
+}
+
+fn is_offer(visitor: &Visitor, order: &UnpaidOrder) -> bool {
+    visitor.waiting.as_ref().is_some_and(|place| place.order_id.as_ref() == Some(&order.id))
+}
+
+/// How long an order is held.
+pub fn deadline(context: &RequestContext, order: &UnpaidOrder) -> HtmlText {
+    let (until, now) = (&order.hold_expires_at, context.now());
+    match format::deadline(now, until) {
+        Some(date) => t("drop-held-until").with("time", format::near_as(until, &date)),
+        None => t("drop-held-for").with("time", format::timer(until, format::countdown(now, until))),
     }
 }
 

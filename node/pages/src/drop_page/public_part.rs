@@ -4,9 +4,10 @@ use askama::Template;
 use askama::filters::Safe;
 use jiff::Timestamp;
 use livedrop_proto::rest::drops::DropAccess;
+use livedrop_proto::rest::models::Product;
 use livedrop_texts::Value;
 
-use super::Listing;
+use super::{ItemView, Listing};
 use crate::branding::Branding;
 use crate::drop_view::{DropView, render};
 use crate::gallery::Gallery;
@@ -14,6 +15,7 @@ use crate::html::{HtmlText, t};
 use crate::link_preview::LinkPreview;
 use crate::product_image::ProductImage;
 use crate::seller::SellerView;
+use crate::shop::feedback::Choice;
 use crate::{checks, format, live, sale_terms};
 
 /// How often a page without JavaScript reloads while it waits for the opening or the draw, in seconds. Reloading
@@ -44,6 +46,9 @@ pub struct PublicPart {
 struct Summary<'a> {
     listing: &'a Listing,
     drop: &'a DropView,
+    name: &'a str,
+    /// The view of one of several products, which has its own price and a way back.
+    part: Option<&'a ItemView>,
     /// Shipping and tax in one line; empty without them.
     terms: String,
     /// Who may buy, if not everybody.
@@ -63,6 +68,9 @@ struct Conditions<'a> {
 struct Details<'a> {
     listing: &'a Listing,
     drop: &'a DropView,
+    product: &'a Product,
+    /// Whether the product's description is about all that the page shows.
+    describes_page: bool,
     seller: Option<SellerView>,
     quantity: HtmlText,
     /// Units that the creator does not sell.
@@ -77,12 +85,19 @@ struct Details<'a> {
 }
 
 impl PublicPart {
-    pub fn render(listing: &Listing, branding: &Branding, now: Timestamp) -> Self {
-        let Listing { drop, product, creator, .. } = listing;
+    /// The page of the whole drop, or with `item` the view of one item.
+    pub fn render(listing: &Listing, item: Option<&ItemView>, branding: &Branding, now: Timestamp) -> Self {
+        let Listing { drop, creator, .. } = listing;
         let view = DropView::new(drop, now);
+        let (shown, product) = item.map_or((drop, &listing.product), |item| (&item.drop, &item.product));
+        let part = item.filter(|item| item.grid_url.is_some());
+        let is_grid = listing.has_items() && item.is_none();
+        let is_one_of_several = listing.items.iter().any(|item| item.product_id == product.id)
+            && listing.items.iter().any(|item| item.product_id != product.id);
         let access = drop.access.as_ref().filter(|_| view.is_open());
         let access = access.map(|access| who_may_buy("drop-only-for", listing, access));
-        let summary = Summary { listing, drop: &view, terms: sale_terms::summary(drop, now), access };
+        let summary =
+            Summary { listing, drop: &view, name: shown.name(), part, terms: sale_terms::summary(drop, now), access };
         let conditions = Conditions {
             listing,
             drop: &view,
@@ -99,26 +114,31 @@ impl PublicPart {
         let details = Details {
             listing,
             drop: &view,
+            product,
+            describes_page: !(is_grid && is_one_of_several),
             seller: SellerView::of(drop),
             quantity: match view.is_edition {
                 true => quantity.with("count", livedrop_texts::t("edition-name")),
-                false => quantity.with("count", view.stock()),
+                false => quantity.with("count", shown.items.iter().map(|item| item.stock).sum::<u64>()),
             },
-            set_aside: drop.set_aside.unwrap_or_default(),
-            shipping: sale_terms::postage_list(&drop.ships_to),
+            set_aside: shown.set_aside.unwrap_or_default(),
+            shipping: sale_terms::shipping_rates(drop),
             ships_by: drop.ships_by.as_ref().map(|day| format::day(now, day)),
             slots: open_slots.into_iter().map(|slot| format::slot(sale_terms::zone(drop), slot)).collect(),
             checks: checks::describe(drop),
         };
-        let title = t("product-title").with("name", &drop.product.name).with("creator", listing.creator_name());
+        let title = t("product-title").with("name", shown.name()).with("creator", listing.creator_name());
+        let path = part.map(|item| Choice { sku: Some(item.sku.clone()), quantity: None }.url(&drop.id));
+        let preview = LinkPreview::for_drop(branding, shown, product, creator.as_ref(), now);
+        let live = live::stream_url(view.is_open().then_some(drop.id.as_str()));
         PublicPart {
             title: Safe(title.to_string()),
-            preview: LinkPreview::for_drop(branding, drop, product, creator.as_ref(), now).at(&listing.path).html(),
-            gallery: Safe(Gallery::new(ProductImage::of(product)).to_string()),
+            preview: preview.at(path.as_deref().unwrap_or(&listing.path)).html(),
+            gallery: Safe(if is_grid { String::new() } else { Gallery::new(ProductImage::of(product)).to_string() }),
             summary: Safe(render(&summary)),
             conditions: Safe(render(&conditions)),
             details: Safe(render(&details)),
-            live: live::stream_url(view.is_open().then_some(drop.id.as_str())),
+            live: live.map(|url| if listing.has_items() { url + "&items=true" } else { url }),
             reload_after_s: reload_after_s(&view, now),
         }
     }

@@ -4,7 +4,7 @@ use askama::Template;
 use askama::filters::{HtmlSafe, Safe};
 use livedrop_proto::rest::models::Drop;
 
-use super::Visitor;
+use super::{ItemView, Listing, Visitor};
 use crate::drop_view::DropView;
 use crate::html::{HtmlText, t};
 use crate::request_context::{RequestContext, random_token};
@@ -63,7 +63,8 @@ fn most_units(drop: &Drop, view: &DropView) -> u32 {
     };
     let stock = drop.items.iter().map(|item| u32::try_from(item.stock).unwrap_or(u32::MAX)).max().unwrap_or(1);
     let limit = if drop.per_customer_limit == 0 { u32::MAX } else { drop.per_customer_limit };
-    limit.min(stock).min(if takes_places { PLACE_MAX } else { ORDER_MAX })
+    let product_limit = drop.item_details.iter().filter_map(|item| item.product_limit).min().unwrap_or(u32::MAX);
+    limit.min(product_limit).min(stock).min(if takes_places { PLACE_MAX } else { ORDER_MAX })
 }
 
 struct Button {
@@ -78,25 +79,35 @@ struct Button {
 impl<'a> PurchaseForm<'a> {
     pub fn new(
         context: &RequestContext,
-        drop: &Drop,
+        listing: &Listing,
+        item: Option<&ItemView>,
         view: &DropView,
         visitor: &Visitor,
         feedback: &'a Feedback,
     ) -> Self {
+        let drop = item.map_or(&listing.drop, |item| &item.drop);
         let action = feedback.code.as_ref().map_or(Action::Buy, |step| step.action);
         let has_choice = action != Action::Unlock;
         let most = most_units(drop, view);
         let chosen = feedback.choice.quantity.unwrap_or(1).clamp(1, most.max(1));
         let quantity = (most > 1 && has_choice && !visitor.is_creator).then_some(Quantity { chosen, most });
-        let sizes = (view.has_sizes() && has_choice).then(|| Safe(view.sizes_html(feedback.choice.sku.as_deref())));
+        let selected = feedback.choice.sku.as_deref();
+        let sizes = match item {
+            _ if !has_choice => None,
+            Some(item) => Some(Safe(item.options_html(listing, selected))),
+            None => (view.has_sizes() && !view.has_items).then(|| Safe(view.sizes_html(selected))),
+        };
         let is_signed_in = context.account().is_some();
         let asks_for_email = !is_signed_in && context.offers_guests() && feedback.code.is_none();
         let mut hidden = hidden_fields(context, feedback);
         if quantity.is_none() {
             hidden.push(("quantity", "1".to_owned()));
         }
-        let buttons = if visitor.is_creator { Vec::new() } else { buttons(context, drop, view, visitor) };
-        let has_fields = sizes.is_some() || asks_for_email || quantity.is_some();
+        hidden.extend(item.map(|item| ("shown", item.sku.clone())));
+        let price = item.map_or_else(|| view.price_text(), |item| item.price.clone());
+        let buttons = if visitor.is_creator { Vec::new() } else { buttons(context, drop, view, visitor, &price) };
+        let has_fields =
+            (sizes.is_some() && (item.is_none() || drop.items.len() > 1)) || asks_for_email || quantity.is_some();
         PurchaseForm {
             feedback,
             url: action.url(&drop.id),
@@ -116,7 +127,7 @@ impl<'a> PurchaseForm<'a> {
 
 /// A page that a stranger has only opened has no token and no key, so that caches can share it.
 /// `drop.js` makes the key.
-fn hidden_fields(context: &RequestContext, feedback: &Feedback) -> Vec<(&'static str, String)> {
+pub fn hidden_fields(context: &RequestContext, feedback: &Feedback) -> Vec<(&'static str, String)> {
     if context.account().is_none() && !context.is_form() {
         return vec![("key", String::new())];
     }
@@ -133,7 +144,7 @@ fn hidden_fields(context: &RequestContext, feedback: &Feedback) -> Vec<(&'static
 }
 
 /// The button of the current status comes first, since the Enter key presses the first one.
-fn buttons(context: &RequestContext, drop: &Drop, view: &DropView, visitor: &Visitor) -> Vec<Button> {
+fn buttons(context: &RequestContext, drop: &Drop, view: &DropView, visitor: &Visitor, price: &str) -> Vec<Button> {
     let button = |statuses, action: Action, label, note| Button {
         statuses,
         url: action.url(&drop.id),
@@ -141,12 +152,14 @@ fn buttons(context: &RequestContext, drop: &Drop, view: &DropView, visitor: &Vis
         is_secondary: action == Action::Verify || visitor.unpaid_order.is_some(),
         note,
     };
-    let limit = match drop.per_customer_limit {
+    let product_limit = drop.item_details.iter().find_map(|item| item.product_limit);
+    let limit = match product_limit.unwrap_or(drop.per_customer_limit) {
         0 => String::new(),
         limit => format!("{} · ", text("drop-limit").with("limit", limit.to_string())),
     };
     let minutes = text("drop-minutes").with("minutes", drop.hold_seconds.div_ceil(60).to_string());
-    let mut buttons = vec![button("live in-stock", Action::Buy, "drop-reserve", format!("{limit}{minutes}"))];
+    let (action, label) = if drop.has_cart() { (Action::Cart, "cart-add") } else { (Action::Buy, "drop-reserve") };
+    let mut buttons = vec![button("live in-stock", action, label, format!("{limit}{minutes}"))];
     if visitor.waiting.is_none() {
         let mut note = crate::t("drop-wait-order").to_owned();
         if most_units(drop, view) > PLACE_MAX {
@@ -155,7 +168,7 @@ fn buttons(context: &RequestContext, drop: &Drop, view: &DropView, visitor: &Vis
         buttons.push(button("sold-out waitlist", Action::Wait, "drop-wait", note));
     }
     if drop.draw.is_some() {
-        let note = text("drop-pay-if-drawn").with("price", view.price_text()).to_string();
+        let note = text("drop-pay-if-drawn").with("price", price).to_string();
         buttons.push(button("entering", Action::Enter, "drop-enter", note));
     }
     let is_confirmed = context.account().is_some_and(|account| account.email_verified_at.is_some());

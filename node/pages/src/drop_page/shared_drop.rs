@@ -1,13 +1,14 @@
 //! Everything about a drop's page that does not depend on the visitor.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 
-use super::{Listing, PublicPart};
+use super::grid::{Grid, ITEM_BYTES};
+use super::{CartBar, Listing, PublicPart};
 use crate::early_access::opened_main_drop;
 use crate::error_page::PageError;
 use crate::page_cache::{Cacheable, Subject, estimate_bytes};
@@ -18,6 +19,8 @@ pub struct SharedDrop {
     pub public: PublicPart,
     /// For an early access that is over: the id of the drop that its link leads on to.
     pub opened_main_id: Option<String>,
+    /// Rendered when it is first shown: an item's view and the cart bar do without.
+    grid: OnceLock<Grid>,
 }
 
 impl SharedDrop {
@@ -39,15 +42,20 @@ impl SharedDrop {
         let drop = load_drop(&context, id).await?;
         let opened_main_id = opened_main_drop(&context, &drop).await;
         let listing = Listing::load(&context, drop).await?;
-        let public = PublicPart::render(&listing, context.branding(), context.now());
-        Ok(SharedDrop { listing, public, opened_main_id })
+        let public = PublicPart::render(&listing, None, context.branding(), context.now());
+        Ok(SharedDrop { listing, public, opened_main_id, grid: OnceLock::new() })
+    }
+
+    /// The grid of items, with the lines of this cart.
+    pub fn grid_html(&self, cart: &CartBar) -> String {
+        self.grid.get_or_init(|| Grid::render(&self.listing)).html(cart)
     }
 }
 
 impl Cacheable for SharedDrop {
     fn bytes(&self) -> usize {
-        let Listing { drop, product, creator, .. } = &self.listing;
-        estimate_bytes(&(drop, product, creator)) + self.public.bytes()
+        let Listing { drop, product, creator, items, .. } = &self.listing;
+        estimate_bytes(&(drop, product, creator)) + self.public.bytes() + items.len() * ITEM_BYTES
     }
 }
 

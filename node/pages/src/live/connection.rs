@@ -15,7 +15,7 @@ use serde::Deserialize;
 use tokio::time::{Instant, interval_at};
 use tokio_stream::wrappers::{IntervalStream, WatchStream};
 
-use super::order;
+use super::{items, order};
 use crate::request_context::RequestContext;
 use crate::{Pages, ops, studio};
 
@@ -33,6 +33,9 @@ pub struct LiveParams {
     /// Drop ids, separated by commas.
     #[serde(default)]
     drops: String,
+    /// Whether the page shows the items of the first drop.
+    #[serde(default)]
+    items: bool,
     /// An order of the visitor.
     #[serde(default)]
     order: String,
@@ -68,8 +71,12 @@ pub async fn follow(
         studio::drop::live::follow(context.clone(), params.numbers.clone(), shown, changes)
     });
     let cluster = params.cluster.then(|| ops::dashboard::follow(context.clone(), pages.0.monitor.clone()));
-    let sources: Vec<_> =
-        ids.take(DROPS_MAX).map(|id| with_end_marker(WatchStream::new(pages.0.drop_feeds.subscribe(id)))).collect();
+    let mut sources = Vec::new();
+    for (place, id) in ids.take(DROPS_MAX).enumerate() {
+        let (fragments, item_updates) = pages.0.drop_feeds.subscribe_with_items(id);
+        sources.push(with_end_marker(WatchStream::new(fragments)));
+        sources.extend((params.items && place == 0).then(|| items::follow(item_updates)));
+    }
     let beats =
         IntervalStream::new(interval_at(Instant::now() + HEARTBEAT, HEARTBEAT)).map(|_| Some(KEEP_ALIVE)).boxed();
     let all = select_all(sources.into_iter().chain(order).chain(numbers).chain(cluster).chain([beats]));

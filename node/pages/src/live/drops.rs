@@ -16,6 +16,7 @@ use livedrop_texts::Language;
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout_at};
 
+use super::items::ItemsUpdate;
 use crate::api::{ApiClient, ApiHandle};
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
@@ -35,12 +36,19 @@ pub struct DropFeeds(Arc<Inner>);
 
 struct Inner {
     api: ApiClient,
-    /// The latest fragments of each drop, ready to be sent; empty until they are rendered for the first time.
     feeds: Mutex<Feeds>,
 }
 
 /// By language and drop.
-type Feeds = HashMap<(Language, String), watch::Sender<Bytes>>;
+type Feeds = HashMap<(Language, String), Feed>;
+
+#[derive(Clone, Default)]
+struct Feed {
+    /// The latest fragments, ready to be sent; empty until they are rendered for the first time. The feed runs while they
+    /// have a subscriber.
+    fragments: watch::Sender<Bytes>,
+    items: watch::Sender<Arc<ItemsUpdate>>,
+}
 
 /// All fragments of a drop that change. Each page updates those that it contains.
 #[derive(Template)]
@@ -56,15 +64,24 @@ impl DropFeeds {
 
     /// The current fragments of a drop in the current language, and every update. Ends when the node stops.
     pub fn subscribe(&self, drop_id: &str) -> watch::Receiver<Bytes> {
+        self.subscribe_with_items(drop_id).0
+    }
+
+    /// As [`subscribe`](DropFeeds::subscribe), and the updates of its grid.
+    pub(super) fn subscribe_with_items(
+        &self,
+        drop_id: &str,
+    ) -> (watch::Receiver<Bytes>, watch::Receiver<Arc<ItemsUpdate>>) {
         let (language, mut feeds) = (Language::current(), self.feeds());
-        let feed = (language, drop_id.to_owned());
-        if let Some(sender) = feeds.get(&feed) {
-            return sender.subscribe();
+        let key = (language, drop_id.to_owned());
+        if let Some(feed) = feeds.get(&key) {
+            return (feed.fragments.subscribe(), feed.items.subscribe());
         }
-        let (sender, receiver) = watch::channel(Bytes::new());
-        feeds.insert(feed.clone(), sender.clone());
-        tokio::spawn(language.scope(self.clone().run_feed(feed, sender)));
-        receiver
+        let feed = Feed::default();
+        let receivers = (feed.fragments.subscribe(), feed.items.subscribe());
+        feeds.insert(key.clone(), feed.clone());
+        tokio::spawn(language.scope(self.clone().run_feed(key, feed)));
+        receivers
     }
 
     fn feeds(&self) -> MutexGuard<'_, Feeds> {
@@ -72,11 +89,11 @@ impl DropFeeds {
     }
 
     /// Follows a drop for as long as it has subscribers.
-    async fn run_feed(self, feed: (Language, String), sender: watch::Sender<Bytes>) {
+    async fn run_feed(self, feed: (Language, String), Feed { fragments: sender, items }: Feed) {
         let mut before = None;
         loop {
             tokio::select! {
-                ended = self.publish_changes(&feed.1, &sender, &mut before) => match ended {
+                ended = self.publish_changes(&feed.1, &sender, &items, &mut before) => match ended {
                     FeedEnd::Closed => break,
                     FeedEnd::Retry => tokio::time::sleep(RETRY_DELAY).await,
                     FeedEnd::Missing => {
@@ -104,6 +121,7 @@ impl DropFeeds {
         &self,
         drop_id: &str,
         sender: &watch::Sender<Bytes>,
+        items: &watch::Sender<Arc<ItemsUpdate>>,
         before: &mut Option<DropView>,
     ) -> FeedEnd {
         let mut events = match self.0.api.request(op::StreamDropEvents::new(drop_id)).stream().await {
@@ -116,11 +134,12 @@ impl DropFeeds {
         loop {
             // What the stream reports has already been applied on this node.
             let read = op::ReadDrop::new(drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
-            let drop = match self.0.api.get(read).await {
-                Ok(drop) => DropView::new(&drop, self.0.api.now()),
+            let current = match self.0.api.get(read).await {
+                Ok(drop) => drop,
                 Err(PageError::Refused(problem)) if problem.status == 404 => return FeedEnd::Missing,
                 Err(_) => return FeedEnd::Retry,
             };
+            let drop = DropView::new(&current, self.0.api.now());
             let is_urgent = before.as_ref().is_none_or(|before| !has_same_terms(before, &drop));
             let mut next = pin!(next_event(&mut events));
             let overtaken_by = match is_urgent || Instant::now() >= quiet_until {
@@ -130,6 +149,10 @@ impl DropFeeds {
             let event = match overtaken_by {
                 Some(event) => event,
                 None => {
+                    let changed = drop.has_items.then(|| items.borrow().next(&current)).flatten();
+                    if let Some(changed) = changed {
+                        items.send_replace(Arc::new(changed));
+                    }
                     let update = DropUpdate { drop };
                     sender.send_replace(sse_message(&update));
                     *before = Some(update.drop);
@@ -154,7 +177,9 @@ fn pause(pages: usize) -> Duration {
 /// Whether visitors can do the same as before, at the same times and price.
 fn has_same_terms(before: &DropView, now: &DropView) -> bool {
     let terms = |drop: &DropView| {
-        let sizes_on_sale: Vec<bool> = drop.items.iter().map(|item| item.available > 0).collect();
+        // In a grid of single pieces every press would be urgent.
+        let sizes = drop.items.iter().filter(|_| !drop.has_items);
+        let sizes_on_sale: Vec<bool> = sizes.map(|item| item.available > 0).collect();
         let draw = drop.draw.as_ref().map(|draw| (draw.status, draw.closes_at.clone()));
         (drop.class(), drop.price.amount, drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
     };

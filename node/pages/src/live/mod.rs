@@ -5,10 +5,11 @@
 //! ```
 //!
 //! An update contains the current state and not the change. So a page that reconnects or reads slowly gets the latest
-//! state, and no backlog is kept for it.
+//! state, and no backlog is kept for it. Only the items of a grid are sent as changes, to a page that has missed none.
 
 mod connection;
 mod drops;
+mod items;
 mod order;
 
 pub use connection::{follow, stream_url};

@@ -1,12 +1,18 @@
 //! A product card in a grid. It is the same for all visitors.
 
+use std::collections::BTreeSet;
+
+use futures_util::future::join_all;
 use jiff::Timestamp;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::search::FoundProduct;
 
+use super::feedback::Choice;
+use crate::drop_page::load_drop;
 use crate::drop_view::DropView;
-use crate::links::Links;
-use crate::page_cache::estimate_bytes;
+use crate::error_page::PageError;
+use crate::links::{self, Links};
+use crate::page_cache::{Cacheable, Subject, estimate_bytes};
 use crate::product_image::ProductImage;
 use crate::request_context::RequestContext;
 use crate::{format, live};
@@ -36,6 +42,14 @@ pub struct ProductCard {
     pub drop: Option<DropView>,
     /// Whether its drop is only for people with a code, or for earlier followers.
     pub is_restricted: bool,
+    /// The id of its drop, if that has a title or item details, and so a card of its own.
+    pub whole_drop_id: Option<String>,
+}
+
+impl Cacheable for ProductCard {
+    fn bytes(&self) -> usize {
+        memory(std::slice::from_ref(self))
+    }
 }
 
 impl ProductCard {
@@ -46,9 +60,34 @@ impl ProductCard {
         products.iter().map(|product| ProductCard::new(product, &links, context.now())).collect()
     }
 
+    /// As [`load_all`](ProductCard::load_all), with one card for all products of a drop.
+    pub async fn load_by_drop(context: &RequestContext, products: &[FoundProduct]) -> Vec<Self> {
+        let (mut cards, mut seen) = (ProductCard::load_all(context, products).await, BTreeSet::new());
+        cards.retain(|card| card.whole_drop_id.clone().is_none_or(|id| seen.insert(id)));
+        join_all(cards.into_iter().map(|card| card.widen(context))).await
+    }
+
+    /// The card of its whole drop, if that has one and can be read.
+    async fn widen(self, context: &RequestContext) -> Self {
+        let Some(id) = self.whole_drop_id.clone() else { return self };
+        let load = |context| ProductCard::load_drop(context, &id);
+        match context.shared(Subject::DropCard(id.clone()), None, load).await {
+            Ok(whole) => ProductCard { creator: self.creator, is_restricted: self.is_restricted, ..(*whole).clone() },
+            Err(_) => self,
+        }
+    }
+
+    async fn load_drop(context: RequestContext, id: &str) -> Result<Self, PageError> {
+        let drop = load_drop(&context, id).await?;
+        Ok(ProductCard { url: links::path(&context, id).await, ..ProductCard::of_drop(&drop, context.now()) })
+    }
+
     fn new(found: &FoundProduct, links: &Links, now: Timestamp) -> Self {
-        let drop = found.drop.as_ref().and_then(|drop| DropView::from_search(drop, now));
         let link = links.get(&found.id);
+        let sku = link.and_then(|link| link.sku.clone());
+        let (is_part, prices_differ) = (sku.is_some(), link.is_some_and(|link| link.prices_differ));
+        let drop = found.drop.as_ref().and_then(|drop| DropView::from_search(drop, now));
+        let drop = drop.map(|drop| DropView { is_part, prices_differ, ..drop });
         let url = match (link.filter(|link| link.path.starts_with("/@")), &drop) {
             (Some(readable), _) => readable.path.clone(),
             (None, Some(drop)) => format!("/drops/{}", drop.id),
@@ -61,32 +100,37 @@ impl ProductCard {
             creator: format::shorten(&found.creator_name, CREATOR_MAX),
             creator_id: found.creator_id.clone(),
             more: None,
-            price: format::money(drop.as_ref().map_or(&found.price, |drop| &drop.price)),
+            price: drop.as_ref().map_or_else(|| format::money(&found.price), DropView::price_text),
             picture: ProductImage::found(found).url(480),
-            url,
+            url: url + &Choice { sku, quantity: None }.query(),
             drop,
             is_restricted: link.is_some_and(|link| link.restricted),
+            whole_drop_id: link
+                .filter(|link| is_part || link.drop_title.is_some())
+                .and_then(|link| link.drop_id.clone()),
         }
     }
 
-    /// A card without the creator's name, for when search is unavailable.
+    /// The card of a whole drop, without the creator's name.
     pub fn of_drop(drop: &Drop, now: Timestamp) -> Self {
+        let view = DropView::new(drop, now);
         ProductCard {
             product_id: drop.product.id.clone(),
-            name: format::shorten(&drop.product.name, NAME_MAX),
+            name: format::shorten(drop.name(), NAME_MAX),
             name_html: None,
             creator: String::new(),
             creator_id: drop.creator_id.clone(),
             more: None,
-            price: format::money(&drop.product.price),
+            price: view.price_text(),
             picture: ProductImage::of_drop(drop).url(480),
             url: format!("/drops/{}", drop.id),
-            drop: Some(DropView::new(drop, now)),
+            drop: Some(view),
             is_restricted: drop.access.is_some(),
+            whole_drop_id: None,
         }
     }
 
-    fn bytes(&self) -> usize {
+    fn html_bytes(&self) -> usize {
         MARKUP_BYTES + self.name.len() + self.creator.len() + self.picture.len() + self.url.len()
     }
 }
@@ -94,15 +138,18 @@ impl ProductCard {
 /// An estimate of the memory that cards hold.
 pub fn memory(cards: &[ProductCard]) -> usize {
     let variants = |card: &ProductCard| card.drop.as_ref().map_or(0, |drop| estimate_bytes(&drop.items));
-    cards.iter().map(|card| card.bytes() + variants(card)).sum()
+    cards.iter().map(|card| card.html_bytes() + variants(card)).sum()
 }
 
 /// The first card of each product, at most `count` of them in `bytes`.
 pub fn fit(all: impl IntoIterator<Item = ProductCard>, count: usize, bytes: &mut usize) -> Vec<ProductCard> {
     let mut cards: Vec<ProductCard> = Vec::new();
     for card in all {
-        if cards.len() < count && card.bytes() <= *bytes && cards.iter().all(|one| one.product_id != card.product_id) {
-            *bytes -= card.bytes();
+        if cards.len() < count
+            && card.html_bytes() <= *bytes
+            && cards.iter().all(|one| one.product_id != card.product_id)
+        {
+            *bytes -= card.html_bytes();
             cards.push(card);
         }
     }
@@ -112,5 +159,5 @@ pub fn fit(all: impl IntoIterator<Item = ProductCard>, count: usize, bytes: &mut
 /// The URL of live updates for the cards whose drops can still change.
 pub fn stream_url<'a>(cards: impl IntoIterator<Item = &'a ProductCard>) -> Option<String> {
     let drops = cards.into_iter().filter_map(|card| card.drop.as_ref());
-    live::stream_url(drops.filter(|drop| drop.is_open()).map(|drop| drop.id.as_str()))
+    live::stream_url(drops.filter(|drop| drop.is_open() && !drop.is_part).map(|drop| drop.id.as_str()))
 }

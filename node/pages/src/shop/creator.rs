@@ -5,7 +5,7 @@ use askama::filters::Safe;
 use axum::extract::Path;
 use livedrop_proto::rest::creators::Creator;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchProducts, SearchSort};
+use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchAlso, SearchProducts, SearchSort};
 
 use super::card::{self, CARDS_BYTES, ProductCard};
 use super::follow_button::FollowButton;
@@ -51,10 +51,16 @@ impl CreatorShop {
     async fn load(context: RequestContext, id: &str) -> Result<Self, PageError> {
         let creator = context.api().get(op::ReadCreator::new(id)).await?;
         let path = links::path(&context, id).await;
-        let search = |status, sort| {
+        let search = |status: Option<FoundStatus>, sort| {
             let (creator_id, limit) = (Some(creator.id.clone()), Some(CARDS_MAX as u32));
             let query = SearchProducts { creator_id, status, sort: Some(sort), limit, ..SearchProducts::default() };
-            context.api().get(op::SearchProducts::new().with_query(query))
+            let search = op::SearchProducts::new().with_query(query);
+            // It lists a drop once, however many products that has.
+            context.api().get(if status.is_some() {
+                search.with_extra_query(SearchAlso::mixing_creators())
+            } else {
+                search
+            })
         };
         let (on_sale, upcoming, newest) = tokio::join!(
             search(Some(FoundStatus::Live), SearchSort::Newest),
@@ -63,15 +69,17 @@ impl CreatorShop {
         );
         // The page is shown without products while search is unavailable.
         let total = newest.as_ref().map_or(0, |page| page.total);
-        let products: Vec<FoundProduct> =
-            [on_sale, upcoming, newest].into_iter().flatten().flat_map(|page| page.items).collect();
-        let cards = ProductCard::load_all(&context, &products).await;
-        let cards = cards.into_iter().map(|card| ProductCard { creator: String::new(), ..card });
+        let in_drops: Vec<FoundProduct> =
+            [on_sale, upcoming].into_iter().flatten().flat_map(|page| page.items).collect();
+        let newest = newest.map(|page| page.items).unwrap_or_default();
+        let (drops, others) =
+            tokio::join!(ProductCard::load_by_drop(&context, &in_drops), ProductCard::load_all(&context, &newest));
+        let cards = drops.into_iter().chain(others).map(|card| ProductCard { creator: String::new(), ..card });
         // Each link is also in the data for search engines.
         let links_bytes: usize = creator.links.iter().map(|link| 2 * link.len() + 100).sum();
         let profile_bytes = creator.text.as_ref().map_or(0, String::len) + links_bytes;
         let cards = card::fit(cards, CARDS_MAX, &mut CARDS_BYTES.saturating_sub(profile_bytes).max(CARDS_BYTES_MIN));
-        let images = products.iter().map(ProductImage::found);
+        let images = in_drops.iter().chain(&newest).map(ProductImage::found);
         Ok(CreatorShop {
             preview: LinkPreview::for_creator(context.branding(), &creator, &path, images).html(),
             handle: path.starts_with("/@").then(|| path[1..].to_owned()),

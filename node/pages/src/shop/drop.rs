@@ -5,10 +5,11 @@ use axum::extract::Path;
 use http::StatusCode;
 
 use super::feedback::{Choice, Feedback};
-use crate::drop_page::{Panel, PublicPart, SharedDrop, Visitor};
+use crate::drop_page::{CartBar, ItemView, Listing, Panel, PublicPart, SharedDrop, Visitor};
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
+use crate::t;
 
 #[derive(Template)]
 #[template(path = "shop/drop.html")]
@@ -17,6 +18,13 @@ struct DropPage<'a> {
     drop_id: &'a str,
     public: &'a PublicPart,
     panel: Panel<'a>,
+    /// For a drop with item details or a cart.
+    cart: Option<CartBar<'a>>,
+    /// HTML; absent on the view of one item.
+    grid: Option<String>,
+    /// The way from an item's view back to the grid, and the drop's name.
+    back: Option<(&'a str, &'a str)>,
+    is_creator: bool,
     feedback: &'a Feedback,
     /// Screen readers interrupt for an `alert`.
     notice_role: &'static str,
@@ -34,33 +42,58 @@ struct ExpressPage<'a> {
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    view(&context, &id).await
+    view(&context, &id, None).await
 }
 
-/// The page as it is opened by a link, whose query may preselect a size and a quantity.
-pub async fn view(context: &RequestContext, id: &str) -> Result<Page, PageError> {
+/// The page as it is opened by a link, whose query may preselect a size and a quantity, or name an item.
+///
+/// The link of a product leads to that product's view. That of the drop's own product is the link of the whole drop.
+pub async fn view(context: &RequestContext, id: &str, product_id: Option<&str>) -> Result<Page, PageError> {
     let shared = SharedDrop::get(context, id).await?;
+    let (listing, mut choice) = (&shared.listing, Choice::from_url(context.address()));
     if let Some(main_id) = &shared.opened_main_id {
-        return Ok(Page::redirect(&format!("/drops/{main_id}")));
+        let choice = if listing.has_items() { choice } else { Choice::default() };
+        return Ok(Page::redirect(&choice.url(main_id)));
     }
-    let visitor = Visitor::load(context, &shared.listing.drop).await;
-    let feedback = Feedback { choice: Choice::from_url(context.address()), ..Feedback::default() };
-    render(context, &shared, &visitor, StatusCode::OK, &feedback)
+    let is_missing = listing.has_items() && choice.sku.as_deref().is_some_and(|sku| listing.shown_item(sku).is_none());
+    choice.sku = choice.sku.or_else(|| first_sku(listing, product_id?));
+    let visitor = Visitor::load(context, &listing.drop).await;
+    let notice = is_missing.then(|| t("item-not-found").to_owned());
+    render(context, &shared, &visitor, StatusCode::OK, &Feedback { choice, notice, ..Feedback::default() }).await
+}
+
+fn first_sku(listing: &Listing, product_id: &str) -> Option<String> {
+    let item = listing.items.iter().find(|item| item.product_id == product_id)?;
+    (product_id != listing.drop.product.id).then(|| item.sku.clone())
 }
 
 /// The page with the outcome of one of its forms.
-pub fn render(
+pub async fn render(
     context: &RequestContext,
     shared: &SharedDrop,
     visitor: &Visitor,
     status: StatusCode,
     feedback: &Feedback,
 ) -> Result<Page, PageError> {
+    let listing = &shared.listing;
+    // Boxed, so that the future of every other drop's page stays small.
+    let item = match listing.has_items() {
+        true => Box::pin(ItemView::load(context, listing, feedback.choice.sku.as_deref())).await?.map(Box::new),
+        false => None,
+    };
+    let item = item.as_deref();
+    let public = item.map(|item| PublicPart::render(listing, Some(item), context.branding(), context.now()));
+    let shown = item.map(|item| item.sku.as_str());
+    let cart = listing.has_items().then(|| CartBar::new(context, listing, visitor, feedback, shown));
     let page = DropPage {
         frame: context.frame(),
-        drop_id: &shared.listing.drop.id,
-        public: &shared.public,
-        panel: Panel::new(context, &shared.listing, visitor, feedback),
+        drop_id: &listing.drop.id,
+        public: public.as_ref().unwrap_or(&shared.public),
+        panel: Panel::new(context, listing, item, visitor, feedback),
+        grid: cart.as_ref().filter(|_| item.is_none()).map(|cart| shared.grid_html(cart)),
+        cart,
+        back: item.and_then(|item| Some((item.grid_url.as_deref()?, listing.drop.name()))),
+        is_creator: visitor.is_creator,
         feedback,
         notice_role: if status == StatusCode::OK { "status" } else { "alert" },
     };
@@ -69,6 +102,10 @@ pub fn render(
 
 pub async fn express(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let SharedDrop { listing, public, .. } = &*SharedDrop::get(&context, &id).await?;
+    // The embed links to the items of such a drop, but browsers may have an earlier version of it.
+    if listing.has_items() {
+        return Ok(Page::redirect(&Choice::from_url(context.address()).url(&id)));
+    }
     let visitor = Visitor::load(&context, &listing.drop).await;
     let feedback = Feedback { choice: Choice::from_url(context.address()), ..Feedback::default() };
     // A visitor who has closed the checkout and presses again gets back to it, and no second order.
@@ -76,7 +113,7 @@ pub async fn express(context: RequestContext, Path(id): Path<String>) -> Result<
     Page::render(&ExpressPage {
         frame: context.frame(),
         public,
-        panel: Panel::new(&context, listing, &visitor, &feedback),
+        panel: Panel::new(&context, listing, None, &visitor, &feedback),
         sites: sites.map(|creator| creator.sites.join(" ")).unwrap_or_default(),
     })
 }

@@ -20,6 +20,21 @@ pub struct Feedback {
     pub needs_access_code: bool,
     /// Whether to offer a link that confirms the visitor's email address.
     pub needs_confirmation: bool,
+    pub cart: CartFeedback,
+}
+
+/// The outcome of a press for the cart. It is shown in the cart bar, which is in view wherever the press was.
+#[derive(Default)]
+pub struct CartFeedback {
+    /// Plain text.
+    pub notice: Option<String>,
+    /// Where to wait for an item that others have.
+    pub waitlist_url: Option<String>,
+    pub email: String,
+    pub email_error: Option<String>,
+    pub code: Option<CodeStep>,
+    /// What to add once the visitor is known, as `QUANTITY:SKU`.
+    pub pending: Option<String>,
 }
 
 /// The size and quantity that the visitor has selected.
@@ -75,6 +90,8 @@ pub enum Action {
     /// Confirms the email address before the drop opens.
     Verify,
     Unlock,
+    /// Adds an item to the cart, or changes one of its lines.
+    Cart,
 }
 
 impl Action {
@@ -85,6 +102,7 @@ impl Action {
             Action::Wait => "wait",
             Action::Verify => "verify",
             Action::Unlock => "unlock",
+            Action::Cart => "cart",
         };
         format!("/drops/{drop_id}/{name}")
     }

@@ -59,9 +59,10 @@ impl Storefront {
         );
         let Ok((on_sale, upcoming)) = found else { return Storefront::without_search(context).await };
         let products = [on_sale.items, upcoming.items].concat();
-        let mut cards = ProductCard::load_all(context, &products).await;
+        let mut cards = ProductCard::load_by_drop(context, &products).await;
         cards.retain(|card| !card.is_restricted);
-        let shown = products.iter().filter(|product| cards.iter().any(|card| card.product_id == product.id));
+        let has_card = |id: &str| cards.iter().any(|card| card.drop.as_ref().is_some_and(|drop| drop.id == id));
+        let shown = products.iter().filter(|product| product.drop.as_ref().is_some_and(|drop| has_card(&drop.id)));
         let preview = LinkPreview::for_home(context.branding(), shown.map(ProductImage::found)).html();
         Ok(Storefront { preview, cards })
     }
@@ -86,7 +87,7 @@ async fn followed_cards(context: &RequestContext) -> Vec<ProductCard> {
         return Vec::new();
     }
     match context.api().get(op::ListFollowedProducts::new()).await {
-        Ok(followed) => ProductCard::load_all(context, &followed.items).await,
+        Ok(followed) => ProductCard::load_by_drop(context, &followed.items).await,
         Err(_) => Vec::new(),
     }
 }

@@ -7,7 +7,9 @@ use livedrop_proto::rest::drops::{DropStage, DropStatus, ListDrops, OfProduct};
 use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::operations as op;
 
+use super::feedback::Choice;
 use super::follow_button::FollowButton;
+use crate::drop_page::load_drop;
 use crate::error_page::PageError;
 use crate::format;
 use crate::layout::{Frame, Page};
@@ -38,9 +40,17 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
         None => last_drop(&context, &product.id).await?,
     };
     match drop_id {
-        Some(drop_id) => Ok(Page::redirect(&format!("/drops/{drop_id}"))),
+        Some(drop_id) => Ok(Page::redirect(&url_in_drop(&context, &product.id, &drop_id).await?)),
         None => render(&context, product, &links, None).await,
     }
+}
+
+/// The product's own view, if the drop sells others too.
+async fn url_in_drop(context: &RequestContext, product_id: &str, drop_id: &str) -> Result<String, PageError> {
+    let items = load_drop(context, drop_id).await?.item_details;
+    let has_others = items.iter().any(|item| item.product_id != product_id);
+    let sku = items.into_iter().find(|item| has_others && item.product_id == product_id).map(|item| item.sku);
+    Ok(Choice { sku, quantity: None }.url(drop_id))
 }
 
 pub async fn view(context: &RequestContext, id: &str) -> Result<Page, PageError> {

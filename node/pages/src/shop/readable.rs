@@ -47,7 +47,7 @@ pub async fn show_product(
     let link = find(&context, format!("{handle}/{slug}"), || op::FindProductLink::new(&handle, &slug)).await?;
     match (redirect(&context, &link), &link.drop_id) {
         (Some(redirect), _) => Ok(redirect),
-        (None, Some(id)) => drop::view(&context, id).await,
+        (None, Some(id)) => drop::view(&context, id, Some(&link.id)).await,
         (None, None) => product::view(&context, &link.id).await,
     }
 }

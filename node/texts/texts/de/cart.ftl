@@ -1,0 +1,62 @@
+### A drop with many items: its grid, the view of one item, and the cart bar.
+
+## Items in the grid and in their own view
+
+item-price-from = ab { $price }
+item-available = Verfügbar
+item-stock = { $count } verfügbar
+item-in-other-cart = In einem Warenkorb
+item-reserved = Von jemandem reserviert
+item-for-waitlist = Für die Warteliste reserviert
+item-sold = Verkauft
+item-unavailable = Nicht verfügbar
+item-not-found = Dieser Artikel ist in diesem Drop nicht erhältlich.
+item-add = Hinzufügen
+item-waitlist = Warteliste
+item-awaited = Für <bdi>{ $item }</bdi>
+item-back = Alle Artikel von <bdi>{ $title }</bdi>
+
+## The cart bar
+
+cart-title = Dein Warenkorb
+cart-add = In den Warenkorb
+cart-count = { $count } Artikel
+cart-checkout = Zur Kasse
+cart-view-order = Zur Bestellung
+cart-paying = Zahlung läuft
+cart-yours = In deinem Warenkorb
+cart-reserved = { $count } für dich reserviert
+cart-remove = Entfernen
+cart-less = Eins weniger
+cart-more = Eins mehr
+cart-email-why = um für dich zu reservieren
+cart-how = Dein Warenkorb ist ab dem ersten Artikel { $minutes } min lang reserviert.
+cart-shipping-grows = weitere Artikel können den Versand erhöhen
+cart-shipping-rates = { $first }. Jeder weitere Artikel: { $further }
+
+## What came of a press
+
+cart-ready = Du bist angemeldet. Solange der Verkauf läuft, reservierst du einen Artikel mit einem Klick.
+cart-no-quantity = Gib eine Menge von mindestens 1 ein.
+cart-has-already = Von diesem Artikel hast du schon { $count } reserviert.
+cart-lost-to-cart = Jemand war schneller: { $item } ist reserviert. Wird nicht bezahlt, kann der Artikel wieder frei werden.
+cart-lost-sold = { $item } ist ausverkauft.
+cart-no-more = Von { $item } ist nichts mehr frei. Deine Reservierung bleibt.
+cart-only-so-many = Von { $item } kannst du gerade höchstens { $count } bekommen. Wähle weniger.
+cart-back-again = { $item } war gerade nicht verfügbar. Versuche es noch einmal.
+cart-locked = Diese Bestellung wird gerade bezahlt, daher lassen sich ihre Artikel nicht ändern.
+cart-new-while-paying = Deine andere Bestellung wird gerade bezahlt, daher liegt dieser Artikel in einem neuen Warenkorb.
+cart-new-after-expiry = Dein früherer Warenkorb war abgelaufen, daher liegt dieser Artikel in einem neuen.
+cart-new = Dieser Artikel ließ sich deiner anderen Bestellung nicht hinzufügen und liegt in einem neuen Warenkorb. Beide findest du bei deinen Bestellungen.
+cart-expired = Deine Reservierung ist abgelaufen. Du kannst die Artikel wieder reservieren, solange sie verfügbar sind.
+cart-ordered = Deine Bestellung ist bestätigt. Du findest sie bei deinen Bestellungen.
+cart-changed = Dein Warenkorb hat sich geändert, seit diese Seite geladen wurde. Jetzt ist er aktuell.
+cart-failed = Wir konnten das nicht bestätigen. Prüfe deinen Warenkorb und versuche es noch einmal.
+
+## The embed
+
+embed-from = ab { $price }
+embed-reserved = Reserviert
+embed-all-items = Alle Artikel ansehen
+embed-pickup = Abholung möglich
+embed-pickup-only = Nur Abholung

@@ -1,0 +1,66 @@
+### A drop with many items: its grid, the view of one item, and the cart bar.
+
+## Items in the grid and in their own view
+
+item-price-from = à partir de { $price }
+item-available = Disponible
+item-stock = { $count } en stock
+item-in-other-cart = Dans un autre panier
+item-reserved = Réservé par quelqu'un
+item-for-waitlist = Gardé pour la liste d'attente
+item-sold = Vendu
+item-unavailable = Indisponible
+item-not-found = Cet article n'est pas disponible dans ce drop.
+item-add = Ajouter
+item-waitlist = Liste d'attente
+item-awaited = Pour <bdi>{ $item }</bdi>
+item-back = Tous les articles de <bdi>{ $title }</bdi>
+
+## The cart bar
+
+cart-title = Votre panier
+cart-add = Ajouter au panier
+cart-count =
+    { $count ->
+        [one] { $count } article
+       *[other] { $count } articles
+    }
+cart-checkout = Commander
+cart-view-order = Voir la commande
+cart-paying = Paiement en cours
+cart-yours = Dans votre panier
+cart-reserved = Réservé pour vous : { $count }
+cart-remove = Retirer
+cart-less = Un de moins
+cart-more = Un de plus
+cart-email-why = pour réserver vos articles
+cart-how = Votre panier est réservé { $minutes } min à partir du premier article.
+cart-shipping-grows = les articles supplémentaires peuvent augmenter les frais d'envoi
+cart-shipping-rates = { $first }. Chaque article supplémentaire : { $further }
+
+## What came of a press
+
+cart-ready = Votre session est ouverte. Pendant la vente, un seul geste réserve un article.
+cart-no-quantity = Indiquez une quantité d'au moins 1.
+cart-has-already = Vous avez déjà réservé cet article (quantité : { $count }).
+cart-lost-to-cart = Quelqu'un a été plus rapide et a réservé { $item }. L'article peut revenir s'il n'est pas payé.
+cart-lost-sold = Épuisé : { $item }.
+cart-no-more = Il ne reste plus d'autre exemplaire de { $item }. Les vôtres restent réservés.
+cart-only-so-many = Pour { $item }, la quantité disponible est de { $count } pour l'instant. Réduisez la vôtre.
+cart-back-again = { $item } n'était pas disponible à l'instant. Réessayez.
+cart-locked = Cette commande est en cours de paiement : ses articles ne peuvent plus être modifiés.
+cart-new-while-paying = Votre autre commande est en cours de paiement : cet article est dans un nouveau panier.
+cart-new-after-expiry = Votre panier précédent avait expiré : cet article est dans un nouveau panier.
+cart-new = Cet article n'a pas pu être ajouté à votre autre commande : il est dans un nouveau panier. Les deux figurent dans vos commandes.
+cart-expired = Votre réservation a expiré. Vous pouvez réserver à nouveau les articles tant qu'ils sont disponibles.
+cart-ordered = Votre commande est confirmée. Elle figure dans vos commandes.
+cart-changed = Votre panier a changé depuis le chargement de cette page. Il est maintenant à jour.
+cart-failed = Nous n'avons pas pu le confirmer. Vérifiez votre panier et réessayez.
+
+## The embed
+
+embed-from = à partir de { $price }
+embed-reserved = Réservé
+embed-all-items = Voir tous les articles
+embed-pickup = Retrait possible
+embed-pickup-only = Retrait uniquement

@@ -131,6 +131,9 @@ fn of_product(view: &dyn View, id: ProductId) -> Result<Option<Found>, FatalErro
         _ => format!("/products/{id}"),
     };
     let drop = current_drop(view, id)?.filter(|drop| drop.phase != Phase::Ended);
+    let mut items = drop.iter().flat_map(|drop| drop.item_terms()).filter(|terms| terms.product_id == id);
+    let first = items.next();
+    let prices_differ = first.is_some_and(|first| items.any(|other| other.price != first.price));
     let link = Link::builder()
         .id(id.to_string())
         .path(path)
@@ -138,7 +141,10 @@ fn of_product(view: &dyn View, id: ProductId) -> Result<Option<Found>, FatalErro
         .maybe_handle(handle)
         .maybe_slug(slug)
         .restricted(drop.as_ref().is_some_and(drops::Drop::is_early_access))
-        .maybe_drop_id(drop.map(|drop| drop.id.to_string()))
+        .maybe_drop_title(drop.as_ref().and_then(|drop| drop.options.title.clone()))
+        .maybe_sku(first.map(|first| first.sku.clone()))
+        .prices_differ(prices_differ)
+        .maybe_drop_id(drop.as_ref().map(|drop| drop.id.to_string()))
         .build();
     Ok(Some(Found { link, creator_id, is_hidden: sellers::is_product_hidden(view, &product)? }))
 }
@@ -149,6 +155,7 @@ fn of_drop(view: &dyn View, id: DropId) -> Result<Option<Found>, FatalError> {
     let link = &mut found.link;
     link.id = id.to_string();
     link.restricted = false;
+    (link.drop_title, link.sku, link.prices_differ) = (None, None, false);
     let is_shown = link.drop_id.take().is_some_and(|shown| shown == link.id);
     if !is_shown || link.handle.is_none() || link.slug.is_none() {
         link.path = format!("/drops/{id}");

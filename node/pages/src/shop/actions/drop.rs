@@ -7,6 +7,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::waitlist::JoinWaitlist;
 use serde::{Deserialize, Serialize};
 
+use super::cart;
 use super::identify::{Credentials, Identity, identify, request_confirmation};
 use super::intent::Intent;
 use super::public_form::{PublicForm, browser_key};
@@ -30,23 +31,38 @@ pub struct Press {
     pub access_code: String,
     /// Whether the page was rendered for this browser. Otherwise it could not show a reservation that exists already.
     pub is_personal: bool,
+    /// For the cart: the sku of the item whose view it was pressed on; absent on the grid.
+    #[serde(default)]
+    pub shown: Option<String>,
+    /// For the cart: the order whose line is to have the chosen quantity; absent to add an item.
+    #[serde(default)]
+    pub order_id: Option<String>,
 }
 
 impl Press {
     /// The drop's page, with the same choice.
     pub fn page_url(&self) -> String {
-        self.choice.url(&self.drop_id)
+        match self.action {
+            Action::Cart => Choice { sku: self.shown.clone(), quantity: None }.url(&self.drop_id),
+            _ => self.choice.url(&self.drop_id),
+        }
     }
 }
 
 /// Whether a stranger has to enter a mailed code before they can order.
 pub fn needs_confirmed_email(drop: &Drop) -> bool {
-    drop.verified_email == Some(true) || drop.draw.is_some() || drop.product.price.amount == 0
+    // For a free item among others, the API asks when it is ordered.
+    let highest = drop.item_details.iter().map(|item| item.price.amount).max();
+    drop.verified_email == Some(true) || drop.draw.is_some() || highest.unwrap_or(drop.product.price.amount) == 0
 }
 
 /// Reserves units, and redirects to the checkout.
 pub async fn buy(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
     submit(&context, id, Action::Buy, form).await
+}
+
+pub async fn change_cart(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+    submit(&context, id, Action::Cart, form).await
 }
 
 pub async fn enter(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
@@ -78,13 +94,24 @@ async fn submit(
     // The API refuses 0, so that what is no number gets the same message beside the form.
     let quantity = form.fields.field("quantity").map(|typed| typed.trim().parse::<u32>().unwrap_or(0));
     let choice = Choice { sku: field("sku"), quantity };
+    let (choice, order_id) =
+        if action == Action::Cart { cart::read_choice(&form.fields, choice) } else { (choice, None) };
     let credentials = Credentials { email: field("email"), email_code: field("email_code"), resend: field("resend") };
     let key = match form.is_personal && !key.is_empty() {
         true => key,
         // A shared page has no key without JavaScript, and an embed's key is known to its site.
         false => browser_key(context, &[&key, &choice.url(&drop_id)]),
     };
-    let press = Press { drop_id, action, choice, key, access_code: code, is_personal: form.is_personal };
+    let press = Press {
+        drop_id,
+        action,
+        choice,
+        key,
+        access_code: code,
+        is_personal: form.is_personal,
+        shown: field("shown"),
+        order_id,
+    };
     let needs_proof = match action {
         Action::Verify => true,
         // For those who are signed in, the API decides. That saves the crowd a read.
@@ -98,6 +125,7 @@ async fn submit(
     };
     match identity {
         Identity::Known(context) => carry_out(&context, &press).await,
+        Identity::Incomplete(prompt) if action == Action::Cart => Box::pin(cart::ask(context, &press, prompt)).await,
         Identity::Incomplete(prompt) => Box::pin(render_prompt(context, &press, prompt)).await,
         Identity::Elsewhere(url) => Ok(Page::redirect(&url)),
     }
@@ -105,6 +133,9 @@ async fn submit(
 
 /// Does what was pressed, for a visitor who is signed in.
 pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
+    if press.action == Action::Cart {
+        return Box::pin(cart::carry_out(context, press)).await;
+    }
     match next_url(context, press).await {
         Ok(url) => Ok(Page::redirect(&url)),
         Err(error) => Box::pin(render_refusal(context, press, error)).await,
@@ -115,7 +146,7 @@ async fn next_url(context: &RequestContext, press: &Press) -> Result<String, Pag
     let (api, id, Choice { sku, quantity }) = (context.api(), &press.drop_id, press.choice.clone());
     match press.action {
         Action::Buy => return Ok(format!("/orders/{}", reserve(context, press).await?)),
-        Action::Verify => return Ok(press.page_url()),
+        Action::Verify | Action::Cart => return Ok(press.page_url()),
         Action::Enter => api.request(op::EnterDraw::new(id, EnterDraw { sku, quantity })).execute().await?,
         Action::Unlock => {
             api.request(op::UnlockDrop::new(id, Unlock { code: press.access_code.clone() })).execute().await?;

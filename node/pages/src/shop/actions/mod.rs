@@ -1,4 +1,5 @@
-//! What visitors do in the shop: reserve, enter a draw, join a waitlist, follow. A stranger needs only an email address.
+//! What visitors do in the shop: reserve, fill a cart, enter a draw, join a waitlist, follow.
+//! A stranger needs only an email address.
 //!
 //! ```text
 //!  form ──► identify ──new address───────────► guest ────────────────┐
@@ -6,6 +7,7 @@
 //!               └──no guests, second factor──► sign-in ──► /continue ┘
 //! ```
 
+mod cart;
 pub mod correct_email;
 mod drop;
 pub mod follow;
@@ -15,7 +17,8 @@ mod public_form;
 mod refusal;
 mod reserve;
 
-pub use drop::{buy, enter, leave, needs_confirmed_email, quit, unlock, verify, wait};
+pub use cart::show_cart;
+pub use drop::{buy, change_cart, enter, leave, needs_confirmed_email, quit, unlock, verify, wait};
 pub use identify::{send_code, sign_in_by_code};
 pub use intent::resume;
 pub use public_form::PublicForm;

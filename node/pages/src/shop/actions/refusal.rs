@@ -17,7 +17,9 @@ use crate::shop::feedback::{Action, Choice, CodeStep, Feedback, LatePress};
 use crate::t;
 
 /// The problems that are shown on the drop's page. Others get the error page.
-const ABOUT_THE_DROP: [&str; 15] = [
+const ABOUT_THE_DROP: [&str; 17] = [
+    code::PRODUCT_LIMIT_REACHED,
+    code::ITEM_UNAVAILABLE,
     code::SOLD_OUT,
     code::LIMIT_REACHED,
     code::MAILBOX_LIMIT_REACHED,
@@ -51,7 +53,7 @@ pub async fn render_prompt(context: &RequestContext, press: &Press, prompt: Prom
         feedback.email_error = error;
     }
     let shared = SharedDrop::get(context, &press.drop_id).await?;
-    render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, status, &feedback)
+    render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, status, &feedback).await
 }
 
 /// Shows the drop's current state with the reason why the API refused a press.
@@ -97,7 +99,7 @@ pub async fn render_refusal(context: &RequestContext, press: &Press, error: Page
             _ => feedback.sold_out = Some(LatePress { key: press.key.clone(), choice: press.choice.clone() }),
         }
     }
-    render(context, &shared, &visitor, status, &feedback)
+    render(context, &shared, &visitor, status, &feedback).await
 }
 
 /// Whether a drop from the cache, which may be a moment behind, is in the state that the press was refused for.
@@ -116,7 +118,7 @@ fn shows_reason(drop: &Drop, choice: &Choice, error: &PageError) -> bool {
 pub async fn render_problem(context: &RequestContext, drop_id: &str, error: PageError) -> Result<Page, PageError> {
     let feedback = Feedback { notice: Some(message(&error)?), ..Feedback::default() };
     let shared = SharedDrop::latest(context, drop_id).await?;
-    render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, StatusCode::CONFLICT, &feedback)
+    render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, StatusCode::CONFLICT, &feedback).await
 }
 
 fn message(error: &PageError) -> Result<String, PageError> {

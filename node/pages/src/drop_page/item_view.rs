@@ -1,0 +1,106 @@
+//! An item's own view: its product with all photos, and that product's items to choose from.
+
+use askama::Template;
+use livedrop_proto::rest::drops::{DropProduct, DropStatus};
+use livedrop_proto::rest::models::{Drop, Product};
+use livedrop_proto::rest::operations as op;
+
+use super::Listing;
+use super::items::{self, Availability};
+use crate::drop_view::{price_range, render};
+use crate::error_page::PageError;
+use crate::format;
+use crate::request_context::RequestContext;
+
+pub struct ItemView {
+    /// With the item's picture first.
+    pub product: Product,
+    /// The drop as if it sold only this product.
+    pub drop: Drop,
+    pub sku: String,
+    pub price: String,
+    /// The item's place in the grid; absent if the drop has nothing else to show.
+    pub grid_url: Option<String>,
+    /// The indexes of the product's items in the whole drop.
+    indexes: Vec<usize>,
+}
+
+#[derive(Template)]
+#[template(path = "drop/item_options.html")]
+struct Options<'a> {
+    fingerprint: String,
+    options: Vec<ItemOption<'a>>,
+}
+
+struct ItemOption<'a> {
+    index: usize,
+    sku: &'a str,
+    name: &'a str,
+    /// Only if the others have another.
+    price: Option<String>,
+    availability: Availability,
+    is_selected: bool,
+}
+
+impl ItemView {
+    /// The view of the item with this sku, or of the only tile. `None` where the page shows the grid, or has none.
+    pub async fn load(
+        context: &RequestContext,
+        listing: &Listing,
+        sku: Option<&str>,
+    ) -> Result<Option<Self>, PageError> {
+        let has_one_tile = listing.tiles.len() == 1;
+        let chosen = sku.and_then(|sku| listing.shown_item(sku));
+        let Some(index) = chosen.or_else(|| has_one_tile.then(|| listing.tiles[0][0])) else { return Ok(None) };
+        let item = &listing.items[index];
+        let product = match item.product_id == listing.product.id {
+            true => Some(listing.product.clone()),
+            false => context.api().get_optional(op::ReadProduct::new(&item.product_id)).await?,
+        };
+        let Some(mut product) = product else { return Ok(None) };
+        product.pictures.sort_by_key(|id| Some(id) != item.picture_id.as_ref());
+        let is_of_product = |other: &usize| listing.items[*other].product_id == item.product_id;
+        let indexes: Vec<usize> = (0..listing.items.len()).filter(is_of_product).collect();
+        Ok(Some(ItemView {
+            drop: narrow(listing, &product, &indexes),
+            sku: item.sku.clone(),
+            price: price_range(indexes.iter().map(|index| &listing.items[*index].price)),
+            grid_url: (!has_one_tile).then(|| format!("/drops/{}{}", listing.drop.id, listing.anchor(index))),
+            product,
+            indexes,
+        }))
+    }
+
+    /// The radio buttons of the purchase form.
+    pub fn options_html(&self, listing: &Listing, selected: Option<&str>) -> String {
+        let is_alone = self.indexes.len() == 1;
+        let prices_differ = self.drop.item_details.windows(2).any(|pair| pair[0].price != pair[1].price);
+        let options = self.indexes.iter().map(|index| {
+            let item = &listing.items[*index];
+            ItemOption {
+                index: *index,
+                sku: &item.sku,
+                name: item.variant.as_deref().unwrap_or(if is_alone { &item.name } else { &item.sku }),
+                price: prices_differ.then(|| format::money(&item.price)),
+                availability: Availability::of(&listing.drop, *index),
+                is_selected: is_alone || selected == Some(item.sku.as_str()),
+            }
+        });
+        render(&Options { fingerprint: items::fingerprint(&listing.drop), options: options.collect() })
+    }
+}
+
+fn narrow(listing: &Listing, product: &Product, indexes: &[usize]) -> Drop {
+    let mut drop = listing.drop.clone();
+    drop.items = indexes.iter().filter_map(|index| listing.drop.items.get(*index).cloned()).collect();
+    drop.item_details = indexes.iter().map(|index| listing.items[*index].clone()).collect();
+    let Product { id, name, image_url, pictures, .. } = product.clone();
+    drop.product = DropProduct { id, name, image_url, pictures, price: listing.items[indexes[0]].price.clone() };
+    if listing.tiles.len() > 1 {
+        (drop.title, drop.set_aside) = (None, None);
+    }
+    if drop.status == DropStatus::Live && drop.items.iter().all(|item| item.available == 0) {
+        drop.status = DropStatus::SoldOut;
+    }
+    drop
+}

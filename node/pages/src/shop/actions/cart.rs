@@ -1,0 +1,215 @@
+//! The cart: the visitor's newest reserved order of a drop. The first press places it, and later ones set its lines.
+//!
+//! `cart.js` gets the cart bar as the response. Without it, a press leads back to the page.
+
+use axum::extract::{Path, Query};
+use http::StatusCode;
+use livedrop_proto::rest::lines::LineQuantity;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::{OrderStatus, PlaceOrder};
+use livedrop_proto::rest::problem::code;
+use serde::Deserialize;
+
+use super::drop::Press;
+use super::identify::{Prompt, send_code};
+use super::intent::Intent;
+use super::public_form::browser_key;
+use crate::drop_page::{Availability, CartBar, ItemState, Listing, SharedDrop, Visitor, item_label};
+use crate::engine::UnpaidOrder;
+use crate::error_page::PageError;
+use crate::form::UploadForm;
+use crate::layout::Page;
+use crate::request_context::RequestContext;
+use crate::shop::drop::render;
+use crate::shop::feedback::{Action, CartFeedback, Choice, CodeStep, Feedback};
+use crate::{t, text};
+
+/// For so many seconds, a press that is repeated before its response has come is the same order.
+const REPEAT_S: i64 = 10;
+
+/// What a form asks of the cart, and the order whose line it changes, if it is for one.
+pub fn read_choice(form: &UploadForm, choice: Choice) -> (Choice, Option<String>) {
+    let units_of = |units: &str| {
+        let (quantity, sku) = units.split_once(':')?;
+        Some(Choice { sku: Some(sku.to_owned()), quantity: Some(quantity.parse().ok()?) })
+    };
+    let line = form.field("line").and_then(|line| line.split_once(':'));
+    match line.and_then(|(order_id, units)| Some((units_of(units)?, Some(order_id.to_owned())))) {
+        Some(line) => line,
+        None if choice.sku.is_some() => (choice, None),
+        None => (form.field("pending").and_then(units_of).unwrap_or_default(), None),
+    }
+}
+
+pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
+    let notice = match change(context, press).await {
+        Ok(notice) => notice,
+        Err(error) => return refuse(context, press, error).await,
+    };
+    if notice.is_none() && !context.wants_fragment() {
+        return Ok(Page::redirect(&press.page_url()));
+    }
+    let cart = CartFeedback { notice, ..CartFeedback::default() };
+    respond(context, &press.drop_id, StatusCode::OK, feedback(press.shown.clone(), cart)).await
+}
+
+/// Returns what the visitor should know beyond what the cart then shows.
+async fn change(context: &RequestContext, press: &Press) -> Result<Option<String>, PageError> {
+    // Without an item, the visitor has only said who they are.
+    let Some(sku) = &press.choice.sku else { return Ok(Some(t("cart-ready").to_owned())) };
+    let quantity = press.choice.quantity.unwrap_or(1);
+    let cart = context.api().read_participation(&press.drop_id).await?.unpaid_order;
+    let set_line = |order: &UnpaidOrder| {
+        context.api().request(op::SetOrderLine::new(&order.id, sku, LineQuantity::new(quantity))).execute()
+    };
+    if let Some(shown_id) = &press.order_id {
+        return match cart.filter(|order| order.id == *shown_id) {
+            Some(order) if order.is_paying => Ok(Some(t("cart-locked").to_owned())),
+            Some(order) => set_line(&order).await.map(|()| None),
+            None => Ok(Some(what_became_of(context, shown_id).await.to_owned())),
+        };
+    }
+    if quantity == 0 {
+        return Ok(Some(t("cart-no-quantity").to_owned()));
+    }
+    let notice = match &cart {
+        None => None,
+        // Another tab has added it, or this press has arrived before.
+        Some(order) if order.units_of(sku) >= quantity => {
+            return Ok(Some(text("cart-has-already").with("count", order.units_of(sku)).to_string()));
+        }
+        Some(order) if order.is_paying => Some(t("cart-new-while-paying")),
+        Some(order) => match set_line(order).await {
+            Ok(()) => return Ok(None),
+            Err(error) if error.code() == Some(code::HOLD_ENDED) => Some(t("cart-new-after-expiry")),
+            Err(error) if matches!(error.code(), Some(code::WRONG_STATUS | code::NO_CART)) => Some(t("cart-new")),
+            Err(error) => return Err(error),
+        },
+    };
+    // A shared page has no key, and one page serves many presses. Each response moves the index on.
+    let moment = format!("{quantity} {:?} {}", context.min_index_before(), context.now().as_second() / REPEAT_S);
+    let key = browser_key(context, &["cart", &press.drop_id, sku, &moment]);
+    let order = PlaceOrder { drop_id: press.drop_id.clone(), sku: Some(sku.clone()), quantity, payment_method: None };
+    context.api().place_order(&key, order).await?;
+    Ok(notice.map(str::to_owned))
+}
+
+/// Why an order that a page shows is not the cart any more.
+async fn what_became_of(context: &RequestContext, order_id: &str) -> &'static str {
+    match context.api().get(op::ReadOrder::new(order_id)).await.map(|order| order.status) {
+        Ok(OrderStatus::Expired) => t("cart-expired"),
+        Ok(OrderStatus::Confirmed) => t("cart-ordered"),
+        _ => t("cart-changed"),
+    }
+}
+
+async fn refuse(context: &RequestContext, press: &Press, error: PageError) -> Result<Page, PageError> {
+    let mut feedback = feedback(press.shown.clone(), CartFeedback::default());
+    match error.code() {
+        Some(code::EMAIL_NOT_VERIFIED) if context.offers_guests() => {
+            let prompt = send_code(context, &context.require_account()?.email).await?;
+            return ask(context, press, prompt).await;
+        }
+        Some(code::SOLD_OUT) => {
+            let shared = SharedDrop::latest(context, &press.drop_id).await?;
+            let visitor = Visitor::load(context, &shared.listing.drop).await;
+            feedback.cart = explain_shortage(&shared.listing, &visitor, &press.choice);
+        }
+        Some(code::HOLD_ENDED) => feedback.cart.notice = Some(t("cart-expired").to_owned()),
+        // The outcome is not known, or the visitor has to sign in.
+        None | Some(code::UNAUTHENTICATED) => return Err(error),
+        Some(_) if error.is_busy() && error.code() != Some(code::TOO_MANY_UNPAID_HOLDS) => return Err(error),
+        Some(other) => {
+            feedback.needs_access_code = other == code::ACCESS_NEEDED;
+            feedback.cart.notice = Some(error.message());
+        }
+    }
+    respond(context, &press.drop_id, StatusCode::CONFLICT, feedback).await
+}
+
+fn explain_shortage(listing: &Listing, visitor: &Visitor, choice: &Choice) -> CartFeedback {
+    let sku = choice.sku.as_deref().unwrap_or_default();
+    let Some(index) = listing.shown_item(sku) else {
+        return CartFeedback { notice: Some(t("item-not-found").to_owned()), ..CartFeedback::default() };
+    };
+    let own = u64::from(visitor.unpaid_order.as_ref().map_or(0, |order| order.units_of(sku)));
+    let most = own + listing.drop.items.get(index).map_or(0, |item| item.available);
+    let (notice, can_wait) = match Availability::of(&listing.drop, index).state {
+        ItemState::Free if most >= u64::from(choice.quantity.unwrap_or(1)) => (text("cart-back-again"), false),
+        ItemState::Free => (text("cart-only-so-many").with("count", most), false),
+        _ if own > 0 => (text("cart-no-more"), false),
+        ItemState::Held => (text("cart-lost-to-cart"), true),
+        ItemState::Sold | ItemState::Removed => (text("cart-lost-sold"), true),
+    };
+    let item_url = Choice { sku: choice.sku.clone(), quantity: None }.url(&listing.drop.id);
+    CartFeedback {
+        notice: Some(notice.with("item", item_label(&listing.items[index])).to_string()),
+        waitlist_url: (can_wait && visitor.waiting.is_none()).then_some(item_url),
+        ..CartFeedback::default()
+    }
+}
+
+/// Asks for the email address again, or for the mailed code. The bar remembers what was pressed.
+pub async fn ask(context: &RequestContext, press: &Press, prompt: Prompt) -> Result<Page, PageError> {
+    let status = prompt.status();
+    let Prompt { email, awaits_code, error } = prompt;
+    let sku = press.choice.sku.as_ref().filter(|_| press.order_id.is_none());
+    let pending = sku.map(|sku| format!("{}:{sku}", press.choice.quantity.unwrap_or(1)));
+    let mut cart = CartFeedback { email, pending, ..CartFeedback::default() };
+    if awaits_code {
+        let sign_in_url = Intent::Drop(press.clone()).sign_in_url(context);
+        cart.code = Some(CodeStep { action: Action::Cart, error, hidden: Vec::new(), sign_in_url });
+    } else if context.account().is_some() {
+        cart.notice = error;
+    } else {
+        cart.email_error = error;
+    }
+    respond(context, &press.drop_id, status, feedback(press.shown.clone(), cart)).await
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct CartParams {
+    /// The sku of the item whose view the bar is on.
+    shown: Option<String>,
+    /// The order that the bar shows.
+    order: Option<String>,
+}
+
+/// The current bar, for a page whose cart may have changed elsewhere or expired.
+pub async fn show_cart(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Query(CartParams { shown, order }): Query<CartParams>,
+) -> Result<Page, PageError> {
+    if !context.wants_fragment() {
+        return Ok(Page::redirect(&format!("/drops/{id}")));
+    }
+    context.ensure_known()?;
+    let mut cart = CartFeedback::default();
+    if let Some(shown_id) = order.filter(|_| context.account().is_some())
+        && context.api().read_participation(&id).await?.unpaid_order.is_none()
+    {
+        cart.notice = Some(what_became_of(&context, &shown_id).await.to_owned());
+    }
+    respond(&context, &id, StatusCode::OK, feedback(shown, cart)).await
+}
+
+fn feedback(shown: Option<String>, cart: CartFeedback) -> Feedback {
+    Feedback { choice: Choice { sku: shown, quantity: None }, cart, ..Feedback::default() }
+}
+
+async fn respond(
+    context: &RequestContext,
+    drop_id: &str,
+    status: StatusCode,
+    feedback: Feedback,
+) -> Result<Page, PageError> {
+    let shared = SharedDrop::get(context, drop_id).await?;
+    let visitor = Visitor::load(context, &shared.listing.drop).await;
+    if !context.wants_fragment() {
+        return render(context, &shared, &visitor, status, &feedback).await;
+    }
+    let bar = CartBar::new(context, &shared.listing, &visitor, &feedback, feedback.choice.sku.as_deref());
+    Page::render_with_status(status, &bar)
+}

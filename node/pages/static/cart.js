@@ -1,0 +1,210 @@
+// The grid and the cart bar of a drop. Both work without this script, by loading the page after each press.
+(() => {
+  /** @typedef {{ fingerprint: string, groups: [state: string, text: string, items: number[]][] }} Update */
+  /** @typedef {{ item?: string, step?: string, fields: URLSearchParams }} Press */
+
+  /** @type {(selector: string) => HTMLElement | null} */
+  const find = (selector) => document.querySelector(selector);
+  /** @type {(selector: string) => HTMLElement[]} */
+  const all = (selector) => [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(selector))];
+  const bar = () => /** @type {HTMLElement} */ (find("#cart"));
+  const form = () => /** @type {HTMLFormElement} */ (find("#picks"));
+  const parse = (html = "") => new DOMParser().parseFromString(html, "text/html");
+  const url = form().action;
+  const pageUrl = location.pathname.endsWith("/cart") ? url.slice(0, -"/cart".length) : location.pathname;
+  const shown = /** @type {HTMLInputElement | null} */ (find("#picks [name=shown]"))?.value;
+  const headers = { "HX-Request": "true" };
+
+  // Availability
+
+  /** @type {Map<string, { state: string, text: string }>} */
+  const latest = new Map();
+  let fingerprint = find("#items")?.dataset.fingerprint;
+  const isCurrent = () => [undefined, fingerprint].includes(find("#items")?.dataset.fingerprint);
+
+  const showAvailability = () => {
+    for (const item of all("#items [data-item]")) {
+      const { state, text } = latest.get(item.dataset.item ?? "") ?? {};
+      const words = item.querySelector(".avail");
+      if (!state || !words || (item.dataset.state === state && words.textContent === text)) continue;
+      item.dataset.state = state;
+      item.classList.toggle("gone", state !== "free");
+      words.textContent = text ?? "";
+    }
+  };
+
+  // Items were added or edited. Pages ask at different moments, and again while a cache has the former page.
+  let isReloading = false;
+  const reloadItems = async () => {
+    if (isReloading) return;
+    isReloading = true;
+    for (let spread = 2_000; !isCurrent(); spread = Math.min(2 * spread, 60_000)) {
+      await new Promise((resolve) => setTimeout(resolve, Math.random() * spread));
+      const address = url.slice(0, -"/cart".length) + (shown ? `?${new URLSearchParams({ sku: shown })}` : "");
+      const response = await fetch(address, { cache: "no-store" }).catch(() => null);
+      const page = parse(await response?.text().catch(() => ""));
+      const [former, items] = [find("#items"), page.getElementById("items")];
+      if (!items || items.dataset.fingerprint !== fingerprint) continue;
+      if (items.tagName !== former?.tagName) return location.assign(pageUrl);
+      const selected = /** @type {HTMLInputElement | null} */ (former.querySelector(":checked"))?.value;
+      former.replaceWith(items);
+      for (const input of items.querySelectorAll("input")) input.checked ||= input.value === selected;
+      find(".price")?.replaceChildren(page.querySelector(".price")?.textContent ?? "");
+    }
+    isReloading = false;
+    showAvailability();
+  };
+
+  document.addEventListener(
+    "items",
+    (event) => {
+      const update = /** @type {Update} */ (JSON.parse(/** @type {CustomEvent} */ (event).detail.data));
+      fingerprint = update.fingerprint;
+      for (const [state, text, items] of update.groups) {
+        for (const item of items) latest.set(String(item), { state, text });
+      }
+      if (isCurrent()) showAvailability();
+      else reloadItems();
+    },
+    true,
+  );
+
+  // The bar
+
+  // The page ends above the bar, and what gets the focus is not hidden behind it.
+  const room = new ResizeObserver(() => {
+    document.documentElement.style.setProperty("--bar", `${bar().offsetHeight}px`);
+  });
+  room.observe(bar());
+
+  const showBar = (/** @type {HTMLElement} */ next) => {
+    const focused = document.activeElement;
+    const owner = /** @type {HTMLElement | null} */ (focused?.closest("[data-item], [data-line]") ?? null);
+    next.querySelector("details")?.toggleAttribute("open", !!find("#cart details[open]"));
+    const scrolled = find("#cart ul")?.scrollTop ?? 0;
+    // The element stays, so that it is still observed.
+    bar().replaceChildren(...next.children);
+    find("#cart ul")?.scrollTo(0, scrolled);
+    for (const controls of all("#items .mine")) controls.remove();
+    for (const line of all("#cart [data-line]")) {
+      const controls = line.querySelector(".mine")?.cloneNode(true);
+      if (controls) find(`.pick[data-item="${line.dataset.line}"]`)?.append(controls);
+    }
+    if (!find("#cart [name=email]")) all("form.buy .field:has([name=email])").at(0)?.remove();
+    const asked = find("#cart [autofocus]") ?? ("locked" in next.dataset ? find("[name=code]") : null);
+    asked?.closest("details")?.toggleAttribute("open", true);
+    if (asked) return asked.focus();
+    if (!owner || /** @type {HTMLElement} */ (focused).offsetParent) return;
+    // The button that was pressed has been replaced.
+    const { item, line } = owner.dataset;
+    const buttons = all(`[data-${item ? "item" : "line"}="${item ?? line}"] button`).filter((one) => one.offsetParent);
+    const same = buttons.find((button) => button.className === focused?.className);
+    (same ?? buttons.at(-1) ?? find("#cart summary"))?.focus({ preventScroll: true });
+  };
+
+  const showNotice = (text = "") => {
+    find("#cart .notice")?.remove();
+    form().prepend(
+      Object.assign(document.createElement("p"), { className: "notice", role: "alert", textContent: text }),
+    );
+  };
+
+  const heldNow = () => all("#cart :is([data-line], .held > a)").reduce((text, one) => text + one.textContent, "");
+
+  const refresh = async () => {
+    const query = new URLSearchParams();
+    const order = find("#cart .held")?.dataset.order;
+    if (order) query.set("order", order);
+    if (shown) query.set("shown", shown);
+    const response = await fetch(`${url}?${query}`, { headers, cache: "no-store" });
+    const next = parse(await response.text()).getElementById("cart");
+    // What is being typed or read stays, unless there is a cart to show or it has gone.
+    if (!next || (!order && !next.querySelector(".held"))) return;
+    const [before, notice] = [heldNow(), find("#cart .notice")];
+    showBar(next);
+    if (notice && heldNow() === before) form().prepend(notice);
+  };
+
+  // One request at a time: two first presses would place two orders.
+  let queue = Promise.resolve();
+  let waiting = 0;
+  const enqueue = (/** @type {() => Promise<void>} */ task) => {
+    waiting += 1;
+    bar().ariaBusy = "true";
+    queue = queue.then(task).catch(() => {});
+    queue.then(() => {
+      waiting -= 1;
+      if (!waiting) bar().ariaBusy = null;
+    });
+  };
+
+  const tabs = new BroadcastChannel(url);
+  tabs.onmessage = () => enqueue(refresh);
+  const refreshInView = () => !document.hidden && !waiting && enqueue(refresh);
+  document.addEventListener("visibilitychange", () => find("#cart .held") && refreshInView());
+  addEventListener("pageshow", ({ persisted }) => persisted && refreshInView());
+  const ahead = Number(document.documentElement.dataset.now) - Date.now();
+  setInterval(() => {
+    if (Date.parse(find("#cart .held")?.dataset.expires ?? "") < Date.now() + ahead) refreshInView();
+  }, 3_000);
+
+  const send = async (/** @type {Press} */ { item, step, fields }) => {
+    // Earlier presses may have changed the line since this one was made.
+    const line = find(`#cart [data-line="${item}"]`);
+    if (step ? !line : line) return;
+    const button = /** @type {HTMLButtonElement | null | undefined} */ (step ? line?.querySelector(step) : null);
+    if (button) fields.set("line", button.value);
+    try {
+      const response = await fetch(url, { method: "POST", headers, body: fields });
+      const next = parse(await response.text()).getElementById("cart");
+      if (next) showBar(next);
+      else if (response.ok) location.assign(response.url);
+      else throw new Error(response.statusText);
+      tabs.postMessage("changed");
+    } catch {
+      showNotice(bar().dataset.failed);
+      await refresh();
+    }
+  };
+
+  // The item that a stranger has pressed before typing their address.
+  /** @type {HTMLElement | null} */
+  let pressed = null;
+  document.addEventListener("click", ({ target }) => {
+    const button = target instanceof Element ? target.closest("button.add") : null;
+    if (button instanceof HTMLElement) pressed = form().checkValidity() ? null : button;
+  });
+
+  const submit = (/** @type {SubmitEvent} */ event) => {
+    const source = /** @type {HTMLFormElement} */ (event.target);
+    const button = /** @type {HTMLButtonElement | null} */ (event.submitter);
+    if (pressed?.offsetParent && source === form() && !button?.name) {
+      event.preventDefault();
+      const chosen = pressed;
+      setTimeout(() => chosen.click());
+      return;
+    }
+    const action = button?.hasAttribute("formaction") ? button.formAction : source.action;
+    if (action.split("#")[0] !== url) {
+      // A stranger's page is shared, so it comes without an idempotency key.
+      const key = /** @type {HTMLInputElement | null} */ (find("#picks [name=key]"));
+      if (key && source === form()) key.value = crypto.getRandomValues(new Uint32Array(4)).join("-");
+      return;
+    }
+    // The Enter key can press a button of another status, which `drop.js` replaces.
+    if (button && !button.offsetParent) return;
+    event.preventDefault();
+    const fields = new URLSearchParams();
+    for (const [name, value] of new FormData(source)) fields.append(name, String(value));
+    if (button?.name) fields.set(button.name, button.value);
+    const owner = /** @type {HTMLElement | null | undefined} */ (button?.closest("[data-item], [data-line]"));
+    const step = [".less", ".plus"].find((selector) => button?.matches(selector));
+    owner?.classList.add("busy");
+    enqueue(async () => {
+      const item = owner?.dataset.item ?? owner?.dataset.line;
+      await send({ item, step, fields }).finally(() => owner?.classList.remove("busy"));
+    });
+  };
+  // Before `shop.js`, which would ignore the second press within seconds.
+  document.addEventListener("submit", submit, true);
+})();
