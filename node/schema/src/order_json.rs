@@ -1,13 +1,17 @@
 //! The JSON of orders, their payments and receipts.
 
+use std::collections::HashMap;
+
 use bytes::Bytes;
-use livedrop_domain::orders::{Order, Status};
+use livedrop_domain::drops::Drop;
+use livedrop_domain::orders::{Line, LineUnits, Order, Status};
 use livedrop_domain::payments::{CardCheck, Dispute, Payment, Refund, Stage};
 use livedrop_domain::shipping::Shipment;
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::carriers;
-use livedrop_proto::rest::delivery::Receipt;
+use livedrop_proto::rest::lines::{self as api_lines, OrderLine};
+use livedrop_proto::rest::models::Receipt;
 use livedrop_proto::rest::orders as api;
 use livedrop_proto::rest::pickup::OrderPickup;
 use serde_json::value::RawValue;
@@ -16,7 +20,7 @@ use crate::format;
 use crate::text::Text;
 
 /// Enough for an order with a long SKU.
-const TYPICAL_BYTES: usize = 640;
+const TYPICAL_BYTES: usize = 832;
 
 /// An order as [`livedrop_proto::rest::models::Order`], in one pass and one allocation: every purchase is answered with it.
 pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
@@ -28,7 +32,11 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     json.raw(r#"","sku":"#).value(&order.sku);
     json.raw(r#","quantity":"#).value(&order.quantity);
     json.raw(r#","unit_price":"#).money(order.unit_price);
-    json.raw(r#","amount":"#).money(order.amount());
+    json.raw(r#","lines":["#);
+    for (index, line) in order.lines().enumerate() {
+        write_line(json.raw(if index == 0 { "" } else { "," }), line);
+    }
+    json.raw(r#"],"amount":"#).money(order.amount());
     json.raw(r#","status":""#).raw(format::order_status(order.status));
     json.raw(r#"","created_at":""#).time(order.created_at);
     json.raw(r#"","hold_expires_at":""#).time(order.held_until());
@@ -61,12 +69,84 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
         };
         json.raw("}");
     }
+    if let Some(first) = order.ships_with() {
+        json.raw(r#","ships_with":""#).id(OrderId::PREFIX, first.bytes()).raw("\"");
+    }
     if let Some(pickup) = &order.pickup {
         let shape = OrderPickup::builder().maybe_slot(pickup.slot.map(format::slot));
         json.raw(r#","pickup":"#).value(&shape.maybe_collected_at(pickup.collected_at.map(format::time)).build());
     }
     json.raw("}");
     json.into_bytes()
+}
+
+fn write_line(json: &mut Text, line: Line<'_>) {
+    json.raw(r#"{"sku":"#).value(&line.sku);
+    json.raw(r#","product_id":""#).id(ProductId::PREFIX, line.product_id.bytes());
+    json.raw(r#"","quantity":"#).value(&line.quantity);
+    json.raw(r#","unit_price":"#).money(line.unit_price);
+    if line.refunded_units > 0 {
+        json.raw(r#","refunded_units":"#).value(&line.refunded_units);
+    }
+    if line.withdrawn_units > 0 {
+        json.raw(r#","withdrawn_units":"#).value(&line.withdrawn_units);
+    }
+    json.raw("}");
+}
+
+/// The lines of an order of `drop`, with the names that their products had when it was placed. A full refund counts all
+/// units as refunded.
+pub fn named_lines(view: &dyn View, order: &Order, drop: &Drop) -> Result<Vec<OrderLine>, FatalError> {
+    let variants = variant_names(order, drop);
+    let is_refunded = matches!(order.status, Status::Refunding | Status::Refunded);
+    let if_any = |units: u32| Some(units).filter(|units| *units > 0);
+    let named = |(line, variant): (Line<'_>, Option<&str>)| {
+        Ok(OrderLine::builder()
+            .sku(line.sku)
+            .product_id(line.product_id.to_string())
+            .quantity(line.quantity)
+            .unit_price(format::money(line.unit_price))
+            .maybe_refunded_units(if_any(if is_refunded { line.quantity } else { line.refunded_units }))
+            .maybe_withdrawn_units(if_any(line.withdrawn_units))
+            .product(names::product(view, order, line.product_id)?)
+            .maybe_variant(variant)
+            .build())
+    };
+    order.lines().zip(variants).map(named).collect()
+}
+
+/// For each line, what follows the name of its product. Goes through the items of the drop once.
+fn variant_names<'a>(order: &'a Order, drop: &'a Drop) -> Vec<Option<&'a str>> {
+    if !order.has_several_lines() || drop.item_terms().is_empty() {
+        return order.lines().map(|line| drop.variant_name(line.sku)).collect();
+    }
+    let terms: HashMap<&str, Option<&str>> =
+        drop.item_terms().iter().map(|terms| (terms.sku.as_str(), terms.variant.as_deref())).collect();
+    order.lines().map(|line| terms.get(line.sku).copied().flatten()).collect()
+}
+
+/// A named line in running text: `Hoodie (M)`.
+pub fn line_name(line: &OrderLine) -> String {
+    let product = line.product.as_deref().unwrap_or_default();
+    line.variant.as_deref().map_or_else(|| product.to_owned(), |variant| format!("{product} ({variant})"))
+}
+
+/// What to call an order of `drop` as a whole: its product, or, with several, the title of the drop or else the first and
+/// how many others follow.
+pub fn order_name(view: &dyn View, order: &Order, drop: &Drop) -> Result<String, FatalError> {
+    let mut others: Vec<ProductId> =
+        order.lines().map(|line| line.product_id).filter(|id| *id != order.product_id).collect();
+    others.sort_unstable();
+    others.dedup();
+    Ok(match (others.len(), &drop.options.title) {
+        (0, _) => names::product(view, order, order.product_id)?,
+        (_, Some(title)) => title.clone(),
+        (others, None) => format!("{} +{others}", names::product(view, order, order.product_id)?),
+    })
+}
+
+pub fn line_units_shape(lines: &[LineUnits]) -> Vec<api_lines::LineUnits> {
+    lines.iter().map(|line| api_lines::LineUnits::new(line.sku.as_str(), line.units)).collect()
 }
 
 /// An order within other JSON, such as a list.
@@ -153,29 +233,32 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
     let drop = drop.ok_or_else(|| FatalError::new("reading a receipt", format!("{} has no drop", order.id)))?;
     let (_, time_zone) = format::time_zone(&drop);
     let seller = names::seller(view, order, &drop)?;
+    let lines = named_lines(view, order, &drop)?;
     let terms = drop.terms.unwrap_or_default();
     let rate = terms.tax_rate(order.shipping.as_ref().and_then(|shipping| shipping.country));
     let kept = money(payment.amount.amount - payment.refunded());
-    Ok(Receipt {
-        order_id: order.id.to_string(),
-        seller,
-        product: names::product(view, order)?,
-        sku: order.sku.clone(),
-        quantity: order.quantity,
-        unit_price: format::money(order.unit_price),
-        postage: order.shipping.as_ref().map(|shipping| format::money(money(shipping.postage))),
-        amount: format::money(payment.amount),
-        refunded: format::money(money(payment.refunded())),
-        paid_at: format::time(payment.started_at),
-        time_zone,
-        tax_percent: rate.map(format_percent),
-        tax: rate.map(|rate| format::money(kept.included_tax(rate))),
-    })
+    Ok(Receipt::builder()
+        .order_id(order.id.to_string())
+        .seller(seller)
+        .product(lines[0].product.clone().unwrap_or_default())
+        .sku(order.sku.as_str())
+        .quantity(order.quantity)
+        .unit_price(format::money(order.unit_price))
+        .maybe_postage(order.shipping.as_ref().map(|shipping| format::money(money(shipping.postage))))
+        .amount(format::money(payment.amount))
+        .refunded(format::money(money(payment.refunded())))
+        .paid_at(format::time(payment.started_at))
+        .time_zone(time_zone)
+        .maybe_tax_percent(rate.map(format_percent))
+        .maybe_tax(rate.map(|rate| format::money(kept.included_tax(rate))))
+        .lines(lines)
+        .maybe_drop_title(drop.options.title)
+        .build())
 }
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::orders::{Pickup, Shipping, Status};
+    use livedrop_domain::orders::{Pickup, Shipping, Status, StoredLine};
     use livedrop_domain::payments::Gateway;
     use livedrop_domain::{Currency, Timestamp};
 
@@ -202,6 +285,9 @@ mod tests {
             withdrawn_at: None,
             pickup: None,
             claims: None,
+            more_lines: None,
+            withdrawn_units: None,
+            placed_line: None,
         }
     }
 
@@ -232,7 +318,7 @@ mod tests {
     }
 
     fn shipping(country: &str, shipped_at: Option<Timestamp>) -> Option<Box<Shipping>> {
-        Some(Box::new(Shipping { country: country.parse().ok(), postage: 490, shipped_at }))
+        Some(Box::new(Shipping { country: country.parse().ok(), postage: 490, shipped_at, ..Shipping::default() }))
     }
 
     #[test]
@@ -251,13 +337,27 @@ mod tests {
             let slot = Some(drops::Slot { starts_at: placed.created_at, ends_at: placed.hold_expires_at });
             let pickup = Some(Box::new(Pickup { slot, collected_at: Some(placed.created_at) }));
             let collected = Order { pickup, ..placed.clone() };
-            for order in [placed, waiting, addressed, sent, collected] {
+            let second = StoredLine {
+                product_id: ProductId::from_u128(4),
+                sku: "mug \"2\"".into(),
+                quantity: 3,
+                unit_price: placed.unit_price,
+                refunded_units: Some(1),
+                restocked_units: None,
+                withdrawn_units: Some(2),
+            };
+            let joined = Some(Box::new(Shipping { ships_with: Some(OrderId::from_u128(5)), ..Shipping::default() }));
+            let cart = Order { more_lines: Some(vec![second]), shipping: joined, ..placed.clone() };
+            for order in [placed, waiting, addressed, sent, collected, cart] {
                 for payment in [None, Some(payment(&order))] {
                     let json = String::from_utf8(write_order(&order, payment.as_ref()).into()).expect("JSON is text");
                     let read: livedrop_proto::rest::models::Order =
                         serde_json::from_str(&json).expect("it has the fields of the shape");
                     assert_eq!(serde_json::to_string(&read).expect("API types serialize to JSON"), json);
                     assert_eq!((&read.sku, read.status), (&order.sku, format::order_status_shape(status)));
+                    let lines: u64 = read.lines.iter().map(|line| line.amount().amount).sum();
+                    assert_eq!(lines, order.subtotal().amount);
+                    assert_eq!(read.ships_with, order.ships_with().map(|id| id.to_string()));
                     let optional = (read.payment.is_some(), read.refunded_units, read.shipping.is_some());
                     assert_eq!(optional, (payment.is_some(), order.refunded_units, order.shipping.is_some()));
                 }
@@ -274,6 +374,8 @@ mod tests {
             r#"{"id":"ord_7ZZZZZZZZZZZZZZZZZZZZZZZZZ","drop_id":"drp_00000000020000000000000000","#,
             r#""product_id":"prd_00000000000000000000000003","buyer_id":"usr_00000000000000000000000001","#,
             r#""sku":"L","quantity":1000,"unit_price":{"amount":4999,"currency":"EUR"},"#,
+            r#""lines":[{"sku":"L","product_id":"prd_00000000000000000000000003","quantity":1000,"#,
+            r#""unit_price":{"amount":4999,"currency":"EUR"},"refunded_units":2}],"#,
             r#""amount":{"amount":4999490,"currency":"EUR"},"status":"refunding","#,
             r#""created_at":"2026-11-18T11:06:40.123Z","hold_expires_at":"2026-11-18T11:16:40.123Z","#,
             r#""log_index":"18446744073709551615","refunded_units":2,"shipping":{"country":"AT","#,

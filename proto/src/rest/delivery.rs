@@ -150,7 +150,7 @@ pub struct ParcelError {
     pub detail: String,
 }
 
-/// `GET /v1/orders/{id}/receipt`.
+/// A receipt with only its first line. [`models::Receipt`](super::models::Receipt) has all of them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Receipt {
     /// `ord_…`

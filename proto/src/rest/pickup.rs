@@ -131,6 +131,9 @@ pub struct ItemTotals {
     /// Its name in the first of these orders.
     pub product: String,
     pub sku: String,
+    /// The size or other variant, to show after `product`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub variant: Option<String>,
     /// Including the collected ones.
     pub units: u64,
     pub collected_units: u64,

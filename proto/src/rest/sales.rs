@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-use super::lines::OrderLine;
+use super::lines::{LineUnits, OrderLine};
 use super::models::ShippingAddress;
 use super::orders::{Dispute, OrderStatus};
 use super::pickup::SalePickup;
@@ -54,6 +54,9 @@ pub struct Sale {
     /// When a withdrawal notice was received.
     #[schema(format = DateTime)]
     pub withdrawn_at: Option<String>,
+    /// The units that the notice names and that were not refunded since; empty once all were. Absent without a notice, and
+    /// if it is for the whole order.
+    pub withdrawn_lines: Option<Vec<LineUnits>>,
     pub buyer_id: String,
     /// The name of the buyer's account. Absent if that was closed, or has no name.
     pub buyer_name: Option<String>,
@@ -95,6 +98,15 @@ pub struct Sale {
 }
 
 impl Sale {
+    /// Whether the seller has yet to refund what a withdrawal notice is for.
+    pub fn is_withdrawal_open(&self) -> bool {
+        let has_price =
+            |named: &LineUnits| self.lines.iter().any(|line| line.sku == named.sku && line.unit_price.amount > 0);
+        self.status == OrderStatus::Confirmed
+            && self.withdrawn_at.is_some()
+            && self.withdrawn_lines.as_ref().is_none_or(|lines| lines.iter().any(has_price))
+    }
+
     /// What to call the buyer: the name in the shipping address or for the pickup, or else the account's name or
     /// email address.
     pub fn buyer_label(&self) -> Option<&str> {
@@ -149,6 +161,8 @@ pub struct SaleEvent {
     pub amount: Option<Money>,
     /// The units of a refund that was made for units.
     pub units: Option<u32>,
+    /// The lines of `units`, if the order has several.
+    pub lines: Option<Vec<LineUnits>>,
     /// The carrier of a shipment, as it is now or was when it was undone.
     pub carrier: Option<String>,
     /// Its tracking number.

@@ -29,9 +29,14 @@ pub struct SharedAddress {
 pub struct SharedAddressOrder {
     pub order_id: String,
     pub buyer_id: String,
+    /// Of the first line.
     pub sku: String,
-    /// The units that were not refunded.
+    /// The units of the first line that were not refunded.
     pub quantity: u32,
+    /// All lines, with their names; absent in responses of older releases.
+    #[serde(default)]
+    #[builder(default)]
+    pub lines: Vec<super::lines::OrderLine>,
     pub ordered_at: String,
     /// Null until it is shipped.
     #[schema(required)]

@@ -25,6 +25,7 @@ pub struct NewWithdrawalNotice {
     #[schema(format = Email, max_length = 254)]
     pub email: String,
     /// The units that are returned; the whole order when absent. Only the signed-in buyer can name them.
+    /// Units of an earlier notice that are not refunded yet stay withdrawn; of a line in both, the greater number counts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(max_items = 100)]
     pub lines: Option<Vec<LineUnits>>,

@@ -9,7 +9,7 @@ use crate::drops::{self, Drop, Filter};
 use crate::orders::{self, Order};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{Entry, FatalError, Feature, View, accounts, codec, keys, products};
+use crate::{Entry, FatalError, Feature, ProductId, View, accounts, codec, keys, products};
 
 /// The maximum number of drops that a rename searches for orders. If there are more, it stores the name anyway.
 const DROPS_SEARCHED: usize = 64;
@@ -17,12 +17,12 @@ const DROPS_SEARCHED: usize = 64;
 /// The beginning of the keys of all former names of a product or a creator.
 type Prefix = [u8; 17];
 
-/// The name of the product when the order was placed.
-pub fn product(view: &dyn View, order: &Order) -> Result<String, FatalError> {
-    let prefix = keys::of_id(keys::FORMER_PRODUCT_NAME, order.product_id.bytes());
+/// The name of the product of a line when its order was placed.
+pub fn product(view: &dyn View, order: &Order, product_id: ProductId) -> Result<String, FatalError> {
+    let prefix = keys::of_id(keys::FORMER_PRODUCT_NAME, product_id.bytes());
     match former_name(view, prefix, order.placed_index)? {
         Some(name) => Ok(name),
-        None => Ok(products::get(view, order.product_id)?.map(|product| product.name).unwrap_or_default()),
+        None => Ok(products::get(view, product_id)?.map(|product| product.name).unwrap_or_default()),
     }
 }
 
@@ -155,7 +155,7 @@ mod tests {
     fn names(machine: &Machine, order: u128) -> [String; 2] {
         let order = machine.order(order);
         let drop = drops::get(&machine.view, order.drop_id).expect("in-memory reads do not fail").expect("it exists");
-        [product(&machine.view, &order), seller(&machine.view, &order, &drop)]
+        [product(&machine.view, &order, order.product_id), seller(&machine.view, &order, &drop)]
             .map(|name| name.expect("in-memory reads do not fail"))
     }
 

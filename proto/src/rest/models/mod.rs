@@ -16,6 +16,7 @@ mod drop;
 mod order;
 mod parcel;
 mod product;
+mod receipt;
 mod shipping_address;
 
 #[doc(hidden)]
@@ -27,4 +28,5 @@ pub use product::{
     ChangeProduct, ChangeProductBuilder, NewProduct, NewProductBuilder, NewVariant, NewVariantBuilder, Product,
     ProductBuilder, Variant, VariantBuilder,
 };
+pub use receipt::{Receipt, ReceiptBuilder};
 pub use shipping_address::{ShippingAddress, ShippingAddressBuilder};

@@ -31,6 +31,7 @@ mod orders;
 mod pickup;
 mod planning;
 mod products;
+mod receipts;
 mod request;
 mod sales;
 mod sellers;
@@ -56,6 +57,7 @@ pub use orders::*;
 pub use pickup::*;
 pub use planning::*;
 pub use products::*;
+pub use receipts::*;
 pub use request::{Body, Request};
 pub use sales::*;
 pub use sellers::*;
@@ -118,6 +120,7 @@ pub fn signatures() -> impl Iterator<Item = &'static Signature> {
         pickup::SIGNATURES,
         planning::SIGNATURES,
         products::SIGNATURES,
+        receipts::SIGNATURES,
         sales::SIGNATURES,
         sellers::SIGNATURES,
         sessions::SIGNATURES,

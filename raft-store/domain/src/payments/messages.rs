@@ -4,7 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::types::{Dispute, Gateway, GatewayMode, Payment, SettingSource};
 use crate::claims::Digest;
-use crate::orders::{Order, PlaceOrder, Status};
+use crate::orders::{LineUnits, Order, PlaceOrder, Status};
 use crate::typed::replies;
 use crate::{AccountId, OrderId};
 
@@ -43,6 +43,9 @@ pub enum Command {
     /// Since state version 5.
     #[n(12)]
     RecordOutsideRefund(#[n(0)] RecordOutsideRefund),
+    /// Since state version 5.
+    #[n(13)]
+    PlaceAndPayAmount(#[n(0)] PlaceAndPayAmount),
 }
 
 /// How an order is paid.
@@ -92,6 +95,16 @@ pub struct PlaceAndPay {
     pub place: PlaceOrder,
     #[n(1)]
     pub terms: PaymentTerms,
+}
+
+/// Like [`PlaceAndPay`], if the order costs the amount that the buyer was shown.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct PlaceAndPayAmount {
+    #[n(0)]
+    pub purchase: PlaceAndPay,
+    /// In the currency's minor unit.
+    #[n(1)]
+    pub amount: u64,
 }
 
 /// Cancels an unpaid order and releases its units.
@@ -213,6 +226,9 @@ pub struct ItemizedRefund {
     /// What was refundable when the requester saw the sum, in minor units.
     #[n(4)]
     pub expected_refundable: Option<u64>,
+    /// In place of `items.units`. Since state version 5.
+    #[n(5)]
+    pub lines: Option<Vec<LineUnits>>,
 }
 
 /// Units and the shipping cost, or an amount. Without any of them, all that is left.
@@ -357,6 +373,7 @@ replies! {
     Pay(Pay) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     PayAmount(PayAmount) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     PlaceAndPay(PlaceAndPay) -> (Order, Box<Payment>) { Reply::Placed(order, payment) => (order, payment) }
+    PlaceAndPayAmount(PlaceAndPayAmount) -> (Order, Box<Payment>) { Reply::Placed(order, payment) => (order, payment) }
     Cancel(Cancel) -> (Order, Option<Box<Payment>>) { Reply::Cancelled(order, payment) => (order, payment) }
     CancelHold(CancelHold) -> (Order, Option<Box<Payment>>) { Reply::Cancelled(order, payment) => (order, payment) }
     Report(Report) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
@@ -438,6 +455,25 @@ pub enum Rejection {
     /// The order is picked up, and has no slot, or one that is over or was removed. Since state version 5.
     #[n(16)]
     SlotRequired,
+    /// Some units of an order with several lines, without saying which. Since state version 5, like the next two.
+    #[n(17)]
+    LinesRequired,
+    #[n(18)]
+    BadLine(#[n(0)] BadLine),
+    /// Only units that cost nothing, while the buyer keeps others.
+    #[n(19)]
+    FreeUnits,
+}
+
+/// An entry of a list of lines that does not fit the order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct BadLine {
+    /// Its position in the list.
+    #[n(0)]
+    pub index: u32,
+    /// The units that the line has left. Absent if the order has no such line, or the list has named it before.
+    #[n(1)]
+    pub left: Option<u32>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -36,6 +36,7 @@ mod expire_hold;
 mod external_refund;
 mod history;
 mod itemized_refund;
+mod line_units;
 mod messages;
 mod pay;
 mod purchase;
@@ -55,10 +56,12 @@ pub(crate) use expire_hold::{expire_hold, rewind_payment};
 pub(crate) use history::rewind_modes;
 pub use history::{FailedRefund, PaymentHistory, Rehearsals, StripeModes, history};
 pub use itemized_refund::{RefundQuote, quote_refund, refundable_shipping};
+pub(crate) use line_units::check_lines;
+pub use line_units::{is_withdrawal_open, unrefunded_withdrawal};
 pub use messages::{
-    Cancel, CancelHold, Command, Event, ExternalRefund, ItemizedRefund, Outcome, Pay, PayAmount, PaymentTerms,
-    PlaceAndPay, RecordOutsideRefund, RefundItems, RefundOutcome, Rejection, Reply, Report, ReportDispute,
-    ReportExternalRefunds, ReportGateway, ReportRefund, RequestRefund,
+    BadLine, Cancel, CancelHold, Command, Event, ExternalRefund, ItemizedRefund, Outcome, Pay, PayAmount, PaymentTerms,
+    PlaceAndPay, PlaceAndPayAmount, RecordOutsideRefund, RefundItems, RefundOutcome, Rejection, Reply, Report,
+    ReportDispute, ReportExternalRefunds, ReportGateway, ReportRefund, RequestRefund,
 };
 pub(crate) use pay::confirm_free;
 pub use purchase::Purchase;
@@ -77,7 +80,10 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
     match command {
         Command::Pay(command) => pay::pay(tx, entry, command, None),
         Command::PayAmount(PayAmount { pay, amount }) => pay::pay(tx, entry, pay, Some(amount)),
-        Command::PlaceAndPay(command) => pay::place_and_pay(tx, entry, command),
+        Command::PlaceAndPay(command) => pay::place_and_pay(tx, entry, command, None),
+        Command::PlaceAndPayAmount(PlaceAndPayAmount { purchase, amount }) => {
+            pay::place_and_pay(tx, entry, purchase, Some(amount))
+        }
         Command::Cancel(command) => cancel::cancel(tx, entry, command),
         Command::CancelHold(command) => cancel::cancel_hold(tx, entry, command),
         Command::Report(command) => report::report(tx, entry, command),

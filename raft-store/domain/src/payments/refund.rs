@@ -1,19 +1,20 @@
 //! Refunds of charged payments.
 
 use super::{
-    Event, Payment, REFUNDS_MAX, Refund, RefundOutcome, Rejection, Reply, ReportRefund, RequestRefund, history, table,
-    undeliverable,
+    Event, Payment, REFUNDS_MAX, Refund, RefundOutcome, Rejection, Reply, ReportRefund, RequestRefund, history,
+    line_units, table, undeliverable,
 };
 use crate::error::ensure;
-use crate::orders::{Order, Status, UnitsAfterRefund};
+use crate::orders::{LineUnits, Order, Status, UnitsAfterRefund};
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature, Money, drops, orders};
 
 /// Refunds a part of a charge, some units without their postage, or all that remains, for the creator of the drop or an
 /// operator. Some units are for sale again at once; the gateway is asked until the refund is done.
 ///
-/// Rejects, in this order: `NotFound` (also for everybody else), `WrongStatus`, `Disputed`, `BadUnits`, `BadAmount`,
-/// `RestockNeedsAll`, `TooManyRefunds`. Emits `Due`; for a free order `Refunded`.
+/// Rejects, in this order: `NotFound` (also for everybody else), `WrongStatus`, `Disputed`, `BadUnits`,
+/// `LinesRequired`, `BadAmount`, `RestockNeedsAll`, `RestockShipped` (if it was collected), `TooManyRefunds`. Emits
+/// `Due`; for a free order `Refunded`.
 pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: RequestRefund) -> Result<Reply, ApplyError> {
     let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
     let drop = drops::get(tx, order.drop_id)?;
@@ -25,39 +26,62 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: RequestRefund) -> Resu
     ensure(!before.is_disputed(), Rejection::Disputed)?;
     let left = refundable(&before);
     let part = units_of_part(tx, &order, &command)?;
-    let amount = match part {
-        Some(units) => order.unit_price.amount * u64::from(units),
-        None => command.amount.unwrap_or(left),
-    };
+    let amount = if part.is_empty() { command.amount.unwrap_or(left) } else { line_units::price(&order, &part) };
     let is_free = before.amount.amount == 0;
     ensure(amount <= left && (amount > 0 || is_free), Rejection::BadAmount { left })?;
-    ensure(!command.restock || amount == left || part.is_some(), Rejection::RestockNeedsAll)?;
+    ensure(!command.restock || amount == left || !part.is_empty(), Rejection::RestockNeedsAll)?;
+    // Released state versions let this command restock a shipped order, so only pickups are checked.
+    ensure(!command.restock || order.collected_at().is_none(), Rejection::RestockShipped)?;
     ensure(before.refunds.len() < REFUNDS_MAX, Rejection::TooManyRefunds)?;
     // No rejections from here on.
-    let order = match part {
-        Some(units) => orders::refund_units(tx, entry, order, units, command.restock)?,
-        None => order,
-    };
-    let restock = command.restock && part.is_none();
+    let order = refund_lines(tx, entry, order, &part, command.restock)?;
+    let restock = command.restock && part.is_empty();
     let (order, payment) = begin_refund(tx, entry, order, before.clone(), amount, part, restock)?;
     let payment = table::put(tx, entry, payment, Some(&before));
     let number = payment.refunds.len() as u32;
     Ok(Reply::Refunding(order, payment.into(), number))
 }
 
-/// The units to refund while the buyer keeps others; `None` if the refund is by amount or of all that remains. Rejects:
-/// `BadUnits`.
-fn units_of_part(tx: &Tx, order: &Order, command: &RequestRefund) -> Result<Option<u32>, ApplyError> {
-    let Some(units) = command.units else { return Ok(None) };
+/// The units to refund while the buyer keeps others; none if the refund is by amount or of all that remains. Rejects:
+/// `BadUnits`, `LinesRequired`.
+fn units_of_part(tx: &Tx, order: &Order, command: &RequestRefund) -> Result<Vec<LineUnits>, ApplyError> {
+    let Some(units) = command.units else { return Ok(Vec::new()) };
     // Older programs do not know the field.
     if !Feature::PartialRefunds.is_active(tx)? {
-        return Ok(None);
+        return Ok(Vec::new());
     }
     let left = order.units_left();
-    let is_part = units < left;
-    let is_valid = (1..=left).contains(&units) && command.amount.is_none();
-    ensure(is_valid && !(is_part && order.unit_price.amount == 0), Rejection::BadUnits { left })?;
-    Ok(Some(units).filter(|_| is_part))
+    ensure(command.amount.is_none(), Rejection::BadUnits { left })?;
+    let lines = units_as_lines(order, units)?;
+    if units == left {
+        return Ok(Vec::new());
+    }
+    ensure(line_units::price(order, &lines) > 0, Rejection::BadUnits { left })?;
+    Ok(lines)
+}
+
+/// The lines that a mere number of units stands for. Rejects: `BadUnits`, `LinesRequired`.
+pub(super) fn units_as_lines(order: &Order, units: u32) -> Result<Vec<LineUnits>, Rejection> {
+    let left = order.units_left();
+    if !(1..=left).contains(&units) {
+        return Err(Rejection::BadUnits { left });
+    }
+    if units < left && order.has_several_lines() {
+        return Err(Rejection::LinesRequired);
+    }
+    let lines = order.lines().filter(|line| line.units_left() > 0);
+    Ok(lines.map(|line| LineUnits { sku: line.sku.to_owned(), units: line.units_left().min(units) }).collect())
+}
+
+/// Counts these units as refunded, if there are any.
+pub(super) fn refund_lines(
+    tx: &mut Tx,
+    entry: &Entry,
+    order: Order,
+    lines: &[LineUnits],
+    restock: bool,
+) -> Result<Order, FatalError> {
+    if lines.is_empty() { Ok(order) } else { orders::refund_units(tx, entry, order, lines, restock) }
 }
 
 /// The part of the charge without a requested refund.
@@ -74,7 +98,7 @@ pub(super) fn refund_remaining(
     restock: bool,
 ) -> Result<(Order, Payment), FatalError> {
     let left = refundable(&payment);
-    begin_refund(tx, entry, order, payment, left, None, restock)
+    begin_refund(tx, entry, order, payment, left, Vec::new(), restock)
 }
 
 pub(super) fn begin_refund(
@@ -83,13 +107,15 @@ pub(super) fn begin_refund(
     order: Order,
     mut payment: Payment,
     amount: u64,
-    units: Option<u32>,
+    lines: Vec<LineUnits>,
     restock: bool,
 ) -> Result<(Order, Payment), FatalError> {
     let is_free = payment.amount.amount == 0;
     // The gateway does not know free orders.
     let done_at = is_free.then_some(entry.now);
-    let refund = Refund { restock, units, done_at, ..next_refund(entry, &payment, amount) };
+    let units = Some(lines.iter().map(|named| named.units).sum::<u32>()).filter(|units| *units > 0);
+    let lines = Some(lines).filter(|lines| !lines.is_empty() && order.has_several_lines());
+    let refund = Refund { restock, units, lines, done_at, ..next_refund(entry, &payment, amount) };
     payment.refunds.push(refund);
     if is_free {
         let order = complete_refund(tx, entry, order, &payment)?;
@@ -115,6 +141,7 @@ pub(super) fn next_refund(entry: &Entry, payment: &Payment, amount: u64) -> Refu
         manual_amount: None,
         shipping: None,
         undeliverable: None,
+        lines: None,
     }
 }
 

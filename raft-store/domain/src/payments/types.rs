@@ -238,6 +238,9 @@ pub struct Refund {
     /// Whether the card could not receive it, so that it is not sent again. Since state version 5.
     #[n(11)]
     pub undeliverable: Option<bool>,
+    /// The lines of `units`, if the order has several. Since state version 5.
+    #[n(12)]
+    pub lines: Option<Vec<crate::orders::LineUnits>>,
 }
 
 impl Refund {

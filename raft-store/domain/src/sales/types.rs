@@ -32,7 +32,7 @@ pub enum Filter {
     Refunded = 4,
     /// With an open or closed dispute.
     Disputed = 5,
-    /// With a withdrawal notice, and not refunded in full.
+    /// With a withdrawal notice whose units are not refunded yet.
     Withdrawn = 6,
     /// With a dispute that is not decided yet.
     OpenDispute = 7,
@@ -65,7 +65,7 @@ impl Filter {
             Filter::Refunded => payment.refunds.iter().any(|refund| !refund.is_by_bank()),
             Filter::Disputed => payment.dispute.is_some(),
             Filter::OpenDispute => payment.dispute == Some(crate::payments::Dispute::Open),
-            Filter::Withdrawn => is_confirmed && order.withdrawn_at.is_some(),
+            Filter::Withdrawn => crate::payments::is_withdrawal_open(order, payment),
         }
     }
 }

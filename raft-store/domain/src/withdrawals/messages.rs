@@ -2,6 +2,8 @@
 
 use minicbor::{Decode, Encode};
 
+use crate::orders::LineUnits;
+use crate::payments::BadLine;
 use crate::shipping::SealedAddress;
 use crate::typed::replies;
 use crate::{AccountId, MailId, OrderId, Timestamp};
@@ -26,6 +28,10 @@ pub struct Submit {
     pub buyer_mail_id: Option<MailId>,
     #[n(3)]
     pub creator_mail_id: Option<MailId>,
+    /// The units that are returned; the whole order if absent. Only the buyer may name them, since a rejection tells what
+    /// the order has. Since state version 5.
+    #[n(4)]
+    pub lines: Option<Vec<LineUnits>>,
 }
 
 /// Takes a notice back.
@@ -67,7 +73,10 @@ pub enum Rejection {
     /// The buyer has no such order.
     #[n(2)]
     NotFound,
-    /// The notice cannot be revoked: the order is being refunded, was refunded, or its payment failed.
+    /// The notice cannot be revoked: its units are being refunded or were refunded, or the payment failed.
     #[n(3)]
     TooLate,
+    /// Since state version 5.
+    #[n(4)]
+    BadLine(#[n(0)] BadLine),
 }

@@ -3,6 +3,8 @@
 //! A notice flags the order and notifies buyer and creator. It moves no money: the creator refunds. Anybody who knows
 //! the order id can send one, so the buyer can revoke it.
 //!
+//! Since state version 5 a notice can name some units. A later one can then add others, and takes its place.
+//!
 //! The name and the email address in a notice are encrypted with the keys of shipping addresses, and a tick deletes
 //! them when their key expires. The flag stays with the order.
 
@@ -17,10 +19,10 @@ pub(crate) use table::{all, all_expiries, expire, first_expired};
 
 use crate::error::ensure;
 use crate::messaging::{self, Kind};
-use crate::orders::{self, Order, Status};
+use crate::orders::{self, LineUnits, Order, Status};
 use crate::shipping::SEALED_MAX;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, Feature, MailId, drops};
+use crate::{ApplyError, Entry, FatalError, Feature, MailId, drops, payments};
 
 /// How many days the name and the email address in a notice are kept.
 pub const RETENTION_DAYS: u32 = 185;
@@ -34,22 +36,56 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
 }
 
 /// Records a notice, however late it is. The reply is the same if nothing is recorded: for an order that does not
-/// exist, was not bought, or has a notice already.
+/// exist, was not bought, or has a notice for these units already.
 ///
-/// Rejects: `BadField`. Emits `Withdrawn`.
+/// Rejects, in this order: `BadField`, `BadLine`. Emits `Withdrawn`.
 fn submit(tx: &mut Tx, entry: &Entry, command: Submit) -> Result<Reply, ApplyError> {
-    let Submit { order_id, content, buyer_mail_id, creator_mail_id } = command;
+    let Submit { order_id, content, buyer_mail_id, creator_mail_id, lines } = command;
     ensure((1..=SEALED_MAX).contains(&content.sealed.len()), Rejection::BadField)?;
+    let received = Reply::Received { at: entry.now };
     let was_bought = |order: &Order| is_in_force(order) || matches!(order.status, Status::Refunding | Status::Refunded);
-    if let Some(order) = orders::get(tx, order_id)?.filter(|order| was_bought(order) && order.withdrawn_at.is_none()) {
-        table::insert(tx, &Notice { order_id, content });
-        if let Some(id) = buyer_mail_id {
-            messaging::mail_about_order(tx, entry, id, Kind::WithdrawalReceived, order.buyer_id, order_id)?;
-        }
-        mail_creator(tx, entry, creator_mail_id.filter(|_| is_in_force(&order)), Kind::OrderWithdrawn, &order)?;
-        orders::set_withdrawn(tx, entry, order, true);
+    let Some(order) = orders::get(tx, order_id)?.filter(was_bought) else { return Ok(received) };
+    // Older programs do not know the field.
+    let named = if Feature::Carts.is_active(tx)? { lines.unwrap_or_default() } else { Vec::new() };
+    payments::check_lines(&order, &named).map_err(Rejection::BadLine)?;
+    // No rejections from here on.
+    let Some(lines) = widened(tx, &order, &named)? else { return Ok(received) };
+    if let Some(earlier) = table::get(tx, order_id)? {
+        table::delete(tx, &earlier);
     }
-    Ok(Reply::Received { at: entry.now })
+    table::insert(tx, &Notice { order_id, content });
+    if let Some(id) = buyer_mail_id {
+        messaging::mail_about_order(tx, entry, id, Kind::WithdrawalReceived, order.buyer_id, order_id)?;
+    }
+    mail_creator(tx, entry, creator_mail_id.filter(|_| is_in_force(&order)), Kind::OrderWithdrawn, &order)?;
+    orders::set_withdrawn(tx, entry, order, true, &lines);
+    Ok(received)
+}
+
+/// The units of a new notice together with those that an earlier one still waits for; empty for the whole order. `None`
+/// if the new one adds nothing. Units of a line are not added up, so that a repeated request changes nothing.
+fn widened(tx: &Tx, order: &Order, named: &[LineUnits]) -> Result<Option<Vec<LineUnits>>, FatalError> {
+    let earlier = match unrefunded(tx, order)? {
+        None if order.withdrawn_at.is_some() => return Ok(None),
+        earlier => earlier.unwrap_or_default(),
+    };
+    if named.is_empty() {
+        return Ok(Some(Vec::new()));
+    }
+    let line = |sku: &str| {
+        let units = earlier.iter().chain(named).filter(|other| other.sku == sku).map(|other| other.units).max()?;
+        Some(LineUnits { sku: sku.to_owned(), units })
+    };
+    let lines: Vec<LineUnits> = order.lines().filter_map(|ordered| line(ordered.sku)).collect();
+    if lines == earlier {
+        return Ok(None);
+    }
+    let is_whole = lines.iter().map(|line| line.units).sum::<u32>() == order.units_left();
+    Ok(Some(if is_whole { Vec::new() } else { lines }))
+}
+
+fn unrefunded(tx: &Tx, order: &Order) -> Result<Option<Vec<LineUnits>>, FatalError> {
+    Ok(payments::unrefunded_withdrawal(order, payments::get(tx, order.id)?.as_ref()))
 }
 
 /// Removes the notice of an order, if it has one.
@@ -59,12 +95,13 @@ fn revoke(tx: &mut Tx, entry: &Entry, command: Revoke) -> Result<Reply, ApplyErr
     let Revoke { order_id, buyer_id, creator_mail_id } = command;
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     if order.withdrawn_at.is_some() {
-        ensure(is_in_force(&order), Rejection::TooLate)?;
+        let is_settled = unrefunded(tx, &order)?.is_some_and(|open| open.is_empty());
+        ensure(is_in_force(&order) && !is_settled, Rejection::TooLate)?;
         if let Some(notice) = table::get(tx, order_id)? {
             table::delete(tx, &notice);
         }
         mail_creator(tx, entry, creator_mail_id, Kind::WithdrawalRevoked, &order)?;
-        orders::set_withdrawn(tx, entry, order, false);
+        orders::set_withdrawn(tx, entry, order, false, &[]);
     }
     Ok(Reply::Revoked)
 }

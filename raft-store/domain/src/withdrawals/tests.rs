@@ -13,7 +13,7 @@ fn mail_id(machine: &Machine, n: u128) -> Option<MailId> {
 fn withdraw(machine: &mut Machine, order: u128) -> Result<AnyReply, AnyRejection> {
     let content = SealedAddress { day: machine.now.day() + 30, key_id: [3; 8], sealed: vec![4; 60] };
     let (buyer_mail_id, creator_mail_id) = (mail_id(machine, 0), mail_id(machine, 1));
-    machine.run(Submit { order_id: OrderId::from_u128(order), content, buyer_mail_id, creator_mail_id })
+    machine.run(Submit { order_id: OrderId::from_u128(order), content, buyer_mail_id, creator_mail_id, lines: None })
 }
 
 fn revoke_as(machine: &mut Machine, buyer: u128) -> Result<AnyReply, AnyRejection> {

@@ -1,0 +1,61 @@
+//! The units that refunds and withdrawal notices name, line by line.
+
+use std::collections::BTreeMap;
+
+use super::{BadLine, Payment, Refund};
+use crate::orders::{LineUnits, Order, Status};
+
+#[cfg(test)]
+mod tests;
+
+/// Checks that each entry names another line of the order, and some of the units that it has left.
+pub(crate) fn check_lines(order: &Order, lines: &[LineUnits]) -> Result<(), BadLine> {
+    let mut unnamed: BTreeMap<&str, u32> = order.lines().map(|line| (line.sku, line.units_left())).collect();
+    for (index, named) in (0..).zip(lines) {
+        let left = unnamed.remove(named.sku.as_str());
+        if !left.is_some_and(|left| (1..=left).contains(&named.units)) {
+            return Err(BadLine { index, left });
+        }
+    }
+    Ok(())
+}
+
+/// The price of these units, in minor units.
+pub(super) fn price(order: &Order, lines: &[LineUnits]) -> u64 {
+    let price = |named: &LineUnits| Some(order.line(&named.sku)?.unit_price.amount * u64::from(named.units));
+    lines.iter().filter_map(price).sum()
+}
+
+impl Refund {
+    /// The units of a line of its order for which it was requested. 0 if it is of an amount, or of all that was left.
+    pub fn units_of(&self, sku: &str) -> u32 {
+        match &self.lines {
+            Some(lines) => lines.iter().find(|named| named.sku == sku).map_or(0, |named| named.units),
+            None => self.units.unwrap_or_default(),
+        }
+    }
+}
+
+/// The units that a withdrawal notice names and that were not refunded since. `None` without a notice, and if it is for
+/// the whole order.
+///
+/// Earlier refunds do not count: they were for other units.
+pub fn unrefunded_withdrawal(order: &Order, payment: Option<&Payment>) -> Option<Vec<LineUnits>> {
+    let at = order.withdrawn_at.filter(|_| order.lines().any(|line| line.withdrawn_units > 0))?;
+    let refunds = payment.into_iter().flat_map(|payment| &payment.refunds);
+    let since: Vec<&Refund> = refunds.filter(|refund| refund.requested_at >= at).collect();
+    let open = order.lines().filter(|line| line.withdrawn_units > 0).filter_map(|line| {
+        let refunded = since.iter().map(|refund| refund.units_of(line.sku)).sum();
+        let units = line.withdrawn_units.saturating_sub(refunded).min(line.units_left());
+        (units > 0).then(|| LineUnits { sku: line.sku.to_owned(), units })
+    });
+    Some(open.collect())
+}
+
+/// Whether the seller has yet to refund what a withdrawal notice is for. Units that cost nothing have no refund to wait
+/// for.
+pub fn is_withdrawal_open(order: &Order, payment: &Payment) -> bool {
+    order.status == Status::Confirmed
+        && order.withdrawn_at.is_some()
+        && unrefunded_withdrawal(order, Some(payment)).is_none_or(|open| price(order, &open) > 0)
+}
