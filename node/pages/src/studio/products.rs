@@ -77,6 +77,11 @@ struct ProductRow {
     is_draft: bool,
 }
 
+/// Whether it is a draft without a price, such as the planner makes of a photo.
+pub fn is_unfinished(product: &Product) -> bool {
+    product.draft && product.price.amount == 0 && product.variants.is_empty()
+}
+
 pub async fn list(context: RequestContext, Query(params): Query<ProductParams>) -> Result<Page, PageError> {
     context.require_creator()?;
     let notice = params.deleted.as_ref().map(|_| t("catalog-deleted"));
@@ -113,7 +118,10 @@ async fn load(context: &RequestContext, params: ProductParams, path: &'static st
     let row = |product: Product| {
         let thumbnail = Some(ProductImage::of(&product).url(160)).filter(|url| url.len() <= THUMBNAIL_URL_MAX);
         ProductRow {
-            url: if is_picker {
+            url: if is_picker && is_unfinished(&product) && from.is_empty() {
+                // The table asks for the price, which the form of one product would take to be 0.
+                format!("{PICKER}?pick={}", product.id)
+            } else if is_picker {
                 format!("{PICKER}?product={}{from}", product.id)
             } else {
                 format!("{LIST}/{}", product.id)

@@ -71,8 +71,8 @@ pub struct NewVariant {
     pub price: Option<Money>,
 }
 
-/// A size, a colour or a combination of a product. A drop sells all its items at the drop's price, whatever the
-/// variants of the same names cost.
+/// A size, a colour or a combination of a product. The studio's planner starts from them; in `POST /v1/drops`, give
+/// each item its price.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
 #[non_exhaustive]

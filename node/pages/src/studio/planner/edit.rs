@@ -1,4 +1,4 @@
-//! Editing a drop: everything before it opens, its rules and further countries while it sells, and its message after the end.
+//! Editing a drop: everything before it opens, its rules and more countries while it sells, and then its message.
 //!
 //! Only what was changed is sent, because the fields cannot express every value that a drop may have. A form that is
 //! submitted twice therefore changes nothing the second time.

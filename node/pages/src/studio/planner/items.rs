@@ -13,6 +13,7 @@ use livedrop_texts::t;
 use crate::format::plain_amount;
 use crate::product_image::ProductImage;
 use crate::studio::field_errors::FieldErrors;
+use crate::studio::products;
 
 /// The key of errors of the table as a whole.
 pub const TABLE: &str = "items";
@@ -85,7 +86,7 @@ pub struct ItemRow {
 impl ItemRow {
     /// A row for the product itself, without a quantity.
     pub fn of(product: &Product) -> Self {
-        let is_unfinished = product.draft && product.price.amount == 0 && product.variants.is_empty();
+        let is_unfinished = products::is_unfinished(product);
         let image = Some(ProductImage::of(product).url(160));
         let row = ItemRow {
             product: product.id.clone(),
