@@ -30,6 +30,8 @@ pub struct DropView {
     pub starts_at: String,
     pub ends_at: Option<String>,
     pub items: Vec<Item>,
+    /// The available units of items that are taken down, which nobody can buy.
+    blocked: u64,
     /// It has an end instead of a quantity, so only its sold and held units mean something.
     pub is_edition: bool,
     /// Absent if those who come first get the units.
@@ -101,6 +103,7 @@ struct BadgeFragment<'a> {
 impl DropView {
     pub fn new(drop: &Drop, now: Timestamp) -> Self {
         let (price, highest) = price_bounds(drop);
+        let items = drop.items.iter().zip(&drop.item_details);
         DropView {
             is_taken_down: drop.taken_down,
             id: drop.id.clone(),
@@ -112,6 +115,7 @@ impl DropView {
             starts_at: drop.starts_at.clone(),
             ends_at: drop.ends_at.clone(),
             items: drop.items.clone(),
+            blocked: items.filter(|(_, details)| details.taken_down).map(|(item, _)| item.available).sum(),
             is_edition: drop.is_timed_edition(),
             draw: drop.draw.as_ref().map(DrawView::new),
             now,
@@ -149,6 +153,7 @@ impl DropView {
             starts_at,
             ends_at,
             items,
+            blocked: 0,
             is_edition,
             draw,
             now,
@@ -183,7 +188,7 @@ impl DropView {
     }
 
     pub fn left(&self) -> u64 {
-        self.items.iter().map(|item| item.available).sum()
+        self.items.iter().map(|item| item.available).sum::<u64>().saturating_sub(self.blocked)
     }
 
     pub fn stock(&self) -> u64 {

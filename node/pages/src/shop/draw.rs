@@ -72,7 +72,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     };
     let view = DropView::new(&drop, context.now());
     let checks = crate::checks::describe_for_draw(&drop);
-    Page::render(&DrawPage { frame: context.frame(), name: drop.product.name, drop: view, draw, checks, entry })
+    Page::render(&DrawPage { frame: context.frame(), name: drop.name().to_owned(), drop: view, draw, checks, entry })
 }
 
 /// The texts of the script by id, as JSON. It replaces what stands in braces. `one`, `two`, `few` and `other` are ordinals

@@ -1,5 +1,7 @@
 //! The sales record of a drop, and why a purchase came too late.
 
+use std::borrow::Borrow;
+
 use askama::Template;
 use axum::extract::{Path, Query};
 use livedrop_proto::rest::draws::{LatePurchase, ReadLatePurchase, Signed};
@@ -7,7 +9,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::PlaceOrder;
 use serde::Deserialize;
 
-use crate::drop_page::load_drop;
+use crate::drop_page::{item_label, load_drop};
 use crate::drop_view::DropView;
 use crate::error_page::PageError;
 use crate::form::Form;
@@ -21,6 +23,8 @@ struct LedgerPage {
     frame: Frame,
     name: String,
     drop: DropView,
+    /// The names of the items; empty if their skus say enough.
+    labels: Vec<String>,
     /// The units for sale. Those that were set aside may be among them again.
     stock: u64,
     set_aside: u64,
@@ -32,6 +36,12 @@ struct LedgerPage {
     checks: Option<String>,
 }
 
+impl LedgerPage {
+    fn label(&self, index: impl Borrow<usize>) -> Option<&String> {
+        self.labels.get(*index.borrow())
+    }
+}
+
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let drop = load_drop(&context, &id).await?;
     // The file is written while it is read, and only its beginning is asked for.
@@ -41,7 +51,8 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     Page::render(&LedgerPage {
         frame: context.frame(),
         checks: crate::checks::describe_for_ledger(&drop),
-        name: drop.product.name,
+        name: drop.name().to_owned(),
+        labels: drop.item_details.iter().map(item_label).collect(),
         stock: view.stock(),
         set_aside,
         moved: drop.main_drop_id.zip(drop.moved_units),
@@ -103,8 +114,8 @@ pub async fn show_late_purchase(
     Page::render(&LatePurchasePage {
         frame: context.frame(),
         is_over: !DropView::new(&drop, context.now()).is_open(),
+        name: drop.name().to_owned(),
         drop_id: drop.id,
-        name: drop.product.name,
         text,
         log_entries: late.as_ref().map(log_entries),
         statement,
