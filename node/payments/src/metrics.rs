@@ -58,6 +58,7 @@ pub fn count_report(command: &Command) {
         | Command::Pay(_)
         | Command::PayAmount(_)
         | Command::PlaceAndPay(_)
+        | Command::PlaceAndPayAmount(_)
         | Command::Cancel(_)
         | Command::CancelHold(_)
         | Command::ItemizedRefund(_)

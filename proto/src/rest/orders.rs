@@ -49,14 +49,14 @@ pub struct HowToPay {
     pub hold_on_decline: Option<bool>,
 }
 
-/// `POST /v1/orders/{id}/pay?expected_amount=2450`.
+/// `POST /v1/orders/{id}/pay?expected_amount=2450`, and `POST /v1/orders` with a `payment_method`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ExpectedAmount {
     /// The total that the buyer was shown, in the currency's minor unit. If the order costs another amount, for example
-    /// after a new address, nothing is charged and the response is `amount_changed`.
+    /// after a new address or line, nothing is charged and the response is `amount_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_amount: Option<u64>,
 }

@@ -180,6 +180,37 @@ pub static AMOUNT_CHANGED: ErrorCode = code(
     "problem-amount_changed",
     "Nothing was charged. Read the order, show its `amount` to the buyer, and pay with a new idempotency key.",
 );
+pub static NO_CART: ErrorCode = code(
+    409,
+    named::NO_CART,
+    "problem-no_cart",
+    "The order cannot take this line: its drop has no cart, or it is an offer that is held for longer than a cart. \
+     Place a new order for the item.",
+);
+pub static CART_FULL: ErrorCode = code(
+    409,
+    named::CART_FULL,
+    "problem-cart_full",
+    "An order has at most 100 lines and 1,000 units. Pay it, and place another one.",
+);
+pub static PRODUCT_LIMIT_REACHED: ErrorCode = code(
+    409,
+    named::PRODUCT_LIMIT_REACHED,
+    "problem-product_limit_reached",
+    "The order would exceed the number of units that one customer may buy of this product. Other items may be added.",
+);
+pub static ITEM_UNAVAILABLE: ErrorCode = code(
+    409,
+    named::ITEM_UNAVAILABLE,
+    "problem-item_unavailable",
+    "An operator has taken the item's product down. Remove its line to pay for the others.",
+);
+pub static SHARED_PARCEL: ErrorCode = code(
+    409,
+    named::SHARED_PARCEL,
+    "problem-shared_parcel",
+    "The order is shipped together with another one. Ask the seller to change the address.",
+);
 pub static ADDRESS_REQUIRED: ErrorCode = code(
     409,
     named::ADDRESS_REQUIRED,
@@ -216,7 +247,7 @@ pub static HOLD_ENDED: ErrorCode = code(
     409,
     named::HOLD_ENDED,
     "problem-hold_ended",
-    "The units of the order are no longer held, so it cannot be paid. Place a new order.",
+    "The units of the order are no longer held, so it cannot be paid or changed. Place a new order.",
 );
 pub static TOO_MANY_ENDPOINTS: ErrorCode = code(
     409,
@@ -390,6 +421,11 @@ pub static ALL: [&ErrorCode; 63] = [
     &WRONG_STATUS,
     &ADDRESS_REQUIRED,
     &AMOUNT_CHANGED,
+    &NO_CART,
+    &CART_FULL,
+    &PRODUCT_LIMIT_REACHED,
+    &ITEM_UNAVAILABLE,
+    &SHARED_PARCEL,
     &EMAIL_NOT_VERIFIED,
     &DRAW_ONLY,
     &DRAW_CLOSED,

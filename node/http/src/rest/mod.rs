@@ -85,7 +85,7 @@ pub struct AppState(Arc<Inner>);
 struct Inner {
     parts: Parts,
     drop_cache: drops::DropCache,
-    free_drops: orders::FreeDrops,
+    free_items: orders::FreeItems,
     /// The newest state version that [`AppState::is_active`] has read.
     known_version: AtomicU32,
     /// Requests in flight.
@@ -174,7 +174,7 @@ impl AppState {
         AppState(Arc::new(Inner {
             parts,
             drop_cache: drops::DropCache::default(),
-            free_drops: orders::FreeDrops::default(),
+            free_items: orders::FreeItems::default(),
             known_version: AtomicU32::new(0),
             in_flight: AtomicUsize::new(0),
             page_sign_ins: AtomicUsize::new(0),
@@ -222,8 +222,8 @@ impl AppState {
         &self.0.drop_cache
     }
 
-    fn free_drops(&self) -> &orders::FreeDrops {
-        &self.0.free_drops
+    fn free_items(&self) -> &orders::FreeItems {
+        &self.0.free_items
     }
 
     fn places(&self) -> &draws::Places {

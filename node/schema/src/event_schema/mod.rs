@@ -24,6 +24,7 @@ pub const KINDS: [&str; 28] = [
     "drop.ended",
     "drop.cancelled",
     "order.reserved",
+    "order.changed",
     "order.paying",
     "order.confirmed",
     "order.failed",
@@ -123,6 +124,7 @@ pub fn order_event_parts(event: &orders::Event) -> (&OrderSummary, &'static str)
     use orders::Event::*;
     match event {
         Reserved(order) => (order, "order.reserved"),
+        Changed(order) => (order, "order.changed"),
         Paying(order) => (order, "order.paying"),
         Confirmed(order) => (order, "order.confirmed"),
         Failed(order) => (order, "order.failed"),

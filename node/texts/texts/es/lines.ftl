@@ -1,0 +1,16 @@
+### Errores de los carritos y de los paquetes compartidos.
+
+problem-no_cart = Hace falta un pedido aparte
+problem-cart_full = El carrito está lleno
+problem-product_limit_reached = Se ha alcanzado el límite de este producto
+problem-item_unavailable = Un artículo no está disponible
+problem-shared_parcel = El pedido comparte paquete
+detail-line-unavailable = Un artículo ya no está a la venta. Si está en tu carrito, quítalo para pagar los demás.
+detail-line-product-limit = El límite de este producto es de { $limit } por persona.
+detail-line-no-cart = Este drop no tiene carrito. Cada artículo es un pedido aparte.
+detail-line-long-hold = Este pedido está reservado más tiempo que un carrito, así que no se le puede añadir nada. Pide los demás artículos por separado.
+detail-line-while-paying = El pedido se está pagando, así que sus artículos no se pueden cambiar ahora.
+detail-line-cart-full = Un pedido puede tener como máximo { $lines } artículos distintos y { $units } unidades.
+detail-line-own-price = Este artículo tiene su propio precio. Envía el total como expected_amount, con una nueva clave de idempotencia. No se ha cobrado nada.
+detail-parcel-closed = Este pedido ya no se puede enviar con el anterior, así que se aplican los gastos de envío completos. No se ha cobrado nada.
+detail-shared-parcel = Este pedido se envía junto con otro. Pide al vendedor que cambie la dirección.

@@ -1,7 +1,7 @@
 //! Orders, with their payments, shipping and statements.
 
 use crate::rest::list::Page;
-use crate::rest::{List, accounts, delivery, draws, models, orders};
+use crate::rest::{List, accounts, delivery, draws, lines, models, orders};
 
 operations! {
     /// Set the shipping address of an order.
@@ -9,6 +9,9 @@ operations! {
     /// An order that ships needs it before payment, and it determines the shipping cost. It can be replaced until the first
     /// shipment; once the payment has started, only within the same country. Only the buyer, operators and, once the order
     /// is paid, the creator of the drop can read it. It is deleted when the shop's retention period after shipping ends.
+    ///
+    /// In a drop with a `cart`, a reserved order joins the parcel of the buyer's confirmed, unshipped order to the same
+    /// address, and pays only the rate for further units: see `ships_with`.
     SetOrderAddress(id: "`ord_…`") {
         PUT "/v1/orders/{id}/address",
         tag: "orders",
@@ -73,13 +76,30 @@ operations! {
     ///
     /// Holds units of a drop for the caller and, with a `payment_method`, starts the payment. Free orders are `confirmed`
     /// at once. An order of a drop that ships needs an address first, and is placed without a `payment_method`.
+    ///
+    /// In a drop with a `cart` this is the order's first line, and even a free one stays `reserved` until it is paid. With a
+    /// `payment_method`, an item whose price differs from the drop's needs `expected_amount`.
     PlaceOrder {
         POST "/v1/orders",
         tag: "orders",
         released_id: "place",
+        query: orders::ExpectedAmount,
         body: orders::PlaceOrder,
         response: models::Order,
         201: "The order. `Location` has its URL. With `Idempotent-Replayed: true`, the first response to this key.",
+    }
+
+    /// Add an item to a reserved order, change its quantity, or remove it.
+    ///
+    /// Only in a drop with a `cart`. The units are held or released at once, the shipping cost follows them, and the hold
+    /// ends when it would have. A refusal leaves the other lines held. Removing the last line cancels the order. The
+    /// request can be repeated.
+    SetOrderLine(id: "`ord_…`", sku: "The item, percent-encoded." like "L") {
+        PUT "/v1/orders/{id}/lines/{sku}",
+        tag: "orders",
+        body: lines::LineQuantity,
+        response: models::Order,
+        200: "The changed order.",
     }
 
     /// Read the names that product and seller had when orders were placed.

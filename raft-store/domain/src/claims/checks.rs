@@ -27,9 +27,16 @@ pub fn checks(view: &dyn View, drop: &Drop) -> Result<Option<Checks>, FatalError
             is_partial => is_partial,
         },
     };
-    let has_shipping_fee = || drop.terms.iter().flat_map(|terms| &terms.ships_to).any(|to| to.postage > 0);
-    let card = drop.limits_cards() && (drop.unit_price.amount > 0 || has_shipping_fee());
-    Ok(Some(Checks { card, is_partial }))
+    Ok(Some(Checks { card: drop.limits_cards() && can_cost_money(drop), is_partial }))
+}
+
+fn can_cost_money(drop: &Drop) -> bool {
+    let has_price = match drop.item_terms() {
+        [] => drop.unit_price.amount > 0,
+        items => items.iter().any(|item| item.price.amount > 0),
+    };
+    let mut rates = drop.terms.iter().flat_map(|terms| &terms.ships_to);
+    has_price || rates.any(|to| to.postage > 0 || to.additional_postage > Some(0))
 }
 
 pub(super) fn has_orders_or_entrants(view: &dyn View, drop: DropId) -> Result<bool, FatalError> {

@@ -106,6 +106,27 @@ pub(crate) fn claim_card(tx: &mut Tx, drop: DropId, claims: &mut Claims, card: D
     Ok(true)
 }
 
+/// Counts further units of a reserved order against the mailbox that it was placed with. Returns `false`, and changes
+/// nothing, if that would exceed the limit.
+pub(crate) fn claim_more(
+    tx: &mut Tx,
+    drop: DropId,
+    claims: &mut Option<Box<Claims>>,
+    more: u32,
+) -> Result<bool, FatalError> {
+    let Some(claims) = claims else { return Ok(true) };
+    debug_assert!(claims.card.is_none(), "the card of a declined payment was released");
+    let (limit_drop, limit) = limit_of(tx, drop)?;
+    let claim = (limit_drop, Kind::Mailbox, claims.mailbox);
+    let units = table::units(tx, claim)?.saturating_add(more);
+    if units > limit {
+        return Ok(false);
+    }
+    table::put_units(tx, claim, units);
+    claims.units += more;
+    Ok(true)
+}
+
 /// Releases the card of an order whose payment was declined.
 pub(crate) fn release_card(tx: &mut Tx, drop: DropId, claims: &mut Option<Box<Claims>>) -> Result<(), FatalError> {
     let Some(claims) = claims else { return Ok(()) };

@@ -6,7 +6,7 @@
 //!
 //! | Claim | Taken | Released |
 //! |---|---|---|
-//! | mailbox | when units are held, by a purchase or an offer | whenever the account's own count falls |
+//! | mailbox | when units are held, by a purchase, an offer or a new line | whenever the account's own count falls |
 //! | card | when the payment is created, before it can be charged | likewise, and when the payment is declined |
 //!
 //! A mailbox also has one [`Place`] in the draw or the waitlists of a drop. Otherwise its accounts could fill them, and
@@ -24,7 +24,7 @@ mod types;
 
 pub use checks::{Checks, checks};
 pub use count::card_digest;
-pub(crate) use count::{Mailbox, claim_card, is_active, release, release_card};
+pub(crate) use count::{Mailbox, claim_card, claim_more, is_active, release, release_card};
 pub use mailbox::canonical as canonical_mailbox;
 pub(crate) use retention::{advance, begin_step, delete_places};
 pub(crate) use table::{all_claims, all_drops, all_due, all_places, first_due};

@@ -1,7 +1,7 @@
 //! Who may order of a drop: accounts with a confirmed address, with its code, or that follow its creator for long enough.
 
 use super::{Rejection, Reply, Unlock};
-use crate::drops::{self, Drop};
+use crate::drops::{self, AllowedHold, Drop};
 use crate::error::ensure;
 use crate::transaction::Tx;
 use crate::{AccountId, ApplyError, DropId, FatalError, View, accounts, follows, keys};
@@ -21,19 +21,31 @@ impl From<AccessError> for Rejection {
     }
 }
 
+type Access = Result<Option<String>, AccessError>;
+
 fn access_key(drop: DropId, account: AccountId) -> [u8; 33] {
     keys::of_ids(keys::EARLY_ACCESS, drop.bytes(), account.bytes())
 }
 
 /// Whether an account may order of a drop. With a code and a date, one of them is enough. Returns the account's
 /// email address if the drop needs a confirmed one.
-pub(crate) fn check_access(
-    view: &dyn View,
-    drop: &Drop,
-    account: AccountId,
-) -> Result<Result<Option<String>, AccessError>, FatalError> {
+pub(crate) fn check_access(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Access, FatalError> {
+    let has_free_item = match drop.item_terms() {
+        [] => drop.unit_price.amount == 0,
+        items => items.iter().any(|item| item.price.amount == 0),
+    };
+    check(view, drop, account, has_free_item)
+}
+
+/// [`check_access`] for one item.
+pub(super) fn check_hold(view: &dyn View, allowed: &AllowedHold, account: AccountId) -> Result<Access, FatalError> {
+    let (_, price) = allowed.drop.product_and_price(allowed.item);
+    check(view, &allowed.drop, account, price.amount == 0)
+}
+
+fn check(view: &dyn View, drop: &Drop, account: AccountId, is_free: bool) -> Result<Access, FatalError> {
     // Neither costs a payment, so a made-up address would be enough to take part.
-    if (drop.unit_price.amount == 0 || drop.draw.is_some()) && accounts::is_unconfirmed_guest(view, account)? {
+    if (is_free || drop.draw.is_some()) && accounts::is_unconfirmed_guest(view, account)? {
         return Ok(Err(AccessError::EmailNotVerified));
     }
     let Some(terms) = &drop.terms else { return Ok(Ok(None)) };

@@ -8,7 +8,9 @@ use super::{Order, Rejection, Status};
 use crate::drops::{self, Drop};
 use crate::time::Rewind;
 use crate::transaction::{self, Tx};
-use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, HOUR_MS, Timestamp, View, accounts, keys};
+use crate::{
+    AccountId, ApplyError, DropId, Entry, FatalError, Feature, HOUR_MS, OrderId, Timestamp, View, accounts, keys,
+};
 
 /// The number of declined payments within an hour after which an account has to wait.
 pub const DECLINES_PER_HOUR: usize = 10;
@@ -56,6 +58,22 @@ struct Lapses {
     at: Timestamp,
     #[n(4)]
     waits_until: Timestamp,
+    /// The order of the latest one, in a drop with a cart. Since state version 5, like the next one.
+    #[n(5)]
+    order_id: Option<OrderId>,
+    /// Its other variants that were sold out; absent without any.
+    #[n(6)]
+    more_items: Option<Vec<u16>>,
+}
+
+impl Lapses {
+    fn rejection(&self, entry: &Entry) -> ApplyError {
+        Rejection::MustWait { wait_ms: self.waits_until.since_ms(entry.now) }.into()
+    }
+
+    fn was_of(&self, item: u16) -> bool {
+        self.item == item || self.more_items.iter().flatten().any(|other| *other == item)
+    }
 }
 
 fn key(account: AccountId) -> [u8; 17] {
@@ -75,16 +93,37 @@ fn is_recorded(tx: &Tx, account: AccountId) -> Result<bool, FatalError> {
     Ok(Feature::HoldLimits.is_active(tx)? && !accounts::is_disabled(tx, account)?)
 }
 
-/// Counts an order that is about to end unpaid, if it kept others from buying. From the second one on, the account waits
-/// as long as a hold lasts, and twice as long each further time.
-pub(super) fn record_lapse(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<(), FatalError> {
-    let Some((drop, item)) = drops::sold_out_variant(tx, order.drop_id, &order.sku)? else { return Ok(()) };
+/// Counts an order whose units of `skus` are about to be released unpaid, if they kept others from buying. From the second
+/// one on, the account waits as long as a hold lasts, and twice as long each further time.
+///
+/// Emptying a cart line by line counts once, like cancelling it, but each line restarts the wait.
+pub(super) fn record_lapse<'a>(
+    tx: &mut Tx,
+    entry: &Entry,
+    order: &Order,
+    skus: impl IntoIterator<Item = &'a str>,
+) -> Result<(), FatalError> {
+    let mut sold_out = Vec::new();
+    for sku in skus {
+        // Nobody could have bought an item that is taken down.
+        if let Some((drop, item)) = drops::sold_out_variant(tx, order.drop_id, sku)?
+            && (drop.item_terms().is_empty() || !drops::is_item_stopped(tx, &drop, sku)?)
+        {
+            sold_out.push((drop, item));
+        }
+    }
+    let Some((drop, item)) = sold_out.pop() else { return Ok(()) };
     if !is_recorded(tx, order.buyer_id)? {
         return Ok(());
     }
+    let more_items = (!sold_out.is_empty()).then(|| sold_out.iter().map(|(_, item)| *item).collect());
     let mut conduct = get(tx, order.buyer_id)?;
     let earlier = conduct.lapses.iter().position(|lapses| lapses.drop_id == drop.id);
-    let count = earlier.map_or(0, |index| conduct.lapses.remove(index).count).saturating_add(1);
+    let count = match earlier.map(|index| conduct.lapses.remove(index)) {
+        Some(earlier) if earlier.order_id == Some(order.id) => earlier.count,
+        Some(earlier) => earlier.count.saturating_add(1),
+        None => 1,
+    };
     let wait_ms = match count.checked_sub(FREE_LAPSES + 1) {
         Some(doublings) => drop.hold_ms.saturating_mul(2_u64.saturating_pow(doublings)).min(WAIT_MAX_MS),
         None => 0,
@@ -93,7 +132,8 @@ pub(super) fn record_lapse(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<
     if conduct.lapses.len() == DROPS_MAX {
         conduct.lapses.remove(0);
     }
-    conduct.lapses.push(Lapses { drop_id: drop.id, count, item, at: entry.now, waits_until });
+    let order_id = drop.has_cart().then_some(order.id);
+    conduct.lapses.push(Lapses { drop_id: drop.id, count, item, at: entry.now, waits_until, order_id, more_items });
     tx.put(key(order.buyer_id), &conduct);
     if wait_ms > 0 {
         drops::note_wait(tx, &drop, waits_until);
@@ -108,13 +148,21 @@ pub(crate) fn ensure_no_wait(
     drop: &Drop,
     account: AccountId,
 ) -> Result<(), ApplyError> {
+    running_wait(view, entry, drop, account)?.map_or(Ok(()), |lapses| Err(lapses.rejection(entry)))
+}
+
+/// [`ensure_no_wait`] for further units of an order. A wait that this order has caused does not apply to it: swapping
+/// items in a cart never extends a hold.
+pub(super) fn ensure_may_add(view: &dyn View, entry: &Entry, drop: &Drop, order: &Order) -> Result<(), ApplyError> {
+    let wait = running_wait(view, entry, drop, order.buyer_id)?.filter(|lapses| lapses.order_id != Some(order.id));
+    wait.map_or(Ok(()), |lapses| Err(lapses.rejection(entry)))
+}
+
+fn running_wait(view: &dyn View, entry: &Entry, drop: &Drop, account: AccountId) -> Result<Option<Lapses>, FatalError> {
     if drop.waits_end_at.is_none_or(|end| end <= entry.now) {
-        return Ok(());
+        return Ok(None);
     }
-    match lapses(view, account, drop.id)?.filter(|lapses| lapses.waits_until > entry.now) {
-        Some(lapses) => Err(Rejection::MustWait { wait_ms: lapses.waits_until.since_ms(entry.now) }.into()),
-        None => Ok(()),
-    }
+    Ok(lapses(view, account, drop.id)?.filter(|lapses| lapses.waits_until > entry.now))
 }
 
 /// Whether a waiter gets no offer: it has to wait, or it has let go of units of this variant since it joined. Otherwise
@@ -127,7 +175,7 @@ pub(crate) fn is_passed_over(
     joined_at: Timestamp,
 ) -> Result<bool, FatalError> {
     let lapses = lapses(view, account, drop_id)?;
-    Ok(lapses.is_some_and(|last| last.waits_until > entry.now || (last.item == item && last.at >= joined_at)))
+    Ok(lapses.is_some_and(|last| last.waits_until > entry.now || (last.was_of(item) && last.at >= joined_at)))
 }
 
 /// Counts a declined payment for [`DECLINES_PER_HOUR`].

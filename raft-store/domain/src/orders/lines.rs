@@ -88,6 +88,14 @@ impl Order {
         self.lines().find(|line| line.sku == sku)
     }
 
+    /// The line that it was placed with, which may have been changed or removed since.
+    pub fn as_first_held(&self) -> Line<'_> {
+        match &self.placed_line {
+            Some(placed) => line!(placed),
+            None => line!(self),
+        }
+    }
+
     pub fn has_several_lines(&self) -> bool {
         self.more_lines.is_some()
     }
@@ -105,5 +113,35 @@ impl Order {
     /// The price of all units, without postage.
     pub fn subtotal(&self) -> Money {
         Money { amount: self.lines().map(|line| line.amount().amount).sum(), ..self.unit_price }
+    }
+
+    /// A copy of all lines, to be changed and given to [`set_lines`](Self::set_lines).
+    pub(super) fn stored_lines(&self) -> Vec<StoredLine> {
+        let first = StoredLine {
+            product_id: self.product_id,
+            sku: self.sku.clone(),
+            quantity: self.quantity,
+            unit_price: self.unit_price,
+            refunded_units: self.refunded_units,
+            restocked_units: self.restocked_units,
+            withdrawn_units: self.withdrawn_units,
+        };
+        std::iter::once(first).chain(self.more_lines.iter().flatten().cloned()).collect()
+    }
+
+    /// # Panics
+    ///
+    /// Without a line.
+    pub(super) fn set_lines(&mut self, mut lines: Vec<StoredLine>) {
+        StoredLine {
+            product_id: self.product_id,
+            sku: self.sku,
+            quantity: self.quantity,
+            unit_price: self.unit_price,
+            refunded_units: self.refunded_units,
+            restocked_units: self.restocked_units,
+            withdrawn_units: self.withdrawn_units,
+        } = lines.remove(0);
+        self.more_lines = Some(lines).filter(|lines| !lines.is_empty());
     }
 }

@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::Order;
+use super::{Order, Status};
 use crate::typed::replies;
 use crate::{AccountId, DropId, Money, OrderId, Timestamp, drops};
 
@@ -14,6 +14,11 @@ pub enum Command {
     /// Since state version 3.
     #[n(7)]
     Unlock(#[n(0)] Unlock),
+    /// Since state version 5, like the next one.
+    #[n(8)]
+    SetLine(#[n(0)] SetLine),
+    #[n(9)]
+    LeaveParcel(#[n(0)] LeaveParcel),
 }
 
 /// Places an order and holds its units.
@@ -32,6 +37,30 @@ pub struct PlaceOrder {
     pub quantity: u32,
 }
 
+/// Sets the units of one item in a reserved order of a drop with a cart.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct SetLine {
+    #[n(0)]
+    pub order_id: OrderId,
+    #[n(1)]
+    pub buyer_id: AccountId,
+    #[n(2)]
+    pub sku: String,
+    /// 0 removes the line.
+    #[n(3)]
+    pub quantity: u32,
+}
+
+/// Gives a reserved order its own parcel, at the full rate, if the one that it joins is closed. It follows a payment
+/// that was rejected with [`Rejection::ParcelClosed`], since a rejection changes nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct LeaveParcel {
+    #[n(0)]
+    pub order_id: OrderId,
+    #[n(1)]
+    pub buyer_id: AccountId,
+}
+
 /// Opens a drop for an account that knows its code.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Unlock {
@@ -46,21 +75,22 @@ pub struct Unlock {
 
 /// Numbers 1 and 2 were replies of removed commands. They must not be reused.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
-#[expect(
-    clippy::large_enum_variant,
-    reason = "nearly every reply is an order, and a box would cost each purchase an allocation"
-)]
 pub enum Reply {
     #[n(0)]
     Placed(#[n(0)] Order),
     #[n(7)]
     Unlocked,
+    /// Also if nothing had to be changed. Since state version 5.
+    #[n(8)]
+    Changed(#[n(0)] Order),
 }
 
 replies! {
     Orders:
     Place(PlaceOrder) -> Order { Reply::Placed(order) => order }
     Unlock(Unlock) -> () { Reply::Unlocked => () }
+    SetLine(SetLine) -> Order { Reply::Changed(order) => order }
+    LeaveParcel(LeaveParcel) -> Order { Reply::Changed(order) => order }
 }
 
 /// Numbers 9 and 10 were rejections of removed commands. They must not be reused.
@@ -119,6 +149,42 @@ pub enum Rejection {
         #[n(0)]
         wait_ms: u64,
     },
+    /// The item's product is taken down. Since state version 5, like the next ones.
+    #[n(21)]
+    ItemUnavailable,
+    /// The limit of the item's product would be exceeded.
+    #[n(22)]
+    ProductLimitReached {
+        #[n(0)]
+        limit: u32,
+    },
+    /// No such order, or it belongs to another buyer.
+    #[n(23)]
+    NotFound,
+    /// The orders of the drop keep their one line.
+    #[n(24)]
+    NoCart,
+    /// The order is not reserved.
+    #[n(25)]
+    WrongStatus {
+        #[n(0)]
+        status: Status,
+    },
+    /// The hold has expired, though no tick has processed it yet.
+    #[n(26)]
+    HoldOver,
+    /// The order would have too many lines or units.
+    #[n(27)]
+    CartFull,
+    /// The order is held for longer than a new one would be, as an offer is, so it takes no more units.
+    #[n(28)]
+    LongHold,
+    /// The order is to be paid at once, without an amount, and its item has another price than the drop.
+    #[n(29)]
+    AmountRequired,
+    /// The parcel that the order joins was shipped or refunded, so the order costs more than it says.
+    #[n(30)]
+    ParcelClosed,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -174,6 +240,9 @@ pub enum Event {
     /// The seller has corrected the shipping address.
     #[n(13)]
     AddressCorrected(#[n(0)] OrderSummary),
+    /// A line of the reserved order was added, changed or removed. Since state version 5.
+    #[n(14)]
+    Changed(#[n(0)] OrderSummary),
 }
 
 /// The order data that subscribers need for routing events.
@@ -185,6 +254,7 @@ pub struct OrderSummary {
     pub drop_id: DropId,
     #[n(2)]
     pub buyer_id: AccountId,
+    /// The units of all lines.
     #[n(3)]
     pub quantity: u32,
 }
@@ -200,6 +270,8 @@ impl From<drops::HoldError> for Rejection {
             drops::HoldError::DrawOnly => Rejection::DrawOnly,
             drops::HoldError::UnknownSku => Rejection::UnknownSku,
             drops::HoldError::LimitReached { limit } => Rejection::LimitReached { limit },
+            drops::HoldError::ItemUnavailable => Rejection::ItemUnavailable,
+            drops::HoldError::ProductLimitReached { limit } => Rejection::ProductLimitReached { limit },
             drops::HoldError::SoldOut => Rejection::SoldOut,
         }
     }

@@ -13,8 +13,10 @@
 //! Units are held while the order is reserved or paying, sold from `confirmed` on, and otherwise released exactly once.
 //! Some units of a confirmed order may be refunded, and sold again, while the buyer keeps the others.
 //!
-//! This module places orders and offers units to waiters; everything later is driven by `payments` and `shipping`,
-//! which call back into this module.
+//! In a drop with a cart, a reserved order can gain and lose lines. All lines share its status and its hold.
+//!
+//! This module places orders, changes their lines and offers units to waiters; everything later is driven by
+//! `payments` and `shipping`, which call back into this module.
 //!
 //! In this file a purchase passes `apply`, `place` and `reserve`.
 
@@ -25,9 +27,13 @@ mod limits;
 mod lines;
 mod messages;
 mod movements;
+mod parcel;
 mod rewind;
+mod set_line;
 mod stats;
 mod table;
+#[cfg(test)]
+mod test_cart;
 mod transitions;
 mod types;
 
@@ -39,8 +45,10 @@ pub(crate) use conduct::{
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
 pub(crate) use limits::{claim_card, forget_claims};
 pub use lines::{LINES_MAX, Line, LineUnits, StoredLine};
-pub use messages::{Command, Event, OrderSummary, PlaceOrder, Rejection, Reply, Unlock};
+pub use messages::{Command, Event, LeaveParcel, OrderSummary, PlaceOrder, Rejection, Reply, SetLine, Unlock};
 pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movements};
+pub use parcel::{JOINED_MAX, joinable_orders, same_parcel};
+pub(crate) use parcel::{ensure_parcel_open, set_destination};
 pub(crate) use rewind::rewind_holds;
 pub use stats::{DropStats, MinuteBucket, minute_buckets, stats};
 pub use table::{Position, find_recent, get, of_buyer, of_drop};
@@ -48,7 +56,7 @@ pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule
 pub(crate) use transitions::{
     UnitsAfterRefund, WaitlistOffer, begin_payment, begin_refund, complete_refund, confirm, mark_shipped,
     record_correction, record_refund, refund_units, release_units, report_partial_refund, reserve_again, reserve_offer,
-    revert_refund, set_collected, set_destination, set_slot, set_withdrawn,
+    revert_refund, set_collected, set_slot, set_withdrawn,
 };
 pub use types::{Order, Pickup, QUANTITY_MAX, Shipping, Status};
 
@@ -63,14 +71,16 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         // A repeated request restores this reply from the order's row, whose claims may have changed by then.
         Command::Place(command) => Ok(Reply::Placed(Order { claims: None, ..place(tx, entry, command)? })),
         Command::Unlock(command) => access::unlock(tx, command),
+        Command::SetLine(command) => Ok(Reply::Changed(set_line::set_line(tx, entry, command)?)),
+        Command::LeaveParcel(command) => Ok(Reply::Changed(parcel::leave_closed(tx, entry, command)?)),
     }
 }
 
 /// Places an order and holds its units.
 ///
 /// Rejects, in this order: `BadQuantity`, `DropNotFound`, `NotOpen`, `Paused` or `Ended`, `DrawOnly`, `UnknownSku`,
-/// `LimitReached`, `SoldOut`, `IdTaken`, `MustWait`, `EmailNotVerified`, `AccessNeeded`, `MailboxLimitReached`. Emits `Reserved`,
-/// after the events of the drop.
+/// `ItemUnavailable`, `LimitReached`, `ProductLimitReached`, `SoldOut`, `IdTaken`, `MustWait`, `EmailNotVerified`,
+/// `AccessNeeded`, `MailboxLimitReached`. Emits `Reserved`, after the events of the drop.
 ///
 /// The buyer is only looked up if not every account may order: the request had a valid token of that account, and
 /// commands of disabled accounts are rejected before.
@@ -82,7 +92,7 @@ pub(crate) fn place(tx: &mut Tx, entry: &Entry, command: PlaceOrder) -> Result<O
     // Checked last, so that a sold-out drop is rejected without this disk read.
     ensure(!id_filter::is_taken(tx, order_id)?, Rejection::IdTaken)?;
     ensure_no_wait(tx, entry, &allowed.drop, buyer_id)?;
-    let email = check_access(tx, &allowed.drop, buyer_id)?.map_err(Rejection::from)?;
+    let email = access::check_hold(tx, &allowed, buyer_id)?.map_err(Rejection::from)?;
     let mailbox = Mailbox::read(tx, &allowed.drop, email.as_deref())?;
     let fits_mailbox = mailbox.as_ref().is_none_or(|mailbox| quantity <= mailbox.remaining());
     ensure(fits_mailbox, Rejection::MailboxLimitReached { limit: allowed.drop.per_customer_limit })?;
@@ -123,6 +133,7 @@ fn reserve(
         claims,
         more_lines: None,
         withdrawn_units: None,
+        placed_line: None,
     };
     table::insert(tx, entry, &order);
     tx.emit(Event::Reserved(summary(&order)));
@@ -131,7 +142,7 @@ fn reserve(
 
 /// The order data in events.
 fn summary(order: &Order) -> OrderSummary {
-    OrderSummary { order_id: order.id, drop_id: order.drop_id, buyer_id: order.buyer_id, quantity: order.quantity }
+    OrderSummary { order_id: order.id, drop_id: order.drop_id, buyer_id: order.buyer_id, quantity: order.units() }
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Where each unit of a drop went: its orders, merged with what else has changed the units for sale.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::table;
 use crate::drops::{self, ChangeKind};
@@ -10,8 +10,8 @@ use crate::{AccountId, DropId, FatalError, Timestamp, View, keys};
 const ORDERS_BEFORE: usize = 1_000;
 /// How many of them are read at a time: mostly the first one is it.
 const PAGE_SIZE: usize = 20;
-/// How many log entries with changes of the stock are counted.
-const CHANGES_AFTER: usize = 1_000;
+/// How many log entries with changes of the stock are read, in each direction.
+const CHANGES_READ: usize = 1_000;
 
 /// Units of a variant that were taken or came back.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -65,6 +65,7 @@ pub fn movements(
                 ChangeKind::Restocked => MovementKind::Restocked,
                 ChangeKind::GivenBack => MovementKind::GivenBack,
                 ChangeKind::SetAside => MovementKind::SetAside,
+                ChangeKind::Held => MovementKind::Held,
                 ChangeKind::Offered => {
                     offers.insert((index, item, account_id));
                     continue;
@@ -74,15 +75,18 @@ pub fn movements(
         }
     }
     let stock = drops::stock(view, drop)?;
+    let items: BTreeMap<&str, u16> = stock.0.iter().zip(0..).map(|(item, index)| (&*item.sku, index)).collect();
     for (index, ids) in placed {
         for id in ids.chunks_exact(16) {
             let order = table::get_indexed(view, keys::id_at(id, 0))?;
-            let item = stock.index_of(Some(&order.sku));
-            let item = item.ok_or_else(|| FatalError::new("reading a stock ledger", "an order of no variant"))? as u16;
+            // What it has gained or lost since is among the changes.
+            let line = order.as_first_held();
+            let item = items.get(line.sku).copied();
+            let item = item.ok_or_else(|| FatalError::new("reading a stock ledger", "an order of no variant"))?;
             let account_id = Some(order.buyer_id);
             let is_offer = offers.contains(&(index, item, account_id));
             let kind = if is_offer { MovementKind::Offered } else { MovementKind::Held };
-            let (at, quantity) = (order.created_at, order.quantity.into());
+            let (at, quantity) = (order.created_at, line.quantity.into());
             movements.push(Movement { index, at, kind, item, quantity, account_id });
         }
     }
@@ -103,21 +107,34 @@ pub struct LatePurchase {
     pub has_more: bool,
 }
 
-/// Explains why a purchase of the entry at `index` came too late. Reads at most 1,000 orders before and 1,000 rows after
-/// it, since many ask at once.
+/// Explains why a purchase of the entry at `index` came too late. Reads at most 1,000 orders and 1,000 rows before it, and
+/// 1,000 rows after it, since many ask at once.
 pub fn late_purchase(view: &dyn View, drop: DropId, item: u16, index: u64) -> Result<LatePurchase, FatalError> {
     let next = index.saturating_add(1);
-    let changes = drops::stock_changes(view, drop, next, CHANGES_AFTER)?;
-    let has_more = changes.len() == CHANGES_AFTER;
-    let mut late = LatePurchase { last: last_order(view, drop, item, (next, 0))?, has_more, ..LatePurchase::default() };
+    let changes = drops::stock_changes(view, drop, next, CHANGES_READ)?;
+    let has_more = changes.len() == CHANGES_READ;
+    let last = last_order(view, drop, item, (next, 0))?.max(last_added(view, drop, item, next)?);
+    let mut late = LatePurchase { last, has_more, ..LatePurchase::default() };
     for change in changes.into_iter().flat_map(|(_, of_entry)| of_entry).filter(|change| change.item == item) {
         match change.kind {
             ChangeKind::GivenBack => late.given_back += change.quantity,
             ChangeKind::Offered => late.offered += change.quantity,
-            ChangeKind::Stocked | ChangeKind::Restocked | ChangeKind::SetAside => {}
+            ChangeKind::Stocked | ChangeKind::Restocked | ChangeKind::SetAside | ChangeKind::Held => {}
         }
     }
     Ok(late)
+}
+
+/// The log index and the time when units of a variant were last added to a cart, before the entry at `before`.
+fn last_added(view: &dyn View, drop: DropId, item: u16, before: u64) -> Result<Option<(u64, Timestamp)>, FatalError> {
+    if !drops::get(view, drop)?.is_some_and(|drop| drop.has_cart()) {
+        return Ok(None);
+    }
+    let newest_first = drops::stock_changes_before(view, drop, before, CHANGES_READ)?;
+    Ok(newest_first.into_iter().find_map(|(index, changes)| {
+        let added = changes.into_iter().find(|change| change.kind == ChangeKind::Held && change.item == item)?;
+        Some((index, added.at))
+    }))
 }
 
 /// The log index and the time of the last order of a variant before a position.
@@ -132,7 +149,7 @@ fn last_order(
     let mut before = before;
     for _ in 0..ORDERS_BEFORE / PAGE_SIZE {
         let page = table::of_drop(view, drop, Some(before), PAGE_SIZE)?;
-        if let Some(((index, _), order)) = page.iter().find(|(_, order)| order.sku == item.sku) {
+        if let Some(((index, _), order)) = page.iter().find(|(_, order)| order.as_first_held().sku == item.sku) {
             return Ok(Some((*index, order.created_at)));
         }
         match page.last() {

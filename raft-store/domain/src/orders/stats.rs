@@ -88,7 +88,7 @@ fn minute_buckets_prefix(drop: DropId) -> [u8; 17] {
 
 /// Counts a confirmed order.
 pub(super) fn record_sale(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<(), FatalError> {
-    let (units, amount) = (u64::from(order.quantity), order.amount().amount);
+    let (units, amount) = (u64::from(order.units()), order.amount().amount);
     let key = minute_bucket_key(order.drop_id, entry.now.0 / MINUTE_MS);
     let mut minute: MinuteBucket = transaction::read_row(tx, &key, "the sales of a minute")?.unwrap_or_default();
     add(&mut minute.confirmed_orders, 1);

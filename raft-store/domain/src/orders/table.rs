@@ -44,12 +44,15 @@ pub fn get(view: &dyn View, id: OrderId) -> Result<Option<Order>, FatalError> {
 
 /// The order as it was when it was placed.
 pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalError> {
-    let order =
+    let mut order =
         get(view, id)?.ok_or_else(|| FatalError::new("reading a placed order", format!("{id} does not exist")))?;
     // The buyer may have chosen pickup instead of shipping since.
     let is_pickup_only =
         order.pickup.is_some() && crate::drops::get(view, order.drop_id)?.is_some_and(|drop| drop.is_pickup_only());
     let ships = !is_pickup_only && (order.shipping.is_some() || order.pickup.is_some());
+    if let Some(placed) = order.placed_line.take() {
+        order.set_lines(vec![*placed]);
+    }
     Ok(Order {
         status: Status::Reserved,
         version: order.placed_index,
@@ -60,6 +63,8 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
         restocked_units: None,
         withdrawn_at: None,
         claims: None,
+        more_lines: None,
+        withdrawn_units: None,
         ..order
     })
 }

@@ -1,9 +1,12 @@
 //! Changes of orders, made by payments, parcels, ticks and waitlists.
 
 use super::limits::{OfferLimit, offer_limit};
-use super::{Event, Order, OrderSummary, Pickup, Shipping, Status, id_filter, reserve, stats, summary, table};
+use super::{
+    Event, LineUnits, Order, OrderSummary, Pickup, Status, conduct, id_filter, parcel, reserve, stats, summary, table,
+};
+use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
-use crate::{AccountId, Country, DropId, Entry, FatalError, Money, OrderId, Timestamp, accounts, claims, drops};
+use crate::{AccountId, DropId, Entry, FatalError, Money, OrderId, Timestamp, accounts, claims, drops};
 
 /// Units for the next waiter.
 pub(crate) struct WaitlistOffer {
@@ -38,20 +41,13 @@ pub(crate) fn reserve_offer(tx: &mut Tx, entry: &Entry, offer: WaitlistOffer) ->
     Ok(Some(reserve(tx, entry, (order_id, buyer_id, drop_id), held, quantity, claims)))
 }
 
-/// Sets where the parcel of an order goes, and what that costs. No parcel was sent yet.
-pub(crate) fn set_destination(tx: &mut Tx, entry: &Entry, order: Order, country: Country, postage: u64) -> Order {
-    let shipping = Box::new(Shipping { country: Some(country), postage, shipped_at: None });
-    let order = Order { shipping: Some(shipping), pickup: None, version: entry.index, ..order };
-    table::put(tx, &order);
-    order
-}
-
 /// Sets when a reserved order is picked up. It is not shipped then.
-pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, order: Order, slot: drops::Slot) -> Order {
+pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, mut order: Order, slot: drops::Slot) -> Result<Order, FatalError> {
+    parcel::leave(tx, entry, &mut order)?;
     let pickup = Box::new(Pickup { slot: Some(slot), collected_at: None });
     let order = Order { shipping: None, pickup: Some(pickup), version: entry.index, ..order };
     table::put(tx, &order);
-    order
+    Ok(order)
 }
 
 /// Marks an order as collected now, or removes the mark.
@@ -78,9 +74,15 @@ pub(crate) fn record_correction(tx: &mut Tx, entry: &Entry, order: Order, event:
     tx.emit(event(summary(&order)));
 }
 
-/// Flags an order as withdrawn, or removes the flag. Emits `Withdrawn` or `WithdrawalRevoked`.
-pub(crate) fn set_withdrawn(tx: &mut Tx, entry: &Entry, order: Order, is_withdrawn: bool) {
-    let order = Order { withdrawn_at: is_withdrawn.then_some(entry.now), version: entry.index, ..order };
+/// Flags an order as withdrawn, or removes the flag. Without `lines` the notice is for the whole order. Emits `Withdrawn` or
+/// `WithdrawalRevoked`.
+pub(crate) fn set_withdrawn(tx: &mut Tx, entry: &Entry, order: Order, is_withdrawn: bool, lines: &[LineUnits]) {
+    let mut order = Order { withdrawn_at: is_withdrawn.then_some(entry.now), version: entry.index, ..order };
+    let mut stored = order.stored_lines();
+    for line in &mut stored {
+        line.withdrawn_units = units_of(lines, &line.sku).filter(|_| is_withdrawn);
+    }
+    order.set_lines(stored);
     table::put(tx, &order);
     let summary = summary(&order);
     tx.emit(if is_withdrawn { Event::Withdrawn(summary) } else { Event::WithdrawalRevoked(summary) });
@@ -115,7 +117,9 @@ pub(crate) fn reserve_again(tx: &mut Tx, entry: &Entry, order: Order) -> Result<
 
 /// Turns the held units of a paid order into sold ones. Emits `Confirmed`.
 pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order, FatalError> {
-    drops::sell_held(tx, order.drop_id, &order.sku, order.quantity)?;
+    for line in order.lines() {
+        drops::sell_held(tx, order.drop_id, line.sku, line.quantity)?;
+    }
     let order = Order { status: Status::Confirmed, version: entry.index, ..order };
     table::put(tx, &order);
     stats::record_sale(tx, entry, &order)?;
@@ -125,10 +129,15 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
 
 /// Ends an unpaid order as `Cancelled`, `Expired` or `Failed`, releases its units and emits the event.
 pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, order: Order, status: Status) -> Result<Order, FatalError> {
-    super::conduct::record_lapse(tx, entry, &order)?;
-    drops::release(tx, entry, order.drop_id, order.buyer_id, &order.sku, order.quantity)?;
+    conduct::record_lapse(tx, entry, &order, order.lines().map(|line| line.sku))?;
+    let kept = usize::from(order.has_several_lines() && fault_injection::is_active(Bug::LineNotReleased));
+    for line in order.lines().skip(kept) {
+        drops::release(tx, entry, order.drop_id, order.buyer_id, line.sku, line.quantity)?;
+    }
+    let units = order.units();
     let mut order = Order { status, version: entry.index, ..order };
-    claims::release(tx, order.drop_id, &mut order.claims, order.quantity)?;
+    claims::release(tx, order.drop_id, &mut order.claims, units)?;
+    parcel::leave(tx, entry, &mut order)?;
     table::put(tx, &order);
     stats::record_unsold(tx, &order)?;
     let summary = summary(&order);
@@ -152,20 +161,31 @@ pub(crate) fn refund_units(
     tx: &mut Tx,
     entry: &Entry,
     order: Order,
-    units: u32,
+    lines: &[LineUnits],
     restock: bool,
 ) -> Result<Order, FatalError> {
-    debug_assert!(units <= order.units_left());
     let mut order = Order { version: entry.index, ..order };
-    *order.refunded_units.get_or_insert_default() += units;
-    if restock {
-        drops::return_sold(tx, entry, order.drop_id, order.buyer_id, &order.sku, units)?;
-        claims::release(tx, order.drop_id, &mut order.claims, units)?;
-        *order.restocked_units.get_or_insert_default() += units;
+    let (mut stored, mut total) = (order.stored_lines(), 0);
+    for line in &mut stored {
+        let Some(units) = units_of(lines, &line.sku) else { continue };
+        *line.refunded_units.get_or_insert_default() += units;
+        debug_assert!(line.refunded_units <= Some(line.quantity));
+        if restock {
+            drops::return_sold(tx, entry, order.drop_id, order.buyer_id, &line.sku, units)?;
+            claims::release(tx, order.drop_id, &mut order.claims, units)?;
+            *line.restocked_units.get_or_insert_default() += units;
+        }
+        total += units;
     }
+    order.set_lines(stored);
     table::put(tx, &order);
-    stats::record_refunded_units(tx, &order, units)?;
+    stats::record_refunded_units(tx, &order, total)?;
     Ok(order)
+}
+
+/// The units that are named for a line, if any are.
+fn units_of(lines: &[LineUnits], sku: &str) -> Option<u32> {
+    lines.iter().find(|named| named.sku == sku).map(|named| named.units).filter(|units| *units > 0)
 }
 
 /// Counts a refund of a sold order, in minor units.
@@ -219,7 +239,9 @@ pub(crate) fn complete_refund(
 ) -> Result<Order, FatalError> {
     if units == UnitsAfterRefund::Restocked && order.units_left() > 0 {
         let returned = order.units_left();
-        drops::return_sold(tx, entry, order.drop_id, order.buyer_id, &order.sku, returned)?;
+        for line in order.lines().filter(|line| line.units_left() > 0) {
+            drops::return_sold(tx, entry, order.drop_id, order.buyer_id, line.sku, line.units_left())?;
+        }
         claims::release(tx, order.drop_id, &mut order.claims, returned)?;
     }
     let order = Order { status: Status::Refunded, version: entry.index, ..order };

@@ -98,12 +98,15 @@ pub struct Order {
     /// Present if it is picked up, and then `shipping` is absent. Since state version 5.
     #[n(18)]
     pub pickup: Option<Box<Pickup>>,
-    /// The lines after the first; absent without any. Since state version 5, like the next one.
+    /// The lines after the first; absent without any. Since state version 5, like the next ones.
     #[n(19)]
     pub more_lines: Option<Vec<StoredLine>>,
     /// The units that a withdrawal notice names, if it is not for the whole order.
     #[n(20)]
     pub withdrawn_units: Option<u32>,
+    /// The line that it was placed with, once the first line has changed: see [`Order::as_first_held`].
+    #[n(21)]
+    pub placed_line: Option<Box<StoredLine>>,
 }
 
 /// The pickup of an order. The buyer's name is stored in place of an address.
@@ -131,7 +134,7 @@ pub struct Shipping {
     /// The buyer's earlier order whose parcel this one joins, at the rate for further units. Since state version 5.
     #[n(3)]
     pub ships_with: Option<OrderId>,
-    /// The later orders that join the parcel of this one; absent without any. Since state version 5.
+    /// The orders whose `ships_with` is this one, also unpaid ones; absent without any. Since state version 5.
     #[n(4)]
     pub joined_by: Option<Vec<OrderId>>,
 }
@@ -152,6 +155,16 @@ impl Order {
     /// Whether it cannot be paid before the buyer gives an address.
     pub fn needs_address(&self) -> bool {
         self.shipping.as_ref().is_some_and(|shipping| shipping.country.is_none())
+    }
+
+    /// The order whose parcel this one joins.
+    pub fn ships_with(&self) -> Option<OrderId> {
+        self.shipping.as_ref()?.ships_with
+    }
+
+    /// The orders that join its parcel, also unpaid ones.
+    pub fn joined_by(&self) -> &[OrderId] {
+        self.shipping.as_ref().and_then(|shipping| shipping.joined_by.as_deref()).unwrap_or_default()
     }
 
     /// When it is picked up, once the buyer has chosen that.

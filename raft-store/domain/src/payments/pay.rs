@@ -13,8 +13,8 @@ use crate::{ApplyError, Entry, FatalError, Feature, orders};
 /// again returns it.
 ///
 /// Rejects, in this order: `BadMethod`, `NotFound` (also for other buyers), `WrongStatus`, `HoldOver`,
-/// `drops::TakenDown`, `AddressRequired`, `AmountChanged` (if it does not cost `expected`), `WrongGateway`. Emits
-/// `Paying`, then `Due`; for a free order `Confirmed`.
+/// `drops::TakenDown`, `orders::ItemUnavailable`, `AddressRequired`, `SlotRequired`, `orders::ParcelClosed`,
+/// `AmountChanged` (if it does not cost `expected`), `WrongGateway`. Emits `Paying`, then `Due`; for a free order `Confirmed`.
 pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64>) -> Result<Reply, ApplyError> {
     let Pay { order_id, buyer_id, terms } = command;
     ensure(is_valid_method(&terms.method), Rejection::BadMethod)?;
@@ -30,9 +30,15 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
     ensure(order.held_until() > entry.now, Rejection::HoldOver)?;
     if let Some(drop) = crate::drops::get_cached(tx, order.drop_id)? {
         ensure(!crate::drops::is_stopped(tx, &drop)?, crate::drops::Rejection::TakenDown)?;
+        if !drop.item_terms().is_empty() {
+            for line in order.lines() {
+                ensure(!crate::drops::is_item_stopped(tx, &drop, line.sku)?, orders::Rejection::ItemUnavailable)?;
+            }
+        }
     }
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
     ensure(has_open_slot(tx, entry, &order)?, Rejection::SlotRequired)?;
+    orders::ensure_parcel_open(tx, &order)?;
     ensure(expected.is_none_or(|amount| amount == order.amount().amount), Rejection::AmountChanged)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;
@@ -112,15 +118,29 @@ pub(super) fn begin_payment(
 
 /// Places an order and starts its payment, atomically.
 ///
-/// Rejects `BadMethod`, then with the rejections of placing an order, then `AddressRequired` and `WrongGateway`. Emits
-/// the events of placing, then those of paying.
-pub(super) fn place_and_pay(tx: &mut Tx, entry: &Entry, command: PlaceAndPay) -> Result<Reply, ApplyError> {
+/// Rejects `BadMethod`, then with the rejections of placing an order, then `AddressRequired`, `SlotRequired`,
+/// `AmountChanged` or `orders::AmountRequired`, and `WrongGateway`. Emits the events of placing, then those of paying.
+pub(super) fn place_and_pay(
+    tx: &mut Tx,
+    entry: &Entry,
+    command: PlaceAndPay,
+    expected: Option<u64>,
+) -> Result<Reply, ApplyError> {
     let PlaceAndPay { place, terms } = command;
     ensure(is_valid_method(&terms.method), Rejection::BadMethod)?;
     let order = orders::place(tx, entry, place)?;
     // The rejection rolls back the hold.
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
     ensure(order.pickup.is_none(), Rejection::SlotRequired)?;
+    match expected {
+        Some(amount) => ensure(amount == order.amount().amount, Rejection::AmountChanged)?,
+        // A client that knows nothing of item prices has shown the drop's.
+        None => {
+            let drop = crate::drops::get_cached(tx, order.drop_id)?;
+            let is_as_shown = drop.is_none_or(|drop| drop.unit_price == order.unit_price);
+            ensure(is_as_shown || order.unit_price.amount == 0, orders::Rejection::AmountRequired)?;
+        }
+    }
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;
     // No rejections from here on.

@@ -1,25 +1,28 @@
 //! A purchase, with or without its payment, as one typed command.
 
-use super::{Payment, PaymentTerms, PlaceAndPay};
+use super::{Payment, PaymentTerms, PlaceAndPay, PlaceAndPayAmount};
 use crate::orders::{self, Order, PlaceOrder};
 use crate::{Command, Reply, TypedCommand, UnexpectedReply};
 
-/// [`PlaceAndPay`] if it has terms, otherwise [`PlaceOrder`].
+/// [`PlaceAndPay`] or [`PlaceAndPayAmount`] if it has terms, otherwise [`PlaceOrder`].
 ///
-/// It accepts the replies of both, whichever it is: a retry with the same idempotency key gets the reply of the first
-/// attempt, which may have been the other command. Free orders, for one, are paid at once only since state version 3.
+/// It accepts the replies of all, whichever it is: a retry with the same idempotency key gets the reply of the first
+/// attempt, which may have been another command. Free orders, for one, are paid at once only since state version 3.
 #[derive(Debug)]
 pub struct Purchase {
     pub place: PlaceOrder,
     pub terms: Option<PaymentTerms>,
+    /// What the payment is to charge, in minor units.
+    pub amount: Option<u64>,
 }
 
 impl From<Purchase> for Command {
     #[inline]
-    fn from(Purchase { place, terms }: Purchase) -> Self {
-        match terms {
-            Some(terms) => PlaceAndPay { place, terms }.into(),
-            None => place.into(),
+    fn from(Purchase { place, terms, amount }: Purchase) -> Self {
+        match (terms, amount) {
+            (Some(terms), Some(amount)) => PlaceAndPayAmount { purchase: PlaceAndPay { place, terms }, amount }.into(),
+            (Some(terms), None) => PlaceAndPay { place, terms }.into(),
+            (None, _) => place.into(),
         }
     }
 }
@@ -58,7 +61,8 @@ mod tests {
             give_up_ms: 30_000,
             hold_on_decline: None,
         });
-        let reply = machine.run_keyed(1, "key", "body", Purchase { place, terms }.into()).expect("there are two");
+        let reply =
+            machine.run_keyed(1, "key", "body", Purchase { place, terms, amount: None }.into()).expect("there are two");
         Purchase::typed_reply(reply).expect("it is the reply of a purchase")
     }
 

@@ -42,6 +42,10 @@ pub struct SetAddress {
     pub country: Country,
     #[n(3)]
     pub address: SealedAddress,
+    /// An order of the buyer that the node has found to have the same address. A reserved order joins its parcel if it
+    /// can, and else pays the full rate. Since state version 5.
+    #[n(4)]
+    pub ships_with: Option<OrderId>,
 }
 
 /// Has a reserved order picked up, in place of an earlier slot or address.
@@ -246,10 +250,13 @@ pub enum Rejection {
     /// The stored address is not the one that was to be replaced.
     #[n(11)]
     AddressChanged,
-    /// The drop offers no pickup, or the order is not picked up. Since state version 5, like the next one.
+    /// The drop offers no pickup, or the order is not picked up. Since state version 5, like the next ones.
     #[n(12)]
     NoPickup,
     /// No slot of the drop starts then, or it is over.
     #[n(13)]
     SlotNotOffered,
+    /// The order shares its parcel with another one that is not shipped.
+    #[n(14)]
+    SharedParcel,
 }

@@ -25,7 +25,7 @@ pub(super) fn set_pickup(tx: &mut Tx, entry: &Entry, command: SetPickup) -> Resu
     // No rejections from here on.
     let (before, stored) = (table::address(tx, &order)?, StoredAddress { version: entry.index, address: name });
     table::put_address(tx, &order, before.as_ref(), Some(&stored));
-    Ok(Reply::AddressSet(orders::set_slot(tx, entry, order, slot)))
+    Ok(Reply::AddressSet(orders::set_slot(tx, entry, order, slot)?))
 }
 
 /// Marks a confirmed order as collected, at any time, or undoes that. Repeating either changes nothing. The buyer is not

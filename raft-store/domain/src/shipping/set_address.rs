@@ -1,6 +1,6 @@
 use super::{Rejection, Reply, SEALED_MAX, SetAddress, StoredAddress, table};
 use crate::error::ensure;
-use crate::orders::{self, Shipping, Status};
+use crate::orders::{self, Order, Shipping, Status};
 use crate::transaction::Tx;
 use crate::{ApplyError, Country, Entry, drops};
 
@@ -8,9 +8,9 @@ use crate::{ApplyError, Country, Entry, drops};
 /// was started, both stay. A reserved order that was to be picked up is shipped instead, if its drop ships.
 ///
 /// Rejects, in this order: `NotFound` (also for other buyers), `NeedsNoParcel`, `WrongStatus`, `AlreadySent`,
-/// `NotServed`, `OtherCountry`, `KeyDestroyed`, `BadField`. Emits nothing.
+/// `NotServed`, `OtherCountry`, `SharedParcel`, `KeyDestroyed`, `BadField`. Emits nothing.
 pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Result<Reply, ApplyError> {
-    let SetAddress { order_id, buyer_id, country, address } = command;
+    let SetAddress { order_id, buyer_id, country, address, ships_with } = command;
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     let drop = drops::get_cached(tx, order.drop_id)?;
     let may_switch = order.pickup.is_some() && order.status == Status::Reserved;
@@ -20,20 +20,17 @@ pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Re
     ensure(is_open, Rejection::WrongStatus { status: order.status })?;
     ensure(shipping.shipped_at.is_none(), Rejection::AlreadySent)?;
     let terms = drop.as_ref().and_then(|drop| drop.terms.as_ref());
-    let destination = terms.and_then(|terms| terms.destination(country)).ok_or(Rejection::NotServed)?;
-    let postage = match shipping.country {
-        Some(charged) if order.status != Status::Reserved => {
-            ensure(country == charged, Rejection::OtherCountry { country: charged })?;
-            shipping.postage
-        }
-        _ => destination.postage,
-    };
+    ensure(terms.and_then(|terms| terms.destination(country)).is_some(), Rejection::NotServed)?;
+    if let Some(charged) = shipping.country.filter(|_| order.status != Status::Reserved) {
+        ensure(country == charged, Rejection::OtherCountry { country: charged })?;
+        ensure(!orders::same_parcel(tx, &order)?.iter().any(Order::awaits_parcel), Rejection::SharedParcel)?;
+    }
     ensure(address.day >= table::first_key_day(tx)?, Rejection::KeyDestroyed)?;
     ensure(address.sealed.len() <= SEALED_MAX && country != Country::OTHER, Rejection::BadField)?;
     // No rejections from here on.
     let (before, stored) = (table::address(tx, &order)?, StoredAddress { version: entry.index, address });
     table::put_address(tx, &order, before.as_ref(), Some(&stored));
-    Ok(Reply::AddressSet(orders::set_destination(tx, entry, order, country, postage)))
+    Ok(Reply::AddressSet(orders::set_destination(tx, entry, order, country, ships_with)?))
 }
 
 #[cfg(test)]
@@ -77,7 +74,8 @@ mod tests {
     fn set(machine: &mut Machine, change: impl FnOnce(&mut SetAddress)) -> Result<AnyReply, AnyRejection> {
         let address = SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
         let (order_id, buyer_id) = (OrderId::from_u128(1), machine.buyer(1));
-        let mut command = SetAddress { order_id, buyer_id, country: "DE".parse().expect("two letters"), address };
+        let country = "DE".parse().expect("two letters");
+        let mut command = SetAddress { order_id, buyer_id, country, address, ships_with: None };
         change(&mut command);
         machine.run(Command::SetAddress(command))
     }

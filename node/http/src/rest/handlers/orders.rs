@@ -1,10 +1,12 @@
 //! Orders: units of a drop held or bought by one buyer.
 //!
 //! This file has the purchase, the most latency-sensitive request: its route, the command, and the response. What is done
-//! with an order afterwards is in [`read`] and [`pay`].
+//! with an order afterwards is in [`read`], [`lines`] and [`pay`].
 
 pub mod buyer_email;
 pub mod by_reference;
+mod free_items;
+pub mod lines;
 pub mod names;
 pub mod pay;
 pub mod read;
@@ -12,17 +14,17 @@ pub mod refunds;
 
 use std::borrow::Cow;
 
-use axum::extract::State;
+use axum::extract::{OriginalUri, State};
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::drops::{self, Phase};
+use livedrop_domain::drops;
 use livedrop_domain::orders::{Order, PlaceOrder, QUANTITY_MAX};
 use livedrop_domain::payments::{self, Payment};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, OrderId};
+use livedrop_domain::{AccountId, DropId, Feature, OrderId};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
-use quick_cache::sync::Cache;
 use serde::Deserialize;
 
+pub use self::free_items::FreeItems;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::{IdempotencyKey, KeyDigest, fingerprint, propose_idempotent, required_key};
 use crate::rest::middleware::identity::Caller;
@@ -30,17 +32,18 @@ use crate::rest::middleware::rights;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::{ApiResponse, CommitInfo, Rendered};
 use crate::rest::{AppState, body, consistency, ids};
-use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_schema::order_json::write_order;
 use livedrop_schema::text::Text;
 
 /// Place an order.
 pub async fn place(
     State(state): State<AppState>,
+    OriginalUri(uri): OriginalUri,
     context: Context,
     headers: HeaderMap,
 ) -> Result<ApiResponse<models::Order>, Problem> {
-    purchase(&state, &headers, &context).await
+    let amount = pay::options::<api::ExpectedAmount>(&uri, "expected")?.expected_amount;
+    purchase(&state, &headers, &context, amount).await
 }
 
 /// The path of [`place`]. [`HttpService`](crate::rest::HttpService) uses it to bypass the router, which saves a route
@@ -59,15 +62,18 @@ struct PlaceOrderBody<'a> {
 }
 
 /// Places an order without the router.
+///
+/// The expected `amount` is not part of the fingerprint, so that body and key are enough to ask for a statement.
 pub async fn purchase(
     state: &AppState,
     headers: &HeaderMap,
     context: &Context,
+    amount: Option<u64>,
 ) -> Result<ApiResponse<models::Order>, Problem> {
     let caller = Caller::authenticate(state, headers, context).await?;
     let idempotency = required_key(headers, caller.account_id(), "POST", PATH, &context.body)?;
     let body: PlaceOrderBody = body::parse_fast(headers, &context.body)?;
-    let (order, payment, commit) = propose_purchase(state, &caller, context, idempotency, body).await?;
+    let (order, payment, commit) = propose_purchase(state, &caller, context, idempotency, body, amount).await?;
     let response = order_response(StatusCode::CREATED, &order, payment.as_deref()).at(commit);
     let mut location = Text::with_capacity(48);
     location.raw("/v1/orders/").id(OrderId::PREFIX, order.id.bytes());
@@ -87,7 +93,7 @@ pub async fn purchase_typed(
     let idempotency = IdempotencyKey::new(KeyDigest::parse(key.as_bytes())?, caller.account_id(), request);
     let api::PlaceOrder { drop_id, sku, quantity, payment_method } = order;
     let body = PlaceOrderBody { drop_id: drop_id.into(), sku, quantity, payment_method };
-    let (order, _, commit) = propose_purchase(state, caller, context, idempotency, body).await?;
+    let (order, _, commit) = propose_purchase(state, caller, context, idempotency, body, None).await?;
     Ok((order.id, commit.index))
 }
 
@@ -97,6 +103,7 @@ async fn propose_purchase(
     context: &Context,
     idempotency: IdempotencyKey,
     body: PlaceOrderBody<'_>,
+    amount: Option<u64>,
 ) -> Result<(Order, Option<Box<Payment>>, CommitInfo), Problem> {
     let buyer_id = caller.account_id();
     if !(1..=QUANTITY_MAX).contains(&body.quantity) {
@@ -109,13 +116,17 @@ async fn propose_purchase(
     let order_id = ids::order(context.arrived_at);
     let place = PlaceOrder { order_id, buyer_id, drop_id, sku: body.sku, quantity: body.quantity };
     // Before state version 3, clients that pay a free order afterwards would be rejected.
-    let is_free = body.payment_method.is_none() && state.free_drops().contains(&*state.backend, place.drop_id)?;
+    let is_free =
+        body.payment_method.is_none() && state.free_items().contains(&*state.backend, drop_id, place.sku.as_deref())?;
     let method = match is_free && state.is_active(Feature::FreeOrders) {
         true => Some(payments::FREE_METHOD.to_owned()),
         false => body.payment_method,
     };
     let terms = method.map(|method| pay::payment_terms(state, buyer_id, method)).transpose()?;
-    let command = payments::Purchase { place, terms };
+    if terms.is_some() && amount.is_some() {
+        state.require(Feature::Carts)?;
+    }
+    let command = payments::Purchase { place, terms, amount };
     let ((order, payment), commit) = propose_idempotent(state, context, idempotency, command).await?;
     // The write path may have retried this very request. Then this is the first response and not a replay.
     let commit = CommitInfo { replayed: commit.replayed && order.id != order_id, ..commit };
@@ -137,32 +148,4 @@ pub(super) fn order_response(
     payment: Option<&Payment>,
 ) -> ApiResponse<models::Order> {
     ApiResponse::rendered(status, Rendered::new(write_order(order, payment)))
-}
-
-/// Many more than are on sale at a time.
-const CACHED_DROPS: usize = 4_096;
-
-/// Cache of which drops are free and need neither an address nor a slot.
-pub struct FreeDrops(Cache<DropId, bool>);
-
-impl Default for FreeDrops {
-    fn default() -> Self {
-        FreeDrops(Cache::new(CACHED_DROPS))
-    }
-}
-
-impl FreeDrops {
-    /// Whether a drop is known to be free, and its orders can be confirmed at once.
-    pub fn contains(&self, backend: &dyn Backend, id: DropId) -> Result<bool, FatalError> {
-        if let Some(known) = self.0.get(&id) {
-            return Ok(known);
-        }
-        let Some(drop) = read_state(backend, |view| drops::get(view, id))?.value else { return Ok(false) };
-        let is_free = drop.unit_price.amount == 0 && !drop.ships() && drop.pickup().is_none();
-        // Both can change until the drop starts.
-        if drop.phase != Phase::Scheduled {
-            self.0.insert(id, is_free);
-        }
-        Ok(is_free)
-    }
 }

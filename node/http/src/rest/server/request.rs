@@ -187,7 +187,9 @@ impl HttpService {
             Ok((ReadBody { bytes: body, reservation }, _slot)) => {
                 let context = Context { request_id: request_id.clone(), body, client, caller, arrived_at };
                 match dispatch {
-                    Dispatch::Purchase => orders::purchase(&self.state, &parts.headers, &context).await.into_response(),
+                    Dispatch::Purchase => {
+                        orders::purchase(&self.state, &parts.headers, &context, None).await.into_response()
+                    }
                     Dispatch::ReadDrop(id) => {
                         drops::read_unrouted(&self.state, id, &uri, &parts.headers).await.into_response()
                     }

@@ -5,9 +5,9 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::orders::Order;
+use livedrop_domain::orders::{self, Order};
 use livedrop_domain::shipping::{self, SealedAddress, SetAddress, StoredAddress};
-use livedrop_domain::{AccountId, Country, Feature, OrderId, Outcome, Rejection, Request, View, payments};
+use livedrop_domain::{AccountId, Country, FatalError, Feature, OrderId, Outcome, Rejection, Request, View, payments};
 use livedrop_proto::input::address::parse_phone;
 use livedrop_proto::input::{country, trim_invisible};
 use livedrop_proto::rest;
@@ -98,10 +98,46 @@ async fn propose_address(
     country: Country,
     address: &ShippingAddress,
 ) -> Result<Outcome, Problem> {
+    let ships_with = parcel_to_join(state, (order_id, buyer_id), country, address).await?;
     let address = seal_address(state, order_id, address).await?;
-    let command = SetAddress { order_id, buyer_id, country, address };
+    let command = SetAddress { order_id, buyer_id, country, address, ships_with };
     let request = Request::new(context.request_id.as_str(), command);
     Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
+}
+
+/// The buyer's oldest order to the same address whose parcel this one can join.
+async fn parcel_to_join(
+    state: &AppState,
+    (order_id, buyer_id): (OrderId, AccountId),
+    country: Country,
+    address: &ShippingAddress,
+) -> Result<Option<OrderId>, Problem> {
+    if !state.is_active(Feature::Carts) {
+        return Ok(None);
+    }
+    let candidates = |view: &dyn View| {
+        let Some(order) = orders::get(view, order_id)? else { return Ok(None) };
+        let joinable =
+            if order.buyer_id == buyer_id { orders::joinable_orders(view, &order, country)? } else { vec![] };
+        let with_address = joinable.iter().map(|first| Ok((first.id, shipping::address(view, first)?)));
+        with_address.collect::<Result<Vec<_>, FatalError>>().map(Some)
+    };
+    for (id, stored) in consistency::read_existing(state, candidates).await?.unwrap_or_default() {
+        if decrypt_with_phone(state, id, stored).await?.is_some_and(|other| is_same_recipient(&other, address)) {
+            return Ok(Some(id));
+        }
+    }
+    Ok(None)
+}
+
+/// Ignores case, spacing and the phone number, which differ when an address is typed again.
+fn is_same_recipient(one: &ShippingAddress, other: &ShippingAddress) -> bool {
+    let label = |to: &ShippingAddress| {
+        let (line2, region) = (to.line2.as_deref().unwrap_or_default(), to.region.as_deref().unwrap_or_default());
+        [&*to.name, &*to.line1, line2, &*to.postal_code, &*to.city, region, &*to.country]
+            .map(|part| part.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase())
+    };
+    label(one) == label(other)
 }
 
 /// Encrypts an address.

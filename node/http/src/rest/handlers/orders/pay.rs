@@ -94,17 +94,43 @@ pub async fn pay(
     let hold_on_decline = (hold_on_decline_requested && state.is_active(Feature::HoldOnDecline)).then_some(true);
     let terms = PaymentTerms { hold_on_decline, ..payment_terms(&state, buyer_id, body.payment_method)? };
     let pay = payments::Pay { order_id, buyer_id, terms };
-    let ((order, payment), commit) = match expected_amount {
+    let paid = match expected_amount {
         Some(amount) if state.is_active(Feature::ExpectedAmount) => {
-            propose_idempotent(&state, &context, idempotency, payments::PayAmount { pay, amount }).await?
+            propose_idempotent(&state, &context, idempotency, payments::PayAmount { pay, amount }).await
         }
         Some(amount) => {
             ensure_amount(&state, &pay, amount).await?;
-            propose_idempotent(&state, &context, idempotency, pay).await?
+            propose_idempotent(&state, &context, idempotency, pay).await
         }
-        None => propose_idempotent(&state, &context, idempotency, pay).await?,
+        None => propose_idempotent(&state, &context, idempotency, pay).await,
+    };
+    let ((order, payment), commit) = match paid {
+        Err(problem) if problem.is(&error_codes::AMOUNT_CHANGED) => {
+            return Err(
+                match leave_closed_parcel(&state, &context, orders::LeaveParcel { order_id, buyer_id }).await? {
+                    Some(index) => problem.at(index),
+                    None => problem,
+                },
+            );
+        }
+        other => other?,
     };
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
+}
+
+/// Lets an order show the full shipping cost if the parcel that it joins has left. Returns the log index of that, unless
+/// it joins none.
+async fn leave_closed_parcel(
+    state: &AppState,
+    context: &Context,
+    command: orders::LeaveParcel,
+) -> Result<Option<u64>, Problem> {
+    state.backend.linearizable().await?;
+    let order = read_state(&*state.backend, |view| orders::get(view, command.order_id))?.value;
+    if order.is_none_or(|order| order.ships_with().is_none()) {
+        return Ok(None);
+    }
+    Ok(Some(state.propose(&context.request_id, command).await?.1))
 }
 
 /// Before state version 4 the state machine cannot compare the amount, so the node does it just before.
@@ -124,7 +150,7 @@ async fn ensure_amount(state: &AppState, pay: &payments::Pay, amount: u64) -> Re
 
 /// The options of a payment whose names begin with `prefix`. The first release ignored all parameters here, so a wrong
 /// one is refused only if it begins as an option does.
-fn options<T: serde::de::DeserializeOwned>(uri: &Uri, prefix: &str) -> Result<T, Problem> {
+pub(super) fn options<T: serde::de::DeserializeOwned>(uri: &Uri, prefix: &str) -> Result<T, Problem> {
     let is_option = |pair: &&str| pair.get(..prefix.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(prefix));
     let options: Vec<&str> = uri.query().unwrap_or_default().split('&').filter(is_option).collect();
     body::parse_pairs(&options)

@@ -23,6 +23,9 @@ pub fn register(routes: &mut Registry) {
             &BAD_REQUEST,
             &SOLD_OUT,
             &LIMIT_REACHED,
+            &PRODUCT_LIMIT_REACHED,
+            &ITEM_UNAVAILABLE,
+            &AMOUNT_CHANGED,
             &MAILBOX_LIMIT_REACHED,
             &TOO_MANY_UNPAID_HOLDS,
             &TOO_MANY_DECLINES,
@@ -40,6 +43,24 @@ pub fn register(routes: &mut Registry) {
         ])
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_with(425, "`drop_not_open`, with `opens_at`");
+    routes.add::<op::SetOrderLine, _>(orders::lines::set).scope(Right::Buy).needs(Feature::Carts).rejects(&[
+        &NOT_FOUND,
+        &NO_CART,
+        &WRONG_STATUS,
+        &HOLD_ENDED,
+        &CART_FULL,
+        &SOLD_OUT,
+        &LIMIT_REACHED,
+        &PRODUCT_LIMIT_REACHED,
+        &MAILBOX_LIMIT_REACHED,
+        &ITEM_UNAVAILABLE,
+        &TOO_MANY_UNPAID_HOLDS,
+        &DROP_PAUSED,
+        &DROP_ENDED,
+        &EMAIL_NOT_VERIFIED,
+        &ACCESS_NEEDED,
+        &INVALID_REQUEST,
+    ]);
     routes
         .add::<op::FindOrder, _>(orders::read::find)
         .scope(Right::Read)
@@ -60,6 +81,7 @@ pub fn register(routes: &mut Registry) {
         &TOO_MANY_DECLINES,
         &ADDRESS_REQUIRED,
         &AMOUNT_CHANGED,
+        &ITEM_UNAVAILABLE,
         &INVALID_REQUEST,
         &IDEMPOTENCY_KEY_REUSED,
     ]);
@@ -106,7 +128,7 @@ pub fn register(routes: &mut Registry) {
         .add::<op::SetOrderAddress, _>(delivery::address::set_address)
         .scope(Right::Buy)
         .needs(Feature::Shipping)
-        .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
+        .rejects(&[&NOT_FOUND, &SHARED_PARCEL, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order has ended, was shipped or needs no shipping.");
     routes
         .add::<op::ReadOrderAddress, _>(delivery::address::address)

@@ -1,0 +1,54 @@
+//! Which orders are confirmed as soon as they are placed.
+
+use std::sync::Arc;
+
+use livedrop_consensus::backend::{Backend, read_state};
+use livedrop_domain::drops::{self, Drop, Phase};
+use livedrop_domain::{DropId, FatalError, View};
+use quick_cache::sync::Cache;
+
+/// Many more than are on sale at a time.
+const CACHED_DROPS: usize = 4_096;
+
+/// Cache of the skus of each drop that are free, and need neither an address, a slot nor a checkout.
+///
+/// An item that is added later is missing, so its orders are confirmed by paying. It is never taken for free.
+pub struct FreeItems(Cache<DropId, Arc<[String]>>);
+
+impl Default for FreeItems {
+    fn default() -> Self {
+        FreeItems(Cache::new(CACHED_DROPS))
+    }
+}
+
+impl FreeItems {
+    /// Whether an order of the item is known to be free, and can be confirmed at once. Without a sku, the drop has one
+    /// item or the order is rejected.
+    pub fn contains(&self, backend: &dyn Backend, id: DropId, sku: Option<&str>) -> Result<bool, FatalError> {
+        let has = |skus: &[String]| skus.iter().any(|free| sku.is_none_or(|sku| sku == free));
+        if let Some(known) = self.0.get(&id) {
+            return Ok(has(&known));
+        }
+        let read = |view: &dyn View| match drops::get(view, id)? {
+            Some(drop) => Ok(Some((drop.phase, free_skus(view, &drop)?))),
+            None => Ok(None),
+        };
+        let Some((phase, skus)) = read_state(backend, read)?.value else { return Ok(false) };
+        let is_free = has(&skus);
+        // Prices and terms can change until the drop starts.
+        if phase != Phase::Scheduled {
+            self.0.insert(id, skus.into());
+        }
+        Ok(is_free)
+    }
+}
+
+fn free_skus(view: &dyn View, drop: &Drop) -> Result<Vec<String>, FatalError> {
+    if drop.has_cart() || drop.ships() || drop.pickup().is_some() {
+        return Ok(Vec::new());
+    }
+    Ok(match drop.item_terms() {
+        [] if drop.unit_price.amount == 0 => drops::stock(view, drop.id)?.0.into_iter().map(|item| item.sku).collect(),
+        items => items.iter().filter(|item| item.price.amount == 0).map(|item| item.sku.clone()).collect(),
+    })
+}

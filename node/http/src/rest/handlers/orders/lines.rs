@@ -1,0 +1,45 @@
+//! The lines of a reserved order.
+
+use axum::extract::{Path, State};
+use http::StatusCode;
+use livedrop_domain::orders::{QUANTITY_MAX, SetLine};
+use livedrop_domain::payments;
+use livedrop_proto::rest::lines::LineQuantity;
+use livedrop_proto::rest::models;
+use livedrop_texts::text;
+
+use super::order_response;
+use crate::rest::body::Json;
+use crate::rest::context::Context;
+use crate::rest::middleware::identity::Caller;
+use crate::rest::problem::{Problem, from_to};
+use crate::rest::response::ApiResponse;
+use crate::rest::{AppState, consistency};
+
+/// More than any sku has, so that no long path gets into the log.
+const SKU_BYTES_MAX: usize = 256;
+
+/// Add an item to a reserved order, change its quantity, or remove it.
+pub async fn set(
+    State(state): State<AppState>,
+    caller: Caller,
+    Path((id, sku)): Path<(String, String)>,
+    context: Context,
+    Json(body): Json<LineQuantity>,
+) -> Result<ApiResponse<models::Order>, Problem> {
+    let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
+    if body.quantity > QUANTITY_MAX {
+        return Err(Problem::field("/quantity", from_to(0, QUANTITY_MAX)));
+    }
+    if sku.len() > SKU_BYTES_MAX {
+        return Err(Problem::field("/sku", text("field-variant-needed")));
+    }
+    let command = SetLine { order_id, buyer_id: caller.account_id(), sku, quantity: body.quantity };
+    let (order, index) = state.propose(&context.request_id, command).await?;
+    // Only an order that was declined before has a payment.
+    let payment = match order.extended_to {
+        Some(_) => consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value,
+        None => None,
+    };
+    Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
+}

@@ -1,0 +1,150 @@
+//! What shipping an order costs, and orders that share a parcel.
+//!
+//! In a drop with a cart, a reserved order can join the parcel of a confirmed one, and then pays the rate for further units
+//! only. Both orders store the link, from the address on, and lose it if the later one is never paid. Since state version 5.
+
+use super::{LeaveParcel, Order, Rejection, Shipping, Status, table};
+use crate::error::ensure;
+use crate::transaction::Tx;
+use crate::{ApplyError, Country, Entry, FatalError, OrderId, View, drops};
+
+/// The maximum number of orders that join one parcel.
+pub const JOINED_MAX: usize = 20;
+/// The number of a buyer's newest orders that are searched for a parcel to join.
+const ORDERS_SEARCHED: usize = 50;
+
+/// Sets where the parcel of an order goes. No parcel was sent yet. A reserved order gets its postage, and joins the parcel
+/// of `ships_with` if it can.
+pub(crate) fn set_destination(
+    tx: &mut Tx,
+    entry: &Entry,
+    mut order: Order,
+    country: Country,
+    ships_with: Option<OrderId>,
+) -> Result<Order, FatalError> {
+    if order.status == Status::Reserved {
+        leave(tx, entry, &mut order)?;
+        let ships_with = match ships_with {
+            Some(first) => join(tx, entry, &order, country, first)?,
+            None => None,
+        };
+        order.shipping = Some(Box::new(Shipping { country: Some(country), ships_with, ..Shipping::default() }));
+        order.pickup = None;
+        update_postage(tx, entry, &mut order)?;
+    }
+    order.version = entry.index;
+    table::put(tx, &order);
+    Ok(order)
+}
+
+/// Computes the postage of a reserved order that has an address. The caller stores the order.
+pub(super) fn update_postage(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
+    if has_closed_parcel(tx, order)? {
+        leave(tx, entry, order)?;
+    }
+    let (drop, units) = (drops::get_cached(tx, order.drop_id)?, u64::from(order.units()));
+    if let Some(shipping) = &mut order.shipping
+        && let Some(country) = shipping.country
+        && let Some(rate) = drop.as_ref().and_then(|drop| drop.terms.as_ref()?.destination(country))
+    {
+        let further = rate.additional_postage.unwrap_or_default();
+        // Joining never costs more than a parcel of its own.
+        let first = if shipping.ships_with.is_some() { further.min(rate.postage) } else { rate.postage };
+        shipping.postage = first + further * (units - 1);
+    }
+    Ok(())
+}
+
+/// The buyer's orders whose parcel a reserved order could join, oldest first. Addresses are encrypted, so the caller
+/// compares them.
+pub fn joinable_orders(view: &dyn View, order: &Order, country: Country) -> Result<Vec<Order>, FatalError> {
+    if order.status != Status::Reserved || !drops::get(view, order.drop_id)?.is_some_and(|drop| drop.has_cart()) {
+        return Ok(Vec::new());
+    }
+    let newest = table::of_buyer(view, order.buyer_id, None, ORDERS_SEARCHED)?;
+    Ok(newest.into_iter().rev().filter(|first| can_join(order, country, first)).collect())
+}
+
+/// The other orders that are linked to the parcel of this one, in any status. The one that they join is first.
+pub fn same_parcel(view: &dyn View, order: &Order) -> Result<Vec<Order>, FatalError> {
+    let first = order.ships_with().map(|id| linked(view, id)).transpose()?;
+    let later = first.as_ref().unwrap_or(order).joined_by().iter().filter(|id| **id != order.id);
+    let later: Vec<Order> = later.map(|id| linked(view, *id)).collect::<Result<_, _>>()?;
+    Ok(first.into_iter().chain(later).collect())
+}
+
+/// Rejects with `ParcelClosed` if the postage of the order is for a parcel that it can no longer join.
+pub(crate) fn ensure_parcel_open(view: &dyn View, order: &Order) -> Result<(), ApplyError> {
+    ensure(!has_closed_parcel(view, order)?, Rejection::ParcelClosed)?;
+    Ok(())
+}
+
+/// Rejects: `NotFound` (also for other buyers). Emits nothing.
+pub(super) fn leave_closed(tx: &mut Tx, entry: &Entry, command: LeaveParcel) -> Result<Order, ApplyError> {
+    let order = table::get(tx, command.order_id)?.filter(|order| order.buyer_id == command.buyer_id);
+    let mut order = order.ok_or(Rejection::NotFound)?;
+    if order.status == Status::Reserved && has_closed_parcel(tx, &order)? {
+        update_postage(tx, entry, &mut order)?;
+        order.version = entry.index;
+        table::put(tx, &order);
+    }
+    Ok(order)
+}
+
+/// Removes the link of an unpaid order, and leaves its postage as it is. The caller stores the order.
+pub(super) fn leave(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
+    if let Some(first) = order.shipping.as_mut().and_then(|shipping| shipping.ships_with.take()) {
+        let first = linked(tx, first)?;
+        let others = first.joined_by().iter().copied().filter(|id| *id != order.id).collect();
+        set_joined_by(tx, entry, first, others);
+    }
+    Ok(())
+}
+
+/// Returns `first` if the order has joined its parcel.
+fn join(
+    tx: &mut Tx,
+    entry: &Entry,
+    order: &Order,
+    country: Country,
+    first: OrderId,
+) -> Result<Option<OrderId>, FatalError> {
+    let has_cart = drops::get_cached(tx, order.drop_id)?.is_some_and(|drop| drop.has_cart());
+    let Some(found) = table::get(tx, first)?.filter(|found| has_cart && can_join(order, country, found)) else {
+        return Ok(None);
+    };
+    let joined_by = found.joined_by().iter().copied().chain([order.id]).collect();
+    set_joined_by(tx, entry, found, joined_by);
+    Ok(Some(first))
+}
+
+fn set_joined_by(tx: &mut Tx, entry: &Entry, mut first: Order, joined_by: Vec<OrderId>) {
+    if let Some(shipping) = &mut first.shipping {
+        shipping.joined_by = Some(joined_by).filter(|ids| !ids.is_empty());
+    }
+    table::put(tx, &Order { version: entry.index, ..first });
+}
+
+fn can_join(order: &Order, country: Country, first: &Order) -> bool {
+    (first.buyer_id, first.drop_id) == (order.buyer_id, order.drop_id)
+        && is_open(first)
+        && first.shipping.as_ref().is_some_and(|shipping| shipping.country == Some(country))
+        && first.ships_with().is_none()
+        && first.joined_by().iter().filter(|id| **id != order.id).count() < JOINED_MAX
+}
+
+/// Whether the parcel of an order is paid for and will still be sent.
+fn is_open(first: &Order) -> bool {
+    first.status == Status::Confirmed && first.awaits_parcel() && first.units_left() > 0 && first.withdrawn_at.is_none()
+}
+
+fn has_closed_parcel(view: &dyn View, order: &Order) -> Result<bool, FatalError> {
+    order.ships_with().map_or(Ok(false), |first| Ok(!is_open(&linked(view, first)?)))
+}
+
+fn linked(view: &dyn View, id: OrderId) -> Result<Order, FatalError> {
+    table::get_indexed(view, Some(id.bytes()))
+}
+
+#[cfg(test)]
+mod tests;
