@@ -2,26 +2,29 @@
 // `scripts/screenshots` runs this.
 import { join } from "node:path";
 
-import { buyShipped, expectDropStatus, fromNow, harborLantern } from "../support/api.js";
+import { buyShipped, expectDropStatus, fromNow, placeOrder, winterKiln } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
-import { idInUrl, pay, payButton, reserve, reserveButton, signInAs } from "../support/steps.js";
+import { idInUrl, pay, payButton, reserve, reserveButton, signIn, signInAs } from "../support/steps.js";
 
 test.use({ viewport: { width: 1120, height: 630 }, locale: "en-GB", timezoneId: "UTC", colorScheme: "light" });
 
 async function capture(page, path, file) {
   await page.goto(path);
-  await expect(page.getByRole("heading", { name: "Harbor Lantern" }).first()).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Winter Kiln" }).first()).toBeVisible();
   await page.screenshot({ path: join(process.env.SCREENSHOTS, file) });
 }
 
-test("drop.png", async ({ page, nora }) => {
+test("drop.png", async ({ page, ada }) => {
+  const drop = await winterKiln(ada);
+  const cart = await placeOrder(ada, drop.id, { sku: "piece-1", payment_method: undefined });
+  await ada("PUT", `/v1/orders/${cart.id}/lines/piece-4`, { quantity: 1 });
   await signInAs(page, "buyer");
-  await capture(page, `/drops/${(await harborLantern(nora)).id}`, "drop.png");
+  await capture(page, `/drops/${drop.id}`, "drop.png");
 });
 
-test("studio.png", async ({ page, nora }) => {
-  await signInAs(page, "seller");
-  await capture(page, `/studio/drops/${(await harborLantern(nora)).id}`, "studio.png");
+test("studio.png", async ({ page, ada }) => {
+  await signIn(page, "kiln@demo.example", "demo-quiet-workshop-7", "/studio");
+  await capture(page, `/studio/drops/${(await winterKiln(ada)).id}`, "studio.png");
 });
 
 /** Saves the top of a page. */

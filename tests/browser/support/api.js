@@ -73,6 +73,14 @@ export async function harborLantern(client) {
   return drop;
 }
 
+/** The drop of many items that every demo starts with. */
+export async function winterKiln(client) {
+  const { items } = await client("GET", "/v1/drops?status=live&limit=100&consistency=linearizable");
+  const drop = items.find((item) => item.title === "Winter Kiln");
+  expect(drop, "the demo's live drop Winter Kiln").toBeDefined();
+  return drop;
+}
+
 export const SHIPS_TO = [{ country: "DE", postage: { amount: 490, currency: "EUR" } }];
 
 /** Buys from a drop with `SHIPS_TO`, for a recipient of this name. Returns the id of the order. */

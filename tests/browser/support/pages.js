@@ -1,7 +1,16 @@
 // The pages that are checked for accessibility and size. Add new pages here.
 import { expect } from "@playwright/test";
 
-import { buyShipped, createDrop, expectDropStatus, fromNow, harborLantern, placeOrder, SHIPS_TO } from "./api.js";
+import {
+  buyShipped,
+  createDrop,
+  expectDropStatus,
+  fromNow,
+  harborLantern,
+  placeOrder,
+  SHIPS_TO,
+  winterKiln,
+} from "./api.js";
 
 const HOUR_MS = 3_600_000;
 
@@ -9,6 +18,9 @@ const HOUR_MS = 3_600_000;
 export async function pagesByRole({ nora, ada }) {
   const live = await harborLantern(nora);
   const order = await placeOrder(ada, live.id);
+  const kiln = await winterKiln(nora);
+  const cart = await placeOrder(ada, kiln.id, { sku: "piece-1", payment_method: undefined });
+  await ada("PUT", `/v1/orders/${cart.id}/lines/piece-2`, { quantity: 1 });
   const draw = await createDrop(nora, { stock: 3, mode: "draw", draw_at: fromNow(HOUR_MS) });
   const upcoming = await createDrop(nora, { stock: 3, starts_at: fromNow(24 * HOUR_MS) });
   const soldOut = await createDrop(nora, { stock: 1 });
@@ -45,12 +57,16 @@ export async function pagesByRole({ nora, ada }) {
       `/drops/${draw.id}/draw`,
       `/drops/${live.id}/ledger`,
       `/drops/${live.id}/express`,
+      `/drops/${kiln.id}`,
+      `/drops/${kiln.id}?sku=piece-4`,
       ...dropPerStatus.values(),
     ],
     buyer: [
       "/",
       `/drops/${live.id}`,
       `/drops/${draw.id}`,
+      `/drops/${kiln.id}`,
+      `/orders/${cart.id}`,
       "/orders",
       "/following",
       "/inbox",
@@ -81,6 +97,9 @@ export async function pagesByRole({ nora, ada }) {
       `/studio/drops/${upcoming.id}`,
       "/studio/drops/new",
       `/studio/drops/new?product=${live.product.id}&has_sizes=on&ships=yes`,
+      `/studio/drops/new?items=on&pick=${live.product.id}`,
+      `/studio/drops/${live.id}/items`,
+      `/studio/drops/${live.id}/add`,
       `/studio/drops/${live.id}/edit`,
       `/studio/drops/${upcoming.id}/edit`,
       "/studio/products",
