@@ -2,10 +2,13 @@
 
 use std::time::Duration;
 
+use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{FindOrder, HowToPay, PayOrder, PlaceOrder, ReadOrder, RefundRequest};
+use livedrop_proto::rest::orders::{
+    ExpectedAmount, FindOrder, HowToPay, PayOrder, PlaceOrder, ReadOrder, RefundRequest,
+};
 use livedrop_proto::rest::payments::{GatewayCharge, ListCharges, Movement, PaymentLine};
 use livedrop_proto::rest::{Consistency, List};
 
@@ -26,6 +29,27 @@ impl Sales<'_> {
     pub async fn place_order(self, order: &PlaceOrder, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
         let call = Call::new(op::PlaceOrder::new(order.clone())).with_key(key);
         self.client.execute(call).await
+    }
+
+    /// As [`Sales::place_order`] with a payment method, but refused with `amount_changed` unless the order costs `amount`,
+    /// in minor units. Needed for an item whose price differs from its drop's.
+    pub async fn place_order_at(
+        self,
+        order: &PlaceOrder,
+        amount: u64,
+        key: &IdempotencyKey,
+    ) -> Result<Answer<Order>, Error> {
+        let place = op::PlaceOrder::new(order.clone()).with_query(ExpectedAmount::new(amount));
+        self.client.execute(Call::new(place).with_key(key)).await
+    }
+
+    /// Sets the units of an item in a reserved order of a drop with a cart. 0 removes the line, and removing the last one
+    /// cancels the order.
+    ///
+    /// Refused as [`Sales::place_order`] is, and with `no_cart`, `cart_full`, `wrong_status` and `hold_ended`. The other
+    /// lines stay held then.
+    pub async fn set_line(self, id: &str, sku: &str, quantity: u32) -> Result<Answer<Order>, Error> {
+        self.client.execute(Call::new(op::SetOrderLine::new(id, sku, LineQuantity::new(quantity)))).await
     }
 
     /// An order of this account. `consistency`: linearizable when absent.

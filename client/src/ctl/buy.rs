@@ -1,14 +1,15 @@
 //! `buy`
 
 use clap::Args;
-use livedrop_proto::rest::orders::PlaceOrder;
+use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::orders::{OrderStatus, PayOrder, PlaceOrder};
 
 use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
 use super::login::OptionalCredentialArgs;
 use super::order;
 use super::output::print_note;
-use crate::IdempotencyKey;
+use crate::{Answer, Client, Error, IdempotencyKey};
 
 #[derive(Debug, Args)]
 pub struct BuyArgs {
@@ -17,9 +18,13 @@ pub struct BuyArgs {
     /// The number of units
     #[arg(long, short, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..))]
     quantity: u32,
-    /// The variant; needed when there are several
+    /// The item or variant; needed when there are several
     #[arg(long)]
     sku: Option<String>,
+    /// A further item for the same order, in a drop with a cart; can be repeated. If one is refused, nothing is paid and
+    /// the items before it stay held
+    #[arg(long, value_name = "SKU[=UNITS]", value_parser = parse_line, requires = "sku")]
+    add: Vec<(String, u32)>,
     /// The idempotency key: repeating the command with the same key buys only once [default: a random one, which is
     /// printed]
     #[arg(long)]
@@ -28,8 +33,59 @@ pub struct BuyArgs {
     /// declined
     #[arg(long, value_name = "METHOD")]
     pay: Option<String>,
+    /// Pay only if the order costs this, in the currency's minor unit; needed for an item with its own price
+    #[arg(long, value_name = "AMOUNT", requires = "pay", conflicts_with = "add")]
+    expected_amount: Option<u64>,
     #[command(flatten)]
     who: OptionalCredentialArgs,
+}
+
+/// A sku may contain `=` too, so only a number after the last one is a quantity.
+fn parse_line(text: &str) -> Result<(String, u32), String> {
+    let with_units = text.rsplit_once('=').and_then(|(sku, units)| Some((sku, units.parse().ok()?)));
+    match with_units.unwrap_or((text, 1)) {
+        ("", _) => Err("the sku is empty".to_owned()),
+        (_, 0) => Err("the number of units must be at least 1".to_owned()),
+        (sku, units) => Ok((sku.to_owned(), units)),
+    }
+}
+
+/// The account of the flags, or else the one that is signed in.
+struct Buyer<'a> {
+    context: &'a Context,
+    client: Option<Client>,
+}
+
+impl Buyer<'_> {
+    async fn ask(
+        &self,
+        what: &str,
+        request: impl AsyncFn(Client) -> Result<Answer<Order>, Error>,
+    ) -> Result<Answer<Order>, CommandError> {
+        match &self.client {
+            Some(client) => request(client.clone()).await.context(what),
+            None => self.context.signed_in(what, request).await,
+        }
+    }
+
+    /// Adds lines to an order, and starts its payment if there is a method. A repeated command continues where the first
+    /// one has stopped.
+    async fn fill_cart(&self, id: &str, lines: &[(String, u32)], method: Option<&str>) -> Result<Order, CommandError> {
+        let what = format!("the order {id} cannot be read");
+        let mut order = self.ask(&what, async |client| client.sales().order(id, None).await).await?.body;
+        if order.status != OrderStatus::Reserved {
+            return Ok(order);
+        }
+        for (sku, units) in lines {
+            let what = format!("{units} of {sku} cannot be added to the order {id}, which keeps its other items");
+            order = self.ask(&what, async |client| client.sales().set_line(id, sku, *units).await).await?.body;
+        }
+        let Some(method) = method else { return Ok(order) };
+        // An order is paid once, whatever the key.
+        let (pay, key) = (PayOrder { payment_method: method.to_owned() }, IdempotencyKey::random());
+        let what = format!("the order {id} is held, but cannot be paid");
+        Ok(self.ask(&what, async |client| client.sales().pay_order(id, &pay, &key).await).await?.body)
+    }
 }
 
 pub async fn run(context: &Context, args: BuyArgs) -> Result<Exit, CommandError> {
@@ -40,25 +96,25 @@ pub async fn run(context: &Context, args: BuyArgs) -> Result<Exit, CommandError>
         key
     });
     let what = format!("{} of {} cannot be bought (key {key})", args.quantity, args.drop);
-    let body = PlaceOrder { drop_id: args.drop, sku: args.sku, quantity: args.quantity, payment_method: args.pay };
-    let who = args.who.client(context).await?;
-    let answer = match &who {
-        Some(client) => client.sales().place_order(&body, &key).await.context(what.as_str())?,
-        None => context.signed_in(&what, async |client| client.sales().place_order(&body, &key).await).await?,
+    let payment_method = args.pay.clone().filter(|_| args.add.is_empty());
+    let body = PlaceOrder { drop_id: args.drop, sku: args.sku, quantity: args.quantity, payment_method };
+    let buyer = Buyer { context, client: args.who.client(context).await? };
+    let place = async |client: Client| match args.expected_amount {
+        Some(amount) => client.sales().place_order_at(&body, amount, &key).await,
+        None => client.sales().place_order(&body, &key).await,
     };
+    let answer = buyer.ask(&what, place).await?;
     if answer.replayed {
         print_note("this key was used before: this is its original order");
     }
     let id = answer.body.id.clone();
-    let changed = async || match &who {
-        Some(client) => client.sales().changed_order(&id, order::LONG_POLL_WAIT).await.context(what.as_str()),
-        None => {
-            context
-                .signed_in(&what, async |client| client.sales().changed_order(&id, order::LONG_POLL_WAIT).await)
-                .await
-        }
+    let placed = match args.add.is_empty() {
+        true => answer.body,
+        false => buyer.fill_cart(&id, &args.add, args.pay.as_deref()).await?,
     };
-    let order = order::wait_for_payment(answer.body, changed).await?;
+    let changed =
+        async || buyer.ask(&what, async |client| client.sales().changed_order(&id, order::LONG_POLL_WAIT).await).await;
+    let order = order::wait_for_payment(placed, changed).await?;
     order::show(context, &order)?;
     if order.shipping.as_ref().is_some_and(|shipping| shipping.country.is_none()) {
         let id = &order.id;
@@ -72,5 +128,18 @@ pub async fn run(context: &Context, args: BuyArgs) -> Result<Exit, CommandError>
             "it needs a pickup slot: `livedropctl order pickup {id} --name … --at …`, then `livedropctl order pay {id}`"
         ));
     }
-    if body.payment_method.is_some() { order::payment_result(&order) } else { Ok(Exit::Ok) }
+    if args.pay.is_some() { order::payment_result(&order) } else { Ok(Exit::Ok) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::parse_line;
+
+    #[test]
+    fn line_is_a_sku_with_optional_units() {
+        for (text, sku, units) in [("mug", "mug", 1), ("mug=2", "mug", 2), ("a=b", "a=b", 1), ("a=1=3", "a=1", 3)] {
+            assert_eq!(parse_line(text), Ok((sku.to_owned(), units)));
+        }
+        assert!(["", "=2", "mug=0"].into_iter().all(|text| parse_line(text).is_err()));
+    }
 }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use clap::{ArgGroup, Args, Subcommand};
 use livedrop_proto::rest::checks::CARD_LIMIT_REACHED;
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::order_reference::order_reference;
@@ -27,6 +28,13 @@ pub enum Command {
     Show(ShowOrderArgs),
     /// List your orders, newest first; with --drop, the orders of your drop
     List(ListOrdersArgs),
+    /// Add an item to a reserved order, change its quantity, or remove it (drops with a cart)
+    SetLine {
+        id: String,
+        sku: String,
+        /// The units that the order is to have; 0 removes the item, and cancels the order if it is the last one
+        quantity: u32,
+    },
     /// Cancel an order that is not confirmed, and release its units
     Cancel { id: String },
     /// Pay for an order, and wait for the result; exit code 5 when it is declined
@@ -126,6 +134,10 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             found.ok_or_else(nothing)?.body
         }
         Command::List(args) => return list(context, args).await,
+        Command::SetLine { id, sku, quantity } => {
+            let what = format!("the order {id} cannot have {quantity} of {sku}");
+            context.signed_in(&what, async |client| client.sales().set_line(&id, &sku, quantity).await).await?.body
+        }
         Command::Cancel { id } => {
             prompt::confirm(context, &format!("Cancel the order {id}?"))?;
             let what = format!("the order {id} cannot be cancelled");
@@ -251,8 +263,11 @@ async fn list(context: &Context, args: ListOrdersArgs) -> Result<Exit, CommandEr
         vec![
             order.id.clone(),
             order.drop_id.clone(),
-            order.sku.clone(),
-            order.quantity.to_string(),
+            match order.lines.len() {
+                0 | 1 => order.sku.clone(),
+                lines => format!("{}+{}", order.sku, lines - 1),
+            },
+            units(order).to_string(),
             money::show(&order.amount),
             status_word(order.status).to_owned(),
             order.created_at.clone(),
@@ -265,16 +280,18 @@ async fn list(context: &Context, args: ListOrdersArgs) -> Result<Exit, CommandEr
 }
 
 pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
-    let mut fields = vec![
-        ("id", order.id.clone()),
-        ("reference", order_reference(&order.id)),
-        ("drop", order.drop_id.clone()),
-        ("sku", order.sku.clone()),
-        ("units", order.quantity.to_string()),
+    let mut fields =
+        vec![("id", order.id.clone()), ("reference", order_reference(&order.id)), ("drop", order.drop_id.clone())];
+    match order.lines.len() {
+        0 | 1 => fields.push(("sku", order.sku.clone())),
+        _ => fields.extend(order.lines.iter().map(|line| ("line", line_words(line)))),
+    }
+    fields.extend([
+        ("units", units(order).to_string()),
         ("amount", money::show(&order.amount)),
         ("status", status_word(order.status).to_owned()),
         ("created at", order.created_at.clone()),
-    ];
+    ]);
     if matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying) {
         fields.push(("held until", order.hold_expires_at.clone()));
     }
@@ -282,6 +299,7 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
         let country =
             shipping.country.as_ref().map(|code| format!("{code}, shipping {}", money::show(&shipping.postage)));
         fields.push(("ships to", country.unwrap_or_else(|| "no address yet".to_owned())));
+        fields.extend(order.ships_with.clone().map(|first| ("ships with", first)));
         fields.extend(shipping.shipped_at.iter().map(|at| ("sent at", at.clone())));
     }
     if let Some(pickup) = &order.pickup {
@@ -291,7 +309,8 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
     }
     fields.extend(order.buyer_email.clone().map(|email| ("buyer email", email)));
     fields.extend(order.withdrawn_at.clone().map(|at| ("withdrawn at", at)));
-    fields.extend(order.refunded_units.iter().map(|units| ("refunded units", units.to_string())));
+    let refunded = order.lines.iter().filter_map(|line| line.refunded_units).reduce(|sum, units| sum + units);
+    fields.extend(refunded.or(order.refunded_units).map(|units| ("refunded units", units.to_string())));
     fields.extend(order.undeliverable_refund.iter().map(|owed| ("undeliverable refund", money::show(owed))));
     if let Some(payment) = &order.payment {
         fields.push(("payment", payment_words(payment)));
@@ -300,6 +319,16 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
     fields.extend(message.map(|line| ("seller's message", line.to_owned())));
     fields.push(("log index", order.log_index.to_string()));
     Ok(context.output.record(order, fields)?)
+}
+
+/// The units of all lines. Older nodes send none.
+fn units(order: &Order) -> u32 {
+    order.lines.iter().map(|line| line.quantity).sum::<u32>().max(order.quantity)
+}
+
+fn line_words(line: &OrderLine) -> String {
+    let refunded = line.refunded_units.map(|units| format!(", {units} refunded")).unwrap_or_default();
+    format!("{} × {} at {}{refunded}", line.quantity, line.sku, money::show(&line.unit_price))
 }
 
 fn payment_words(payment: &Payment) -> String {

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a panic fails the test")]
 
 mod bench;
+mod cart;
 mod cert;
 mod command_line;
 mod connect;

@@ -166,6 +166,9 @@ mod tests {
             withdrawn_at: None,
             pickup: None,
             claims: None,
+            more_lines: None,
+            withdrawn_units: None,
+            placed_line: None,
         }
     }
 
@@ -224,7 +227,7 @@ mod tests {
             backend.execute(orders::Command::Place(place));
             let address = keys.seal(order_id.bytes(), backend.now().day() + keys.keep_days(), b"Ada");
             let address = address.await.unwrap();
-            let set = SetAddress { order_id, buyer_id: BUYER, country, address };
+            let set = SetAddress { order_id, buyer_id: BUYER, country, address, ships_with: None };
             backend.execute(shipping::Command::SetAddress(set));
         }
         let (gateway, method) = (Gateway::Sandbox, "pm_card_ok".to_owned());

@@ -21,6 +21,7 @@ mod inbox;
 mod invitations;
 mod keys;
 mod late_backend;
+mod lines;
 mod messaging;
 mod offers;
 mod openapi;

@@ -62,16 +62,6 @@ operations! {
         200: "All parcels.",
     }
 
-    /// Read the receipt of an order.
-    ///
-    /// Only for the buyer, the creator of the drop and operators. The address is not part of it.
-    ReadReceipt(id: "`ord_…`") {
-        GET "/v1/orders/{id}/receipt",
-        tag: "orders",
-        response: delivery::Receipt,
-        200: "The receipt.",
-    }
-
     /// Place an order.
     ///
     /// Holds units of a drop for the caller and, with a `payment_method`, starts the payment. Free orders are `confirmed`

@@ -57,7 +57,13 @@ impl Seller {
         if let Some(to) = to {
             let country = to["country"].as_str().and_then(|code| code.parse().ok()).expect("it is a country");
             let sealed = ADDRESS_KEYS.seal(order_id.bytes(), 99_999, to.to_string().as_bytes()).await;
-            backend.execute(shipping::SetAddress { order_id, buyer_id, country, address: sealed.expect("a key") });
+            backend.execute(shipping::SetAddress {
+                order_id,
+                buyer_id,
+                country,
+                address: sealed.expect("a key"),
+                ships_with: None,
+            });
         }
         let (gateway, method) = (Gateway::Sandbox, "pm_card_ok".to_owned());
         let terms = PaymentTerms { gateway, method, hold_ms: 1_000, give_up_ms: 1_000, hold_on_decline: None };

@@ -137,9 +137,19 @@ fn collected_order_is_not_restocked_until_that_is_undone() {
     let refund = || {
         let (creator_id, items) =
             (Some(drop(1).creator_id), RefundItems { units: Some(1), shipping: false, amount: None });
-        ItemizedRefund { order_id, creator_id, items, restock: true, expected_refundable: None }
+        ItemizedRefund { order_id, creator_id, items, restock: true, expected_refundable: None, lines: None }
     };
     assert_eq!(machine.run(refund()), Err(payments::Rejection::RestockShipped.into()));
+    let requested_by = drop(1).creator_id;
+    let older = payments::RequestRefund {
+        order_id,
+        requested_by,
+        is_operator: false,
+        amount: None,
+        restock: true,
+        units: None,
+    };
+    assert_eq!(machine.run(older), Err(payments::Rejection::RestockShipped.into()));
     assert_eq!(collect(&mut machine, 1, false), Ok(None));
     machine.run(refund()).expect("it was not collected");
     assert!(by_slot(&machine).is_empty());

@@ -105,7 +105,7 @@ pub async fn pay(
         None => propose_idempotent(&state, &context, idempotency, pay).await,
     };
     let ((order, payment), commit) = match paid {
-        Err(problem) if problem.is(&error_codes::AMOUNT_CHANGED) => {
+        Err(problem) if problem.code() == &error_codes::AMOUNT_CHANGED => {
             return Err(
                 match leave_closed_parcel(&state, &context, orders::LeaveParcel { order_id, buyer_id }).await? {
                     Some(index) => problem.at(index),

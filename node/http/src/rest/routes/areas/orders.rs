@@ -177,7 +177,7 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&WRONG_STATUS, "the order is not paid, was refunded or needs no shipping.");
     routes.add::<op::ListShipments, _>(delivery::shipments).scope(Right::Read).rejects(&[&NOT_FOUND]);
     routes
-        .add::<op::ReadReceipt, _>(delivery::receipt)
+        .add::<op::ReadOrderReceipt, _>(delivery::receipt)
         .scope(Right::Read)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "it is not paid.");

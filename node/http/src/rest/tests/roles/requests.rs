@@ -104,6 +104,7 @@ fn request(route: &str, thing: &str, world: &Fixture) -> Request {
         ["{id}", "{creator_id}", "{token}"].into_iter().fold(path.to_owned(), |path, name| path.replace(name, thing));
     let path =
         path.replace("{delivery}", "7-0").replace("{size}", "160").replace("{number}", "1").replace("{shipment}", "1");
+    let path = path.replace("{sku}", "default");
     let path = match route {
         "GET /v1/orders" => format!("{path}?idempotency_key=first-order"),
         "GET /v1/order_names" => format!("{path}?ids={}", world.order),
@@ -182,6 +183,8 @@ fn body(route: &str, world: &Fixture) -> Value {
         "POST /v1/drops/{id}/beacon" => json!({"signature": "00".repeat(48)}),
         "PUT /v1/drops/{id}/access" => json!({"code": "early-bird"}),
         "POST /v1/orders" | "POST /v1/statements" => json!({"drop_id": world.drop, "quantity": 1}),
+        "PUT /v1/orders/{id}/lines/{sku}" => json!({"quantity": 2}),
+        "POST /v1/drops/{id}/items" => json!({"items": [{"sku": "added", "stock": 1}]}),
         "POST /v1/orders/{id}/pay" => json!({"payment_method": "pm_card_ok"}),
         "PUT /v1/drops/{id}/waitlist" | "PUT /v1/drops/{id}/entry" | "PUT /v1/me/notifications/preferences" => {
             json!({})

@@ -106,6 +106,7 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/drops", "200 200 200 200 200", ""),
     row("GET /v1/drops/{id}", "200 200 200 200 200", "404 404 404 404 404"),
     row("PATCH /v1/drops/{id}", "401 403 200 404 403", "401 403 404 404 403"),
+    row("POST /v1/drops/{id}/items", "401 403 200 404 403", "401 403 404 404 403"),
     row("POST /v1/drops/{id}/restock", "401 403 200 404 403", "401 403 404 404 403"),
     row("POST /v1/drops/{id}/pause", "401 403 200 404 200", "401 403 404 404 404"),
     row("POST /v1/drops/{id}/resume", "401 403 409 404 409", "401 403 404 404 404"),
@@ -123,6 +124,8 @@ pub const TABLE: &[Row] = &[
     row("POST /v1/orders", "401 201 201 201 201", ""),
     row("GET /v1/orders", "401 200 404 404 404", ""),
     row("GET /v1/orders/{id}", "401 200 200 404 200", "401 404 404 404 404"),
+    // The drop has no cart.
+    row("PUT /v1/orders/{id}/lines/{sku}", "401 409 404 404 404", "401 404 404 404 404"),
     row("POST /v1/orders/{id}/pay", "401 202 404 404 404", "401 404 404 404 404"),
     row("POST /v1/orders/{id}/cancel", "401 200 200 404 200", "401 404 404 404 404"),
     row("POST /v1/orders/{id}/refund", "401 403 409 404 409", "401 403 404 404 404"),
