@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::join_all;
 use livedrop_proto::rest::drops::{DEFAULT_SKU, ReadDrop};
-use livedrop_proto::rest::lines::OrderLine;
+use livedrop_proto::rest::lines::{LineUnits, OrderLine};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::{Consistency, Money};
@@ -71,14 +71,9 @@ pub fn is_partly_withdrawn(lines: &[OrderLine]) -> bool {
     lines.iter().any(|line| line.withdrawn_units.is_some())
 }
 
-/// The withdrawn units of a line that still wait for their refund.
-pub fn units_to_refund(line: &OrderLine) -> u32 {
-    line.withdrawn_units.unwrap_or_default().saturating_sub(line.refunded_units.unwrap_or_default())
-}
-
-/// Whether the withdrawal of an order with these lines was of a part, and that part is refunded.
-pub fn is_withdrawal_settled(lines: &[OrderLine]) -> bool {
-    is_partly_withdrawn(lines) && lines.iter().all(|line| units_to_refund(line) == 0)
+/// The units of a line that are among `named`.
+pub fn units_in(named: &[LineUnits], line: &OrderLine) -> u32 {
+    named.iter().find(|named| named.sku == line.sku).map_or(0, |named| named.units)
 }
 
 /// The pictures of the items of some drops, by the ids of those.

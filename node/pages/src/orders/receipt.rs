@@ -30,7 +30,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     context.require_account()?;
     let api = context.api();
     let (receipt, address) =
-        tokio::join!(api.get(op::ReadReceipt::new(&id)), api.get_optional(op::ReadOrderAddress::new(&id)));
+        tokio::join!(api.get(op::ReadOrderReceipt::new(&id)), api.get_optional(op::ReadOrderAddress::new(&id)));
     let receipt = receipt?;
     let order = api.get(op::ReadOrder::new(&id)).await?;
     let drop = api.get_optional(op::ReadDrop::new(&order.drop_id)).await?;

@@ -17,7 +17,7 @@ use serde::Deserialize;
 use super::cart::Cart;
 use super::checkout::{Checkout, Input, likely_countries};
 use super::confirmation::Confirmation;
-use super::lines::{LineView, Pictures};
+use super::lines::{LineView, Pictures, is_partly_withdrawn};
 use super::names::NameLookup;
 use super::payment_method::PaymentMethod;
 use super::receipt::has_receipt;
@@ -141,6 +141,11 @@ impl OrderFragment {
     /// Where the buttons of a line are posted.
     fn line_url(&self, sku: &str) -> String {
         self.url(&format!("/lines?sku={}", format::percent_encode(sku)))
+    }
+
+    /// A notice for some units can be followed by one for others.
+    fn can_withdraw_more(&self) -> bool {
+        self.order.withdrawn_at.is_none() || is_partly_withdrawn(&self.order.lines)
     }
 
     fn is_email_undeliverable(&self) -> bool {

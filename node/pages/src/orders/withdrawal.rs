@@ -41,10 +41,14 @@ impl FormPage {
         self.lines.iter().map(|view| view.line.units_left()).sum::<u32>() > 1
     }
 
-    /// As typed, and at first all units.
+    /// As typed. At first all units, or those of an earlier notice for a part.
     fn units(&self, position: &usize) -> String {
-        let all = || self.lines[*position].line.units_left().to_string();
-        self.typed.units.get(*position).cloned().unwrap_or_else(all)
+        let line = &self.lines[*position].line;
+        let first = match self.lines.iter().any(|view| view.line.withdrawn_units.is_some()) {
+            true => line.withdrawn_units.unwrap_or_default().saturating_sub(line.refunded_units.unwrap_or_default()),
+            false => line.units_left(),
+        };
+        self.typed.units.get(*position).cloned().unwrap_or_else(|| first.to_string())
     }
 }
 

@@ -9,7 +9,6 @@ use livedrop_proto::rest::sales::{Fulfillment, Sale, SaleEvent, SaleEventKind, S
 
 use super::query::{order_url, unless_upgrading};
 use crate::error_page::PageError;
-use crate::orders::lines::is_withdrawal_settled;
 use crate::orders::names::NameLookup;
 use crate::request_context::RequestContext;
 use crate::{address, text};
@@ -142,7 +141,7 @@ fn is_paid(status: OrderStatus) -> bool {
 
 /// When the buyer has withdrawn, if that still waits for a refund.
 pub fn open_withdrawal(sale: &Sale) -> Option<&String> {
-    sale.withdrawn_at.as_ref().filter(|_| sale.status == OrderStatus::Confirmed && !is_withdrawal_settled(&sale.lines))
+    sale.withdrawn_at.as_ref().filter(|_| sale.is_withdrawal_open())
 }
 
 /// Whether two orders that were joined still go to one place. Joining ignores case and spacing.

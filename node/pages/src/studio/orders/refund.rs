@@ -19,7 +19,8 @@ use crate::request_context::RequestContext;
 use crate::{format, t, text};
 
 /// What the API's fields are called in its errors.
-const LABELS: [(&str, &str); 5] = [
+const LABELS: [(&str, &str); 6] = [
+    ("line_units", "refund-the-units"),
     ("lines", "refund-the-units"),
     ("units", "refund-the-units"),
     ("shipping", "refund-the-shipping"),

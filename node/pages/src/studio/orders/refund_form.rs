@@ -8,7 +8,7 @@ use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund, RefundQuote};
 use super::order::SellerOrder;
 use super::query::url;
 use crate::error_page::PageError;
-use crate::orders::lines::units_to_refund;
+use crate::orders::lines::units_in;
 use crate::studio::wording::translated;
 use crate::{format, t, text};
 
@@ -87,7 +87,8 @@ impl RefundForm {
 
     /// An empty form begins with the units that the buyer has withdrawn.
     pub fn suggest(&mut self, order: &SellerOrder) {
-        let withdrawn = order.sale.lines.iter().map(units_to_refund);
+        let named = order.sale.withdrawn_lines.as_deref().unwrap_or_default();
+        let withdrawn = order.sale.lines.iter().map(|line| units_in(named, line));
         if self.what.is_empty() && withdrawn.clone().any(|units| units > 0) {
             (self.what, self.units) = ("items".to_owned(), withdrawn.map(|units| units.to_string()).collect());
         }

@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::lines::OrderLine;
+use livedrop_proto::rest::lines::{LineUnits, OrderLine};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::{Parcel, ShippingAddress};
 use livedrop_proto::rest::operations as op;
@@ -61,6 +61,8 @@ pub struct OrderToShip {
     pub ordered_at: String,
     /// Absent once the withdrawn units are refunded.
     pub withdrawn_at: Option<String>,
+    /// The withdrawn units that are not refunded yet, unless the whole order is withdrawn.
+    pub withdrawn_lines: Vec<LineUnits>,
     pub is_rehearsal: bool,
 }
 
@@ -75,6 +77,7 @@ impl OrderToShip {
             lines: sale.lines,
             same_parcel: sale.same_parcel,
             ordered_at: sale.paid_at,
+            withdrawn_lines: sale.withdrawn_lines.unwrap_or_default(),
             is_rehearsal: sale.rehearsal,
         }
     }
@@ -89,6 +92,7 @@ impl OrderToShip {
             same_parcel: Vec::new(),
             ordered_at: parcel.ordered_at,
             withdrawn_at: parcel.withdrawn_at,
+            withdrawn_lines: Vec::new(),
             is_rehearsal: false,
         }
     }

@@ -11,7 +11,7 @@ use super::parcels::{self, Parcel};
 use super::queue::{self, BATCH, OrderToShip, Scope, Selection};
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
-use crate::orders::lines::{LineView, Pictures, is_partly_withdrawn};
+use crate::orders::lines::{LineView, Pictures, is_partly_withdrawn, units_in};
 use crate::orders::names::NameLookup;
 use crate::pagination::PageParams;
 use crate::request_context::RequestContext;
@@ -55,6 +55,9 @@ impl SlipOrder {
     fn new(order: &OrderToShip, pictures: &Pictures) -> Self {
         let mut lines = pictures.views(&order.drop_id, &order.lines);
         lines.retain(|view| view.line.units_left() > 0);
+        for view in &mut lines {
+            view.line.withdrawn_units = Some(units_in(&order.withdrawn_lines, &view.line)).filter(|units| *units > 0);
+        }
         let words = if is_partly_withdrawn(&order.lines) { "sales-partly-withdrawn" } else { "sales-withdrawn" };
         SlipOrder {
             reference: order_reference(&order.id),
