@@ -1,6 +1,7 @@
-//! Preparing drops: a creator's own products, the defaults of new drops, and duplicating a drop.
+//! Preparing drops: a creator's own products, the defaults of new drops, duplicating a drop, and adding items.
 
 use livedrop_proto::rest::List;
+use livedrop_proto::rest::items::{NewDropItem, NewDropItems};
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::{DropDefaults, DuplicateDrop, ListOwnProducts, NewDropDefaults};
@@ -22,6 +23,13 @@ impl Sales<'_> {
     /// Replaces all defaults. They apply to drops that are created with `use_defaults`.
     pub async fn set_drop_defaults(self, defaults: &NewDropDefaults) -> Result<DropDefaults, Error> {
         Ok(self.client.execute(Call::new(op::SetDropDefaults::new(defaults.clone()))).await?.body)
+    }
+
+    /// Adds items to a drop that has not ended, exactly once even if the request is retried.
+    pub async fn add_drop_items(self, id: &str, items: Vec<NewDropItem>) -> Result<Drop, Error> {
+        let key = IdempotencyKey::random();
+        let call = Call::new(op::AddDropItems::new(id, NewDropItems::new(items))).with_new_key(&key);
+        Ok(self.client.execute(call).await?.body)
     }
 
     /// Schedules a new drop like the drop `id`, exactly once even if the request is retried.

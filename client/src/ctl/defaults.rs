@@ -25,6 +25,9 @@ pub struct SetArgs {
     /// them
     #[arg(long, value_name = "LIST", group = "change")]
     ships_to: Option<String>,
+    /// What each unit after the first adds, such as "DE 1.00, other 3.00"; replaces all, and "" removes them
+    #[arg(long, value_name = "LIST", group = "change")]
+    additional_shipping: Option<String>,
     /// The ISO 4217 currency of --ships-to [default: the currency of your current rates, or EUR]
     #[arg(long, value_name = "CODE", requires = "ships_to")]
     currency: Option<String>,
@@ -57,18 +60,24 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 impl SetArgs {
     fn applied_to(self, current: DropDefaults) -> Result<NewDropDefaults, CommandError> {
         let currency = self.currency.or_else(|| Some(current.ships_to.first()?.postage.currency.clone()));
+        let (currency, known_rates) = (currency.as_deref().unwrap_or("EUR").to_uppercase(), current.shipping_rates());
         let mut ships_to = match &self.ships_to {
-            Some(typed) => shipping_rates::parse(typed, &currency.as_deref().unwrap_or("EUR").to_uppercase())?,
-            None => current.ships_to.clone(),
+            Some(typed) => shipping_rates::parse("--ships-to", typed, &currency)?,
+            None => known_rates.clone(),
         };
-        // New prices do not change the tax of a country.
+        // New prices change neither the tax of a country nor, in the same currency, its rate for further units.
         for to in &mut ships_to {
-            let known = current.ships_to.iter().find(|known| known.country == to.country);
+            let known = known_rates.iter().find(|known| known.country == to.country);
             to.tax_percent = known.and_then(|known| known.tax_percent.clone());
+            let additional = known.and_then(|known| known.additional_postage.clone());
+            to.additional_postage = additional.filter(|rate| rate.currency == currency);
+        }
+        if let Some(typed) = &self.additional_shipping {
+            shipping_rates::set_additional(&mut ships_to, typed, &currency)?;
         }
         shipping_rates::set_taxes(&mut ships_to, &self.country_tax)?;
         Ok(NewDropDefaults::builder()
-            .ships_to(ships_to)
+            .shipping_rates(ships_to)
             .maybe_tax_percent(self.tax.or(current.tax_percent))
             .maybe_seller(self.seller.or(current.seller))
             .build())
@@ -76,7 +85,7 @@ impl SetArgs {
 }
 
 fn show(context: &Context, defaults: &DropDefaults) -> Result<Exit, CommandError> {
-    let mut fields = shipping_rates::fields(&defaults.ships_to);
+    let mut fields = shipping_rates::fields(&defaults.shipping_rates());
     fields.extend(defaults.tax_percent.iter().map(|percent| ("tax", format!("{percent} % included"))));
     fields.extend(defaults.seller.iter().map(|seller| ("seller", seller.clone())));
     if fields.is_empty() && context.output.is_table() {

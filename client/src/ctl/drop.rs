@@ -15,11 +15,12 @@ use livedrop_proto::rest::studio::OwnDrops;
 
 use super::cert::clock;
 use super::context::Context;
+use super::drop_items::{self, AddItemsArgs, ItemFlags};
 use super::error::{CommandError, ErrorContext, Exit};
 use super::output::print_note;
 use super::pickup::{PickupFlags, show_slot};
 use super::product::{PageFlags, print_next_cursor};
-use super::{checks, delivery, draw, money, prompt, shared_addresses};
+use super::{checks, delivery, draw, money, prompt, shared_addresses, shipping_rates};
 
 const HOUR_SECONDS: u32 = 3_600;
 /// Stands for the units of a timed edition.
@@ -27,7 +28,7 @@ pub(super) const UNLIMITED: &str = "unlimited";
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Schedule a drop of a product (its creator)
+    /// Schedule a drop of one or more products (their creator)
     Create(Box<CreateDropArgs>),
     /// Run a drop again, with its product, stock and terms (its creator)
     Duplicate(Box<super::duplicate::DuplicateDropArgs>),
@@ -44,7 +45,9 @@ pub enum Command {
     #[command(alias = "l")]
     List(ListDropsArgs),
     /// Change a drop; its start time and price cannot change once it is live (its creator)
-    Edit(EditDropArgs),
+    Edit(Box<EditDropArgs>),
+    /// Add items to a drop, until it ends (its creator)
+    AddItems(AddItemsArgs),
     /// Add units (its creator)
     Restock(UnitsArgs),
     /// Take available units off sale (its creator)
@@ -89,20 +92,23 @@ pub enum Command {
 
 #[derive(Debug, Args)]
 pub struct CreateDropArgs {
-    /// The product to sell
+    /// The product to sell; if items have their own, the one that stands for the drop
     #[arg(long, value_name = "ID")]
     product: String,
     /// Units of a product with a single variant
-    #[arg(long, conflicts_with = "items", required_unless_present_any = ["items", "timed_edition"])]
+    #[arg(
+        long,
+        conflicts_with_all = ["items", "items_file"],
+        required_unless_present_any = ["items", "items_file", "timed_edition"]
+    )]
     stock: Option<u64>,
-    /// A variant and its units; can be repeated
-    #[arg(long = "item", value_name = "SKU=UNITS", value_parser = parse_item)]
-    items: Vec<NewItem>,
+    #[command(flatten)]
+    item_flags: ItemFlags,
     /// Sell any number of units until --ends-at
     #[arg(long, conflicts_with_all = ["stock", "items", "draw_at", "low_stock_threshold"])]
     timed_edition: bool,
     /// A variant of a timed edition; can be repeated
-    #[arg(long = "sku", value_name = "SKU", conflicts_with_all = ["stock", "items"])]
+    #[arg(long = "sku", value_name = "SKU", conflicts_with_all = ["stock", "items", "items_file"])]
     skus: Vec<String>,
     /// The start time, in RFC 3339 or as 2027-06-15T18:00[Europe/Berlin] [default: now]
     #[arg(long, value_name = "TIME")]
@@ -122,6 +128,9 @@ pub struct CreateDropArgs {
     /// shipping]
     #[arg(long, value_name = "LIST")]
     ships_to: Option<String>,
+    /// What each unit after the first adds to the rates of --ships-to, such as "DE 1.00, other 3.00" [default: nothing]
+    #[arg(long, value_name = "LIST", requires = "ships_to")]
+    additional_shipping: Option<String>,
     /// The tax rate of one destination of --ships-to, such as CH=0, EU=21 or other=0; can be repeated
     #[arg(long, value_name = "COUNTRY=PERCENT", requires = "ships_to")]
     country_tax: Vec<String>,
@@ -178,6 +187,15 @@ pub struct EditDropArgs {
     /// Apply the limit per account only, and require no confirmed email address; only before the start
     #[arg(long, conflicts_with = "protected")]
     open: bool,
+    /// Allow one item per order; only before the start
+    #[arg(long, conflicts_with = "cart")]
+    no_cart: bool,
+    /// More countries to ship to, with their rates, such as "CH 12.00, NO 14.00"; the others keep theirs
+    #[arg(long, value_name = "LIST")]
+    add_ships_to: Option<String>,
+    /// What each unit after the first adds to the rates of --add-ships-to, such as "CH 2.00"
+    #[arg(long, value_name = "LIST", requires = "add_ships_to")]
+    additional_shipping: Option<String>,
 }
 
 /// `drop edit` needs at least one of its flags.
@@ -188,6 +206,12 @@ fn count_as_change(arg: Arg) -> Arg {
 // The flags that `drop create` and `drop edit` share. Clap would use a doc comment as help text.
 #[derive(Debug, Args)]
 struct OptionFlags {
+    /// A title, shown in place of the product's name; "" removes it
+    #[arg(long, value_name = "TEXT")]
+    title: Option<String>,
+    /// Let buyers order several items at once; fixed once the drop opens
+    #[arg(long)]
+    cart: bool,
     /// How long units are held for each new unpaid order
     #[arg(long, value_name = "SECONDS")]
     hold_seconds: Option<u32>,
@@ -206,11 +230,13 @@ struct OptionFlags {
 
 impl OptionFlags {
     fn into_options(self, currency: &str, zone: Option<&str>) -> Result<DropOptions, CommandError> {
-        let OptionFlags { hold_seconds, offer_hours, price, message_after_payment, pickup } = self;
+        let OptionFlags { title, cart, hold_seconds, offer_hours, price, message_after_payment, pickup } = self;
         let price = price.map(|typed| money::read(&typed, currency)).transpose();
         let advice = "use the format --price 49.99";
         Ok(DropOptions {
             price: price.map_err(|why| CommandError::new(Exit::Usage, "--price is invalid", why, advice))?,
+            title,
+            cart: cart.then_some(true),
             message_after_payment,
             pickup: pickup.into_pickup(zone)?,
             hold_seconds,
@@ -286,25 +312,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .body
         }
         Command::List(args) => return list(context, args).await,
-        Command::Edit(EditDropArgs { id, starts_at, ends_at, per_customer_limit, options, protected, open }) => {
-            let what = format!("the drop {id} cannot be changed");
-            let Drop { time_zone: zone, product, .. } =
-                context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
-            let sent =
-                |typed: Option<String>, flag| typed.map(|typed| planned(typed, zone.as_deref(), flag)).transpose();
-            let (starts_at, ends_at) = (sent(starts_at, "--starts-at")?, sent(ends_at, "--ends-at")?);
-            if let Some(starts_at) = &starts_at {
-                confirm_start(context, starts_at)?;
-            }
-            let change = ChangeDrop::builder()
-                .maybe_starts_at(starts_at)
-                .maybe_ends_at(ends_at)
-                .maybe_per_customer_limit(per_customer_limit)
-                .maybe_protected((protected || open).then_some(protected))
-                .build()
-                .with_options(options.into_options(&product.price.currency, zone.as_deref())?);
-            context.signed_in(&what, async |client| client.sales().edit_drop(&id, &change).await).await?
-        }
+        Command::Edit(args) => edit(context, *args).await?,
+        Command::AddItems(args) => drop_items::add(context, args).await?,
         Command::Restock(UnitsArgs { id, quantity, sku }) => {
             let more = Restock { sku, quantity };
             let what = format!("units cannot be added to {id}");
@@ -361,6 +370,38 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     Ok(Exit::Ok)
 }
 
+async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandError> {
+    let id = args.id;
+    let what = format!("the drop {id} cannot be changed");
+    let drop = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
+    let (zone, currency) = (drop.time_zone.as_deref(), drop.product.price.currency.as_str());
+    let sent = |typed: Option<String>, flag| typed.map(|typed| planned(typed, zone, flag)).transpose();
+    let (starts_at, ends_at) = (sent(args.starts_at, "--starts-at")?, sent(args.ends_at, "--ends-at")?);
+    if let Some(starts_at) = &starts_at {
+        confirm_start(context, starts_at)?;
+    }
+    let mut options = args.options.into_options(currency, zone)?;
+    if let Some(typed) = &args.add_ships_to {
+        let (known, mut added) = (drop.shipping_rates(), shipping_rates::parse("--add-ships-to", typed, currency)?);
+        shipping_rates::set_additional(&mut added, args.additional_shipping.as_deref().unwrap_or_default(), currency)?;
+        added.retain(|new| known.iter().all(|to| to.country != new.country));
+        if added.is_empty() {
+            let why = "--add-ships-to names no new country";
+            return Err(CommandError::new(Exit::Usage, what, why, "see its countries with `drop show`"));
+        }
+        options.ships_to = Some([known, added].concat());
+    }
+    let change = ChangeDrop::builder()
+        .maybe_starts_at(starts_at)
+        .maybe_ends_at(ends_at)
+        .maybe_per_customer_limit(args.per_customer_limit)
+        .maybe_protected((args.protected || args.open).then_some(args.protected))
+        .maybe_cart(args.no_cart.then_some(false))
+        .build()
+        .with_options(options);
+    context.signed_in(&what, async |client| client.sales().edit_drop(&id, &change).await).await
+}
+
 /// A start in the past opens the drop at once, and is usually a mistake, such as last year's date in January.
 pub(super) fn confirm_start(context: &Context, starts_at: &str) -> Result<(), CommandError> {
     let at = parse_timestamp(starts_at, None).map_err(|why| no_time("--starts-at", &why))?;
@@ -407,9 +448,9 @@ async fn list(context: &Context, args: ListDropsArgs) -> Result<Exit, CommandErr
         let units = |count: fn(&Item) -> u64| if drop.is_timed_edition() { UNLIMITED.to_owned() } else { sum(count) };
         vec![
             drop.id.clone(),
-            drop.product.name.clone(),
+            drop.name().to_owned(),
             status_word(drop.status).to_owned(),
-            money::show(&drop.product.price),
+            price_range(drop),
             units(|item| item.available),
             units(|item| item.stock),
             drop.starts_at.clone(),
@@ -422,12 +463,20 @@ async fn list(context: &Context, args: ListDropsArgs) -> Result<Exit, CommandErr
     Ok(Exit::Ok)
 }
 
+fn price_range(drop: &Drop) -> String {
+    match &drop.item_summary {
+        Some(items) if items.lowest_price == items.highest_price => money::show(&items.lowest_price),
+        Some(items) => format!("{} to {}", items.lowest_price.decimal(), money::show(&items.highest_price)),
+        None => money::show(&drop.product.price),
+    }
+}
+
 fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     let limit = if drop.per_customer_limit == 0 { "none".to_owned() } else { drop.per_customer_limit.to_string() };
     let mut fields = vec![
         ("id", drop.id.clone()),
         ("product", format!("{} ({})", drop.product.name, drop.product.id)),
-        ("price", money::show(&drop.product.price)),
+        ("price", price_range(drop)),
         ("creator", drop.creator_id.clone()),
         ("status", status_word(drop.status).to_owned()),
         ("starts at", drop.starts_at.clone()),
@@ -435,6 +484,8 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
         ("per customer", limit),
         ("hold", format!("{} s", drop.hold_seconds)),
     ];
+    fields.extend(drop.title.iter().map(|title| ("title", title.clone())));
+    fields.extend(drop.has_cart().then(|| ("cart", "yes".to_owned())));
     fields.extend(drop.offer_seconds.map(|seconds| ("offer", format!("{seconds} s"))));
     fields.extend(drop.verified_email.map(|_| ("buyers", "with a confirmed address".to_owned())));
     fields.extend(drop.checks.map(|stated| ("checks", checks::describe(stated))));
@@ -447,14 +498,15 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(drop.time_zone.iter().map(|zone| ("time zone", zone.clone())));
     let edition_field =
         |item: &Item| ("stock", format!("{}: {UNLIMITED}, {} held, {} sold", item.sku, item.held, item.sold));
-    fields.extend(
-        drop.items.iter().map(|item| if drop.is_timed_edition() { edition_field(item) } else { stock_field(item) }),
-    );
+    for (index, item) in drop.items.iter().enumerate() {
+        let (name, counts) = if drop.is_timed_edition() { edition_field(item) } else { stock_field(item) };
+        fields.push((name, counts + &drop.item_details.get(index).map(drop_items::describe).unwrap_or_default()));
+    }
     fields.extend(drop.set_aside.map(|units| ("set aside", units.to_string())));
     fields.extend(drop.early_drop_id.iter().map(|id| ("early access", id.clone())));
     fields.extend(drop.main_drop_id.iter().map(|id| ("main drop", id.clone())));
     fields.extend(drop.moved_units.map(|units| ("moved to main drop", units.to_string())));
-    fields.extend(super::shipping_rates::fields(&drop.ships_to));
+    fields.extend(shipping_rates::fields(&drop.shipping_rates()));
     if let Some(pickup) = &drop.pickup {
         fields.push(("pickup", pickup.place.clone()));
         fields.extend(pickup.slots.iter().map(|slot| ("pickup slot", show_slot(slot))));
@@ -505,7 +557,7 @@ pub(super) fn parse_item(text: &str) -> Result<NewItem, String> {
 impl CreateDropArgs {
     async fn into_request(self, context: &Context) -> Result<NewDrop, CommandError> {
         // Amounts are in the currency of the product.
-        let currency = if self.ships_to.is_some() || self.options.price.is_some() {
+        let currency = if self.ships_to.is_some() || self.options.price.is_some() || self.item_flags.may_have_prices() {
             let what = "the drop cannot be created";
             context.public(what, async |client| client.sales().product(&self.product).await).await?.body.price.currency
         } else {
@@ -513,8 +565,13 @@ impl CreateDropArgs {
         };
         let ships_to = match &self.ships_to {
             Some(typed) => {
-                let mut rates = super::shipping_rates::parse(typed, &currency)?;
-                super::shipping_rates::set_taxes(&mut rates, &self.country_tax)?;
+                let mut rates = shipping_rates::parse("--ships-to", typed, &currency)?;
+                shipping_rates::set_additional(
+                    &mut rates,
+                    self.additional_shipping.as_deref().unwrap_or_default(),
+                    &currency,
+                )?;
+                shipping_rates::set_taxes(&mut rates, &self.country_tax)?;
                 Some(rates)
             }
             None => None,
@@ -525,13 +582,12 @@ impl CreateDropArgs {
             .product_id(self.product)
             .maybe_starts_at(self.starts_at)
             .maybe_ends_at(self.ends_at)
-            .maybe_items(Some(self.items).filter(|items| !items.is_empty()))
+            .maybe_drop_items(self.item_flags.into_items(self.skus, &currency)?)
             .maybe_stock(self.stock)
             .maybe_timed_edition(self.timed_edition.then_some(true))
-            .maybe_skus(Some(self.skus).filter(|skus| !skus.is_empty()))
             .per_customer_limit(self.per_customer_limit)
             .low_stock_threshold(self.low_stock_threshold)
-            .maybe_ships_to(ships_to)
+            .maybe_shipping_rates(ships_to)
             .maybe_ships_by(self.ships_by)
             .maybe_tax_percent(self.tax)
             .maybe_seller(self.seller)

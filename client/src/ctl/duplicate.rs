@@ -32,12 +32,15 @@ pub struct DuplicateDropArgs {
     /// A variant and its units, in place of the original's; can be repeated
     #[arg(long = "item", value_name = "SKU=UNITS", value_parser = parse_item)]
     items: Vec<NewItem>,
+    /// Copy only the units that were not sold; the original must be over
+    #[arg(long, conflicts_with_all = ["stock", "items"])]
+    unsold_only: bool,
     #[command(flatten)]
     pickup: super::pickup::PickupFlags,
 }
 
 pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, CommandError> {
-    let DuplicateDropArgs { id, starts_at, ends_at, draw_at, ships_by, stock, mut items, pickup } = args;
+    let DuplicateDropArgs { id, starts_at, ends_at, draw_at, ships_by, stock, mut items, unsold_only, pickup } = args;
     let what = format!("the drop {id} cannot be duplicated");
     let original = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
     let zone = original.time_zone.as_deref();
@@ -50,6 +53,7 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
         .maybe_ships_by(ships_by)
         .maybe_pickup(pickup.into_pickup(zone)?)
         .maybe_items(Some(items).filter(|items| !items.is_empty()))
+        .maybe_unsold_only(unsold_only.then_some(true))
         .build();
     if let Some(starts_at) = &request.starts_at {
         confirm_start(context, starts_at)?;

@@ -22,6 +22,7 @@ mod doctor;
 mod drain;
 mod draw;
 mod drop;
+mod drop_items;
 mod duplicate;
 mod earnings;
 mod error;

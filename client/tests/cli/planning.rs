@@ -80,3 +80,30 @@ async fn a_timed_edition_gets_a_price_and_a_private_message() {
         assert_eq!((shown.code, shown.stdout.contains("Orchard")), (0, is_shown), "{shown:?}");
     }
 }
+
+#[tokio::test]
+async fn a_drop_of_many_items_is_made_from_a_file_extended_and_run_again() {
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
+    shell.run("product create --token ada --name Heron --price 5").await;
+    shell.run("product create --token ada --name Otter --price 7").await;
+    let folder = tempfile::tempdir().expect("a folder");
+    let file = folder.path().join("items.csv");
+    std::fs::write(&file, "sku,stock,product_id,price\nheron,1,,\notter,2,prd_2,8.50\n").expect("the folder exists");
+    let rest = ["--ships-to", "DE 4", "--additional-shipping", "DE 1", "--items-file", file.to_str().expect("UTF-8")];
+    let created = shell.run_with("drop create --token ada --product prd_1 --title Kiln --cart", &rest).await;
+    for part in ["Kiln", "5.00 to 8.50 EUR", "Otter (prd_2) for 8.50 EUR", "DE for 4.00 EUR plus 1.00 EUR"] {
+        assert!(created.stdout.contains(part), "{part} in {created:?}");
+    }
+
+    let add = "drop add-items drp_1 --token ada --item big=1 --item-product big=prd_2 --item-price";
+    assert_eq!(shell.run(&format!("{add} small=9")).await.code, 2);
+    let added = shell.run(&format!("{add} big=9")).await;
+    assert!(added.stdout.contains("Otter, big (prd_2) for 9.00 EUR"), "{added:?}");
+    let wider = shell.run_with("drop edit drp_1 --token ada --add-ships-to", &["CH 12"]).await;
+    assert!(wider.stdout.contains("CH for 12.00 EUR") && wider.stdout.contains("plus 1.00 EUR"), "{wider:?}");
+
+    assert_eq!(shell.run("drop end drp_1 --yes --token ada").await.code, 0);
+    let again = shell.run("drop duplicate drp_1 --unsold-only --token ada").await;
+    assert!(again.stdout.contains("5.00 to 9.00 EUR"), "{again:?}");
+}

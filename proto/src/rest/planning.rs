@@ -142,7 +142,7 @@ pub struct DuplicateDrop {
     /// `drop_items` that have only a sku and a stock.
     #[serde(skip)]
     pub items: Option<Vec<NewItem>>,
-    /// Other items or quantities. One that has only the `sku` of an original item and a `stock` keeps its product and
+    /// Other items or quantities. If all have only a `sku` and a `stock`, the original's items keep their product and
     /// price. Absent: all units of the original and of its early access, sold or not.
     #[serde(rename = "items")]
     #[schema(min_items = 1, max_items = 500)]

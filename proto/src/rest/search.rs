@@ -90,7 +90,7 @@ pub struct SearchAlso {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
     /// Lets creators take turns: the first product of each, in the sort order, then the second of each, and so on. Such a
-    /// search has one page, and takes no `cursor`.
+    /// search has one page, and takes no `cursor`. Without `q` and `tag`, one product stands for a drop of several.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mix_creators: Option<bool>,
 }
@@ -164,14 +164,14 @@ pub struct FoundDrop {
     pub status: FoundStatus,
     /// Whether a unit can be bought now.
     pub purchasable: bool,
-    /// The drop's unit price, which is fixed once it opens.
+    /// The product's lowest unit price in the drop, which is fixed once that opens.
     pub price: Money,
     #[schema(format = DateTime)]
     pub starts_at: String,
     /// Null for a drop without an end time.
     #[schema(format = DateTime, required)]
     pub ends_at: Option<String>,
-    /// In the order in which they were given. In a timed edition, each has a `stock` of 1,000,000,000.
+    /// Those of this product, in the drop's order. In a timed edition, each has a `stock` of 1,000,000,000.
     pub items: Vec<Item>,
     /// When entries close, while the units wait for a draw; nothing can be bought meanwhile.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -21,6 +21,10 @@ const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// When the available units of a drop or variant reach one of these, a sample is sent at once.
 const LOW_STOCK_MARKS: [u64; 4] = [10, 5, 1, 0];
 
+/// A sample has all items, because it replaces the previous one. For each further number of items that a drop has, its
+/// samples are one interval further apart, and only its total counts as low: each sale of a single piece would.
+const ITEMS_PER_INTERVAL: usize = 100;
+
 /// Decides when the stock of one drop is sampled.
 #[derive(Default)]
 pub struct StockSampler {
@@ -64,8 +68,9 @@ impl StockSampler {
 
     /// The frame to send for this stock, if one is due.
     pub fn take(&mut self, drop: DropId, stock: &Stock, now: Instant) -> Option<Bytes> {
-        let available: Vec<u64> =
-            std::iter::once(stock.available()).chain(stock.0.iter().map(|item| item.available)).collect();
+        let intervals = stock.0.len().div_ceil(ITEMS_PER_INTERVAL).max(1) as u32;
+        let watched = stock.0.iter().filter(|_| intervals == 1).map(|item| item.available);
+        let available: Vec<u64> = std::iter::once(stock.available()).chain(watched).collect();
         let is_due = self.due.is_some_and(|at| at <= now);
         if !is_due && !self.crossed_low_stock_mark(&available) {
             return None;
@@ -75,7 +80,7 @@ impl StockSampler {
         if self.frame.as_ref() == Some(&frame) {
             return None;
         }
-        (self.available, self.not_before) = (available, Some(now + SAMPLE_INTERVAL));
+        (self.available, self.not_before) = (available, Some(now + SAMPLE_INTERVAL * intervals));
         self.frame = Some(frame.clone());
         Some(frame)
     }
@@ -149,6 +154,22 @@ mod tests {
     fn low_stock_is_sent_at_once_and_only_once() {
         let counts = [(1, 90), (2, 11), (3, 9), (4, 8), (5, 5), (6, 1), (7, 0), (8, 1), (9, 0)];
         assert_eq!(sent(&counts), [true, false, true, false, true, true, true, false, false]);
+    }
+
+    #[test]
+    fn five_hundred_single_pieces_are_sampled_once_a_second() {
+        let (mut sampler, start) = (StockSampler::default(), Instant::now());
+        let mut take = |ms: u64, sold: u64| {
+            let piece = |at: u64| {
+                let sold = u64::from(at < sold);
+                Item { sku: at.to_string(), stock: 1, available: 1 - sold, held: 0, sold }
+            };
+            let now = start + Duration::from_millis(ms);
+            sampler.schedule(now);
+            sampler.take(DropId::from_u128(1), &Stock((0..500).map(piece).collect()), now).is_some()
+        };
+        let sent = [take(0, 0), take(1, 1), take(999, 2), take(1_000, 3), take(1_001, 500)];
+        assert_eq!(sent, [true, false, false, true, true]);
     }
 
     #[test]

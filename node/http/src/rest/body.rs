@@ -308,8 +308,8 @@ mod tests {
         assert_eq!((deep.0, &deep.1[..]), (422, "/items/1/stock"));
         let missing = wrong(r#"{"items":[]}"#);
         assert_eq!((missing.0, &missing.1[..]), (422, "/product_id"));
-        let missing = wrong(r#"{"product_id":"p","items":[{"sku":"a"}]}"#);
-        assert_eq!((missing.0, &missing.1[..]), (422, "/items/0/stock"));
+        let missing = wrong(r#"{"product_id":"p","items":[{"stock":1}]}"#);
+        assert_eq!((missing.0, &missing.1[..]), (422, "/items/0/sku"));
         assert_eq!(wrong(r#"{"product_id":"p","product_id":"q"}"#).0, 422);
         assert_eq!(wrong("[]").0, 422);
     }

@@ -476,6 +476,12 @@ fn drop(rejection: drops::Rejection) -> Problem {
         WrongCurrency => Problem::field("/price/currency", text("field-price-currency")),
         BadPickup => Problem::field("/pickup/slots", text("field-pickup-last-slot")),
         PickupFixed => Problem::field("/pickup", text("field-pickup-fixed")),
+        ItemProduct { item } => Problem::field(format!("/items/{item}/product_id"), text("field-item-product")),
+        ItemCurrency { item } => Problem::field(format!("/items/{item}/product_id"), text("field-item-currency")),
+        ItemTakenDown { item } => Problem::field(format!("/items/{item}/product_id"), text("field-item-taken-down")),
+        SkuTaken { item } => Problem::field(format!("/items/{item}/sku"), text("field-item-sku")),
+        ItemLimit { item } => Problem::field(format!("/items/{item}/product_limit"), text("field-item-limit")),
+        TooManyItems => Problem::field("/items", text("field-items-full").with("most", drops::ITEMS_MAX)),
         BadDraw => Problem::field("/draw_at", text("field-draw-at")),
         TakenDown => Problem::new(&error_codes::TAKEN_DOWN, text("detail-taken-down")),
     }
@@ -499,6 +505,26 @@ fn order(rejection: orders::Rejection) -> Problem {
         DrawOnly => draw_only(),
         AccessNeeded => access_needed(),
         WrongCode => Problem::field("/code", text("field-access-code")),
+        ItemUnavailable => Problem::new(&error_codes::ITEM_UNAVAILABLE, text("detail-line-unavailable")),
+        ProductLimitReached { limit } => {
+            Problem::new(&error_codes::PRODUCT_LIMIT_REACHED, text("detail-line-product-limit").with("limit", limit))
+        }
+        NotFound => Problem::not_found("order"),
+        NoCart => Problem::new(&error_codes::NO_CART, text("detail-line-no-cart")),
+        LongHold => Problem::new(&error_codes::NO_CART, text("detail-line-long-hold")),
+        WrongStatus { status: orders::Status::Paying } => {
+            Problem::new(&error_codes::WRONG_STATUS, text("detail-line-while-paying"))
+        }
+        HoldOver | WrongStatus { status: orders::Status::Expired } => {
+            Problem::new(&error_codes::HOLD_ENDED, text("detail-hold-ended"))
+        }
+        WrongStatus { status } => order_is(status),
+        CartFull => {
+            let detail = text("detail-line-cart-full").with("lines", orders::LINES_MAX);
+            Problem::new(&error_codes::CART_FULL, detail.with("units", orders::QUANTITY_MAX))
+        }
+        AmountRequired => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-line-own-price")),
+        ParcelClosed => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-parcel-closed")),
     }
 }
 
@@ -616,6 +642,7 @@ fn parcel(rejection: shipping::Rejection) -> Problem {
         WrongStatus { status } => order_is(status),
         NeedsNoParcel => Problem::new(&error_codes::WRONG_STATUS, text("detail-order-no-parcel")),
         ShipmentNotFound => Problem::missing("detail-no-shipment"),
+        SharedParcel => Problem::new(&error_codes::SHARED_PARCEL, text("detail-shared-parcel")),
         DuplicateShipment => Problem::field("/number", text("field-shipment-exists")),
         TooManyCorrections => {
             let detail = text("detail-corrections-full").with("most", shipping::CORRECTIONS_MAX);

@@ -239,7 +239,7 @@ detail-drop-status =
         [cancelled] Der Drop wurde abgesagt.
        *[ended] Der Drop ist beendet.
     }
-detail-drop-before-start = Start, Preis, Varianten, Versand, Steuer, Verkäufer und Zugang lassen sich nur vor dem Start ändern.
+detail-drop-before-start = Start, Preis, Varianten, Versand, Steuer, Verkäufer und Zugang lassen sich nur vor dem Start ändern. Danach lassen sich Artikel hinzufügen, und bei einem Drop mit Versand Länder, die er noch nicht erreicht.
 detail-drop-unknown = Vielleicht wurde der Drop angelegt. Sieh in der Liste der Drops nach.
 detail-withdraw-most = Höchstens { $available } Stück können aus dem Verkauf genommen werden.
 detail-drop-no-parcels = Für diesen Drop werden keine Pakete verschickt.
@@ -408,6 +408,20 @@ field-pictures = muss aus den IDs von höchstens { $most } verschiedenen Bildern
 field-own-pictures = passt nicht: Es müssen eigene Bilder sein, die in den letzten 24 Stunden hochgeladen wurden
 field-stock-and-items = geht nicht zusammen mit stock
 field-stock-or-items = ist nötig, wenn stock fehlt
+field-item-product = muss eines deiner Produkte sein, das noch im Shop ist
+field-item-currency = muss einen Preis in der Währung des Drops haben
+field-item-product-currency = muss einen Preis in { $currency } haben, weil ein Drop nur eine Währung hat
+field-item-price-currency = muss { $currency } sein, weil ein Drop nur eine Währung hat
+field-item-taken-down = wurde vom Betreiber des Shops gesperrt
+field-item-sku = gehört schon zu einem anderen Artikel des Drops, seines Vorabzugangs oder seines Hauptdrops
+field-item-limit = muss für alle Artikel eines Produkts gleich sein
+field-item-picture = muss eines der Bilder des Produkts sein
+field-items-full = sind zu viele: Ein Drop hat höchstens { $most } Artikel
+field-skus-and-items = geht nicht zusammen mit items
+field-rates-with-item = enthält Versandkosten, die mit dem Preis von { $sku } einen Betrag ergeben, der sich nicht abbuchen lässt
+field-unsold-only = geht nicht zusammen mit items und nicht für eine zeitlich limitierte Edition
+detail-duplicate-unsold = Noch steht nicht fest, was unverkauft bleibt. Beende den Drop und warte, bis nichts mehr reserviert ist.
+detail-duplicate-nothing = Von diesem Drop ist kein Artikel übrig, der sich verkaufen lässt.
 field-items = passt nicht: Es müssen 1 bis { $most } Varianten sein
 field-variant = muss eine Variante des Drops sein
 field-variant-needed = muss eine Variante des Drops sein, und ist nötig, wenn es mehrere gibt

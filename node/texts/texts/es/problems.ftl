@@ -239,7 +239,7 @@ detail-drop-status =
         [cancelled] El drop se ha cancelado.
        *[ended] El drop ha terminado.
     }
-detail-drop-before-start = El inicio, el precio, las variantes, los gastos de envío, los impuestos, el vendedor y quién puede comprar solo se pueden cambiar antes de que el drop empiece.
+detail-drop-before-start = El inicio, el precio, las variantes, los gastos de envío, los impuestos, el vendedor y quién puede comprar solo se pueden cambiar antes de que el drop empiece. Después se pueden añadir artículos y, si el drop tiene envío, países a los que aún no llega.
 detail-drop-unknown = Puede que el drop se haya creado. Consulta la lista de drops para saberlo.
 detail-withdraw-most = Puedes apartar { $available } como máximo.
 detail-drop-no-parcels = Este drop no necesita paquetes.
@@ -408,6 +408,20 @@ field-pictures = debe ser una lista de ids de como máximo { $most } imágenes d
 field-own-pictures = solo debe tener imágenes tuyas, subidas en el último día
 field-stock-and-items = no se puede indicar junto con stock
 field-stock-or-items = es obligatorio, salvo que se indique stock
+field-item-product = debe ser un producto tuyo que no se haya retirado
+field-item-currency = debe tener un precio en la moneda del drop
+field-item-product-currency = debe tener un precio en { $currency }, porque un drop tiene una sola moneda
+field-item-price-currency = debe ser { $currency }, porque un drop tiene una sola moneda
+field-item-taken-down = ha sido retirado de la venta por el operador de la tienda
+field-item-sku = ya pertenece a otro artículo del drop, de su acceso anticipado o de su drop principal
+field-item-limit = debe ser igual en todos los artículos de un producto
+field-item-picture = debe ser una de las imágenes del producto
+field-items-full = son demasiados: un drop tiene como máximo { $most } artículos
+field-skus-and-items = no se puede indicar junto con items
+field-rates-with-item = tiene una tarifa que, con el precio de { $sku }, da un total que no se puede cobrar
+field-unsold-only = no se puede indicar junto con items ni en una edición por tiempo limitado
+detail-duplicate-unsold = Aún no se sabe qué quedará sin vender. Termina el drop y espera a que no haya unidades reservadas.
+detail-duplicate-nothing = No queda ningún artículo de este drop que se pueda vender.
 field-items = debe tener de 1 a { $most } variantes
 field-variant = debe ser una variante del drop
 field-variant-needed = debe ser una variante del drop, y es obligatorio si hay varias

@@ -240,7 +240,7 @@ detail-drop-status =
         [cancelled] Le drop a été annulé.
        *[ended] Le drop est terminé.
     }
-detail-drop-before-start = L'ouverture, le prix, les variantes, les frais de port, la taxe, le vendeur et les conditions d'accès ne peuvent changer qu'avant l'ouverture.
+detail-drop-before-start = L'ouverture, le prix, les variantes, les frais de port, la taxe, le vendeur et les conditions d'accès ne peuvent changer qu'avant l'ouverture. Ensuite, vous pouvez ajouter des articles et, si le drop est expédié, des pays qu'il ne dessert pas encore.
 detail-drop-unknown = Le drop a peut-être été créé. Consultez la liste des drops pour le savoir.
 detail-withdraw-most = Vous pouvez encore en retirer { $available } de la vente, pas plus.
 detail-drop-no-parcels = Ce drop n'a pas besoin de colis.
@@ -409,6 +409,20 @@ field-pictures = doit contenir les identifiants d'au plus { $most } images diff�
 field-own-pictures = doit venir de vos propres images, envoyées depuis moins d'un jour
 field-stock-and-items = ne peut pas être donné avec stock
 field-stock-or-items = est obligatoire, sauf si stock est donné
+field-item-product = doit être l'un de vos produits encore en vente
+field-item-currency = doit avoir un prix dans la devise du drop
+field-item-product-currency = doit avoir un prix en { $currency }, car un drop n'a qu'une devise
+field-item-price-currency = doit être { $currency }, car un drop n'a qu'une devise
+field-item-taken-down = a été retiré de la vente par l'opérateur de la boutique
+field-item-sku = désigne déjà un autre article du drop, de son accès anticipé ou de son drop principal
+field-item-limit = doit être identique pour tous les articles d'un produit
+field-item-picture = doit être l'une des images du produit
+field-items-full = sont trop nombreux : un drop compte au plus { $most } articles
+field-skus-and-items = ne peut pas être donné avec items
+field-rates-with-item = contient un tarif qui donne, avec le prix de { $sku }, un total impossible à débiter
+field-unsold-only = ne peut pas être donné avec items, ni pour une édition limitée dans le temps
+detail-duplicate-unsold = On ne sait pas encore ce qui restera invendu. Terminez le drop et attendez que plus rien ne soit réservé.
+detail-duplicate-nothing = Il ne reste aucun article de ce drop à vendre.
 field-items = dépasse le nombre de variantes permis : de 1 à { $most }
 field-variant = doit être une variante du drop
 field-variant-needed = doit être une variante du drop, et est obligatoire s'il y en a plusieurs

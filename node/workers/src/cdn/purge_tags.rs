@@ -6,7 +6,7 @@
 //! | `product-…` | the product, and the drops of it |
 //! | `creator-…` | the creator, their products, their drops and their pictures |
 //! | `pictures-…` | the pictures of a creator |
-//! | `drops`, `products` | lists of them |
+//! | `drops`, `products` | lists of them; `drops` also a drop whose items have their own products |
 //!
 //! A tag is *purged* when the cached response must not be served again, because it is wrong about whether something can
 //! be bought. It is *invalidated* when the old response may still be served while the cache revalidates. A purchase

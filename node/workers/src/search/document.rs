@@ -6,7 +6,7 @@ use livedrop_domain::{Currency, FatalError, Money, ProductId, View, accounts, se
 use tantivy::TantivyDocument;
 
 use super::schema::Fields;
-use super::{Status, tokenizer};
+use super::{Status, offer, tokenizer};
 
 /// How many of the newest drops are examined to find the current or next one.
 const DROPS_EXAMINED: usize = 32;
@@ -92,6 +92,9 @@ impl ProductDocument {
         if drop.as_ref().is_some_and(Drop::awaits_draw) {
             document.add_u64(fields.awaits_draw, 1);
         }
+        if drop.as_ref().is_some_and(|drop| offer::representative(drop) != id) {
+            document.add_u64(fields.is_represented, 1);
+        }
         document
     }
 }
@@ -107,10 +110,10 @@ pub(super) fn from_halves(high: u64, low: u64) -> u128 {
     u128::from(high) << 64 | u128::from(low)
 }
 
-/// The price of a product with its current or next drop. A drop keeps the price at which it was scheduled; the
+/// The lowest price of a product with its current or next drop. A drop keeps the price at which it was scheduled; the
 /// product's own price applies to later drops.
 pub fn price(product: &Product, drop: Option<&Drop>) -> Money {
-    drop.map_or(product.price, |drop| drop.unit_price)
+    drop.map_or(product.price, |drop| offer::lowest_price(drop, product.id))
 }
 
 /// Encodes a currency as a number for the index.

@@ -249,7 +249,16 @@ impl Indexer {
 
     /// Indexes the current rows of everything that has changed.
     pub(super) fn index_pending(&mut self, open_index: &mut OpenIndex) -> Result<(), IndexError> {
-        let PendingChanges { mut products, drops, creators, .. } = std::mem::take(&mut open_index.pending);
+        let PendingChanges { mut products, drops, mut creators, .. } = std::mem::take(&mut open_index.pending);
+        for some in Vec::from_iter(drops).chunks(PRODUCTS_PER_READ) {
+            let of_drops = |view: &dyn View| some.iter().map(|id| drops::get(view, *id)).collect::<Result<Vec<_>, _>>();
+            for drop in read_state(&*self.source.backend, of_drops)?.value.into_iter().flatten() {
+                products.extend(drop.product_ids());
+                // An edit before the opening may have removed products, which the drop no longer names.
+                let may_have_many = drop.has_cart() || !drop.item_terms().is_empty();
+                creators.extend((may_have_many && drop.phase == drops::Phase::Scheduled).then_some(drop.creator_id));
+            }
+        }
         for creator in creators {
             let (mut before, mut is_last) = (None, false);
             while !is_last {
@@ -260,11 +269,6 @@ impl Indexer {
                 before = page.last().map(|product| product.id);
                 products.extend(page.into_iter().map(|product| product.id));
             }
-        }
-        for some in Vec::from_iter(drops).chunks(PRODUCTS_PER_READ) {
-            let of_drops = |view: &dyn View| some.iter().map(|id| drops::get(view, *id)).collect::<Result<Vec<_>, _>>();
-            let found = read_state(&*self.source.backend, of_drops)?.value;
-            products.extend(found.into_iter().flatten().map(|drop| drop.product_id));
         }
         for some in Vec::from_iter(products).chunks(PRODUCTS_PER_READ) {
             let subjects =

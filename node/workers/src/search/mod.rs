@@ -20,6 +20,7 @@ mod index_dir;
 mod indexer;
 mod metrics;
 mod normalize;
+mod offer;
 mod parser;
 pub mod people;
 mod query;
@@ -41,6 +42,7 @@ pub use highlight::Highlighter;
 pub use index_dir::IndexIdentity;
 pub use indexer::{IndexSource, IndexerThread, Settings, spawn};
 pub use normalize::fold;
+pub use offer::{items_of, representative};
 pub use searcher::{Search, SearchError, SearchRequest, SearchResults};
 
 /// The status of a product's current or next drop.
@@ -97,4 +99,17 @@ pub struct Filters {
     pub in_stock: Option<bool>,
     /// Takes the first result of each creator, then the second of each, and so on. Only for a first page.
     pub mix_creators: bool,
+}
+
+impl Filters {
+    /// Whether a drop of several products is one result, as on the home page. Words or a tag could miss the product that
+    /// stands for it.
+    pub fn lists_drops(&self, text: &str) -> bool {
+        self.mix_creators && self.lists_drops_for(&parser::ParsedQuery::parse(text))
+    }
+
+    fn lists_drops_for(&self, parsed: &parser::ParsedQuery) -> bool {
+        let has_words = !parsed.words.is_empty() || !parsed.phrases.is_empty();
+        self.mix_creators && !has_words && self.tag.is_none() && parsed.tags.is_empty()
+    }
 }

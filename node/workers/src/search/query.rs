@@ -86,6 +86,10 @@ pub(super) fn query(fields: &Fields, parsed: &ParsedQuery, filters: &Filters, mo
     for without in &parsed.excluded {
         clauses.push((Occur::MustNot, any_field_query(fields, without)));
     }
+    if filters.lists_drops_for(parsed) {
+        let represented = TermQuery::new(Term::from_field_u64(fields.is_represented, 1), IndexRecordOption::Basic);
+        clauses.push((Occur::MustNot, Box::new(represented)));
+    }
     clauses
         .extend(filter_queries(fields, parsed, filters).into_iter().map(|query| (Occur::Must, with_score(query, 0.0))));
     Box::new(BooleanQuery::new(clauses))

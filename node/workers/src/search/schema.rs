@@ -6,7 +6,7 @@ use tantivy::{Index, IndexSettings};
 use super::tokenizer;
 
 /// The version of the schema and the tokenizer.
-pub(super) const SCHEMA_VERSION: u32 = 3;
+pub(super) const SCHEMA_VERSION: u32 = 4;
 
 /// Names of the fields that are read as columns.
 pub(super) const ID_HIGH: &str = "id_high";
@@ -51,6 +51,8 @@ pub(super) struct Fields {
     pub status: Field,
     /// Present if the units wait for a draw, so that none can be bought.
     pub awaits_draw: Field,
+    /// Present if another product stands for its drop.
+    pub is_represented: Field,
     /// The effective price in minor units of the currency.
     pub price: Field,
     /// See [`super::document`].
@@ -84,6 +86,7 @@ pub(super) fn schema() -> (Schema, Fields) {
         creator_low: schema.add_u64_field(CREATOR_LOW, FAST),
         status: schema.add_u64_field(STATUS, FAST | INDEXED),
         awaits_draw: schema.add_u64_field("awaits_draw", INDEXED),
+        is_represented: schema.add_u64_field("is_represented", INDEXED),
         price: schema.add_u64_field(PRICE, FAST),
         currency: schema.add_u64_field(CURRENCY, FAST | INDEXED),
         starts_at: schema.add_u64_field(STARTS_AT, FAST),

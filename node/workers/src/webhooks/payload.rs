@@ -80,7 +80,8 @@ pub fn discord_body(view: &dyn View, event: &Event, public_url: &str) -> Result<
     if drops::is_taken_down(view, &drop)? {
         return Ok(None);
     }
-    let name = products::get(view, drop.product_id)?.map(|product| escape_markdown(&product.name)).unwrap_or_default();
+    let product = products::get(view, crate::search::representative(&drop))?;
+    let name = escape_markdown(&drop.options.title.clone().or(product.map(|product| product.name)).unwrap_or_default());
     // All others can buy later, whatever becomes of the units for some.
     let subject = if drop.is_early_access() { format!("**{name}** (early access)") } else { format!("**{name}**") };
     let Some(news) = discord_news(event, &drop, &subject) else { return Ok(None) };

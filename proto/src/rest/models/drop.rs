@@ -148,7 +148,8 @@ pub struct ChangeDrop {
     /// `drop_items` that have only a sku and a stock.
     #[serde(skip)]
     pub items: Option<Vec<NewItem>>,
-    /// Replaces all items, with their products and prices. To add some, use `POST /v1/drops/{id}/items`.
+    /// Replaces all items. If all have only a `sku` and a `stock`, those of other products than the drop's keep their
+    /// product and price. To add some, use `POST /v1/drops/{id}/items`.
     #[serde(rename = "items")]
     #[schema(min_items = 1, max_items = 500)]
     pub drop_items: Option<Vec<NewDropItem>>,

@@ -7,6 +7,8 @@ pub mod defaults;
 pub mod duplicate;
 mod early;
 mod edition;
+mod item_details;
+pub mod items;
 pub mod ledger;
 mod options;
 pub mod orders;
@@ -20,6 +22,8 @@ pub mod shared_addresses;
 pub mod stats;
 pub mod status;
 pub mod terms;
+
+use std::sync::Arc;
 
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, HeaderValue, Uri};
@@ -45,6 +49,7 @@ use crate::rest::response::ApiResponse;
 use crate::rest::visibility::{Listing, Viewer, ensure_insider, private, visible_page};
 use cache::CachedDrop;
 pub use cache::DropCache;
+use item_details::Items;
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 
@@ -53,6 +58,10 @@ struct DropDetails {
     drop: Drop,
     stock: Stock,
     product: Product,
+    /// Shown in place of `product` while that is taken down and other items are not.
+    stand_in: Option<Product>,
+    /// Absent in lists, and for a drop without item terms.
+    items: Option<Arc<Items>>,
     /// Also absent until the first person enters.
     draw: Option<Draw>,
     checks: Option<DropChecks>,
@@ -95,7 +104,9 @@ pub async fn read_unrouted(
         None => {
             let read = read_state(&*state.backend, |view| {
                 let Some(drop) = drops::get(view, id)? else { return Ok(None) };
-                Ok(Some((drops::is_taken_down(view, &drop)?, load_details(state, view, drop)?)))
+                let (is_hidden, items) =
+                    (drops::is_taken_down(view, &drop)?, state.drop_cache().items.get(view, &drop)?);
+                Ok(Some((is_hidden, DropDetails { items, ..load_details(state, view, drop)? })))
             })?;
             let (is_hidden, details) = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
             if is_hidden {
@@ -167,7 +178,7 @@ pub(super) fn parse_id(id: &str) -> Result<DropId, Problem> {
     id.parse().map_err(|_| Problem::not_found("drop"))
 }
 
-/// Loads the stock and the product of a drop. Both always exist.
+/// Loads the stock and the product of a drop, which always exist, but not the details of its items.
 fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDetails, FatalError> {
     let product = products::get(view, drop.product_id)?;
     let product = product.ok_or_else(|| FatalError::new("reading a drop", format!("{} has no product", drop.id)))?;
@@ -176,7 +187,23 @@ fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDet
     let paused_by_restore = livedrop_domain::restore_marker::has_paused(view, &drop)?
         || state.doctor.as_ref().is_some_and(|doctor| doctor.has_paused(&drop));
     let stock = drops::stock(view, drop.id)?;
-    Ok(DropDetails { stock, checks: checks::load(view, &drop)?, drop, product, draw, paused_by_restore })
+    let (checks, stand_in) = (checks::load(view, &drop)?, item_details::stand_in(view, &drop, &product)?);
+    Ok(DropDetails { drop, stock, product, stand_in, items: None, draw, checks, paused_by_restore })
+}
+
+/// The details of a drop as a command has left it.
+fn details_after_change(
+    state: &AppState,
+    (drop, stock): (Drop, Stock),
+    product: Product,
+) -> Result<DropDetails, Problem> {
+    let load = |view: &dyn View| {
+        let draw = if drop.draw.is_some() { draws::get(view, drop.id)? } else { None };
+        let items = (state.drop_cache().items.get(view, &drop)?, item_details::stand_in(view, &drop, &product)?);
+        Ok((draw, items, checks::load(view, &drop)?, livedrop_domain::restore_marker::has_paused(view, &drop)?))
+    };
+    let (draw, (items, stand_in), checks, paused_by_restore) = read_state(&*state.backend, load)?.value;
+    Ok(DropDetails { drop, stock, product, stand_in, items, draw, checks, paused_by_restore })
 }
 
 async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Problem> {
@@ -187,16 +214,20 @@ async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Proble
 impl DropDetails {
     /// Changes with everything in the response except the server time.
     fn etag(&self) -> HeaderValue {
-        // The waitlist flags are not part of the response. A public digest of the message would confirm guesses of it,
-        // and the version changes with it.
-        let options = self.drop.options.clone().message_after_payment(None);
-        let mut parts = codec::encode(&Drop { waitlisted_items: None, options, ..self.drop.clone() });
+        // A public digest of the message would confirm guesses of it, and the version changes with it.
+        let mut drop = self.drop.clone();
+        drop.options.message_after_payment = None;
+        // Only the details of items have the waitlist flags.
+        drop.waitlisted_items.take_if(|_| self.items.is_none());
+        let mut parts = codec::encode(&drop);
         codec::encode_into(&self.stock, &mut parts);
         if let Some(draw) = &self.draw {
             codec::encode_into(draw, &mut parts);
         }
         parts.extend(self.checks.map(|checks| u8::from(checks.partial)));
         parts.extend_from_slice(&self.product.version.to_be_bytes());
+        parts.extend(self.stand_in.iter().flat_map(|product| product.id.bytes()));
+        parts.extend(self.items.iter().flat_map(|items| items.digest));
         weak_etag(self.drop.version, &parts)
     }
 
@@ -207,27 +238,33 @@ impl DropDetails {
     /// With what only its creator and operators may read. The response must not be cached.
     fn shape_for_manager(&self, now: Timestamp) -> models::Drop {
         let mut response = self.shape(now);
+        if let Some(items) = &self.items {
+            response.item_details = items.shape(&self.drop, true);
+        }
         response.message_after_payment.clone_from(&self.drop.options.message_after_payment);
         response
     }
 
     fn shape_at(&self, server_time: String) -> models::Drop {
-        let DropDetails { drop, stock, product, draw, checks, paused_by_restore } = self;
+        let DropDetails { drop, stock, product, stand_in, items, draw, checks, paused_by_restore } = self;
+        let shown = stand_in.as_ref().unwrap_or(product);
         let terms = drop.terms.as_deref();
         let response = models::Drop::builder()
             .id(drop.id.to_string())
             .product(api::DropProduct {
                 id: product.id.to_string(),
-                name: product.name.clone(),
-                image_url: product.image_url.clone(),
+                name: shown.name.clone(),
+                image_url: shown.image_url.clone(),
                 price: format::money(drop.unit_price),
-                pictures: product.pictures().iter().map(ToString::to_string).collect(),
+                pictures: shown.pictures().iter().map(ToString::to_string).collect(),
             })
             .creator_id(drop.creator_id.to_string())
             .status(format::drop_status_shape(drop.status()))
             .starts_at(format::time(drop.starts_at))
             .maybe_ends_at(Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time))
             .items(stock.0.iter().map(item_shape).collect())
+            .item_details(items.as_ref().map(|items| items.shape(drop, false)).unwrap_or_default())
+            .maybe_item_summary(item_details::summary(drop, stock))
             .per_customer_limit(drop.per_customer_limit)
             .hold_seconds(options::seconds(drop.hold_ms))
             .low_stock_threshold(drop.low_stock_threshold)

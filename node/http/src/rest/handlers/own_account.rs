@@ -205,7 +205,7 @@ async fn ensure_no_open_business(state: &AppState, creator: AccountId, by_operat
             }
             if has_parcels_to_send(state, drop).await? {
                 let product = read_state(&*state.backend, |view| products::get(view, drop.product_id))?.value;
-                let name = product.map(|product| product.name).unwrap_or_default();
+                let name = drop.options.title.clone().or(product.map(|product| product.name)).unwrap_or_default();
                 let detail = text("detail-send-parcels-first").with("name", name);
                 return Err(Problem::new(&error_codes::WRONG_STATUS, detail));
             }

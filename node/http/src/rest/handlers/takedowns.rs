@@ -104,8 +104,11 @@ fn takedown_shape(view: &dyn View, takedown: Takedown) -> Result<api::Takedown, 
     let product_name = |id| Ok::<_, FatalError>(products::get(view, id)?.map(|product| product.name));
     let (kind, name) = match takedown.subject {
         Subject::Drop(id) => {
-            let product = drops::get(view, id)?.map(|drop| product_name(drop.product_id));
-            (api::SubjectKind::Drop, product.transpose()?.flatten())
+            let name = drops::get(view, id)?.map(|drop| match drop.options.title {
+                Some(title) => Ok(Some(title)),
+                None => product_name(drop.product_id),
+            });
+            (api::SubjectKind::Drop, name.transpose()?.flatten())
         }
         Subject::Product(id) => (api::SubjectKind::Product, product_name(id)?),
         Subject::Creator(id) => {

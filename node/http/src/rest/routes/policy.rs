@@ -30,7 +30,7 @@ pub enum BodyLimit {
     Configured,
     /// A product. Many clients write each letter of a description as `\u0436`, and an emoji as two such escapes.
     Product,
-    /// A table of shipments or people, or a list of accounts.
+    /// A table of shipments or people, a list of accounts, or a drop with all its items.
     Table,
     /// A creator's followers, as exported by a mail tool with a dozen columns for each.
     Followers,

@@ -109,7 +109,9 @@ async fn a_timed_edition_has_an_end_and_no_quantities() {
     refused.expect_invalid_fields(&["/ends_at", "/stock", "/low_stock_threshold"]);
     let drop =
         node.drop(&ada, json!({"timed_edition": true, "skus": ["A4"], "starts_at": LATER, "ends_at": END})).await;
-    edit(&node, &ada, &drop, json!({"items": [{"sku": "A3", "stock": 5}]})).await.expect_invalid_fields(&["/items"]);
+    edit(&node, &ada, &drop, json!({"items": [{"sku": "A3", "stock": 5}]}))
+        .await
+        .expect_invalid_fields(&["/items/0/stock"]);
     edit(&node, &ada, &drop, json!({"skus": ["A3", "A3"]})).await.expect_invalid_fields(&["/skus/1"]);
     edit(&node, &ada, &drop, json!({"timed_edition": false})).await.expect_invalid_fields(&["/timed_edition"]);
     let edited = edit(&node, &ada, &drop, json!({"skus": ["A4", "A3"]})).await.expect(200).json();

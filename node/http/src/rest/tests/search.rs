@@ -263,3 +263,30 @@ async fn price_filters_are_per_currency() {
     node.get("/v1/search?currency=yen").send().await.expect_invalid_fields(&["currency"]);
     node.get("/v1/search?currency=EUR&colour=red").send().await.expect_problem(400, "bad_request");
 }
+
+#[tokio::test]
+async fn a_product_has_its_own_price_and_units_in_a_drop_of_many() {
+    let node = Node::new();
+    node.backend.activate_version(5);
+    let (creator, buyer) = (node.account("nora", "creator").await, node.account("eve", "buyer").await);
+    let (mug, bowl) = (product(&node, &creator, "Mug", 6_400).await, product(&node, &creator, "Bowl", 4_800).await);
+    let listed = json!([
+        {"sku": "mug", "stock": 1},
+        {"sku": "L", "stock": 1, "product_id": bowl},
+        {"sku": "S", "stock": 1, "product_id": bowl, "price": {"amount": 3_000, "currency": "EUR"}},
+    ]);
+    let created = node.post("/v1/drops", json!({"product_id": mug, "items": listed})).token(&creator).send().await;
+    let order = json!({"drop_id": created.expect(201).text_at("id"), "sku": "mug", "quantity": 1});
+    node.post("/v1/orders", order).token(&buyer).header("idempotency-key", "one").send().await.expect(201);
+    let mut index = indexed(&node);
+    index.catch_up();
+
+    let found = search(&node, "sort=price").await;
+    assert_eq!(items(&found, "name"), ["Bowl", "Mug"]);
+    let (of_bowl, of_mug) = (&found["items"][0]["drop"], &found["items"][1]["drop"]);
+    assert_eq!((&of_bowl["price"]["amount"], &of_bowl["purchasable"]), (&json!(3_000), &json!(true)));
+    assert_eq!(items(of_bowl, "sku"), ["L", "S"]);
+    assert_eq!((&of_mug["status"], &of_mug["purchasable"]), (&json!("sold_out"), &json!(false)));
+    assert_eq!(items(&search(&node, "in_stock=true").await, "name"), ["Bowl"]);
+    assert_eq!(items(&search(&node, "mix_creators=true&status=live").await, "name"), ["Mug"], "one for the drop");
+}

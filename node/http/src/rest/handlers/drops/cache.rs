@@ -12,6 +12,7 @@ use livedrop_proto::rest::models;
 use quick_cache::sync::Cache;
 
 use super::DropDetails;
+use super::item_details::ItemCache;
 use crate::rest::body_cache::BodyCache;
 use crate::rest::caching::{Tags, cacheable};
 use crate::rest::response::{ApiResponse, Rendered};
@@ -37,16 +38,14 @@ impl CachedDrop {
         let etag = details.etag();
         let Rendered::<models::Drop> { bytes: body, .. } =
             body_cache.get_or_render(u128::from_be_bytes(drop.id.bytes()), &etag, || details.shape_at(String::new()));
-        CachedDrop {
-            index,
-            tags: Tags::new(&[
-                format!("drop-{}", drop.id),
-                format!("product-{}", drop.product_id),
-                format!("creator-{}", drop.creator_id),
-            ]),
-            body: body.slice(..body.len() - SUFFIX_WITHOUT_TIME.len()),
-            etag,
-        }
+        let mut tags = vec![
+            format!("drop-{}", drop.id),
+            format!("product-{}", drop.product_id),
+            format!("creator-{}", drop.creator_id),
+        ];
+        // A tag for each product would not fit into a header. This one is purged when any product changes.
+        tags.extend(details.items.is_some().then(|| "drops".to_owned()));
+        CachedDrop { index, tags: Tags::new(&tags), body: body.slice(..body.len() - SUFFIX_WITHOUT_TIME.len()), etag }
     }
 
     pub fn respond(&self, headers: &HeaderMap, policy: &'static str, now: Timestamp) -> ApiResponse<models::Drop> {
@@ -57,23 +56,26 @@ impl CachedDrop {
 }
 
 /// The most recently read drops.
-pub struct DropCache(Cache<DropId, Arc<CachedDrop>>);
+pub struct DropCache {
+    drops: Cache<DropId, Arc<CachedDrop>>,
+    pub(super) items: ItemCache,
+}
 
 impl Default for DropCache {
     fn default() -> Self {
-        DropCache(Cache::new(CACHED_DROPS))
+        DropCache { drops: Cache::new(CACHED_DROPS), items: ItemCache::default() }
     }
 }
 
 impl DropCache {
     /// The cached drop, if `applied`, the last applied index of this node, has not changed since.
     pub fn get(&self, id: DropId, applied: u64) -> Option<Arc<CachedDrop>> {
-        self.0.get(&id).filter(|cached| cached.index == applied)
+        self.drops.get(&id).filter(|cached| cached.index == applied)
     }
 
     pub fn insert(&self, id: DropId, cached: CachedDrop) -> Arc<CachedDrop> {
         let cached = Arc::new(cached);
-        self.0.insert(id, cached.clone());
+        self.drops.insert(id, cached.clone());
         cached
     }
 }

@@ -26,11 +26,12 @@ pub async fn read(state: &AppState, id: &str, uri: &Uri) -> Result<ApiResponse<R
         _ => Ok(None),
     };
     let details = consistency::read_existing(state, get).await?;
-    let DropDetails { drop, product, .. } = details.ok_or_else(|| Problem::not_found("drop"))?;
+    let DropDetails { drop, product, stand_in, .. } = details.ok_or_else(|| Problem::not_found("drop"))?;
+    let name = drop.options.title.clone().unwrap_or(stand_in.unwrap_or(product).name);
     // It is in the URL, because calendar apps fetch the file without the browser's cookie and headers.
     let code = uri.query().unwrap_or_default().split('&').find_map(|pair| pair.strip_prefix("language="));
     let language = code.and_then(Language::from_code).unwrap_or_default();
-    let text = language.within(|| calendar(&drop, &single_line(&product.name), &state.public_url, state.now()));
+    let text = language.within(|| calendar(&drop, &single_line(&name), &state.public_url, state.now()));
     Ok(ApiResponse::from_bytes(StatusCode::OK, "text/calendar; charset=utf-8", text))
 }
 

@@ -3,13 +3,13 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::drop_defaults::{self, DropDefaults, Set};
-use livedrop_domain::drops::{SaleTerms, TERMS_TEXT_MAX};
-use livedrop_domain::{AccountId, Currency, Money, View};
+use livedrop_domain::drops::TERMS_TEXT_MAX;
+use livedrop_domain::{AccountId, Currency, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::{Consistency, planning as api};
 use livedrop_texts::text;
 
-use super::terms::{RequestedTerms, checked_destinations, checked_rate, destination_shapes};
+use super::terms::{RequestedTerms, checked_destinations, checked_rate, rate_shapes, require_features, split_rates};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
@@ -34,17 +34,19 @@ pub async fn set(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     context: Context,
-    Json(body): Json<api::NewDropDefaults>,
+    Json(mut body): Json<api::NewDropDefaults>,
 ) -> Result<ApiResponse<api::DropDefaults>, Problem> {
     let mut validator = Validator::default();
-    let currency: Option<Currency> = body.ships_to.iter().find_map(|to| to.postage.currency.parse().ok());
-    let ships_to = checked_destinations(&mut validator, &body.ships_to, |validator, rate, pointer| {
+    let rates = body.take_rates();
+    let currency: Option<Currency> = rates.iter().find_map(|to| to.postage.currency.parse().ok());
+    let ships_to = checked_destinations(&state, &mut validator, &rates, |validator, rate, pointer| {
         validator.shipping_rate(rate, pointer, currency, &state.payments)
     });
     let tax_rate = body.tax_percent.and_then(|typed| checked_rate(&mut validator, &typed, "/tax_percent"));
     let seller = input::trim_invisible(body.seller.as_deref().unwrap_or_default());
     validator.length(seller, 0..=TERMS_TEXT_MAX, "/seller");
     validator.finish()?;
+    require_features(&state, &ships_to)?;
     let seller = Some(seller.to_owned()).filter(|seller| !seller.is_empty());
     let defaults = DropDefaults { ships_to, currency, tax_rate: tax_rate.filter(|rate| *rate > 0), seller };
     let (defaults, index) = state.propose(&context.request_id, Set { creator_id, defaults }).await?;
@@ -64,18 +66,20 @@ pub(super) async fn fill_in(
     if let Some(other) = defaults.currency.filter(|other| terms.ships_to.is_none() && *other != currency) {
         return Err(Problem::field("/ships_to", text("field-defaults-currency").with("currency", other.to_string())));
     }
-    let api::DropDefaults { ships_to, tax_percent, seller, .. } = shape(defaults);
-    terms.ships_to = terms.ships_to.take().or(Some(ships_to).filter(|rates| !rates.is_empty()));
+    let defaults = shape(defaults);
+    terms.ships_to = terms.ships_to.take().or(Some(defaults.shipping_rates()).filter(|rates| !rates.is_empty()));
+    let api::DropDefaults { tax_percent, seller, .. } = defaults;
     terms.tax_percent = terms.tax_percent.take().or(tax_percent);
     terms.seller = terms.seller.take().or(seller);
     Ok(())
 }
 
 fn shape(DropDefaults { ships_to, currency, tax_rate, seller }: DropDefaults) -> api::DropDefaults {
-    let terms = SaleTerms { ships_to, ..SaleTerms::default() };
-    let ships_to = currency.map(|currency| destination_shapes(&terms, Money { amount: 0, currency }));
+    let rates = currency.map(|currency| rate_shapes(&ships_to, currency));
+    let (ships_to, additional_postage) = split_rates(rates.unwrap_or_default());
     api::DropDefaults::builder()
-        .ships_to(ships_to.unwrap_or_default())
+        .ships_to(ships_to)
+        .additional_postage(additional_postage)
         .maybe_tax_percent(tax_rate.map(input::format_percent))
         .maybe_seller(seller)
         .build()

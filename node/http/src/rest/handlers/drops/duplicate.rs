@@ -1,16 +1,21 @@
 //! Running a drop again.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use axum::extract::{Path, State};
-use livedrop_domain::View;
-use livedrop_domain::drops::{self, Drop, Item};
+use livedrop_domain::drops::{self, Drop, Item, ItemTerms, Stage};
+use livedrop_domain::{FatalError, ProductId, View, sellers};
 use livedrop_proto::input::moment_with_zone;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::NewItem;
+use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::planning::DuplicateDrop;
 use livedrop_texts::text;
 
-use super::{load_product, options, parse_id, schedule};
+use super::items::load_products;
+use super::schedule::{self, Copied};
+use super::{load_product, options, parse_id};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
@@ -26,57 +31,115 @@ pub async fn create(
     Path(id): Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
-    Json(body): Json<DuplicateDrop>,
+    Json(mut body): Json<DuplicateDrop>,
 ) -> Result<ApiResponse<models::Drop>, Problem> {
     let id = parse_id(&id)?;
+    let is_unsold_only = body.unsold_only == Some(true);
+    if is_unsold_only {
+        // A stale read would offer units again that were sold.
+        state.backend.linearizable().await?;
+    }
     let load = |view: &dyn View| {
         let Some(drop) = drops::get(view, id)? else { return Ok(None) };
         let mut items = drops::stock(view, id)?.0;
         if let Some(early_id) = drop.early_drop_id {
             items.extend(drops::stock(view, early_id)?.0);
         }
-        Ok(Some((drop, items)))
+        Ok(Some((withdrawn_products(view, &drop)?, drop, items)))
     };
-    let found = consistency::read_existing(&state, load).await?.filter(|(drop, _)| drop.creator_id == creator_id);
-    let (original, items) = found.ok_or_else(|| Problem::not_found("drop"))?;
+    let found = consistency::read_existing(&state, load).await?.filter(|(_, drop, _)| drop.creator_id == creator_id);
+    let (withdrawn, original, items) = found.ok_or_else(|| Problem::not_found("drop"))?;
     if let Some(main_id) = original.main_drop_id {
         let detail = text("detail-duplicate-early-access").with("drop", main_id.to_string());
         return Err(Problem::new(&error_codes::WRONG_STATUS, detail));
     }
-    let product = load_product(&state, original.product_id).await?;
-    if (original.ships() || original.options.price.is_some()) && product.price.currency != original.unit_price.currency
-    {
+    let given = body.take_items();
+    if is_unsold_only {
+        ensure_final(&original, &items, given.is_some())?;
+    }
+    let is_withdrawn = |terms: &&ItemTerms| withdrawn.contains(&terms.product_id);
+    let left_out: BTreeSet<&str> =
+        original.item_terms().iter().filter(is_withdrawn).map(|it| it.sku.as_str()).collect();
+    let mut totals = totals(items, is_unsold_only);
+    totals.retain(|total| !left_out.contains(total.sku.as_str()));
+    if totals.is_empty() && given.is_none() && (is_unsold_only || !left_out.is_empty()) {
+        return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-duplicate-nothing")));
+    }
+    let cover = if given.is_none() { cover_of(&original, &totals, &withdrawn) } else { original.product_id };
+    let product = load_product(&state, cover).await?;
+    let has_amounts = original.ships() || original.options.price.is_some() || !original.item_terms().is_empty();
+    if has_amounts && product.price.currency != original.unit_price.currency {
         return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-duplicate-currency")));
     }
     if original.pickup().is_some() && body.pickup.is_none() {
         return Err(Problem::field("/pickup", text("field-pickup-duplicate")));
     }
     let code = original.terms.as_ref().and_then(|terms| terms.code);
-    schedule::schedule(&state, creator_id, idempotency, &context, copy(&original, items, body), code).await
+    let copied = Copied { code, item_terms: original.item_terms().to_vec() };
+    let request = copy(&original, cover, (totals, given), body);
+    schedule::schedule(&state, creator_id, idempotency, &context, request, copied).await
 }
 
-fn copy(original: &Drop, items: Vec<Item>, request: DuplicateDrop) -> models::NewDrop {
+/// The products of a drop with item terms that were retired or taken down since.
+fn withdrawn_products(view: &dyn View, drop: &Drop) -> Result<BTreeSet<ProductId>, FatalError> {
+    let mut withdrawn = BTreeSet::new();
+    if !drop.item_terms().is_empty() {
+        for (id, product) in load_products(view, drop.product_ids().into_iter())? {
+            if product.retired || sellers::is_product_hidden(view, &product)? {
+                withdrawn.insert(id);
+            }
+        }
+    }
+    Ok(withdrawn)
+}
+
+/// Rejects unless it is known which units stay unsold. Otherwise both drops could sell the same piece.
+fn ensure_final(original: &Drop, items: &[Item], has_other_items: bool) -> Result<(), Problem> {
+    if has_other_items || original.is_timed_edition() {
+        return Err(Problem::field("/unsold_only", text("field-unsold-only")));
+    }
+    if original.stage() != Stage::Ended || items.iter().any(|item| item.held > 0) {
+        return Err(Problem::new(&error_codes::WRONG_STATUS, text("detail-duplicate-unsold")));
+    }
+    Ok(())
+}
+
+/// The original's product, unless it is no longer sold: then that of the first item that is.
+fn cover_of(original: &Drop, items: &[NewItem], withdrawn: &BTreeSet<ProductId>) -> ProductId {
+    let skus: BTreeSet<&str> = items.iter().map(|item| item.sku.as_str()).collect();
+    let (cover, all) = (original.product_id, original.item_terms());
+    let copied = || all.iter().filter(|terms| skus.contains(terms.sku.as_str())).map(|terms| terms.product_id);
+    let is_gone = all.iter().any(|terms| terms.product_id == cover) && copied().all(|id| id != cover);
+    copied().next().filter(|_| is_gone || withdrawn.contains(&cover)).unwrap_or(cover)
+}
+
+fn copy(
+    original: &Drop,
+    cover: ProductId,
+    (totals, given): (Vec<NewItem>, Option<Vec<NewDropItem>>),
+    request: DuplicateDrop,
+) -> models::NewDrop {
     // A start in the past opens the drop at once. It carries the time zone, in which receipts are dated.
     let at_once = original.time_zone.as_ref().map(|zone| moment_with_zone(jiff::Timestamp::UNIX_EPOCH, zone));
     let mut options = options::for_duplicate(original);
     options.pickup = request.pickup;
-    let items = totals(items);
-    let (items, skus) = match request.items {
-        Some(quantities) => {
-            options.timed_edition = None;
-            (Some(quantities), None)
-        }
-        None if original.is_timed_edition() => (None, Some(items.into_iter().map(|item| item.sku).collect())),
-        None => (Some(items), None),
+    options.price = options.price.filter(|_| cover == original.product_id);
+    if given.iter().flatten().any(|item| item.stock.is_some()) {
+        options.timed_edition = None;
+    }
+    let (items, skus) = match given {
+        Some(given) => (Some(given), None),
+        None if original.is_timed_edition() => (None, Some(totals.into_iter().map(|item| item.sku).collect())),
+        None => (Some(totals.into_iter().map(NewDropItem::from).collect()), None),
     };
     models::NewDrop::builder()
-        .product_id(original.product_id.to_string())
+        .product_id(cover.to_string())
         .maybe_starts_at(request.starts_at.or(at_once))
         .maybe_ends_at(request.ends_at)
         .maybe_mode(original.draw.is_some().then_some(DropMode::Draw))
         .maybe_draw_at(request.draw_at)
         .maybe_ships_by(request.ships_by)
-        .maybe_items(items)
+        .maybe_drop_items(items)
         .maybe_skus(skus)
         .per_customer_limit(original.per_customer_limit)
         .low_stock_threshold(original.low_stock_threshold)
@@ -85,13 +148,15 @@ fn copy(original: &Drop, items: Vec<Item>, request: DuplicateDrop) -> models::Ne
 }
 
 /// The units of each variant, in the order of their first appearance. Variants without units are left out.
-fn totals(items: Vec<Item>) -> Vec<NewItem> {
+fn totals(items: Vec<Item>, is_unsold_only: bool) -> Vec<NewItem> {
     let mut totals: Vec<NewItem> = Vec::new();
-    for Item { sku, stock, .. } in items {
-        match totals.iter_mut().find(|total| total.sku == sku) {
-            Some(total) => total.stock += stock,
-            None => totals.push(NewItem { sku, stock }),
+    let mut indices = BTreeMap::new();
+    for Item { sku, stock, available, .. } in items {
+        let index = *indices.entry(sku.clone()).or_insert(totals.len());
+        if index == totals.len() {
+            totals.push(NewItem { sku, stock: 0 });
         }
+        totals[index].stock += if is_unsold_only { available } else { stock };
     }
     totals.retain(|total| total.stock > 0);
     totals

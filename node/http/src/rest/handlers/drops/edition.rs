@@ -1,33 +1,48 @@
 //! The fields of requests for timed editions.
 
+use std::collections::BTreeSet;
+
 use livedrop_domain::drops::{ITEMS_MAX, NewItem, SKU_MAX, STOCK_MAX};
 use livedrop_proto::rest::drops::DEFAULT_SKU;
+use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::NewDrop;
 use livedrop_texts::text;
 
+use super::items;
+use crate::rest::AppState;
 use crate::rest::validation::Validator;
 
 /// The variants of a new timed edition. Records the fields that contradict it.
-pub fn checked_new(validator: &mut Validator, body: &NewDrop) -> Vec<NewItem> {
+pub fn checked_new(
+    state: &AppState,
+    validator: &mut Validator,
+    body: &NewDrop,
+    given: Option<&[NewDropItem]>,
+) -> Vec<NewItem> {
     let has_end = body.ends_at.is_some() || body.main_drop_id.is_some();
     validator.ensure(has_end, "/ends_at", text("field-edition-end"));
     for (is_given, pointer) in [
         (body.stock.is_some(), "/stock"),
-        (body.items.is_some(), "/items"),
         (body.low_stock_threshold > 0, "/low_stock_threshold"),
         (body.draw_at.is_some(), "/draw_at"),
     ] {
         validator.ensure(!is_given, pointer, text("field-not-in-edition"));
     }
-    checked_skus(validator, body.skus.clone().unwrap_or_else(|| vec![DEFAULT_SKU.to_owned()]))
+    if let Some(given) = given {
+        validator.ensure(body.skus.is_none(), "/skus", text("field-skus-and-items"));
+        items::check_quantities(validator, given, true);
+        return items::checked(state, validator, given);
+    }
+    checked_skus(state, validator, body.skus.clone().unwrap_or_else(|| vec![DEFAULT_SKU.to_owned()]))
 }
 
-pub fn checked_skus(validator: &mut Validator, skus: Vec<String>) -> Vec<NewItem> {
-    validator.ensure((1..=ITEMS_MAX).contains(&skus.len()), "/skus", text("field-items").with("most", ITEMS_MAX));
+pub fn checked_skus(state: &AppState, validator: &mut Validator, skus: Vec<String>) -> Vec<NewItem> {
+    items::check_count(state, validator, skus.len(), "/skus");
+    let mut seen = BTreeSet::new();
     for (position, sku) in skus.iter().enumerate().take(ITEMS_MAX) {
         let pointer = format!("/skus/{position}");
         validator.line(sku, 1..=SKU_MAX, &pointer);
-        validator.ensure(!skus[..position].contains(sku), &pointer, text("field-unique"));
+        validator.ensure(seen.insert(sku), &pointer, text("field-unique"));
     }
     skus.into_iter().map(|sku| NewItem { sku, stock: STOCK_MAX }).collect()
 }

@@ -5,14 +5,14 @@
 use std::ops::RangeInclusive;
 
 use livedrop_domain::Feature;
-use livedrop_domain::drops::{Drop, DropOptions};
+use livedrop_domain::drops::{Drop, DropOptions, TITLE_MAX};
 use livedrop_proto::input::{format_day, format_percent, is_control, trim_invisible};
 use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
 use livedrop_schema::format;
 use livedrop_texts::text;
 
 use super::pickup;
-use super::terms::{RequestedTerms, destination_shapes};
+use super::terms::{RequestedTerms, rate_shapes, split_rates};
 use crate::rest::AppState;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::validation::Validator;
@@ -42,6 +42,8 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         price,
         timed_edition,
         pickup,
+        title,
+        cart,
     } = given;
     let hold_ms = checked_ms(validator, hold_seconds, ApiOptions::HOLD_SECONDS, "/hold_seconds");
     let offer_ms = checked_ms(validator, offer_seconds, ApiOptions::OFFER_SECONDS, "/offer_seconds");
@@ -52,6 +54,10 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         price: price.and_then(|price| validator.price(&price, "/price", &state.payments)),
         timed_edition,
         pickup: pickup.map(|given| Box::new(pickup::checked(validator, given))),
+        title: title.map(|typed| checked_title(validator, &typed)),
+        cart,
+        // They need the products: see `items::terms`.
+        item_terms: None,
     };
     // Older nodes could not decode the command.
     for rule in options.rules() {
@@ -72,12 +78,13 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
 
 /// The options that a request for this drop would have.
 fn to_api(drop: &Drop) -> ApiOptions {
-    let DropOptions { offer_ms, message_after_payment, price, timed_edition, pickup } = &drop.options;
+    let DropOptions { offer_ms, message_after_payment, price, timed_edition, pickup, title, cart, item_terms: _ } =
+        &drop.options;
     let terms = drop.terms.as_deref();
     ApiOptions {
         hold_seconds: Some(seconds(drop.hold_ms)),
         offer_seconds: offer_ms.map(seconds),
-        ships_to: terms.filter(|_| drop.ships()).map(|terms| destination_shapes(terms, drop.unit_price)),
+        ships_to: terms.filter(|_| drop.ships()).map(|terms| rate_shapes(&terms.ships_to, drop.unit_price.currency)),
         ships_by: terms.and_then(|terms| terms.ships_by).map(format_day),
         tax_percent: terms.and_then(|terms| terms.tax_rate).map(format_percent),
         seller: terms.and_then(|terms| terms.seller.clone()),
@@ -90,6 +97,8 @@ fn to_api(drop: &Drop) -> ApiOptions {
         price: price.map(format::money),
         timed_edition: *timed_edition,
         pickup: pickup.as_deref().map(pickup::shape),
+        title: title.clone(),
+        cart: *cart,
     }
 }
 
@@ -121,12 +130,16 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         price,
         timed_edition,
         pickup,
+        title,
+        cart,
     } = to_api(drop);
+    response.title = title;
+    response.cart = cart;
     response.pickup = pickup;
     response.own_price = price.map(|_| true);
     response.timed_edition = timed_edition;
     response.offer_seconds = offer_seconds;
-    response.ships_to = ships_to.unwrap_or_default();
+    (response.ships_to, response.additional_postage) = split_rates(ships_to.unwrap_or_default());
     response.ships_by = ships_by;
     response.tax_percent = tax_percent;
     response.seller = seller;
@@ -141,6 +154,12 @@ pub fn seconds(ms: u64) -> u32 {
 
 pub fn milliseconds(seconds: u32) -> u64 {
     u64::from(seconds) * 1_000
+}
+
+fn checked_title(validator: &mut Validator, typed: &str) -> String {
+    let title = trim_invisible(typed);
+    validator.line(title, 0..=TITLE_MAX, "/title");
+    title.to_owned()
 }
 
 fn checked_message(validator: &mut Validator, typed: &str) -> String {
@@ -166,7 +185,7 @@ fn checked_ms(
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::drops::{HOLD_MS_RANGE, MESSAGE_MAX, OFFER_MS_RANGE, STOCK_MAX};
+    use livedrop_domain::drops::{HOLD_MS_RANGE, ITEMS_MAX, MESSAGE_MAX, OFFER_MS_RANGE, STOCK_MAX};
     use serde_json::json;
     use utoipa::PartialSchema;
 
@@ -192,8 +211,14 @@ mod tests {
         for schema in [&create, &edit] {
             assert_eq!(schema["properties"]["access_code"]["maxLength"], longest);
             assert_eq!(schema["properties"]["message_after_payment"]["maxLength"], MESSAGE_MAX);
+            assert_eq!(schema["properties"]["title"]["maxLength"], TITLE_MAX);
+            assert_eq!(schema["properties"]["items"]["maxItems"], ITEMS_MAX);
         }
         assert_eq!(*ApiOptions::MESSAGE_LENGTH.end(), MESSAGE_MAX);
         assert_eq!(livedrop_proto::rest::drops::Item::UNLIMITED, STOCK_MAX);
+        assert_eq!(
+            (livedrop_proto::rest::items::ITEMS_MAX, livedrop_proto::rest::items::TITLE_MAX),
+            (ITEMS_MAX, TITLE_MAX)
+        );
     }
 }

@@ -1,17 +1,18 @@
-//! A creator's own drops: by stage, or searched by their products.
+//! A creator's own drops: by stage, or searched by their titles and products.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use axum::extract::{OriginalUri, State};
 use http::HeaderMap;
 use livedrop_domain::drops::{self, Drop, Filter, Stage};
-use livedrop_domain::products::{self, CatalogQuery};
+use livedrop_domain::products::{self, CatalogQuery, Product};
 use livedrop_domain::{DropId, FatalError, ProductId, View};
 use livedrop_proto::rest::drops::DropStage;
 use livedrop_proto::rest::studio as api;
 use livedrop_proto::rest::{self, Consistency, models};
 
-use super::load_details;
+use super::{DropDetails, load_details};
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::PageRequest;
@@ -26,6 +27,8 @@ const QUERY_MAX: usize = 200;
 const STEP_ROWS: usize = 16;
 /// After this many steps a page ends early.
 const STEPS_MAX: usize = 64;
+/// Titles have no index, so a word that no product has is looked for in the titles of this many drops.
+const TITLES_MAX: usize = 200;
 
 /// Drops, newest first, and the drop after which the next page begins.
 type DropPage = (Vec<Drop>, Option<DropId>);
@@ -61,7 +64,13 @@ pub async fn list(
             let query = CatalogQuery { creator, is_draft: Some(false), text: words };
             search(view, query, stage, request.after, request.limit)?
         };
-        Ok((found.into_iter().map(|drop| load_details(&state, view, drop)).collect::<Result<Vec<_>, _>>()?, next))
+        // Only here can the creator read a drop with what is not public.
+        let is_by_id = words.parse::<DropId>().is_ok();
+        let load = |drop: Drop| -> Result<DropDetails, FatalError> {
+            let items = if is_by_id { state.drop_cache().items.get(view, &drop)? } else { None };
+            Ok(DropDetails { items, ..load_details(&state, view, drop)? })
+        };
+        Ok((found.into_iter().map(load).collect::<Result<Vec<_>, _>>()?, next))
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
     let ((found, next), now) = (read.value, state.now());
@@ -80,11 +89,18 @@ fn search(
 ) -> Result<DropPage, FatalError> {
     let (mut product_ids, mut last_product) = (Vec::new(), None);
     let (mut found, mut last_drop) = (Vec::new(), before);
+    let mut verdicts = BTreeMap::new();
     for _ in 0..STEPS_MAX {
         let (matches, next) = products::catalog(view, query, last_product.as_ref(), STEP_ROWS)?;
         product_ids.extend(matches.iter().map(|product| product.id));
         if next.is_none() {
-            return Ok(first_page(newest_drops(view, &product_ids, stage, before, limit + 1)?, limit));
+            let mut found = newest_drops(view, &product_ids, stage, before, limit + 1)?;
+            for drop in drops::list_of_creator(view, query.creator, stage, before, TITLES_MAX)? {
+                if has_matching_title(view, query, &drop)? {
+                    found.push(drop);
+                }
+            }
+            return Ok(first_page(newest_first(found), limit));
         }
         last_product = next;
 
@@ -92,7 +108,7 @@ fn search(
         let is_last_step = listed.len() < STEP_ROWS;
         for drop in listed {
             last_drop = Some(drop.id);
-            if products::get(view, drop.product_id)?.is_some_and(|product| query.matches(&product)) {
+            if has_matching_title(view, query, &drop)? || has_matching_product(view, query, &drop, &mut verdicts)? {
                 found.push(drop);
             }
         }
@@ -103,6 +119,33 @@ fn search(
     Ok((found, last_drop))
 }
 
+/// Compares the title as if it were the name of the drop's product.
+fn has_matching_title(view: &dyn View, query: CatalogQuery, drop: &Drop) -> Result<bool, FatalError> {
+    let Some(title) = &drop.options.title else { return Ok(false) };
+    let titled = |product| Product { name: title.clone(), retired: false, ..product };
+    Ok(products::get(view, drop.product_id)?.is_some_and(|product| query.matches(&titled(product))))
+}
+
+/// `verdicts` has the products that were read already: the drops of a weekly menu share theirs.
+fn has_matching_product(
+    view: &dyn View,
+    query: CatalogQuery,
+    drop: &Drop,
+    verdicts: &mut BTreeMap<ProductId, bool>,
+) -> Result<bool, FatalError> {
+    for id in drop.product_ids() {
+        let is_match = match verdicts.get(&id) {
+            Some(is_match) => *is_match,
+            None => products::get(view, id)?.is_some_and(|product| query.matches(&product)),
+        };
+        verdicts.insert(id, is_match);
+        if is_match {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 /// At most `limit` drops of these products, newest first.
 fn newest_drops(
     view: &dyn View,
@@ -111,18 +154,30 @@ fn newest_drops(
     before: Option<DropId>,
     limit: usize,
 ) -> Result<Vec<Drop>, FatalError> {
-    let newest = |product_ids: &[ProductId], per_product: usize| -> Result<Vec<Drop>, FatalError> {
-        let mut found = Vec::new();
-        for id in product_ids {
-            found.extend(drops::list(view, Filter { stage, creator: None, product: Some(*id) }, before, per_product)?);
+    let of_product = |id, count| drops::list(view, Filter { stage, creator: None, product: Some(id) }, before, count);
+    let mut candidates = Vec::new();
+    for id in product_ids {
+        candidates.extend(of_product(*id, 1)?.first().map(|drop| (Reverse(drop.id), *id)));
+    }
+    candidates.sort_unstable();
+    let mut found: Vec<Drop> = Vec::new();
+    for (Reverse(newest), id) in candidates {
+        // Only a product whose own newest drop is among the first `limit` can contribute.
+        if found.len() == limit && found.last().is_some_and(|oldest| oldest.id > newest) {
+            break;
         }
-        found.sort_unstable_by_key(|drop| Reverse(drop.id));
+        found.extend(of_product(id, limit)?);
+        found = newest_first(found);
         found.truncate(limit);
-        Ok(found)
-    };
-    // Only a product whose own newest drop is among the first `limit` can contribute.
-    let candidates: Vec<ProductId> = newest(product_ids, 1)?.iter().map(|drop| drop.product_id).collect();
-    newest(&candidates, limit)
+    }
+    Ok(found)
+}
+
+/// Each drop once, although several of its products may match.
+fn newest_first(mut drops: Vec<Drop>) -> Vec<Drop> {
+    drops.sort_unstable_by_key(|drop| Reverse(drop.id));
+    drops.dedup_by_key(|drop| drop.id);
+    drops
 }
 
 fn first_page(mut drops: Vec<Drop>, limit: usize) -> DropPage {

@@ -1,8 +1,8 @@
-//! Checks that a drop's own price fits its currency and its shipping rates.
+//! Checks that the prices of a drop and its items fit its currency and its shipping rates.
 
 use livedrop_domain::Money;
-use livedrop_domain::drops::Drop;
-use livedrop_texts::text;
+use livedrop_domain::drops::{Destination, Drop, ItemTerms};
+use livedrop_texts::{Text, text};
 
 use crate::rest::AppState;
 use crate::rest::problem::Problem;
@@ -17,13 +17,35 @@ pub fn ensure_currency(price: Option<Money>, current: Money) -> Result<(), Probl
     Err(Problem::field("/price/currency", detail))
 }
 
+pub fn rates_of(drop: &Drop) -> &[Destination] {
+    drop.terms.as_ref().map_or(&[], |terms| &terms.ships_to)
+}
+
 /// Rejects a new price that the gateway cannot charge together with one of the drop's shipping rates.
 pub fn ensure_fits_rates(state: &AppState, price: Money, drop: &Drop) -> Result<(), Problem> {
-    for destination in drop.terms.iter().flat_map(|terms| &terms.ships_to) {
-        let total = Money { amount: price.amount.saturating_add(destination.postage), ..price };
-        if let Err(unfit) = state.payments.ensure_chargeable(total) {
-            return Err(Problem::field("/price", text("field-with-shipping").with("why", amount_detail(&unfit))));
+    unfit_total(state, price, rates_of(drop)).map_or(Ok(()), |detail| Err(Problem::field("/price", detail)))
+}
+
+/// The same for the prices of the items of a request.
+pub fn ensure_items_fit(state: &AppState, items: &[ItemTerms], rates: &[Destination]) -> Result<(), Problem> {
+    for (index, terms) in items.iter().enumerate() {
+        if let Some(detail) = unfit_total(state, terms.price, rates) {
+            return Err(Problem::field(format!("/items/{index}/price"), detail));
         }
     }
     Ok(())
+}
+
+/// Rejects new shipping rates that the gateway cannot charge together with one of the drop's items.
+pub fn ensure_rates_fit(state: &AppState, rates: &[Destination], drop: &Drop) -> Result<(), Problem> {
+    let unfit = drop.item_terms().iter().find(|terms| unfit_total(state, terms.price, rates).is_some());
+    unfit.map_or(Ok(()), |terms| {
+        Err(Problem::field("/ships_to", text("field-rates-with-item").with("sku", terms.sku.as_str())))
+    })
+}
+
+fn unfit_total(state: &AppState, price: Money, rates: &[Destination]) -> Option<Text> {
+    let total = |to: &Destination| Money { amount: price.amount.saturating_add(to.postage), ..price };
+    let unfit = rates.iter().find_map(|to| state.payments.ensure_chargeable(total(to)).err())?;
+    Some(text("field-with-shipping").with("why", amount_detail(&unfit)))
 }

@@ -2,7 +2,7 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::drops::{self, DrawTerms, Edit, ITEMS_MAX, NewItem, NewTerms, SKU_MAX, STOCK_MAX, Schedule};
+use livedrop_domain::drops::{self, DrawTerms, Edit, ItemTerms, NewItem, NewTerms, STOCK_MAX, Schedule};
 use livedrop_domain::{AccountId, DropId, Feature, Timestamp};
 use livedrop_proto::input::zone;
 use livedrop_proto::rest::draws::DropMode;
@@ -11,9 +11,10 @@ use livedrop_proto::rest::models::{self, DropOptions};
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 
+use super::items::{self, Cover};
 use super::options::{self, Requested, milliseconds};
 use super::status::ensure_owner;
-use super::{DropDetails, checks, edition, load_product, parse_id, price};
+use super::{checks, details_after_change, edition, load_product, parse_id, price};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::caching::{Precondition, if_match};
@@ -37,17 +38,25 @@ pub async fn create(
     context: Context,
     Json(body): Json<models::NewDrop>,
 ) -> Result<ApiResponse<models::Drop>, Problem> {
-    schedule(&state, creator_id, idempotency, &context, body, None).await
+    schedule(&state, creator_id, idempotency, &context, body, Copied::default()).await
 }
 
-/// Validates and schedules a drop. `code` is the digest of an access code that is copied from another drop.
+/// What a duplicate takes from its original, and a request cannot say.
+#[derive(Default)]
+pub(super) struct Copied {
+    /// The digest of the access code.
+    pub code: Option<[u8; 16]>,
+    pub item_terms: Vec<ItemTerms>,
+}
+
+/// Validates and schedules a drop.
 pub(super) async fn schedule(
     state: &AppState,
     creator_id: AccountId,
     idempotency: OptionalIdempotencyKey,
     context: &Context,
     mut body: models::NewDrop,
-    code: Option<[u8; 16]>,
+    Copied { code, item_terms: copied_terms }: Copied,
 ) -> Result<ApiResponse<models::Drop>, Problem> {
     let product_id = body.product_id.parse().map_err(|_| Problem::not_found("product"))?;
     let mut validator = Validator::default();
@@ -59,9 +68,13 @@ pub(super) async fn schedule(
     let draw = checked_draw(state, &mut validator, (body.mode, body.draw_at.as_deref()), ends_at);
     let is_edition = body.timed_edition == Some(true);
     validator.ensure(is_edition || body.skus.is_none(), "/skus", text("field-only-in-edition"));
-    let items = match (body.items.clone(), body.stock) {
-        _ if is_edition => edition::checked_new(&mut validator, &body),
-        (Some(items), None) => checked_items(&mut validator, items),
+    let given = body.take_items();
+    let items = match (given.as_deref(), body.stock) {
+        (given, _) if is_edition => edition::checked_new(state, &mut validator, &body, given),
+        (Some(given), None) => {
+            items::check_quantities(&mut validator, given, false);
+            items::checked(state, &mut validator, given)
+        }
         (None, Some(stock)) => {
             validator.ensure((1..=STOCK_MAX).contains(&stock), "/stock", from_to(1, STOCK_MAX));
             vec![NewItem { sku: api::DEFAULT_SKU.into(), stock }]
@@ -73,7 +86,7 @@ pub(super) async fn schedule(
         }
     };
     body.offer_seconds = body.offer_seconds.or(state.mailer.is_some().then_some(DropOptions::MAILED_OFFER_SECONDS));
-    let Requested { hold_ms, options, mut terms } = options::from_api(state, &mut validator, body.take_options())?;
+    let Requested { hold_ms, mut options, mut terms } = options::from_api(state, &mut validator, body.take_options())?;
     check_threshold(&mut validator, body.low_stock_threshold);
     let main_drop_id: Option<DropId> = body
         .main_drop_id
@@ -97,17 +110,22 @@ pub(super) async fn schedule(
         super::defaults::fill_in(state, creator_id, product.price.currency, &mut terms).await?;
     }
     price::ensure_currency(options.price, product.price)?;
-    let inherited = match main_drop_id {
+    let main = match main_drop_id {
         Some(id) => consistency::read_existing(state, |view| drops::get(view, id)).await?,
         None => None,
     };
-    let inherited = inherited.filter(|main| main.product_id == product_id).and_then(|main| main.options.price);
-    let unit_price = options.price.or(inherited).unwrap_or(product.price);
+    let main = main.filter(|main| main.product_id == product_id);
+    let unit_price = options.price.or(main.as_ref().and_then(|main| main.options.price)).unwrap_or(product.price);
     if let Err(unfit) = state.payments.ensure_chargeable(unit_price) {
         let detail = text("field-price-of-product").with("why", amount_detail(&unfit));
         return Err(Problem::field("/product_id", detail));
     }
     let mut terms = terms.checked(state, unit_price)?;
+    let known = main.as_ref().map_or(copied_terms.as_slice(), drops::Drop::item_terms);
+    let cover = Cover { creator_id, product_id, price: unit_price };
+    options.item_terms = items::terms(state, cover, (&items, given), known).await?;
+    let rates = terms.as_ref().and_then(|terms| terms.ships_to.as_deref()).unwrap_or_default();
+    price::ensure_items_fit(state, options.item_terms.as_deref().unwrap_or_default(), rates)?;
     if code.is_some() {
         terms = Some(NewTerms { code, ..terms.unwrap_or_default() });
     }
@@ -129,9 +147,8 @@ pub(super) async fn schedule(
         seller_terms,
         main_drop_id,
     };
-    let ((drop, stock), index) = idempotency.propose(state, context, creator_id, command).await?;
-    let checks = read_state(&*state.backend, |view| checks::load(view, &drop))?.value;
-    let details = DropDetails { drop, stock, product, draw: None, checks, paused_by_restore: false };
+    let (scheduled, index) = idempotency.propose(state, context, creator_id, command).await?;
+    let details = details_after_change(state, scheduled, product)?;
     let response = ApiResponse::json(StatusCode::CREATED, &details.shape_for_manager(state.now())).at(index);
     let response = response.with(header::ETAG, details.etag());
     Ok(response.with_text(header::LOCATION, format!("/v1/drops/{}", details.drop.id)))
@@ -155,21 +172,25 @@ pub async fn edit(
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
     let time_zone = zone_of(&state, &[&body.starts_at, &body.ends_at]);
-    let items = body.items.take().map(|items| checked_items(&mut validator, items));
-    let skus = body.skus.take().map(|skus| edition::checked_skus(&mut validator, skus));
-    let Requested { hold_ms, options, terms } = options::from_api(&state, &mut validator, body.take_options())?;
+    let given = body.take_items();
+    let skus = body.skus.take();
+    validator.ensure(given.is_none() || skus.is_none(), "/skus", text("field-skus-and-items"));
+    let has_skus = skus.is_some();
+    let items = given.as_deref().map(|given| items::checked(&state, &mut validator, given));
+    let items = items.or_else(|| skus.map(|skus| edition::checked_skus(&state, &mut validator, skus)));
+    let Requested { hold_ms, mut options, terms } = options::from_api(&state, &mut validator, body.take_options())?;
     check_threshold(&mut validator, body.low_stock_threshold.unwrap_or_default());
     validator.finish()?;
     let has_new_charges = !terms.is_empty() || options.price.is_some();
-    let terms = if has_new_charges || items.is_some() || skus.is_some() {
+    let terms = if has_new_charges || items.is_some() {
         // The checks depend on the kind, the price and the rates, which may just have been changed on another node.
         state.backend.linearizable().await?;
         let read = |id| read_state(&*state.backend, |view| drops::get(view, id)).map(|read| read.value);
         let drop = ensure_owner(read(drop_id)?, creator_id)?;
         let (mut validator, is_edition) =
             (Validator::default(), options.timed_edition.unwrap_or(drop.is_timed_edition()));
-        validator.ensure(!is_edition || items.is_none(), "/items", text("field-not-in-edition"));
-        validator.ensure(is_edition || skus.is_none(), "/skus", text("field-only-in-edition"));
+        items::check_quantities(&mut validator, given.as_deref().unwrap_or_default(), is_edition);
+        validator.ensure(is_edition || !has_skus, "/skus", text("field-only-in-edition"));
         validator.finish()?;
         price::ensure_currency(options.price, drop.unit_price)?;
         if let Some(new_price) = options.price {
@@ -179,16 +200,27 @@ pub async fn edit(
             }
         }
         checks::ensure_limit(terms.protected, body.per_customer_limit.unwrap_or(drop.per_customer_limit))?;
-        terms.checked(&state, options.price.unwrap_or(drop.unit_price))?
+        let cover = Cover { price: options.price.unwrap_or(drop.unit_price), ..Cover::of(&drop) };
+        let terms = terms.checked(&state, cover.price)?;
+        let new_rates = terms.as_ref().and_then(|terms| terms.ships_to.as_deref());
+        if let Some(items) = &items {
+            let of_others = drop.item_terms().iter().filter(|terms| terms.product_id != drop.product_id);
+            let known: Vec<ItemTerms> = of_others.cloned().collect();
+            options.item_terms = items::terms(&state, cover, (items, given), &known).await?;
+            let rates = new_rates.unwrap_or(price::rates_of(&drop));
+            price::ensure_items_fit(&state, options.item_terms.as_deref().unwrap_or_default(), rates)?;
+        } else if let Some(rates) = new_rates {
+            price::ensure_rates_fit(&state, rates, &drop)?;
+        }
+        terms
     } else {
         None
     };
-    let items = items.or(skus);
     // A drop that becomes a timed edition loses its threshold with its quantities.
     let low_stock_threshold = body.low_stock_threshold.or((options.timed_edition == Some(true)).then_some(0));
     let is_other_offer =
         starts_at.is_some() || items.is_some() || terms.is_some() || !options.can_change_while_selling();
-    let seller_terms = match has_new_charges {
+    let seller_terms = match has_new_charges || options.item_terms.is_some() {
         true => connect::seller_terms(&state, creator_id).await?,
         false => None,
     };
@@ -244,18 +276,6 @@ async fn current_version(state: &AppState, id: DropId) -> Result<u64, Problem> {
     state.backend.linearizable().await?;
     let read = read_state(&*state.backend, |view| drops::get(view, id))?;
     Ok(read.value.ok_or_else(|| Problem::not_found("drop"))?.version)
-}
-
-fn checked_items(validator: &mut Validator, items: Vec<api::NewItem>) -> Vec<NewItem> {
-    validator.ensure((1..=ITEMS_MAX).contains(&items.len()), "/items", text("field-items").with("most", ITEMS_MAX));
-    for (position, item) in items.iter().enumerate() {
-        validator.line(&item.sku, 1..=SKU_MAX, &format!("/items/{position}/sku"));
-        let once = items[..position].iter().all(|other| other.sku != item.sku);
-        validator.ensure(once, &format!("/items/{position}/sku"), text("field-unique"));
-        let stock = (1..=STOCK_MAX).contains(&item.stock);
-        validator.ensure(stock, &format!("/items/{position}/stock"), from_to(1, STOCK_MAX));
-    }
-    items.into_iter().map(|api::NewItem { sku, stock }| NewItem { sku, stock }).collect()
 }
 
 fn check_threshold(validator: &mut Validator, units: u64) {

@@ -3,14 +3,14 @@
 use axum::extract::{Path, State};
 use http::header;
 use livedrop_domain::drops::{self, ChangeStatus, Drop, STOCK_MAX, Stock, TERMS_TEXT_MAX};
-use livedrop_domain::{AccountId, DropId, Feature, TypedCommand, draws};
+use livedrop_domain::{AccountId, DropId, Feature, TypedCommand};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::models;
 use livedrop_texts::text;
 
 use super::terms::checked_day;
-use super::{DropDetails, load_product, parse_id};
+use super::{details_after_change, load_product, parse_id};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::context::{Context, RequestId};
@@ -167,24 +167,17 @@ pub async fn propose_change(
     drop_response(state, (reply, index.into())).await
 }
 
-async fn drop_response(
+pub(super) async fn drop_response(
     state: &AppState,
     ((drop, stock), at): ((Drop, Stock), CommitInfo),
 ) -> Result<ApiResponse<models::Drop>, Problem> {
     let product = load_product(state, drop.product_id).await.map_err(Problem::after_change)?;
-    let draw = match drop.draw {
-        Some(_) => {
-            // The change is made. After an error it would be made again, so a node that lags answers with older
-            // counts of entrants.
-            let _late = state.backend.wait_applied(at.index).await;
-            read_state(&*state.backend, |view| draws::get(view, drop.id))?.value
-        }
-        None => None,
-    };
-    let checks = read_state(&*state.backend, |view| super::checks::load(view, &drop))?.value;
-    let paused_by_restore =
-        read_state(&*state.backend, |view| livedrop_domain::restore_marker::has_paused(view, &drop))?.value;
-    let details = DropDetails { drop, stock, product, draw, checks, paused_by_restore };
+    if drop.draw.is_some() || !drop.item_terms().is_empty() {
+        // The change is made. After an error it would be made again, so a node that lags answers with older counts of
+        // entrants and older names of items.
+        let _late = state.backend.wait_applied(at.index).await;
+    }
+    let details = details_after_change(state, (drop, stock), product)?;
     Ok(ApiResponse::ok(&details.shape_for_manager(state.now())).at(at).with(header::ETAG, details.etag()))
 }
 

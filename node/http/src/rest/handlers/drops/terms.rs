@@ -3,12 +3,13 @@
 use axum::extract::{Path, State};
 use livedrop_domain::drops::{DESTINATIONS_MAX, Destination, NewTerms, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
 use livedrop_domain::orders::Unlock;
-use livedrop_domain::{Country, Feature, Money, Timestamp};
+use livedrop_domain::{Country, Currency, Feature, Money, Timestamp};
 use livedrop_proto::input::{self, country};
 use livedrop_proto::rest;
 use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::draws;
 use livedrop_proto::rest::drops::DropAccess;
+use livedrop_proto::rest::items::{AdditionalPostage, ShippingRate};
 use livedrop_proto::rest::models::DropOptions;
 use livedrop_texts::text;
 
@@ -26,7 +27,7 @@ use livedrop_schema::format;
 
 /// The terms in a request. Absent ones do not change.
 pub struct RequestedTerms {
-    pub ships_to: Option<Vec<api::Destination>>,
+    pub ships_to: Option<Vec<ShippingRate>>,
     pub ships_by: Option<String>,
     pub tax_percent: Option<String>,
     pub seller: Option<String>,
@@ -65,7 +66,7 @@ impl RequestedTerms {
         let is_contradictory = (self.protected, self.verified_email) == (Some(true), Some(false));
         validator.ensure(!is_contradictory, "/verified_email", text("field-protected-needs-email"));
         let ships_to = self.ships_to.map(|destinations| {
-            checked_destinations(&mut validator, &destinations, |validator, postage, pointer| {
+            checked_destinations(state, &mut validator, &destinations, |validator, postage, pointer| {
                 validator.postage(postage, pointer, price, &state.payments)
             })
         });
@@ -88,6 +89,7 @@ impl RequestedTerms {
             false => validator.time(Some(&text), "/followers_since"),
         });
         validator.finish()?;
+        require_features(state, ships_to.as_deref().unwrap_or_default())?;
         let verified_email = self.verified_email.or(self.protected);
         // Giving up confirmed addresses ends the protection. Nodes of state version 3 ignore the field.
         let per_card = self.protected.or(verified_email.filter(|is_needed| !is_needed));
@@ -95,10 +97,16 @@ impl RequestedTerms {
     }
 }
 
-/// Checks the field `/ships_to`. `check_postage` checks one price, and returns it in minor units.
+/// Older nodes would ship further units for nothing.
+pub(super) fn require_features(state: &AppState, ships_to: &[Destination]) -> Result<(), Problem> {
+    if ships_to.iter().any(|to| to.additional_postage.is_some()) { state.require(Feature::Carts) } else { Ok(()) }
+}
+
+/// Checks the field `/ships_to`. `check_postage` checks the rate for a first unit, and returns it in minor units.
 pub(super) fn checked_destinations(
+    state: &AppState,
     validator: &mut Validator,
-    destinations: &[api::Destination],
+    destinations: &[ShippingRate],
     check_postage: impl Fn(&mut Validator, &rest::Money, &str) -> Option<u64>,
 ) -> Vec<Destination> {
     let fits = destinations.len() <= DESTINATIONS_MAX;
@@ -106,7 +114,7 @@ pub(super) fn checked_destinations(
     let mut checked: Vec<Destination> = Vec::with_capacity(destinations.len());
     for (at, destination) in destinations.iter().enumerate().take(DESTINATIONS_MAX) {
         let pointer = format!("/ships_to/{at}");
-        let found = checked_destination(validator, destination, &pointer, &check_postage);
+        let found = checked_destination(state, validator, destination, &pointer, &check_postage);
         let is_new = |new: &Destination| checked.iter().all(|known| known.country != new.country);
         let once = found.as_ref().is_none_or(is_new);
         validator.ensure(once, &format!("{pointer}/country"), text("field-unique"));
@@ -116,19 +124,25 @@ pub(super) fn checked_destinations(
 }
 
 fn checked_destination(
+    state: &AppState,
     validator: &mut Validator,
-    destination: &api::Destination,
+    destination: &ShippingRate,
     pointer: &str,
     check_postage: &impl Fn(&mut Validator, &rest::Money, &str) -> Option<u64>,
 ) -> Option<Destination> {
-    let api::Destination { country: code, postage, tax_percent } = destination;
+    let ShippingRate { country: code, postage, additional_postage, tax_percent, .. } = destination;
     let country: Option<Country> = code.parse().ok();
     let country = country.filter(|found| *found == Country::OTHER || country::name(code).is_some());
     let country = validator.require(country, &format!("{pointer}/country"), text("field-destination"));
+    let currency: Option<Currency> = postage.currency.parse().ok();
+    let additional_postage = additional_postage.as_ref().and_then(|rate| {
+        validator.shipping_rate(rate, &format!("{pointer}/additional_postage"), currency, &state.payments)
+    });
+    let additional_postage = additional_postage.filter(|amount| *amount > 0);
     let postage = check_postage(validator, postage, &format!("{pointer}/postage"));
     let tax_rate =
         tax_percent.as_deref().and_then(|text| checked_rate(validator, text, &format!("{pointer}/tax_percent")));
-    Some(Destination { country: country?, postage: postage?, tax_rate })
+    Some(Destination { country: country?, postage: postage?, tax_rate, additional_postage })
 }
 
 /// The day by which everything is sent.
@@ -188,12 +202,27 @@ pub fn access_shape(terms: &SaleTerms) -> Option<DropAccess> {
     is_limited.then(|| DropAccess { code: terms.code.is_some(), followers_since })
 }
 
-/// The countries that a drop ships to, with postage in the currency of `price`.
-pub fn destination_shapes(terms: &SaleTerms, price: Money) -> Vec<api::Destination> {
-    let destination = |to: &Destination| api::Destination {
-        country: to.country.to_string(),
-        postage: format::money(Money { amount: to.postage, ..price }),
-        tax_percent: to.tax_rate.map(input::format_percent),
+/// Shipping rates as a request has them.
+pub fn rate_shapes(ships_to: &[Destination], currency: Currency) -> Vec<ShippingRate> {
+    let money = |amount| format::money(Money { amount, currency });
+    let rate = |to: &Destination| {
+        ShippingRate::builder()
+            .country(to.country.to_string())
+            .postage(money(to.postage))
+            .maybe_additional_postage(to.additional_postage.map(money))
+            .maybe_tax_percent(to.tax_rate.map(input::format_percent))
+            .build()
     };
-    terms.ships_to.iter().map(destination).collect()
+    ships_to.iter().map(rate).collect()
+}
+
+/// Shipping rates as a response has them.
+pub fn split_rates(rates: Vec<ShippingRate>) -> (Vec<api::Destination>, Vec<AdditionalPostage>) {
+    let (mut ships_to, mut additional) = (Vec::with_capacity(rates.len()), Vec::new());
+    for ShippingRate { country, postage, additional_postage, tax_percent, .. } in rates {
+        let further = |postage| AdditionalPostage::builder().country(country.as_str()).postage(postage).build();
+        additional.extend(additional_postage.map(further));
+        ships_to.push(api::Destination { country, postage, tax_percent });
+    }
+    (ships_to, additional)
 }

@@ -8,6 +8,7 @@ use livedrop_domain::drops::{self, Drop, Stage, Status};
 use livedrop_domain::{AccountId, FatalError, View, follows};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::search::{FollowedProducts, FoundProduct, FoundStatus};
+use livedrop_workers::search::representative;
 
 use super::join::load_details;
 use crate::rest::middleware::identity::Caller;
@@ -56,7 +57,7 @@ fn in_stage(view: &dyn View, creators: &[AccountId], stage: Stage) -> Result<Vec
     let mut products = Vec::new();
     // Twice as many, because some are hidden or are not the drop that their product shows.
     for (_, drop) in open.iter().take(2 * PRODUCTS_PER_STAGE) {
-        let product = load_details(view, drop.product_id)?.map(|details| details.shape(None));
+        let product = load_details(view, representative(drop), true)?.map(|details| details.shape(None));
         let is_shown = |product: &FoundProduct| {
             product.drop.as_ref().is_some_and(|shown| shown.status == status && shown.id == drop.id.to_string())
         };

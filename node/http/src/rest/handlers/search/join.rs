@@ -12,7 +12,7 @@ use crate::rest::handlers::drops::item_shape;
 use crate::rest::problem::Problem;
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_schema::format;
-use livedrop_workers::search::{Filters, Highlighter, SearchResults, Status, current_drop, price};
+use livedrop_workers::search::{Filters, Highlighter, SearchResults, Status, current_drop, items_of, price};
 
 /// Products per read of the state. Applying waits meanwhile.
 const PRODUCTS_PER_READ: usize = 20;
@@ -22,6 +22,8 @@ pub struct ProductDetails {
     product: Product,
     creator_name: String,
     drop: Option<(Drop, Stock)>,
+    /// Whether it has the status of its whole drop, instead of that of its own items.
+    stands_for_drop: bool,
 }
 
 /// The results that still match, in their order, with the oldest log index that they reflect.
@@ -31,9 +33,13 @@ pub fn join(
     found: &SearchResults,
 ) -> Result<Versioned<Vec<FoundProduct>>, Problem> {
     let mut joined = Versioned { value: Vec::with_capacity(found.keys.len()), index: state.backend.applied() };
+    let lists_drops = search.filters.lists_drops(&search.text);
     for chunk in found.keys.chunks(PRODUCTS_PER_READ) {
         let wholes = |view: &dyn View| {
-            chunk.iter().map(|place| load_details(view, place.product_id())).collect::<Result<Vec<_>, FatalError>>()
+            chunk
+                .iter()
+                .map(|place| load_details(view, place.product_id(), lists_drops))
+                .collect::<Result<Vec<_>, FatalError>>()
         };
         let read = read_state(&*state.backend, wholes)?;
         joined.index = joined.index.min(read.index);
@@ -43,7 +49,11 @@ pub fn join(
     Ok(joined)
 }
 
-pub fn load_details(view: &dyn View, id: ProductId) -> Result<Option<ProductDetails>, FatalError> {
+pub fn load_details(
+    view: &dyn View,
+    id: ProductId,
+    stands_for_drop: bool,
+) -> Result<Option<ProductDetails>, FatalError> {
     let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { return Ok(None) };
     if livedrop_domain::sellers::is_product_hidden(view, &product)? {
         return Ok(None);
@@ -57,12 +67,20 @@ pub fn load_details(view: &dyn View, id: ProductId) -> Result<Option<ProductDeta
         product,
         creator_name: creator.map(|creator| creator.display_name).unwrap_or_default(),
         drop,
+        stands_for_drop,
     }))
 }
 
 impl ProductDetails {
     fn status(&self) -> Status {
-        self.drop.as_ref().map_or(Status::None, |(drop, _)| Status::of(drop))
+        let Some((drop, stock)) = &self.drop else { return Status::None };
+        let status = Status::of(drop);
+        if status != Status::Live || self.stands_for_drop || drop.item_terms().is_empty() || drop.awaits_draw() {
+            return status;
+        }
+        let items = items_of(drop, stock, self.product.id);
+        let has_units = items.iter().any(|(index, item)| item.available > 0 && !drop.is_waitlisted(*index));
+        if has_units { Status::Live } else { Status::SoldOut }
     }
 
     fn is_purchasable(&self) -> bool {
@@ -82,12 +100,12 @@ impl ProductDetails {
     pub fn shape(self, highlighter: Option<&Highlighter>) -> FoundProduct {
         let drop = self.drop.as_ref().map(|(drop, stock)| FoundDrop {
             id: drop.id.to_string(),
-            status: status_shape(Status::of(drop)),
+            status: status_shape(self.status()),
             purchasable: self.is_purchasable(),
-            price: format::money(drop.unit_price),
+            price: format::money(price(&self.product, Some(drop))),
             starts_at: format::time(drop.starts_at),
             ends_at: Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time),
-            items: stock.0.iter().map(item_shape).collect(),
+            items: items_of(drop, stock, self.product.id).into_iter().map(|(_, item)| item_shape(item)).collect(),
             draw_at: drop.draw.as_ref().filter(|_| drop.awaits_draw()).map(|draw| format::time(draw.closes_at)),
         });
         let ProductDetails { product, creator_name, .. } = self;

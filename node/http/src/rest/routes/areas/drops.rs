@@ -13,6 +13,7 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::CreateDrop, _>(drops::schedule::create)
         .scope(Right::Sell)
+        .body_limit(BodyLimit::Table)
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&NOT_FOUND, "no such product.");
     routes.add::<op::ListOwnDrops, _>(drops::own::list).scope(Right::Read);
@@ -22,16 +23,26 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::EditDrop, _>(drops::schedule::edit)
         .scope(Right::Sell)
+        .body_limit(BodyLimit::Table)
         .header(Header::new("If-Match").optional().about("The `ETag` of the version that was read."))
         .rejects(&[&CHANGED_SINCE, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the drop is over, or this can only change before it starts.");
     routes
         .add::<op::DuplicateDrop, _>(drops::duplicate::create)
         .scope(Right::Sell)
+        .body_limit(BodyLimit::Table)
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&NOT_FOUND, "no such drop.")
-        .rejects_if(&WRONG_STATUS, "it is the early access of another drop, or the product has another currency now.")
+        .rejects_if(&WRONG_STATUS, "it is early access, the currency has changed, or no units are known to be left.")
         .rejects(&[&PRODUCT_RETIRED]);
+    routes
+        .add::<op::AddDropItems, _>(drops::items::add)
+        .scope(Right::Sell)
+        .body_limit(BodyLimit::Table)
+        .needs(Feature::Carts)
+        .rejects(&[&INVALID_REQUEST, &TAKEN_DOWN])
+        .rejects_if(&NOT_FOUND, "no such drop.")
+        .rejects_if(&WRONG_STATUS, "the drop is over.");
     routes.add::<op::ReadDropDefaults, _>(drops::defaults::read).scope(Right::Read);
     routes
         .add::<op::SetDropDefaults, _>(drops::defaults::set)

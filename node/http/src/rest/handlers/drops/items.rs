@@ -1,0 +1,245 @@
+//! The items in requests for drops, and adding items to a drop.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use axum::extract::{Path, State};
+use livedrop_domain::drops::{
+    self, AddItems, Drop, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS, ItemTerms, NewItem, SKU_MAX, STOCK_MAX,
+};
+use livedrop_domain::products::{self, Product};
+use livedrop_domain::{AccountId, FatalError, Feature, Money, PictureId, ProductId, View};
+use livedrop_proto::input::trim_invisible;
+use livedrop_proto::rest::drops::DEFAULT_SKU;
+use livedrop_proto::rest::items::{NewDropItem, NewDropItems};
+use livedrop_proto::rest::models;
+use livedrop_texts::text;
+
+use super::status::{drop_response, ensure_owner};
+use super::{parse_id, price};
+use crate::rest::AppState;
+use crate::rest::body::Json;
+use crate::rest::context::Context;
+use crate::rest::handlers::connect;
+use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
+use crate::rest::middleware::identity::Seller;
+use crate::rest::problem::{Problem, from_to};
+use crate::rest::response::ApiResponse;
+use crate::rest::validation::{Validator, amount_detail};
+use livedrop_consensus::backend::read_state;
+
+/// What an item sells unless it says otherwise.
+#[derive(Clone, Copy)]
+pub struct Cover {
+    pub creator_id: AccountId,
+    pub product_id: ProductId,
+    pub price: Money,
+}
+
+impl Cover {
+    pub fn of(drop: &Drop) -> Self {
+        Cover { creator_id: drop.creator_id, product_id: drop.product_id, price: drop.unit_price }
+    }
+}
+
+/// Add items to a drop.
+pub async fn add(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    idempotency: OptionalIdempotencyKey,
+    context: Context,
+    Json(body): Json<NewDropItems>,
+) -> Result<ApiResponse<models::Drop>, Problem> {
+    let drop_id = parse_id(&id)?;
+    state.backend.linearizable().await?;
+    let drop = ensure_owner(read_state(&*state.backend, |view| drops::get(view, drop_id))?.value, creator_id)?;
+    let mut validator = Validator::default();
+    let items = checked(&state, &mut validator, &body.items);
+    check_quantities(&mut validator, &body.items, drop.is_timed_edition());
+    validator.finish()?;
+    let has_terms = !drop.item_terms().is_empty();
+    let sold: Vec<ProductId> = match has_terms {
+        true => drop.item_terms().iter().map(|terms| terms.product_id).collect(),
+        false => vec![drop.product_id],
+    };
+    let terms = resolve(&state, Cover::of(&drop), &body.items, &BTreeMap::new(), &sold)?;
+    price::ensure_items_fit(&state, &terms, price::rates_of(&drop))?;
+    let seller_terms = connect::seller_terms(&state, creator_id).await?;
+    // Skus and their number are left to the domain: a repetition must get its first response.
+    let command = AddItems { drop_id, creator_id, items, terms, seller_terms };
+    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
+}
+
+/// Checks the length of the list of items or skus at `pointer`.
+pub fn check_count(state: &AppState, validator: &mut Validator, count: usize, pointer: &str) {
+    let most = if state.is_active(Feature::Carts) { ITEMS_MAX } else { ITEMS_MAX_WITHOUT_CARTS };
+    validator.ensure((1..=most).contains(&count), pointer, text("field-items").with("most", most));
+}
+
+/// Checks skus and units. An item without units gets those of a timed edition: see [`check_quantities`].
+pub fn checked(state: &AppState, validator: &mut Validator, items: &[NewDropItem]) -> Vec<NewItem> {
+    check_count(state, validator, items.len(), "/items");
+    let (mut skus, mut checked) = (BTreeSet::new(), Vec::new());
+    for (index, item) in items.iter().enumerate().take(ITEMS_MAX) {
+        validator.line(&item.sku, 1..=SKU_MAX, &pointer(index, "sku"));
+        validator.ensure(skus.insert(&item.sku), &pointer(index, "sku"), text("field-unique"));
+        let stock = item.stock.unwrap_or(STOCK_MAX);
+        validator.ensure((1..=STOCK_MAX).contains(&stock), &pointer(index, "stock"), from_to(1, STOCK_MAX));
+        checked.push(NewItem { sku: item.sku.clone(), stock });
+    }
+    checked
+}
+
+/// Items have a stock, except in a timed edition.
+pub fn check_quantities(validator: &mut Validator, items: &[NewDropItem], is_edition: bool) {
+    for (index, item) in items.iter().enumerate().take(ITEMS_MAX) {
+        let detail =
+            if is_edition { text("field-not-in-edition") } else { text("field-missing").with("name", "stock") };
+        validator.ensure(item.stock.is_some() != is_edition, &pointer(index, "stock"), detail);
+    }
+}
+
+/// The item terms to propose for all `items` of a drop; `None` if it needs none. `given` is the list in the request.
+///
+/// A request that names only skus and units, as those of earlier clients do, keeps the `known` terms of these skus.
+pub async fn terms(
+    state: &AppState,
+    cover: Cover,
+    (items, given): (&[NewItem], Option<Vec<NewDropItem>>),
+    known: &[ItemTerms],
+) -> Result<Option<Vec<ItemTerms>>, Problem> {
+    let given = given.filter(|given| given.iter().any(NewDropItem::has_terms));
+    let kept: BTreeMap<&str, &ItemTerms> =
+        known.iter().filter(|_| given.is_none()).map(|terms| (terms.sku.as_str(), terms)).collect();
+    if given.is_none() && items.iter().all(|item| !kept.contains_key(item.sku.as_str())) {
+        return Ok(None);
+    }
+    state.require(Feature::Carts)?;
+    let plain = |item: &NewItem| NewDropItem::builder().sku(item.sku.as_str()).build();
+    let given = given.unwrap_or_else(|| items.iter().map(plain).collect());
+    // The products may just have been created or repriced on another node.
+    state.backend.linearizable().await?;
+    resolve(state, cover, &given, &kept, &[]).map(Some)
+}
+
+/// Fills in what the items leave out. `sold` has the products of the drop's other items.
+fn resolve(
+    state: &AppState,
+    cover: Cover,
+    items: &[NewDropItem],
+    kept: &BTreeMap<&str, &ItemTerms>,
+    sold: &[ProductId],
+) -> Result<Vec<ItemTerms>, Problem> {
+    let product_of = |item: &NewDropItem| match (kept.get(item.sku.as_str()), &item.product_id) {
+        (Some(terms), _) => Some(terms.product_id),
+        (None, Some(id)) => id.parse().ok(),
+        (None, None) => Some(cover.product_id),
+    };
+    let ids: Vec<Option<ProductId>> = items.iter().map(product_of).collect();
+    let products = read_state(&*state.backend, |view| load_products(view, ids.iter().flatten().copied()))?.value;
+    let mut item_counts: BTreeMap<ProductId, usize> = BTreeMap::new();
+    for id in ids.iter().flatten().chain(sold) {
+        *item_counts.entry(*id).or_default() += 1;
+    }
+    let (mut validator, mut resolved) = (Validator::default(), Vec::with_capacity(items.len()));
+    let mut limits: BTreeMap<ProductId, u32> = BTreeMap::new();
+    for (index, (item, id)) in items.iter().zip(ids).enumerate() {
+        // Another creator's product gets the same error as a missing one, because it may be a draft.
+        let product = id.and_then(|id| products.get(&id)).filter(|product| product.creator_id == cover.creator_id);
+        let Some(product) = validator.require(product, &pointer(index, "product_id"), text("field-item-product"))
+        else {
+            continue;
+        };
+        let terms = match kept.get(item.sku.as_str()) {
+            Some(terms) => ItemTerms { taken_down: None, ..ItemTerms::clone(terms) },
+            None => ItemTerms {
+                sku: item.sku.clone(),
+                product_id: product.id,
+                price: checked_price(state, &mut validator, (index, item), product, cover),
+                variant: checked_variant(&mut validator, (index, item), item_counts[&product.id] > 1),
+                picture_id: checked_picture(&mut validator, (index, item), product),
+                product_limit: item.product_limit,
+                taken_down: None,
+            },
+        };
+        if let Some(limit) = terms.product_limit {
+            let pointer = pointer(index, "product_limit");
+            validator.ensure(limit > 0, &pointer, from_to(1, u64::from(u32::MAX)));
+            validator.ensure(*limits.entry(product.id).or_insert(limit) == limit, &pointer, text("field-item-limit"));
+        }
+        resolved.push(terms);
+    }
+    validator.finish()?;
+    for terms in &mut resolved {
+        terms.product_limit = limits.get(&terms.product_id).copied();
+    }
+    Ok(resolved)
+}
+
+/// Reads each product once. Missing ones are left out.
+pub fn load_products(
+    view: &dyn View,
+    ids: impl Iterator<Item = ProductId>,
+) -> Result<BTreeMap<ProductId, Product>, FatalError> {
+    let mut found = BTreeMap::new();
+    for id in ids.collect::<BTreeSet<_>>() {
+        found.extend(products::get(view, id)?.map(|product| (id, product)));
+    }
+    Ok(found)
+}
+
+fn checked_price(
+    state: &AppState,
+    validator: &mut Validator,
+    (index, item): (usize, &NewDropItem),
+    product: &Product,
+    cover: Cover,
+) -> Money {
+    let currency = cover.price.currency;
+    let default = if product.id == cover.product_id { cover.price } else { product.price };
+    if default.currency != currency {
+        let detail = text("field-item-product-currency").with("currency", currency.to_string());
+        validator.ensure(false, &pointer(index, "product_id"), detail);
+        return default;
+    }
+    let Some(given) = &item.price else {
+        if let Err(unfit) = state.payments.ensure_chargeable(default) {
+            let detail = text("field-price-of-product").with("why", amount_detail(&unfit));
+            validator.ensure(false, &pointer(index, "product_id"), detail);
+        }
+        return default;
+    };
+    if given.currency != currency.as_str() {
+        let detail = text("field-item-price-currency").with("currency", currency.to_string());
+        validator.ensure(false, &pointer(index, "price/currency"), detail);
+        return default;
+    }
+    validator.price(given, &pointer(index, "price"), &state.payments).unwrap_or(default)
+}
+
+fn checked_variant(
+    validator: &mut Validator,
+    (index, item): (usize, &NewDropItem),
+    has_siblings: bool,
+) -> Option<String> {
+    let Some(typed) = &item.variant else {
+        return (has_siblings && item.sku != DEFAULT_SKU).then(|| item.sku.clone());
+    };
+    let variant = trim_invisible(typed);
+    validator.line(variant, 1..=SKU_MAX, &pointer(index, "variant"));
+    Some(variant.to_owned())
+}
+
+fn checked_picture(
+    validator: &mut Validator,
+    (index, item): (usize, &NewDropItem),
+    product: &Product,
+) -> Option<PictureId> {
+    let id: Option<PictureId> = item.picture_id.as_ref()?.parse().ok();
+    let id = id.filter(|id| product.pictures().contains(id));
+    validator.require(id, &pointer(index, "picture_id"), text("field-item-picture"))
+}
+
+fn pointer(index: usize, field: &str) -> String {
+    format!("/items/{index}/{field}")
+}
