@@ -5,7 +5,7 @@ use livedrop_proto::rest::delivery::{
     Address, NewShipment, OrderNames, ParcelsShipped, ReadAddress, ReadOrderNames, Receipt, ShipParcels, Shipment,
 };
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::models::{Order, Parcel, ShippingAddress};
+use livedrop_proto::rest::models::{self, Order, Parcel, ShippingAddress};
 use livedrop_proto::rest::operations as op;
 
 use crate::draws::{FILE_MAX, FILE_TIMEOUT};
@@ -60,6 +60,11 @@ impl Client {
     }
 
     /// Refused with `wrong_status` before the order is paid.
+    pub async fn order_receipt(&self, order: &str) -> Result<models::Receipt, Error> {
+        Ok(self.execute(Call::new(op::ReadOrderReceipt::new(order))).await?.body)
+    }
+
+    /// [`order_receipt`](Self::order_receipt) with only the first line.
     pub async fn receipt(&self, order: &str) -> Result<Receipt, Error> {
         Ok(self.execute(Call::new(op::ReadReceipt::new(order))).await?.body)
     }

@@ -6,6 +6,7 @@ use clap::Args;
 use livedrop_proto::input::file::{Defaults, Entry, ListKind, excel_rows};
 use livedrop_proto::input::{format_timestamp, parse_timestamp};
 use livedrop_proto::rest::delivery::{Address, NewShipment, ParcelError, ParcelsShipped, ShipParcels, Shipment};
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::{Parcel, ShippingAddress};
 
@@ -144,16 +145,22 @@ pub async fn ship(context: &Context, ShipArgs { id, carrier, number, link }: Shi
 
 pub async fn receipt(context: &Context, id: &str) -> Result<Exit, CommandError> {
     let what = format!("the receipt of {id} cannot be shown");
-    let receipt = context.signed_in(&what, async |client| client.receipt(id).await).await?;
+    let receipt = context.signed_in(&what, async |client| client.order_receipt(id).await).await?;
     let paid_at = parse_timestamp(&receipt.paid_at, None).map(|at| format_timestamp(at, &receipt.time_zone));
     let mut fields = vec![
         ("order", receipt.order_id.clone()),
         ("paid at", paid_at.unwrap_or_else(|_| receipt.paid_at.clone())),
         ("seller", receipt.seller.clone()),
-        ("product", receipt.product.clone()),
-        ("sku", receipt.sku.clone()),
-        ("units", format!("{} for {} each", receipt.quantity, money::show(&receipt.unit_price))),
     ];
+    let line = |product: &str, sku: &str, quantity: u32, price| {
+        let units = format!("{quantity} for {} each", money::show(price));
+        [("product", product.to_owned()), ("sku", sku.to_owned()), ("units", units)]
+    };
+    // Earlier releases send no lines.
+    fields.extend(line(&receipt.product, &receipt.sku, receipt.quantity, &receipt.unit_price));
+    for more in receipt.lines.iter().skip(1) {
+        fields.extend(line(more.product.as_deref().unwrap_or_default(), &more.sku, more.quantity, &more.unit_price));
+    }
     fields.extend(receipt.postage.iter().map(|postage| ("postage", money::show(postage))));
     fields.push(("amount", money::show(&receipt.amount)));
     fields.push(("refunded", money::show(&receipt.refunded)));
@@ -162,6 +169,13 @@ pub async fn receipt(context: &Context, id: &str) -> Result<Exit, CommandError> 
     }
     context.output.record(&receipt, fields)?;
     Ok(Exit::Ok)
+}
+
+/// What is left of an order with several lines: `2 × mug, 1 × vase`, and the sum of the units.
+pub fn units_left(lines: &[OrderLine]) -> Option<(String, u32)> {
+    let left = lines.iter().filter(|line| line.units_left() > 0);
+    let skus: Vec<String> = left.map(|line| format!("{} × {}", line.units_left(), line.sku)).collect();
+    (lines.len() > 1).then(|| (skus.join(", "), lines.iter().map(OrderLine::units_left).sum()))
 }
 
 /// `drop parcels`
@@ -184,15 +198,8 @@ async fn list(context: &Context, drop: &str, page: PageFlags) -> Result<Exit, Co
             None => ("-".to_owned(), "the address was deleted".to_owned()),
         };
         let withdrawn_at = one.withdrawn_at.clone().unwrap_or_else(|| "-".to_owned());
-        vec![
-            one.order_id.clone(),
-            one.sku.clone(),
-            one.quantity.to_string(),
-            one.ordered_at.clone(),
-            to,
-            name,
-            withdrawn_at,
-        ]
+        let (skus, units) = units_left(&one.lines).unwrap_or_else(|| (one.sku.clone(), one.quantity));
+        vec![one.order_id.clone(), skus, units.to_string(), one.ordered_at.clone(), to, name, withdrawn_at]
     };
     let rows = list.items.iter().map(row).collect();
     context.output.list(&list, &["ORDER", "SKU", "UNITS", "ORDERED AT", "TO", "NAME", "WITHDRAWN AT"], rows)?;

@@ -9,6 +9,7 @@ use clap::{Args, Subcommand};
 use livedrop_proto::input::file::excel_rows;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery::NewShipment;
+use livedrop_proto::rest::lines::{LineUnits, OrderLine};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::order_reference::parse_reference;
 use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund};
@@ -153,6 +154,9 @@ pub struct RefundArgs {
     /// Refund this many units
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..))]
     units: Option<u32>,
+    /// Refund units of one line, such as mug-1=2; repeat it for more lines
+    #[arg(long = "line", value_name = "SKU=UNITS", value_parser = parse_line, conflicts_with_all = ["units", "amount"])]
+    lines: Vec<LineUnits>,
     /// Refund the shipping cost
     #[arg(long)]
     shipping: bool,
@@ -168,6 +172,24 @@ pub struct RefundArgs {
     /// The idempotency key: repeating the command with the same key refunds only once [default: a random one]
     #[arg(long)]
     key: Option<IdempotencyKey>,
+}
+
+/// A sku may contain `=`, so the last one counts.
+fn parse_line(typed: &str) -> Result<LineUnits, &'static str> {
+    let line = typed.rsplit_once('=').and_then(|(sku, units)| Some(LineUnits::new(sku, units.parse().ok()?)));
+    line.filter(|line| line.units > 0).ok_or("write the sku and at least one unit, such as mug-1=2")
+}
+
+/// The units for each line of an order, as a quote takes them. The error says which of `named` does not fit.
+fn line_units(lines: &[OrderLine], named: &[LineUnits]) -> Result<String, String> {
+    let mut units = vec![0; lines.len()];
+    for LineUnits { sku, units: wanted, .. } in named {
+        let index = lines.iter().position(|line| line.sku == *sku).ok_or_else(|| format!("it has no line {sku}"))?;
+        if std::mem::replace(&mut units[index], *wanted) > 0 {
+            return Err(format!("the line {sku} is named twice"));
+        }
+    }
+    Ok(units.iter().map(u32::to_string).collect::<Vec<_>>().join(","))
 }
 
 fn status_parser() -> impl TypedValueParser<Value = SaleFilter> {
@@ -304,8 +326,19 @@ async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError>
         let invalid = |why| CommandError::new(Exit::Usage, &what, why, "write the amount like 12.50");
         amount = Some(money::read(typed, &order.amount.currency).map_err(invalid)?.amount);
     }
+    let (lines, mut quoted_lines) = (Some(args.lines).filter(|lines| !lines.is_empty()), None);
+    if let Some(named) = &lines {
+        let order = context.signed_in(&what, async |client| client.sales().order(&id, None).await).await?.body;
+        let invalid = |why| CommandError::new(Exit::Usage, &what, why, "`sales show` lists its lines");
+        quoted_lines = Some(line_units(&order.lines, named).map_err(invalid)?);
+    }
     let (units, shipping) = (args.units, args.shipping.then_some(true));
-    let items = QuoteRefund::builder().maybe_units(units).maybe_shipping(shipping).maybe_amount(amount).build();
+    let items = QuoteRefund::builder()
+        .maybe_units(units)
+        .maybe_line_units(quoted_lines)
+        .maybe_shipping(shipping)
+        .maybe_amount(amount)
+        .build();
     let quoted = context.signed_in(&what, async |client| client.quote_refund(&id, &items).await).await;
     // A repeat gets its first response, although that refund may have left nothing to quote.
     let quote = if args.key.is_some() && !args.dry_run { quoted.ok() } else { Some(quoted?) };
@@ -316,6 +349,7 @@ async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError>
     prompt::confirm(context, &format!("Refund {sum}the order {id}?"))?;
     // Without `expected_refundable`, so that a repeat with the key of a failed command is the same request.
     let refund = NewRefund::builder()
+        .maybe_lines(lines)
         .maybe_units(units)
         .maybe_shipping(shipping)
         .maybe_amount(amount)

@@ -58,15 +58,17 @@ pub async fn list_of(context: &Context, drop: Option<&str>, page: PageFlags) -> 
         for order in &group.orders {
             let address = &order.address;
             let line2 = address.line2.as_ref().map(|line| format!(", {line}")).unwrap_or_default();
+            let first = || (order.product_name.clone().unwrap_or_default(), order.quantity);
+            let (product, units) = super::delivery::units_left(&order.lines).unwrap_or_else(first);
             rows.push(vec![
                 format!("{number}"),
                 order.order_id.clone(),
                 order.buyer_id.clone(),
-                order.quantity.to_string(),
+                units.to_string(),
                 if order.shipped_at.is_some() { "yes" } else { "no" }.to_owned(),
                 address.name.clone(),
                 format!("{}{line2}, {} {}, {}", address.line1, address.postal_code, address.city, address.country),
-                order.product_name.clone().unwrap_or_default(),
+                product,
             ]);
         }
         if group.order_count > group.orders.len() as u64 {

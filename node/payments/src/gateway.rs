@@ -123,10 +123,8 @@ pub struct Charge {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Goods {
     pub drop_id: DropId,
-    /// The name of the product when it was ordered.
-    pub product: String,
-    pub sku: String,
-    pub quantity: u32,
+    /// The units of each line, and its name when it was ordered.
+    pub lines: Vec<(u32, String)>,
 }
 
 /// What to refund.

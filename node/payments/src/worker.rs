@@ -20,7 +20,8 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use livedrop_domain::payments::{self, Command, Event as PaymentEvent, GatewayMode, Payment, Stage};
-use livedrop_domain::{Event, OrderId, Rejection, Reply, Request, Timestamp, View, names, orders};
+use livedrop_domain::{Event, OrderId, Rejection, Reply, Request, Timestamp, View, drops, orders};
+use livedrop_schema::order_json::named_lines;
 use livedrop_store::{EventGroup, EventReceiver, Reader};
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{Semaphore, SemaphorePermit, watch};
@@ -344,8 +345,9 @@ impl PaymentWorker {
     async fn create(&self, gateway: &dyn Gateway, payment: &Payment) -> Step {
         let read = |view: &dyn View| {
             let Some(order) = orders::get(view, payment.order_id)? else { return Ok(None) };
-            let product = names::product(view, &order)?;
-            Ok(Some(Goods { drop_id: order.drop_id, product, sku: order.sku, quantity: order.quantity }))
+            let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
+            let lines = named_lines(view, &order, &drop)?.iter().map(|line| (line.quantity, line.name())).collect();
+            Ok(Some(Goods { drop_id: drop.id, lines }))
         };
         let goods = match payment.gateway {
             payments::Gateway::Sandbox => None,

@@ -125,12 +125,6 @@ fn variant_names<'a>(order: &'a Order, drop: &'a Drop) -> Vec<Option<&'a str>> {
     order.lines().map(|line| terms.get(line.sku).copied().flatten()).collect()
 }
 
-/// A named line in running text: `Hoodie (M)`.
-pub fn line_name(line: &OrderLine) -> String {
-    let product = line.product.as_deref().unwrap_or_default();
-    line.variant.as_deref().map_or_else(|| product.to_owned(), |variant| format!("{product} ({variant})"))
-}
-
 /// What to call an order of `drop` as a whole: its product, or, with several, the title of the drop or else the first and
 /// how many others follow.
 pub fn order_name(view: &dyn View, order: &Order, drop: &Drop) -> Result<String, FatalError> {

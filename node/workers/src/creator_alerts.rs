@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Kind, NewBroadcast};
 use livedrop_domain::sales::{self, Filter, Scope};
-use livedrop_domain::{DAY_MS, DropId, FatalError, MINUTE_MS, OrderId, Timestamp, View, accounts, orders, products};
+use livedrop_domain::{DAY_MS, DropId, FatalError, MINUTE_MS, OrderId, Timestamp, View, accounts, orders};
 use livedrop_texts::{t, text};
+
+use crate::wording::drop_name;
 
 /// Shipments are due this many days before the promised date, or else this many days after their payment.
 const DAYS_BEFORE_PROMISE: u32 = 2;
@@ -123,16 +125,16 @@ pub struct AlertText {
     pub link: (&'static str, String),
 }
 
-/// Writes an alert; `None` if it is not true any more. `shorten` makes the product's name fit.
+/// Writes an alert; `None` if it is not true any more. `shorten` makes the drop's name fit.
 pub fn write(
     view: &dyn View,
     drop: &Drop,
     kind: Kind,
     shorten: impl Fn(&str) -> String,
 ) -> Result<Option<AlertText>, FatalError> {
-    let Some(product) = products::get(view, drop.product_id)?.filter(|_| drop.phase != Phase::Cancelled) else {
+    if drop.phase == Phase::Cancelled {
         return Ok(None);
-    };
+    }
     let counted = |id, count: u64| text(id).with("count", count).to_string();
     let (title, body) = match kind {
         Kind::FirstSale => ("alert-first-sale-subject", Some(t("alert-first-sale-text").to_owned())),
@@ -148,6 +150,6 @@ pub fn write(
         Kind::ShipmentsDue => (t("watch-ship"), format!("/studio/shipping?drop={}", drop.id)),
         _ => (t("alert-view-drop"), format!("/studio/drops/{}", drop.id)),
     };
-    let title = text(title).with("product", shorten(&product.name)).to_string();
+    let title = text(title).with("product", shorten(&drop_name(view, drop)?)).to_string();
     Ok(body.map(|body| AlertText { title, body, link }))
 }

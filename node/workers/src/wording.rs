@@ -1,11 +1,13 @@
-//! What mails and alerts have in common: the language of their reader, times and amounts.
+//! What mails and alerts have in common: the language of their reader, times, amounts and the names of drops.
 
-use livedrop_domain::Timestamp;
+use std::collections::BTreeSet;
+
 use livedrop_domain::accounts::Account;
 use livedrop_domain::drops::Drop;
+use livedrop_domain::{FatalError, Timestamp, View, products, sellers};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::money::minor_digits;
-use livedrop_schema::format::time_zone;
+use livedrop_schema::format::{self, time_zone};
 use livedrop_texts::{Language, TimeStyle};
 
 /// The language that the owner of an account reads; English if it is unknown.
@@ -26,4 +28,41 @@ pub fn instant(at: Timestamp) -> jiff::Timestamp {
 /// `€49.50`, `49,50 €`, as on pages.
 pub fn money(money: &Money) -> String {
     livedrop_texts::money(money.amount, minor_digits(&money.currency), &money.currency)
+}
+
+/// The title of a drop, or else the name of its product. If that is taken down and others are still sold, the first of
+/// them stands in.
+pub fn drop_name(view: &dyn View, drop: &Drop) -> Result<String, FatalError> {
+    if let Some(title) = &drop.options.title {
+        return Ok(title.clone());
+    }
+    let mut product = products::get(view, drop.product_id)?;
+    let mut others =
+        drop.item_terms().iter().filter(|terms| terms.product_id != drop.product_id && !terms.is_taken_down());
+    if let Some((other, cover)) = others.next().zip(product.as_ref())
+        && sellers::is_product_hidden(view, cover)?
+    {
+        product = products::get(view, other.product_id)?;
+    }
+    Ok(product.map(|product| product.name).unwrap_or_default())
+}
+
+/// What the items of a drop cost, without those that are taken down.
+pub struct Prices {
+    pub lowest: String,
+    /// Whether some cost more.
+    pub vary: bool,
+    pub products: usize,
+}
+
+impl Prices {
+    pub fn of(drop: &Drop) -> Self {
+        let items = || drop.item_terms().iter().filter(|terms| !terms.is_taken_down());
+        let lowest = items().map(|terms| terms.price).min_by_key(|price| price.amount).unwrap_or(drop.unit_price);
+        Prices {
+            lowest: money(&format::money(lowest)),
+            vary: items().any(|terms| terms.price != lowest),
+            products: items().map(|terms| terms.product_id).collect::<BTreeSet<_>>().len().max(1),
+        }
+    }
 }

@@ -2,6 +2,7 @@
 
 use livedrop_proto::input::{address, country};
 use livedrop_proto::rest::earnings::signed_decimal;
+use livedrop_proto::rest::lines::LineUnits;
 use livedrop_proto::rest::refunds::RefundQuote;
 use livedrop_proto::rest::sales::{Sale, SaleEvent, SaleShipment, SalesPeriod, SalesSummary, SalesTotals};
 use serde::Serialize;
@@ -13,14 +14,22 @@ use crate::ctl::money;
 /// `data` is what is printed as JSON.
 pub fn list(context: &Context, data: &impl Serialize, sales: &[Sale]) -> Result<(), CommandError> {
     let row = |sale: &Sale| {
+        let (product, sku, units) = match sale.lines.len() {
+            0 | 1 => (sale.product.clone(), sale.sku.clone(), sale.quantity),
+            lines => (
+                sale.drop_title.clone().unwrap_or_else(|| sale.product.clone()),
+                format!("{} and {} more", sale.sku, lines - 1),
+                sale.lines.iter().map(|line| line.quantity).sum(),
+            ),
+        };
         vec![
             sale.reference.clone(),
             sale.paid_at.clone(),
             sale.buyer_label().unwrap_or("-").to_owned(),
             sale.buyer_email.clone().unwrap_or_else(|| "-".to_owned()),
-            sale.product.clone(),
-            sale.sku.clone(),
-            sale.quantity.to_string(),
+            product,
+            sku,
+            units.to_string(),
             money::show(&sale.amount),
             status(sale),
         ]
@@ -43,6 +52,13 @@ pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
         fields.extend(pickup.collected_at.clone().map(|at| ("collected at", at)));
     }
     fields.push(("product", format!("{} × {}, {}", sale.quantity, sale.product, sale.sku)));
+    for line in sale.lines.iter().skip(1) {
+        let product = line.product.as_deref().unwrap_or_default();
+        fields.push(("product", format!("{} × {product}, {}", line.quantity, line.sku)));
+    }
+    let to_refund = sale.withdrawn_lines.as_deref().filter(|lines| !lines.is_empty());
+    fields.extend(to_refund.map(|lines| ("withdrawn", line_units(lines))));
+    fields.extend((!sale.same_parcel.is_empty()).then(|| ("same parcel", sale.same_parcel.join(", "))));
     fields.push(("drop", sale.drop_id.clone()));
     fields.extend(amounts(&sale.totals, &sale.amount.currency));
     fields.push(("refundable", money::show(&sale.refundable)));
@@ -53,7 +69,13 @@ pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
     fields.extend(sale.shipments.iter().map(shipment));
     let event = |event: &SaleEvent| {
         let amount = event.amount.as_ref().map(money::show);
-        let what = joined([Some(words(event.kind)), amount, event.carrier.clone(), event.number.clone()]);
+        let what = joined([
+            Some(words(event.kind)),
+            amount,
+            event.lines.as_deref().map(line_units),
+            event.carrier.clone(),
+            event.number.clone(),
+        ]);
         format!("{} {what}", event.at)
     };
     fields.push(("history", sale.timeline.iter().map(event).collect::<Vec<_>>().join("\n")));
@@ -112,8 +134,14 @@ fn status(sale: &Sale) -> String {
             .as_ref()
             .map(|pickup| if pickup.collected_at.is_some() { "collected" } else { "pickup" }.to_owned()),
         sale.dispute.map(|dispute| format!("dispute {}", words(dispute))),
-        sale.withdrawn_at.as_ref().map(|_| "withdrawn".to_owned()),
+        sale.withdrawn_at
+            .as_ref()
+            .map(|_| if sale.withdrawn_lines.is_some() { "partly withdrawn" } else { "withdrawn" }.to_owned()),
     ])
+}
+
+fn line_units(lines: &[LineUnits]) -> String {
+    joined(lines.iter().map(|line| Some(format!("{} × {}", line.units, line.sku))))
 }
 
 /// The name of a variant in JSON, with spaces.

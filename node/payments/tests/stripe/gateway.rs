@@ -412,7 +412,7 @@ async fn a_payment_names_its_goods_and_is_charged_once_across_an_upgrade() {
     let (gateway, stripe) = both().await;
     let card = charge("pm_card_visa");
     let drop_id = livedrop_domain::DropId::from_u128(3);
-    let goods = gateway::Goods { drop_id, product: "Red\u{1b} vase".to_owned(), sku: "L".to_owned(), quantity: 2 };
+    let goods = gateway::Goods { drop_id, lines: vec![(2, "Red\u{1b} vase (L)".to_owned())] };
     // An older leader has lost the response, and may lead again.
     let lost = create(&stripe, &card).await;
     let id = stripe.create_for("create", &card, &goods).await.unwrap().id;

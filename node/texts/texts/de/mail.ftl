@@ -65,6 +65,7 @@ mail-receipt-subject = Dein Beleg: { $product } (Bestellung { $reference })
 mail-receipt-text = Danke für deine Bestellung vom { $date }.
 mail-receipt-parcel = Wir schreiben dir, sobald sie verschickt ist.
 mail-receipt-postage = Versand
+mail-receipt-joins = Versand zusammen mit Bestellung
 mail-receipt-total = Gesamt
 mail-receipt-tax = Enthaltene Steuer ({ $percent } %)
 mail-receipt-seller = Verkauft von
@@ -102,6 +103,15 @@ news-soon = { $product } startet bald
 news-live = { $product } ist im Verkauf
 news-with-more = { $news } – und mehr von { $creator }
 news-early = Der Vorabzugang zu { $product } läuft
+mail-soon-items = { $product } von { $creator } startet am { $time }.
+mail-live-items = { $product } von { $creator } ist jetzt im Verkauf.
+mail-early-items = Der Vorabzugang zu { $product } von { $creator } läuft.
+mail-items-from =
+    { $count ->
+        [one] Die Preise beginnen bei { $price }.
+       *[other] { $count } Produkte, ab { $price }.
+    }
+mail-items-each = { $count } Produkte für je { $price }.
 mail-soon-text = { $product } von { $creator } startet am { $time }. Der Preis: { $price }.
 mail-live-text = Du kannst { $product } von { $creator } jetzt für { $price } kaufen.
 mail-early-text = Der Vorabzugang zu { $product } von { $creator } läuft. Der Preis: { $price }.
@@ -140,6 +150,7 @@ mail-draw-reason = Du erhältst diese E-Mail, weil du an der Verlosung teilnimms
 
 push-left = noch { $count } · { $price }
 push-enter = Verlosung von { $product }: jetzt teilnehmen
+push-price-from = ab { $price }
 push-until = bis { $time } · { $price }
 push-sold-out = { $product } ist ausverkauft
 push-sold-out-text = Du kannst dich auf die Warteliste setzen.

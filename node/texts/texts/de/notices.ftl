@@ -93,6 +93,7 @@ mail-withdrawal-reason = Du bekommst diese Mail, weil eine deiner Bestellungen w
 mail-withdrawn-subject = Eine Bestellung wurde widerrufen: { $product }
 mail-withdrawn-text = Für eine Bestellung bei dir ist der folgende Widerruf eingegangen. Die Bestellung ist markiert, wird aber nicht automatisch erstattet.
 mail-withdrawn-next = Wenn ein Widerrufsrecht besteht, versende die Bestellung nicht oder kläre die Rücksendung, und erstatte sie. Nach EU-Recht hast du für die Erstattung in der Regel 14 Tage Zeit.
+mail-withdrawn-next-items = Wenn ein Widerrufsrecht besteht, lass diese Artikel aus dem Paket oder kläre die Rücksendung, und erstatte sie. Der Rest der Bestellung bleibt bestehen. Nach EU-Recht hast du für die Erstattung in der Regel 14 Tage Zeit.
 mail-withdrawn-reason = Du bekommst diese Mail, weil du in diesem Shop verkaufst.
 mail-withdrawal-studio = Bestellung öffnen
 mail-revoked-subject = Ein Widerruf wurde zurückgenommen: { $product }

@@ -11,6 +11,14 @@ field-no-shipping-left = lässt sich nicht erstatten: Es sind keine Versandkoste
 field-restock-shipped = geht nach dem Versand oder der Abholung nicht mehr; füge Retouren dem Bestand des Drops hinzu
 field-amount-or-items = lässt sich nicht mit Stückzahl oder Versandkosten kombinieren
 field-nothing-to-refund = muss mindestens 1 sein, außer du erstattest Versandkosten oder einen Betrag
+field-no-lines = muss mindestens eine Position nennen; lass es für die ganze Bestellung weg
+field-line-of-order = muss die SKU einer Position der Bestellung sein und darf nur einmal vorkommen
+field-line-units-left = muss zwischen 1 und { $left } liegen
+field-line-refunded = ist nicht möglich: Alle Stücke dieser Position wurden erstattet
+field-line-units = muss für jede Position der Bestellung ({ $count }) eine Zahl enthalten, durch Kommas getrennt und höchstens so groß wie die verbliebene Stückzahl
+field-lines-required = sagt nicht, welche Artikel gemeint sind: Diese Bestellung hat mehrere Positionen, nenne sie in lines
+field-units-or-lines = lässt sich nicht mit lines kombinieren
+field-free-units = enthält nur kostenlose Stücke, es gibt also nichts zu erstatten
 field-day-before-first = darf nicht vor dem ersten Tag liegen
 field-reference = muss eine Bestellnummer wie K7M2-9QXD sein
 

@@ -64,6 +64,7 @@ mail-receipt-subject = Your receipt: { $product } (order { $reference })
 mail-receipt-text = Thank you for your order of { $date }.
 mail-receipt-parcel = We'll email you when it ships.
 mail-receipt-postage = Shipping
+mail-receipt-joins = Ships together with order
 mail-receipt-total = Total
 mail-receipt-tax = Included tax ({ $percent }%)
 mail-receipt-seller = Sold by
@@ -101,6 +102,15 @@ news-soon = { $product } opens soon
 news-live = { $product } is live
 news-with-more = { $news }, with more from { $creator }
 news-early = Early access to { $product } is open
+mail-soon-items = { $product } by { $creator } opens on { $time }.
+mail-live-items = { $product } by { $creator } is on sale now.
+mail-early-items = Early access to { $product } by { $creator } is open.
+mail-items-from =
+    { $count ->
+        [one] Prices start at { $price }.
+       *[other] { $count } products, from { $price }.
+    }
+mail-items-each = { $count } products, at { $price } each.
 mail-soon-text = { $product } by { $creator } opens on { $time }, for { $price }.
 mail-live-text = { $product } by { $creator } is on sale now for { $price }.
 mail-early-text = Early access to { $product } by { $creator } is open, for { $price }.
@@ -139,6 +149,7 @@ mail-draw-reason = You are receiving this email because you entered the draw.
 
 push-left = { $count } left · { $price }
 push-enter = The draw for { $product } is open
+push-price-from = from { $price }
 push-until = until { $time } · { $price }
 push-sold-out = { $product } is sold out
 push-sold-out-text = You can join the waitlist.

@@ -92,6 +92,7 @@ mail-withdrawal-reason = You are receiving this email because a withdrawal notic
 mail-withdrawn-subject = An order was withdrawn: { $product }
 mail-withdrawn-text = We received the withdrawal notice below for one of your orders. The order is flagged, but not refunded automatically.
 mail-withdrawn-next = If the buyer has a right of withdrawal, do not ship the order, or arrange its return, and refund it. EU law generally gives you 14 days for the refund.
+mail-withdrawn-next-items = If the buyer has a right of withdrawal, leave these items out of the parcel, or arrange their return, and refund them. The rest of the order stands. EU law generally gives you 14 days for the refund.
 mail-withdrawn-reason = You are receiving this email because you sell in this shop.
 mail-withdrawal-studio = Open the order
 mail-revoked-subject = A withdrawal was taken back: { $product }

@@ -11,6 +11,14 @@ field-no-shipping-left = cannot be refunded: there is no shipping cost left
 field-restock-shipped = is not possible once the order was shipped or collected; add returned units to the stock of the drop
 field-amount-or-items = cannot be combined with units or shipping
 field-nothing-to-refund = must be at least 1, unless shipping or an amount is refunded
+field-no-lines = must name at least one line; leave it out for the whole order
+field-line-of-order = must be the sku of a line of the order, and be named only once
+field-line-units-left = must be 1 to { NUMBER($left, useGrouping: "false") }
+field-line-refunded = cannot be named: all units of this line were refunded
+field-line-units = must have one number for each line of the order ({ $count }), separated by commas, and none above the units that are left
+field-lines-required = does not say which items are meant: this order has several lines, so name them in lines
+field-units-or-lines = cannot be combined with lines
+field-free-units = has only units that cost nothing, so there is nothing to refund
 field-day-before-first = must not be before the first day
 field-reference = must be an order reference such as K7M2-9QXD
 

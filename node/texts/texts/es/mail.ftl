@@ -66,6 +66,7 @@ mail-receipt-text = Gracias por tu pedido del { $date }.
 mail-receipt-parcel = Te avisaremos por correo cuando se envíe.
 mail-receipt-postage = Envío
 # As in English
+mail-receipt-joins = Se envía junto con el pedido
 mail-receipt-total = Total
 mail-receipt-tax = Impuestos incluidos ({ $percent } %)
 mail-receipt-seller = Vendido por
@@ -103,6 +104,15 @@ news-soon = Pronto empieza el drop de { $product }
 news-live = { $product } ya está a la venta
 news-with-more = { $news }, y hay más de { $creator }
 news-early = Ya hay acceso anticipado a { $product }
+mail-soon-items = El drop { $product } de { $creator } empieza el { $time }.
+mail-live-items = El drop { $product } de { $creator } ya está a la venta.
+mail-early-items = Ya hay acceso anticipado a { $product } de { $creator }.
+mail-items-from =
+    { $count ->
+        [one] Precios desde { $price }.
+       *[other] { $count } productos, desde { $price }.
+    }
+mail-items-each = { $count } productos, a { $price } cada uno.
 mail-soon-text = El drop de { $product } empieza el { $time }. Lo vende { $creator }, por { $price }.
 mail-live-text = Ya puedes comprar { $product } de { $creator }, por { $price }.
 mail-early-text = Ya hay acceso anticipado a { $product } de { $creator }, por { $price }.
@@ -148,6 +158,7 @@ push-left =
        *[other] quedan { $count } · { $price }
     }
 push-enter = Ya puedes participar en el sorteo de { $product }
+push-price-from = desde { $price }
 push-until = hasta el { $time } · { $price }
 push-sold-out = Agotado: { $product }
 push-sold-out-text = Puedes entrar en la lista de espera.

@@ -92,6 +92,7 @@ mail-withdrawal-reason = Recibes este correo porque un aviso de desistimiento se
 mail-withdrawn-subject = Desistimiento de un pedido: { $product }
 mail-withdrawn-text = Hemos recibido el siguiente aviso de desistimiento para una de tus ventas. El pedido está marcado, pero no se reembolsa automáticamente.
 mail-withdrawn-next = Si el comprador tiene derecho de desistimiento, no envíes el pedido, u organiza su devolución, y reembólsalo. La normativa de la UE te da, en general, 14 días para el reembolso.
+mail-withdrawn-next-items = Si el comprador tiene derecho de desistimiento, no incluyas estos artículos en el paquete, u organiza su devolución, y reembólsalos. El resto del pedido sigue en pie. La normativa de la UE te da, en general, 14 días para el reembolso.
 mail-withdrawn-reason = Recibes este correo porque vendes en esta tienda.
 mail-withdrawal-studio = Abrir el pedido
 mail-revoked-subject = Se ha retirado un desistimiento: { $product }

@@ -11,6 +11,14 @@ field-no-shipping-left = no se puede reembolsar: no quedan gastos de envío
 field-restock-shipped = no es posible una vez enviado o recogido el pedido; añade las unidades devueltas a las existencias del drop
 field-amount-or-items = no se puede combinar con unidades ni con gastos de envío
 field-nothing-to-refund = debe ser al menos 1, salvo que reembolses los gastos de envío o un importe
+field-no-lines = debe indicar al menos una línea; omítelo para el pedido completo
+field-line-of-order = debe ser el SKU de una línea del pedido y aparecer solo una vez
+field-line-units-left = debe estar entre 1 y { $left }
+field-line-refunded = no es posible: ya se han reembolsado todas las unidades de esta línea
+field-line-units = debe tener un número por cada línea del pedido ({ $count }), separados por comas y sin superar las unidades que quedan
+field-lines-required = no indica de qué artículos se trata: este pedido tiene varias líneas, indícalas en lines
+field-units-or-lines = no se puede combinar con lines
+field-free-units = solo tiene unidades gratuitas, así que no hay nada que reembolsar
 field-day-before-first = no puede ser anterior al primer día
 field-reference = debe ser un número de pedido como K7M2-9QXD
 

@@ -65,6 +65,7 @@ mail-receipt-text = Merci pour votre commande du { $date }.
 mail-receipt-parcel = Nous vous préviendrons par e-mail dès son expédition.
 mail-receipt-postage = Livraison
 # As in English
+mail-receipt-joins = Expédiée avec la commande
 mail-receipt-total = Total
 mail-receipt-tax = Taxe incluse ({ $percent } %)
 mail-receipt-seller = Vendu par
@@ -102,6 +103,15 @@ news-soon = Le drop { $product } ouvre bientôt
 news-live = { $product } est en vente
 news-with-more = { $news }, avec d’autres nouveautés de { $creator }
 news-early = L'accès anticipé à { $product } est ouvert
+mail-soon-items = Le drop { $product } par { $creator } ouvre le { $time }.
+mail-live-items = Le drop { $product } par { $creator } est maintenant ouvert.
+mail-early-items = L'accès anticipé à { $product } par { $creator } est ouvert.
+mail-items-from =
+    { $count ->
+        [one] Prix à partir de { $price }.
+       *[other] { $count } produits, à partir de { $price }.
+    }
+mail-items-each = { $count } produits, à { $price } chacun.
 mail-soon-text = Le drop { $product } par { $creator } ouvre le { $time }. Prix : { $price }.
 mail-live-text = { $product } par { $creator } est maintenant en vente, à { $price }.
 mail-early-text = L'accès anticipé à { $product } par { $creator } est ouvert, à { $price }.
@@ -143,6 +153,7 @@ mail-draw-reason = Vous recevez cet e-mail parce que vous participez au tirage a
 
 push-left = encore { $count } · { $price }
 push-enter = Vous pouvez participer au tirage au sort pour { $product }
+push-price-from = dès { $price }
 push-until = jusqu'au { $time } · { $price }
 push-sold-out = Épuisé : { $product }
 push-sold-out-text = Vous pouvez rejoindre la liste d'attente.

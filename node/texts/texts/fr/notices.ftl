@@ -92,6 +92,7 @@ mail-withdrawal-reason = Vous recevez cet e-mail parce qu'une déclaration de r�
 mail-withdrawn-subject = Rétractation sur une commande : { $product }
 mail-withdrawn-text = Nous avons reçu la déclaration de rétractation ci-dessous pour l'une de vos ventes. La commande est signalée, mais n'est pas remboursée automatiquement.
 mail-withdrawn-next = Si l'acheteur dispose d'un droit de rétractation, n'expédiez pas la commande, ou organisez son retour, puis remboursez-la. Le droit de l'UE vous laisse en principe 14 jours pour rembourser.
+mail-withdrawn-next-items = Si l'acheteur dispose d'un droit de rétractation, retirez ces articles du colis, ou organisez leur retour, puis remboursez-les. Le reste de la commande est maintenu. Le droit de l'UE vous laisse en principe 14 jours pour rembourser.
 mail-withdrawn-reason = Vous recevez cet e-mail parce que vous vendez dans cette boutique.
 mail-withdrawal-studio = Ouvrir la commande
 mail-revoked-subject = Une rétractation a été retirée : { $product }

@@ -11,6 +11,14 @@ field-no-shipping-left = ne peut pas être remboursé : il ne reste aucuns frai
 field-restock-shipped = n'est plus possible après l'expédition ou le retrait ; ajoutez les articles retournés au stock du drop
 field-amount-or-items = ne peut pas être combiné avec des articles ou les frais de port
 field-nothing-to-refund = doit être au moins 1, sauf si vous remboursez les frais de port ou un montant
+field-no-lines = doit indiquer au moins une ligne ; omettez-le pour toute la commande
+field-line-of-order = doit être le SKU d'une ligne de la commande et ne figurer qu'une fois
+field-line-units-left = doit être entre 1 et { $left }
+field-line-refunded = n'est pas possible : tous les exemplaires de cette ligne ont été remboursés
+field-line-units = doit contenir un nombre par ligne de la commande ({ $count }), séparés par des virgules, sans dépasser les exemplaires restants
+field-lines-required = n'indique pas de quels articles il s'agit : cette commande a plusieurs lignes, indiquez-les dans lines
+field-units-or-lines = ne peut pas être combiné avec lines
+field-free-units = ne contient que des exemplaires gratuits, il n'y a donc rien à rembourser
 field-day-before-first = ne doit pas précéder le premier jour
 field-reference = doit être un numéro de commande comme K7M2-9QXD
 

@@ -15,8 +15,9 @@ use livedrop_domain::draws::{self, Stage};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Broadcast, Channel, InvitationStatus, Kind, Mail};
 use livedrop_domain::shipping::SealedAddress;
-use livedrop_domain::{AccountId, FatalError, InvitationId, Timestamp, View, orders, products};
+use livedrop_domain::{AccountId, FatalError, InvitationId, Timestamp, View, orders};
 use livedrop_proto::input::single_line;
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_texts::{Language, Text, TimeStyle, t, text};
 
 use self::order_mails::about_order;
@@ -24,7 +25,7 @@ use super::ShopIdentity;
 use super::links::{self, Purpose};
 use crate::announcements::Subject;
 use crate::push::Relevance;
-use crate::wording::{self, instant, language_of, money};
+use crate::wording::{self, Prices, drop_name, instant, language_of};
 use livedrop_schema::format;
 
 /// The longest name in a subject or greeting, in characters.
@@ -366,11 +367,15 @@ fn write_news(
     let others = about.others(view, broadcast, now, OTHERS_MAX)?;
     let shared_page = about.shared_page().filter(|_| !others.is_empty());
     let drop = about.drop;
-    let (product, creator) = (products::get(view, drop.product_id)?, accounts::get(view, drop.creator_id)?);
-    let (Some(product), Some(creator)) = (product, creator) else { return Ok(None) };
-    let (product, creator) = (name(&product.name), name(&creator.display_name));
-    let price = money(&format::money(drop.unit_price));
+    let Some(creator) = accounts::get(view, drop.creator_id)? else { return Ok(None) };
+    let (product, creator) = (name(&drop_name(view, &drop)?), name(&creator.display_name));
+    let Prices { lowest: price, vary, products } = Prices::of(&drop);
     let say = |id: &'static str| text(id).with("product", &product).with("creator", &creator).with("price", &price);
+    // With one product at one price, the sentence has the price.
+    let items = (vary || products > 1)
+        .then(|| say(if vary { "mail-items-from" } else { "mail-items-each" }).with("count", products));
+    let announce = |one, many| say(if items.is_some() { many } else { one });
+    let with_items = |first: Text| -> Vec<Text> { std::iter::once(first).chain(items.clone()).collect() };
     let (mut subject, mut paragraphs) = match (broadcast.kind, drop.draw.as_ref().filter(|_| drop.awaits_draw())) {
         (Kind::Draw, _) => match about_draw(view, &drop, (broadcast, account.id), &say)? {
             Some(written) => written,
@@ -378,14 +383,19 @@ fn write_news(
         },
         (Kind::Reminder, _) => {
             let opens = moment(drop.starts_at, &drop);
-            (say("news-soon"), vec![say("mail-soon-text").with("time", opens)])
+            (say("news-soon"), with_items(announce("mail-soon-text", "mail-soon-items").with("time", opens)))
         }
         (_, Some(draw)) => {
             let closes = moment(draw.closes_at, &drop);
-            (say("mail-enter-subject"), vec![say("mail-enter-text").with("time", closes), say("mail-enter-price")])
+            let price = items.clone().unwrap_or_else(|| say("mail-enter-price"));
+            (say("mail-enter-subject"), vec![say("mail-enter-text").with("time", closes), price])
         }
-        _ if drop.is_early_access() => (say("news-early"), vec![say("mail-early-text"), say("mail-early-who")]),
-        _ => (say("news-live"), vec![say("mail-live-text")]),
+        _ if drop.is_early_access() => {
+            let mut paragraphs = with_items(announce("mail-early-text", "mail-early-items"));
+            paragraphs.push(say("mail-early-who"));
+            (say("news-early"), paragraphs)
+        }
+        _ => (say("news-live"), with_items(announce("mail-live-text", "mail-live-items"))),
     };
     if drop.is_timed_edition() {
         paragraphs.push(say("mail-edition-text").with("time", moment(drop.ends_at, &drop)));
@@ -393,7 +403,7 @@ fn write_news(
     if !others.is_empty() {
         let mut names = Vec::new();
         for other in &others {
-            names.extend(products::get(view, other.product_id)?.map(|product| name(&product.name)));
+            names.push(name(&drop_name(view, other)?));
         }
         subject = say("news-with-more").with("news", subject.to_string());
         paragraphs.push(say("mail-news-others").with("products", names.join(" · ")));
@@ -456,6 +466,12 @@ pub(super) fn name(text: &str) -> String {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line,
     }
+}
+
+/// `2 × Hoodie, M`.
+pub(super) fn line_label(units: u32, line: &OrderLine) -> String {
+    let variant = line.variant.as_deref().map(|variant| format!(", {}", name(variant))).unwrap_or_default();
+    format!("{units} × {}{variant}", name(line.product.as_deref().unwrap_or_default()))
 }
 
 /// An address that only its owner recognizes: `b…@example.com`.

@@ -9,16 +9,18 @@ use livedrop_domain::messaging::{Kind, Mail};
 use livedrop_domain::orders::{self, Order};
 use livedrop_domain::reports::{self, Report, Verdict};
 use livedrop_domain::withdrawals::{self, Notice};
-use livedrop_domain::{FatalError, Timestamp, View, names, seller_details};
+use livedrop_domain::{FatalError, Timestamp, View, seller_details};
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_proto::input::{display_email, single_line};
 use livedrop_proto::rest::abuse_reports::ReportDetails;
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::withdrawals::NewWithdrawalNotice;
 use livedrop_schema::format::time_zone;
+use livedrop_schema::order_json::{named_lines, order_name};
 use livedrop_texts::{Language, TimeStyle, t, text};
 
-use super::content::{MailContent, name};
+use super::content::{MailContent, line_label, name};
 use crate::wording::{instant, language_of};
 
 /// The recipient's email address, and the mail. `None` if there is nothing to say any more.
@@ -94,6 +96,8 @@ struct Withdrawal {
     order: Order,
     drop: Drop,
     product: String,
+    /// What is withdrawn, if the name of the product does not say it.
+    items: Vec<String>,
     notice: Option<Notice>,
     seller_email: Option<String>,
 }
@@ -104,9 +108,14 @@ impl Withdrawal {
         let Some((recipient, order_id)) = recipient.zip(mail.order_id) else { return Ok(None) };
         let Some(order) = orders::get(view, order_id)? else { return Ok(None) };
         let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
-        let (product, notice) = (name(&names::product(view, &order)?), withdrawals::get(view, order_id)?);
+        let (product, notice) = (name(&order_name(view, &order, &drop)?), withdrawals::get(view, order_id)?);
         let seller_email = seller_details::get(view, drop.creator_id)?.map(|details| details.email);
-        Ok(Some(Withdrawal { recipient, order, drop, product, notice, seller_email }))
+        let item = |line: &OrderLine| {
+            let units = if is_partial(&order) { line.withdrawn_units? } else { line.quantity };
+            Some(line_label(units, line)).filter(|_| is_partial(&order) || order.has_several_lines())
+        };
+        let items = named_lines(view, &order, &drop)?.iter().filter_map(item).collect();
+        Ok(Some(Withdrawal { recipient, order, drop, product, items, notice, seller_email }))
     }
 
     fn content(&self, kind: Kind, sender: Option<NewWithdrawalNotice>) -> Option<MailContent> {
@@ -120,6 +129,12 @@ impl Withdrawal {
                 ("withdrawal-view", format!("/orders/{}/withdrawal", order.id)),
                 "mail-withdrawal-reason",
             ),
+            (Kind::OrderWithdrawn, Some(_)) if is_partial(order) => (
+                "mail-withdrawn-subject",
+                &["mail-withdrawn-text", "mail-withdrawn-next-items"],
+                in_studio,
+                "mail-withdrawn-reason",
+            ),
             (Kind::OrderWithdrawn, Some(_)) => (
                 "mail-withdrawn-subject",
                 &["mail-withdrawn-text", "mail-withdrawn-next"],
@@ -132,10 +147,13 @@ impl Withdrawal {
             _ => return None,
         };
         let reference = order_reference(&order.id.to_string());
-        let mut rows = vec![row("withdrawal-order", reference), row("withdrawal-item", product.clone())];
+        let mut rows = vec![row("withdrawal-order", reference)];
+        let items = if self.items.is_empty() { std::slice::from_ref(product) } else { &self.items[..] };
+        rows.extend(items.iter().map(|item| row("withdrawal-item", item.clone())));
         if let Some(at) = order.withdrawn_at {
             let (zone, place) = time_zone(drop);
-            rows.push(row("withdrawal-statement-label", t("withdrawal-statement").to_owned()));
+            let statement = if is_partial(order) { "withdrawal-statement-chosen" } else { "withdrawal-statement" };
+            rows.push(row("withdrawal-statement-label", t(statement).to_owned()));
             if let Some(sender) = sender {
                 rows.push(row("notice-name", single_line(&sender.name)));
                 rows.push(row("notice-email", display_email(&sender.email)));
@@ -153,6 +171,11 @@ impl Withdrawal {
             ..MailContent::default()
         })
     }
+}
+
+/// Whether the withdrawal notice of an order names some of its units.
+fn is_partial(order: &Order) -> bool {
+    order.lines().any(|line| line.withdrawn_units > 0)
 }
 
 fn row(label: &'static str, value: String) -> (String, String) {

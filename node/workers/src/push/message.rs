@@ -4,15 +4,14 @@ use http::header::{CONTENT_ENCODING, CONTENT_TYPE};
 use http::{HeaderMap, HeaderName, HeaderValue};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{Broadcast, Kind};
-use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View, accounts, products};
+use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View, accounts};
 use livedrop_proto::input::single_line;
-use livedrop_schema::format;
 use livedrop_texts::{Language, TimeStyle, t, text};
 use serde_json::{Value, json};
 
 use crate::announcements::Subject;
 use crate::creator_alerts;
-use crate::wording::{moment, money};
+use crate::wording::{Prices, drop_name, moment};
 
 /// The same for all devices whose owners read one language.
 pub struct Message {
@@ -46,10 +45,10 @@ impl Message {
                 json!({ "title": alert.title, "body": alert.body, "url": alert.link.1, "tag": tag, "silent": false });
             return Ok(Some(Message::new(&content, end.since_ms(now).div_ceil(1_000), "normal")));
         }
-        let Some(product) = products::get(view, drop.product_id)? else { return Ok(None) };
-        let price = money(&format::money(drop.unit_price));
+        let (name, Prices { lowest, vary, .. }) = (single_line(&drop_name(view, &drop)?), Prices::of(&drop));
+        let price = if vary { text("push-price-from").with("price", lowest).to_string() } else { lowest };
         let moment = |at| moment(at, &drop, TimeStyle::Short);
-        let say = |id: &'static str| text(id).with("product", single_line(&product.name)).with("price", &price);
+        let say = |id: &'static str| text(id).with("product", &name).with("price", &price);
         let (title, body, urgency) = match broadcast.kind {
             Kind::Reminder => (say("news-soon"), format!("{} · {price}", moment(drop.starts_at)).into(), "normal"),
             Kind::SoldOut => (say("push-sold-out"), t("push-sold-out-text").into(), "low"),
@@ -58,9 +57,12 @@ impl Message {
                 (say("push-enter"), say("push-until").with("time", closes), "high")
             }
             _ => {
-                let left = drop.for_sale(&drops::stock(view, drop.id)?);
                 let title = if drop.is_early_access() { "news-early" } else { "news-live" };
-                (say(title), say("push-left").with("count", left), "high")
+                let body = match drop.is_timed_edition() {
+                    true => say("push-until").with("time", moment(drop.ends_at)),
+                    false => say("push-left").with("count", drop.for_sale(&drops::stock(view, drop.id)?)),
+                };
+                (say(title), body, "high")
             }
         };
         let (mut title, body) = (title.to_string(), body.to_string());

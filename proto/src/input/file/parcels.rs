@@ -7,6 +7,7 @@ use super::{Entry, ImportFile, InputError, Record, whole};
 use crate::input::number::parse_digits;
 use crate::input::{address, country};
 use crate::rest::delivery::{self, Address, NewParcel};
+use crate::rest::lines::OrderLine;
 use crate::rest::models::Parcel;
 
 const ORDER_ID: &[&str] = &[
@@ -52,6 +53,11 @@ const NUMBER: &[&str] = &[
 ];
 const LINK: &[&str] =
     &["trackinglink", "trackingurl", "sendungsverfolgung", "liendesuivi", "enlacedeseguimiento", "link"];
+/// The other orders in the parcel of a row, separated by spaces. They are not in `order_id`, which programs for labels
+/// take as a reference of limited length.
+const SAME_PARCEL: &[&str] = &["sameparcel"];
+/// No more orders join one parcel. Without a limit, one long cell could be copied into millions of entries.
+const SAME_PARCEL_MAX: usize = 20;
 /// Parts of the names of other columns that may have a tracking number.
 const TRACKING: [&str; 5] = ["track", "sendung", "suivi", "seguimiento", "barcode"];
 
@@ -64,11 +70,11 @@ pub(super) const FIELDS: &[Field] =
 /// postal code, city and region in one cell and in the country's order, because spreadsheets drop the leading zeros of a
 /// column of numbers.
 const HEADER: &str = "order_id,name,line1,line2,postal_code,city,region,country,country_name,place,product,sku,quantity,\
-                      ordered_at,carrier,tracking_number,tracking_link,withdrawn_at,phone\r\n";
+                      ordered_at,carrier,tracking_number,tracking_link,withdrawn_at,phone,same_parcel\r\n";
 
 impl ImportFile {
-    /// The parcels of a list; `None` for a row without carrier and number, which is not sent yet. A table without the
-    /// needed columns has a single entry, which says so.
+    /// The parcels of a list; `None` for a row without carrier and number, which is not sent yet. A row of several
+    /// orders has an entry for each. A table without the needed columns has a single entry, which says so.
     pub fn parcels(&self) -> impl Iterator<Item = Entry<Option<NewParcel>>> + '_ {
         let needed = [("order_id", ORDER_ID), ("carrier", CARRIER)];
         let missing = needed.into_iter().find(|(_, names)| !self.has_column(names)).map(|(name, _)| name);
@@ -78,11 +84,23 @@ impl ImportFile {
                 "there is no column `{name}`; the first row must have the names",
                 name
             )),
-            None => parcel(&record),
+            None => Ok(with_same_parcel(&record, parcel(&record)?)),
         };
         let rows = if missing.is_some() { 1 } else { usize::MAX };
-        self.records().take(rows).map(move |entry| entry.and_then(read))
+        self.records().take(rows).flat_map(move |entry| {
+            let Entry { location, position, result } = entry.and_then(read);
+            let results = result.map_or_else(|why| vec![Err(why)], |parcels| parcels.into_iter().map(Ok).collect());
+            results.into_iter().map(move |result| Entry { location, position, result })
+        })
     }
+}
+
+/// The shipment of a row, for each order that the row names. One that has joined the parcel since the export was not packed.
+fn with_same_parcel(record: &Record, parcel: Option<NewParcel>) -> Vec<Option<NewParcel>> {
+    let Some(parcel) = parcel else { return vec![None] };
+    let others = record.get(SAME_PARCEL).unwrap_or_default().split_whitespace().take(SAME_PARCEL_MAX);
+    let ids = std::iter::once(parcel.order_id.as_str()).chain(others);
+    ids.map(|id| Some(NewParcel { order_id: id.to_owned(), ..parcel.clone() })).collect()
 }
 
 fn parcel(record: &Record) -> Result<Option<NewParcel>, InputError> {
@@ -153,33 +171,60 @@ pub fn parcels_csv(product: &str, parcels: &[delivery::Parcel], header: bool) ->
 /// column names, and the byte order mark without which Excel assumes another encoding.
 pub fn shipments_csv(product: &str, parcels: &[Parcel], header: bool) -> String {
     let mut lines = if header { ["\u{feff}", HEADER].concat() } else { String::new() };
-    for Parcel { order_id, sku, quantity, ordered_at, address, phone, withdrawn_at, .. } in parcels {
-        let text = |field: fn(&Address) -> &str| address.as_ref().map(field).unwrap_or_default();
-        let (postal_code, city, code) = (text(|to| &to.postal_code), text(|to| &to.city), text(|to| &to.country));
-        let place = address.as_ref().map(address::place).unwrap_or_default();
-        let cells: [&str; 12] = [
-            order_id,
-            text(|to| &to.name),
-            text(|to| &to.line1),
-            text(|to| to.line2.as_deref().unwrap_or_default()),
-            postal_code,
-            city,
-            text(|to| to.region.as_deref().unwrap_or_default()),
-            code,
-            country::name(code).unwrap_or_default(),
-            &place,
-            product,
-            sku,
-        ];
-        for cell in cells {
-            lines.push_str(&quoted_cell(cell));
-            lines.push(',');
-        }
-        let withdrawn_at = withdrawn_at.as_deref().map(quoted_cell).unwrap_or_default();
-        let phone = phone.as_deref().map(quoted_cell).unwrap_or_default();
-        lines.push_str(&format!("{quantity},{},,,,{withdrawn_at},{phone}\r\n", quoted_cell(ordered_at)));
-    }
+    lines.extend(parcels.iter().map(|parcel| row(product, std::slice::from_ref(parcel))));
     lines
+}
+
+/// The row of [`shipments_csv`] for orders that share one parcel, at the address of the first. Empty without an order.
+pub fn shipment_row(orders: &[Parcel]) -> String {
+    row("", orders)
+}
+
+/// `product` is for orders without lines.
+fn row(product: &str, orders: &[Parcel]) -> String {
+    let Some((Parcel { order_id, ordered_at, address, phone, .. }, others)) = orders.split_first() else {
+        return String::new();
+    };
+    let text = |field: fn(&Address) -> &str| address.as_ref().map(field).unwrap_or_default();
+    let (postal_code, city, code) = (text(|to| &to.postal_code), text(|to| &to.city), text(|to| &to.country));
+    let place = address.as_ref().map(address::place).unwrap_or_default();
+    let (product, sku, quantity) = contents(product, orders);
+    let cells: [&str; 12] = [
+        order_id,
+        text(|to| &to.name),
+        text(|to| &to.line1),
+        text(|to| to.line2.as_deref().unwrap_or_default()),
+        postal_code,
+        city,
+        text(|to| to.region.as_deref().unwrap_or_default()),
+        code,
+        country::name(code).unwrap_or_default(),
+        &place,
+        &product,
+        &sku,
+    ];
+    let optional = |cell: Option<&str>| cell.filter(|cell| !cell.is_empty()).map(quoted_cell).unwrap_or_default();
+    let withdrawn_at = optional(orders.iter().find_map(|order| order.withdrawn_at.as_deref()));
+    let others = others.iter().map(|other| other.order_id.as_str()).collect::<Vec<_>>().join(" ");
+    let (cells, ordered_at) = (cells.map(quoted_cell).join(","), quoted_cell(ordered_at));
+    let (phone, others) = (optional(phone.as_deref()), optional(Some(&others)));
+    format!("{cells},{quantity},{ordered_at},,,,{withdrawn_at},{phone},{others}\r\n")
+}
+
+/// The cells `product`, `sku` and `quantity`. Several lines are listed in the first two, and the last is their sum.
+fn contents(product: &str, orders: &[Parcel]) -> (String, String, u32) {
+    let lines: Vec<&OrderLine> =
+        orders.iter().flat_map(|order| &order.lines).filter(|line| line.units_left() > 0).collect();
+    match lines[..] {
+        [] => (product.to_owned(), orders[0].sku.clone(), orders[0].quantity),
+        [line] => (line.product.as_deref().unwrap_or(product).to_owned(), line.sku.clone(), line.units_left()),
+        _ => {
+            let names: Vec<String> =
+                lines.iter().map(|line| format!("{} × {}", line.units_left(), line.name())).collect();
+            let skus: Vec<&str> = lines.iter().map(|line| line.sku.as_str()).collect();
+            (names.join(", "), skus.join(", "), lines.iter().map(|line| line.units_left()).sum())
+        }
+    }
 }
 
 /// Rewrites rows of CSV with tabs and in UTF-16. Excel shows these in columns in every country; it splits CSV at commas
@@ -249,16 +294,16 @@ mod tests {
         let rows = shipments_csv("Lantern", &[to_send(), Parcel { address: None, ..to_send() }], true);
         let lines: Vec<&str> = rows.split("\r\n").collect();
         assert!(
-            lines[0].starts_with("\u{feff}order_id,name,") && lines[0].ends_with(",withdrawn_at,phone"),
+            lines[0].starts_with("\u{feff}order_id,name,") && lines[0].ends_with(",withdrawn_at,phone,same_parcel"),
             "{}",
             lines[0]
         );
         let expected = format!(
             "\"{ORDER}\",\"'=Ada\",\"Hauptstraße 5\",\"\",\"01067\",\"Dresden\",\"\",\"DE\",\"Germany\",\"01067 Dresden\",\
-             \"Lantern\",\"L \"\"large\"\"\",2,\"2027-03-01T18:00:00.000Z\",,,,,"
+             \"Lantern\",\"L \"\"large\"\"\",2,\"2027-03-01T18:00:00.000Z\",,,,,,"
         );
         assert_eq!(lines[1], expected);
-        assert_eq!(lines[0].split(',').count(), 19);
+        assert_eq!(lines[0].split(',').count(), 20);
         assert!(lines[2].contains(",\"\",\"\",\"Lantern\","), "the address was deleted: {}", lines[2]);
         assert_eq!((lines.len(), shipments_csv("Lantern", &[], false).as_str()), (4, ""));
     }
@@ -266,9 +311,25 @@ mod tests {
     #[test]
     fn the_export_is_imported_when_it_was_filled_in() {
         let export = shipments_csv("Lantern", &[to_send(), to_send()], true);
-        let filled = export.replacen(",,,,,\r\n", ",DHL,00340434161094013461,https://dhl.example/1,,\r\n", 1);
+        let filled = export.replacen(",,,,,,\r\n", ",DHL,00340434161094013461,https://dhl.example/1,,,\r\n", 1);
         let parcel = sent("DHL", Some("00340434161094013461"), Some("https://dhl.example/1"));
         assert_eq!(read(&filled), [("line 2".to_owned(), parcel), ("line 3".to_owned(), Ok(None))]);
+    }
+
+    #[test]
+    fn a_shared_parcel_is_one_row_that_ships_all_its_orders() {
+        let line = |sku: &str, quantity, refunded| {
+            let price = crate::rest::Money { amount: 100, currency: "EUR".to_owned() };
+            let line = OrderLine::builder().sku(sku).product_id("prd_1").quantity(quantity).unit_price(price);
+            line.refunded_units(refunded).product("Mug").variant(sku.to_uppercase()).build()
+        };
+        let first = Parcel { lines: vec![line("a", 1, 1), line("b", 3, 1)], ..to_send() };
+        let later = Parcel { order_id: "ord_2".to_owned(), lines: vec![line("c", 1, 0)], ..to_send() };
+        let row = shipment_row(&[first, later]);
+        assert!(row.contains(r#","2 × Mug (B), 1 × Mug (C)","b, c",3,"#), "{row}");
+        let filled = shipments_csv("", &[], true) + &row.replace(",,,,,,", ",DHL,1,,,,");
+        let ids = read(&filled).into_iter().map(|(_, parcel)| parcel.ok().flatten().map(|parcel| parcel.order_id));
+        assert_eq!(ids.collect::<Vec<_>>(), [Some(ORDER.to_owned()), Some("ord_2".to_owned())]);
     }
 
     #[test]

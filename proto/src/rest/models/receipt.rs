@@ -7,6 +7,17 @@ use utoipa::ToSchema;
 use crate::rest::Money;
 use crate::rest::lines::OrderLine;
 
+impl OrderLine {
+    /// What it is in running text: `Hoodie (M)`. Its sku where it has no names.
+    pub fn name(&self) -> String {
+        match (&self.product, &self.variant) {
+            (Some(product), Some(variant)) => format!("{product} ({variant})"),
+            (Some(product), None) => product.clone(),
+            (None, _) => self.sku.clone(),
+        }
+    }
+}
+
 /// `GET /v1/orders/{id}/receipt`. `product`, `sku`, `quantity` and `unit_price` describe the first of its `lines`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]

@@ -70,7 +70,7 @@ pub async fn receipt(
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
-) -> Result<ApiResponse<api::Receipt>, Problem> {
+) -> Result<ApiResponse<livedrop_proto::rest::models::Receipt>, Problem> {
     let get = |view: &dyn View, order: &Order| match payments::get(view, order.id)? {
         Some(payment) if is_paid(order) => receipt_shape(view, order, &payment).map(Some),
         _ => Ok(None),

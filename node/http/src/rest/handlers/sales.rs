@@ -2,6 +2,7 @@
 
 pub mod corrections;
 pub mod csv;
+pub mod drop_cache;
 pub mod pickups;
 mod search;
 mod selection;

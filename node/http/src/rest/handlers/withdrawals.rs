@@ -1,6 +1,7 @@
 //! Withdrawal notices.
 //!
-//! No response reveals whether an order exists: the same command is proposed either way, and has the same reply.
+//! No response reveals whether an order exists: the same command is proposed either way, and has the same reply. A notice
+//! for some lines is checked against its order, so only the buyer can send one.
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
@@ -16,17 +17,19 @@ use livedrop_texts::text;
 
 use super::abuse_reports::checked_email;
 use super::delivery::read_order;
+use super::orders::line_units::{bad_line, checked_lines};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Caller;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
-use crate::rest::{AppState, error_codes};
+use crate::rest::{AppState, consistency, error_codes};
 
 /// Withdraw from the contract of an order.
 pub async fn create(
     State(state): State<AppState>,
+    caller: Result<Caller, Problem>,
     context: Context,
     Json(body): Json<api::NewWithdrawalNotice>,
 ) -> Result<ApiResponse<api::WithdrawalNotice>, Problem> {
@@ -41,16 +44,22 @@ pub async fn create(
     let email = checked_email(&mut validator, trim_invisible(&body.email));
     validator.finish()?;
     let (number, email) = number.zip(email).expect("invalid fields were rejected");
+    let lines = checked_lines(&state, body.lines)?;
+    let buyer_id = if lines.is_some() { Some(caller?.account_id()) } else { None };
     state.count_mail_request(context.client).await?;
     let order_id = match number {
         OrderNumber::Id(id) => id,
         OrderNumber::Reference(reference) => find_order(&state, reference, &email).await?,
     };
+    if let Some(buyer_id) = buyer_id {
+        let order = consistency::read_existing(&state, |view| orders::get(view, order_id)).await?;
+        order.filter(|order| order.buyer_id == buyer_id).ok_or_else(|| Problem::not_found("order"))?;
+    }
     let sender = api::NewWithdrawalNotice::builder().name(name).order_id(order_id.to_string()).email(email).build();
     let plain = serde_json::to_vec(&sender).expect("API types serialize to JSON");
     let content = state.address_keys.seal(order_id.bytes(), state.now().day() + RETENTION_DAYS, &plain).await?;
     let command =
-        Submit { order_id, content, buyer_mail_id: state.new_mail_id(), creator_mail_id: state.new_mail_id() };
+        Submit { order_id, content, buyer_mail_id: state.new_mail_id(), creator_mail_id: state.new_mail_id(), lines };
     let (at, index) = state.propose(&context.request_id, command).await?;
     let mut notice = notice_shape(order_id, at, Some(sender));
     if matches!(number, OrderNumber::Reference(_)) {
@@ -148,6 +157,7 @@ pub fn problem(rejection: withdrawals::Rejection) -> Problem {
     match rejection {
         Unsupported => Problem::new(&error_codes::WRONG_STATUS, text("detail-upgrade-first")),
         BadField => Problem::field("/name", text("field-is-out-of-range")),
+        BadLine(line) => bad_line(line),
         NotFound => Problem::not_found("order"),
         TooLate => Problem::new(&error_codes::WRONG_STATUS, text("detail-withdrawal-too-late")),
     }

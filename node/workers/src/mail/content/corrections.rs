@@ -2,10 +2,10 @@
 
 use livedrop_domain::messaging::Kind;
 use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{FatalError, View, drops, names, seller_details, shipping};
+use livedrop_domain::{FatalError, View, drops, seller_details, shipping};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::order_json::tracking_link;
+use livedrop_schema::order_json::{order_name, tracking_link};
 use livedrop_texts::{t, text};
 
 use super::{MailContent, name};
@@ -34,7 +34,7 @@ pub(super) fn content(view: &dyn View, kind: Kind, order: &Order) -> Result<Opti
         }
     }
     Ok(Some(MailContent {
-        subject: text(subject).with("product", name(&names::product(view, order)?)).to_string(),
+        subject: text(subject).with("product", name(&order_name(view, order, &drop)?)).to_string(),
         paragraphs: vec![t(paragraph).to_owned()],
         rows,
         links,

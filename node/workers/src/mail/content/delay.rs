@@ -2,8 +2,9 @@
 
 use jiff::tz::TimeZone;
 use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{DAY_MS, FatalError, Timestamp, View, drops, names, seller_details};
+use livedrop_domain::{DAY_MS, FatalError, Timestamp, View, drops, seller_details};
 use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_schema::order_json::order_name;
 use livedrop_texts::{TimeStyle, t, text};
 
 use super::{MailContent, name};
@@ -23,7 +24,7 @@ pub(super) fn content(view: &dyn View, order: &Order) -> Result<Option<MailConte
         paragraphs.extend(reason.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned));
     }
     paragraphs.push(t("mail-delay-next").to_owned());
-    let (product, reference) = (name(&names::product(view, order)?), order_reference(&order.id.to_string()));
+    let (product, reference) = (name(&order_name(view, order, &drop)?), order_reference(&order.id.to_string()));
     Ok(Some(MailContent {
         subject: text("mail-delay-subject").with("product", product).with("reference", reference).to_string(),
         paragraphs,

@@ -19,7 +19,7 @@ pub(super) fn with_win(
 ) -> Result<Option<MailContent>, FatalError> {
     let Some(mut content) = content else { return Ok(None) };
     if kind == Kind::WaitlistOffer && is_won(view, order)? {
-        let product = name(&names::product(view, order)?);
+        let product = name(&names::product(view, order, order.product_id)?);
         content.subject = text("mail-won-subject").with("product", &product).to_string();
         content.paragraphs.insert(0, text("mail-won-text").with("product", product).to_string());
         content.reason = t("mail-draw-reason").to_owned();

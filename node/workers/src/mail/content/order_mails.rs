@@ -2,15 +2,15 @@
 
 use livedrop_domain::drops::{self, Phase};
 use livedrop_domain::messaging::{self, Channel, Kind, Mail};
-use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{FatalError, Timestamp, View, names, payments, seller_details, shipping};
+use livedrop_domain::orders::{LineUnits, Order, Status};
+use livedrop_domain::{FatalError, Timestamp, View, payments, seller_details, shipping};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::order_json::{message_of, receipt_shape, tracking_link};
+use livedrop_schema::order_json::{message_of, order_name, receipt_shape, tracking_link};
 use livedrop_texts::{TimeStyle, decimal, period, t, text};
 
-use super::{MailContent, moment, name};
+use super::{MailContent, line_label, moment, name};
 use crate::wording::{self, money};
 
 pub fn about_order(
@@ -21,12 +21,14 @@ pub fn about_order(
 ) -> Result<Option<MailContent>, FatalError> {
     let kind = mail.kind;
     let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
-    let product = name(&names::product(view, order)?);
+    let product = name(&order_name(view, order, &drop)?);
     let payment = payments::get(view, order.id)?;
     let refunds = refunds_of(mail, payment.as_ref().map_or(&[], |payment| &payment.refunds));
     let is_by_bank = refunds.iter().any(|refund| refund.is_by_bank());
     let is_paid_outside = refunds.iter().any(|refund| refund.is_paid_outside());
     let refunded_now: u64 = refunds.iter().map(|refund| refund.amount).sum();
+    let refunded_lines: Vec<LineUnits> =
+        refunds.iter().flat_map(|refund| refund.lines.iter().flatten()).cloned().collect();
     let message = if kind == Kind::Receipt { message_of(view, order, payment.as_ref())? } else { None };
     let paid = match payment {
         Some(payment) => Some((receipt_shape(view, order, &payment)?, payment.started_at)),
@@ -37,14 +39,13 @@ pub fn about_order(
     let (subject, paragraphs, mut rows) = match (kind, paid) {
         (Kind::WaitlistOffer, _) if order.status == Status::Reserved && order.held_until() > now => {
             let until = moment(order.held_until(), &drop);
-            let held = text("mail-offer-text").with("count", order.quantity).with("product", &product);
+            let held = text("mail-offer-text").with("count", order.units()).with("product", &product);
             let paragraphs = vec![held.with("time", until).to_string(), t("mail-offer-next").to_owned()];
             ("mail-offer-subject", paragraphs, vec![])
         }
         (Kind::Receipt, Some((receipt, paid_at))) if order.status == Status::Confirmed => {
-            let units = Money { amount: receipt.unit_price.amount * u64::from(receipt.quantity), ..receipt.unit_price };
-            let variant = if receipt.sku == "default" { String::new() } else { format!(", {}", name(&receipt.sku)) };
-            let mut rows = vec![row(&format!("{} × {product}{variant}", receipt.quantity), money(&units))];
+            let lines = receipt.lines.iter().map(|line| (line_label(line.quantity, line), money(&line.amount())));
+            let mut rows: Vec<_> = lines.collect();
             rows.extend(receipt.postage.map(|postage| row(t("mail-receipt-postage"), money(&postage))));
             rows.push(row(t("mail-receipt-total"), money(&receipt.amount)));
             if let (Some(tax), Some(rate)) = (receipt.tax, receipt.tax_percent) {
@@ -58,6 +59,9 @@ pub fn about_order(
             let channels = messaging::channels(view, order.buyer_id)?;
             if order.awaits_parcel() && channels.wants(Channel::Mail, Kind::Shipped) {
                 paragraphs.push(t("mail-receipt-parcel").to_owned());
+            }
+            if let Some(first) = order.ships_with() {
+                rows.push(row(t("mail-receipt-joins"), order_reference(&first.to_string())));
             }
             if let Some((slot, pickup)) = order.slot().zip(drop.pickup()) {
                 let (zone, zone_name) = livedrop_schema::format::time_zone(&drop);
@@ -74,7 +78,7 @@ pub fn about_order(
             rows.extend([row(t("mail-receipt-seller"), seller), row(t("mail-receipt-number"), receipt.order_id)]);
             ("mail-receipt-subject", paragraphs, rows)
         }
-        (Kind::Shipped, _) if order.status == Status::Confirmed => {
+        (Kind::Shipped, paid) if order.status == Status::Confirmed => {
             let shipments = shipping::shipments(view, order.id)?;
             if shipments.is_empty() {
                 return Ok(None);
@@ -85,10 +89,20 @@ pub fn about_order(
             }));
             let no_number = || t("mail-shipped-no-number").to_owned();
             let rows = shipments.into_iter().map(|sent| (sent.carrier, sent.number.unwrap_or_else(no_number)));
-            ("mail-shipped-subject", vec![t("mail-shipped-text").to_owned()], rows.collect())
+            // The subject names a single line.
+            let lines =
+                paid.filter(|_| order.has_several_lines()).map(|(receipt, _)| receipt.lines).unwrap_or_default();
+            let lines = lines.iter().filter(|line| line.units_left() > 0);
+            let items = lines.map(|line| row(t("withdrawal-item"), line_label(line.units_left(), line)));
+            ("mail-shipped-subject", vec![t("mail-shipped-text").to_owned()], rows.chain(items).collect())
         }
         (Kind::Refunded, Some((receipt, _))) if receipt.refunded.amount > 0 => {
-            let mut rows = vec![row(t("mail-refund-paid"), money(&receipt.amount))];
+            let item = |named: &LineUnits| {
+                let line = receipt.lines.iter().find(|line| line.sku == named.sku)?;
+                Some(row(t("withdrawal-item"), line_label(named.units, line)))
+            };
+            let mut rows: Vec<_> = refunded_lines.iter().filter_map(item).collect();
+            rows.push(row(t("mail-refund-paid"), money(&receipt.amount)));
             if (1..receipt.refunded.amount).contains(&refunded_now) {
                 let this_refund = Money { amount: refunded_now, currency: receipt.refunded.currency.clone() };
                 rows.push(row(t("mail-refund-now"), money(&this_refund)));

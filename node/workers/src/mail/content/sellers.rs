@@ -38,7 +38,10 @@ fn describe(view: &dyn View, account: &Account, subject: Subject) -> Result<(&'s
     let (kind, product) = match subject {
         Subject::Creator(_) => return Ok(("creator", name(&account.display_name))),
         Subject::Product(id) => ("product", Some(id)),
-        Subject::Drop(id) => ("drop", drops::get(view, id)?.map(|drop| drop.product_id)),
+        Subject::Drop(id) => match drops::get(view, id)?.map(|drop| (drop.options.title, drop.product_id)) {
+            Some((Some(title), _)) => return Ok(("drop", name(&title))),
+            untitled => ("drop", untitled.map(|(_, product_id)| product_id)),
+        },
     };
     let product = product.map(|id| products::get(view, id)).transpose()?.flatten();
     Ok((kind, product.map(|product| name(&product.name)).unwrap_or_default()))

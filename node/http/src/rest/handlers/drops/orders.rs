@@ -5,9 +5,10 @@ use std::future::ready;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, header};
-use livedrop_domain::orders::{Order, Position, Status};
+use livedrop_domain::earnings::Totals;
+use livedrop_domain::orders::{Line, Order, Position, Status};
 use livedrop_domain::payments::{self, Payment, StripeModes};
-use livedrop_domain::{DropId, FatalError, View, accounts, drops, earnings};
+use livedrop_domain::{DropId, FatalError, Money, Timestamp, View, accounts, drops, earnings};
 use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest;
@@ -22,6 +23,7 @@ use crate::rest::AppState;
 use crate::rest::consistency;
 use crate::rest::handlers::orders::buyer_email;
 use crate::rest::handlers::sales::csv::money_cells;
+use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::handlers::sales::shape::{refunded_units, sum, totals_shape};
 use crate::rest::middleware::identity::{Caller, Manager};
 use crate::rest::pagination::Paged;
@@ -98,7 +100,7 @@ pub fn wants_csv(headers: &HeaderMap) -> bool {
 /// ones are appended.
 const HEADER: &str = "id,buyer_id,product_id,sku,quantity,amount,currency,status,created_at,hold_expires_at,log_index,\
                       total,buyer_name,withdrawn_at,buyer_email,reference,paid_at,country,tax_percent,refunded_units,\
-                      livemode,sales,shipping,refunds,disputes,fee,net,tax,revenue\r\n";
+                      livemode,sales,shipping,refunds,disputes,fee,net,tax,revenue,line,unit_price\r\n";
 /// Orders read at once.
 pub const CHUNK_ORDERS: usize = 500;
 
@@ -127,64 +129,89 @@ fn read_chunk(
     shows_emails: bool,
 ) -> Result<(String, Option<Position>), Problem> {
     let found = read_state(&*state.backend, |view| {
-        let (orders, mut books) = (all_orders(view, drop, after, CHUNK_ORDERS)?.into_iter(), BookCells::new(view)?);
-        let named = orders.map(|(position, order)| {
-            let buyer = accounts::get(view, order.buyer_id)?;
+        let (modes, mut drops) = (StripeModes::read(view)?, DropCache::default());
+        let orders = all_orders(view, drop, after, CHUNK_ORDERS)?.into_iter();
+        let rows = orders.map(|(position, order)| {
+            let buyer = accounts::get(view, order.buyer_id)?.map(|buyer| buyer.display_name).unwrap_or_default();
             let email = if shows_emails { buyer_email::of(view, &order)? } else { None };
-            let cells = books.of(view, &order)?;
-            Ok((position, order, buyer.map(|buyer| buyer.display_name).unwrap_or_default(), email, cells))
+            let sale = Sale::read(view, &modes, drops.of(view, &order)?, &order)?;
+            Ok((position, Rows { order, buyer, email, sale }))
         });
-        named.collect::<Result<Vec<_>, FatalError>>()
+        rows.collect::<Result<Vec<_>, FatalError>>()
     })?;
-    let (found, mut lines) = (found.value, if after.is_none() { HEADER.to_owned() } else { String::new() });
-    for (_, order, buyer, email, cells) in &found {
-        write_row(&mut lines, order, buyer, email.as_deref()).expect("writing to memory cannot fail");
-        lines.extend([",", cells.as_str(), "\r\n"]);
-    }
-    Ok((lines, found.last().filter(|_| found.len() == CHUNK_ORDERS).map(|(position, ..)| *position)))
-}
-
-fn write_row(lines: &mut String, order: &Order, buyer: &str, email: Option<&str>) -> std::fmt::Result {
-    let Order { id, buyer_id, product_id, sku, quantity, created_at, placed_index, .. } = order;
-    let (amount, sku, status) = (order.amount(), quoted_cell(sku), format::order_status(order.status));
-    write!(lines, "{id},{buyer_id},{product_id},{sku},{quantity},{},{},{status},", amount.amount, amount.currency)?;
-    let total = format::money(amount).decimal();
-    write!(lines, "{},{},{placed_index},", Rfc3339(*created_at), Rfc3339(order.held_until()))?;
-    let withdrawn_at = order.withdrawn_at.map(format::time).unwrap_or_default();
-    write!(lines, "{total},{},{withdrawn_at},{}", quoted_cell(buyer), email.map(quoted_cell).unwrap_or_default())
-}
-
-/// Writes the cells from `reference` on. The amounts are those of the earnings, so they are zero for unpaid orders.
-struct BookCells {
-    modes: StripeModes,
-    /// That of the last order.
-    drop: Option<drops::Drop>,
-}
-
-impl BookCells {
-    fn new(view: &dyn View) -> Result<Self, FatalError> {
-        Ok(BookCells { modes: StripeModes::read(view)?, drop: None })
-    }
-
-    fn of(&mut self, view: &dyn View, order: &Order) -> Result<String, FatalError> {
-        if self.drop.as_ref().is_none_or(|drop| drop.id != order.drop_id) {
-            self.drop = drops::get(view, order.drop_id)?;
+    let (found, mut table) = (found.value, if after.is_none() { HEADER.to_owned() } else { String::new() });
+    for (_, rows) in &found {
+        for (index, line) in rows.order.lines().enumerate() {
+            rows.write(&mut table, index, line).expect("writing to memory cannot fail");
         }
-        let payment = if order.status.is_paid() { payments::get(view, order.id)? } else { None };
+    }
+    Ok((table, found.last().filter(|_| found.len() == CHUNK_ORDERS).map(|(position, _)| *position)))
+}
+
+/// An order in the table, which has a row for each line.
+struct Rows {
+    order: Order,
+    buyer: String,
+    email: Option<String>,
+    sale: Option<Sale>,
+}
+
+impl Rows {
+    /// The amounts of the order are in the row of its first line, so that the columns add up.
+    fn write(&self, table: &mut String, index: usize, line: Line<'_>) -> std::fmt::Result {
+        let Rows { order, buyer, email, sale } = self;
+        let (Order { id, buyer_id, created_at, placed_index, .. }, Line { product_id, quantity, .. }) = (order, line);
+        let amount = if index == 0 { order.amount() } else { Money { amount: 0, ..line.unit_price } };
+        let (sku, status) = (quoted_cell(line.sku), format::order_status(order.status));
+        write!(table, "{id},{buyer_id},{product_id},{sku},{quantity},{},{},{status},", amount.amount, amount.currency)?;
+        write!(table, "{},{},{placed_index},", Rfc3339(*created_at), Rfc3339(order.held_until()))?;
+        let withdrawn_at = order.withdrawn_at.map(format::time).unwrap_or_default();
+        let email = email.as_deref().map(quoted_cell).unwrap_or_default();
+        write!(table, "{},{},{withdrawn_at},{email},", format::money(amount).decimal(), quoted_cell(buyer))?;
+        write!(table, "{},", quoted_cell(&order_reference(&id.to_string())))?;
         let country = order.shipping.as_ref().and_then(|shipping| shipping.country);
         let country = country.map(|country| country.to_string()).unwrap_or_default();
-        let (sale, days) = match payment.filter(|payment| payment.cancel_reason.is_none()).zip(self.drop.as_ref()) {
-            Some((payment, drop)) => {
-                let history = payments::history(view, order.id)?;
-                let paid_at = Rfc3339(history.charged_at.unwrap_or(payment.started_at));
-                let rate = earnings::tax_rate(drop, order).map(format_percent).unwrap_or_default();
-                let (units, livemode) = (refunded_units(order), self.modes.is_live(&payment));
-                let days = earnings::figures_by_day(drop, order, &payment, &history);
-                (format!("{paid_at},{country},{rate},{units},{livemode}"), days)
+        match sale {
+            Some(Sale { paid_at, tax_percent, livemode, .. }) => {
+                write!(
+                    table,
+                    "{},{country},{tax_percent},{},{livemode},",
+                    Rfc3339(*paid_at),
+                    refunded_units(order, line)
+                )?;
             }
-            None => (format!(",{country},,0,"), Vec::new()),
-        };
-        let amounts = money_cells(&totals_shape(sum(&days)), order.unit_price.currency.as_str());
-        Ok(format!("{},{sale},{amounts}", quoted_cell(&order_reference(&order.id.to_string()))))
+            None => write!(table, ",{country},,0,,")?,
+        }
+        let totals = sale.as_ref().filter(|_| index == 0).map(|sale| sale.totals).unwrap_or_default();
+        let amounts = money_cells(&totals_shape(totals), amount.currency.as_str());
+        write!(table, "{amounts},{},{}\r\n", index + 1, format::money(line.unit_price).decimal())
+    }
+}
+
+/// What the earnings have of an order.
+struct Sale {
+    paid_at: Timestamp,
+    tax_percent: String,
+    livemode: bool,
+    totals: Totals,
+}
+
+impl Sale {
+    /// `None` unless it was paid in time.
+    fn read(
+        view: &dyn View,
+        modes: &StripeModes,
+        drop: &drops::Drop,
+        order: &Order,
+    ) -> Result<Option<Self>, FatalError> {
+        let payment = if order.status.is_paid() { payments::get(view, order.id)? } else { None };
+        let Some(payment) = payment.filter(|payment| payment.cancel_reason.is_none()) else { return Ok(None) };
+        let history = payments::history(view, order.id)?;
+        Ok(Some(Sale {
+            paid_at: history.charged_at.unwrap_or(payment.started_at),
+            tax_percent: earnings::tax_rate(drop, order).map(format_percent).unwrap_or_default(),
+            livemode: modes.is_live(&payment),
+            totals: sum(&earnings::figures_by_day(drop, order, &payment, &history)),
+        }))
     }
 }

@@ -3,15 +3,16 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::drops::Drop;
-use livedrop_domain::orders::{Order, Position, Status};
-use livedrop_domain::payments::Rehearsals;
+use livedrop_domain::orders::{self, Order, Position, Status};
+use livedrop_domain::payments::{self, Rehearsals};
 use livedrop_domain::shipping::{self, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
-use livedrop_domain::{AccountId, DropId, FatalError, View, drops, names};
+use livedrop_domain::{AccountId, DropId, FatalError, View, drops};
 use livedrop_proto::input::InputError;
-use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, shipments_csv};
+use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, shipment_row, shipments_csv};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery as api;
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::operations::Raw;
 
@@ -22,6 +23,7 @@ use super::status::ensure_owner;
 use crate::rest::AppState;
 use crate::rest::context::Context;
 use crate::rest::handlers::delivery::{checked_parcel, decrypt_with_phone, propose_parcels, refused_parcel};
+use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::{Problem, input_detail, list_of, requested_language};
@@ -47,11 +49,11 @@ pub async fn list(
     let as_table = wants_csv(&paged.headers);
     let get = |view: &dyn View| {
         let Some(drop) = drops::get(view, id)? else { return Ok(None) };
-        let page = match as_table {
+        let (found, next) = match as_table {
             true => Default::default(),
             false => to_send(view, id, paged.request.after, paged.request.limit)?,
         };
-        Ok(Some((drop, page)))
+        Ok(Some((drop, (OrderToSend::read_all(view, &mut DropCache::default(), found)?, next))))
     };
     // A parcel must not be sent twice, nor after a refund, because this node lags.
     let read = paged.read_latest(&state, get).await?;
@@ -77,7 +79,32 @@ pub async fn export(
     Ok(csv(&state, id).at(read.index))
 }
 
-type OrderToSend = (Order, Option<StoredAddress>);
+/// An order that is to be sent, with its encrypted address.
+pub struct OrderToSend {
+    order: Order,
+    lines: Vec<OrderLine>,
+    address: Option<StoredAddress>,
+    /// Whether a withdrawal notice is for units that were not refunded yet.
+    is_withdrawn: bool,
+}
+
+impl OrderToSend {
+    fn read_all(view: &dyn View, drops: &mut DropCache, orders: Vec<Order>) -> Result<Vec<Self>, FatalError> {
+        let read = |order: Order| {
+            let payment = if order.withdrawn_at.is_some() { payments::get(view, order.id)? } else { None };
+            let is_withdrawn =
+                payments::unrefunded_withdrawal(&order, payment.as_ref()).is_none_or(|open| !open.is_empty());
+            let (lines, address) = (drops.named_lines(view, &order)?, shipping::address(view, &order)?);
+            Ok(OrderToSend { order, lines, address, is_withdrawn })
+        };
+        orders.into_iter().map(read).collect()
+    }
+}
+
+fn is_to_send(view: &dyn View, rehearsals: &Rehearsals, order: &Order) -> Result<bool, FatalError> {
+    let is_open = order.status == Status::Confirmed && order.awaits_parcel() && order.units_left() > 0;
+    Ok(is_open && !rehearsals.has_order(view, order.id)?)
+}
 
 /// At most `limit` orders that are to be sent, of a part of the drop's orders, and the position of the last one of that
 /// part if there may be more.
@@ -86,7 +113,7 @@ fn to_send(
     drop: DropId,
     after: Option<Position>,
     limit: usize,
-) -> Result<(Vec<OrderToSend>, Option<Position>), FatalError> {
+) -> Result<(Vec<Order>, Option<Position>), FatalError> {
     let (mut found, mut last) = (Vec::new(), None);
     let orders = all_orders(view, drop, after, CHUNK_ORDERS)?;
     let is_all = orders.len() < CHUNK_ORDERS;
@@ -96,10 +123,8 @@ fn to_send(
             return Ok((found, last));
         }
         last = Some(position);
-        let is_open = order.status == Status::Confirmed && order.awaits_parcel() && order.units_left() > 0;
-        if is_open && !rehearsals.has_order(view, order.id)? {
-            let address = shipping::address(view, &order)?;
-            found.push((order, address));
+        if is_to_send(view, &rehearsals, &order)? {
+            found.push(order);
         }
     }
     Ok((found, last.filter(|_| !is_all)))
@@ -130,14 +155,16 @@ pub async fn has_parcels_to_send(state: &AppState, drop: &Drop) -> Result<bool, 
 /// Decrypts the addresses. Not done while the state is read, because a key may be on other nodes.
 async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec<models::Parcel>, Problem> {
     let mut parcels = Vec::with_capacity(orders.len());
-    for (order, address) in orders {
+    for OrderToSend { order, lines, address, is_withdrawn } in orders {
         let address = decrypt_with_phone(state, order.id, address).await?;
         parcels.push(
             models::Parcel::builder()
                 .order_id(order.id.to_string())
-                .quantity(order.units_left())
+                .quantity(lines[0].units_left())
+                .lines(lines)
+                .maybe_ships_with(order.ships_with().map(|first| first.to_string()))
                 .ordered_at(format::time(order.created_at))
-                .maybe_withdrawn_at(order.withdrawn_at.map(format::time))
+                .maybe_withdrawn_at(order.withdrawn_at.filter(|_| is_withdrawn).map(format::time))
                 .maybe_address(address.as_ref().map(models::ShippingAddress::postal))
                 .maybe_phone(address.and_then(|address| address.phone))
                 .sku(order.sku)
@@ -147,17 +174,35 @@ async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec
     Ok(parcels)
 }
 
-/// An order that is to be sent, after the name of its product.
-pub fn read_parcel(view: &dyn View, order: Order) -> Result<(String, OrderToSend), FatalError> {
-    let address = shipping::address(view, &order)?;
-    Ok((names::product(view, &order)?, (order, address)))
+/// The parcels of these orders, each with all its orders that are to be sent, oldest first. A shared parcel counts for its
+/// oldest one only, so that it is in a table once, whichever chunks have the others.
+pub fn read_parcels(view: &dyn View, orders: Vec<Order>) -> Result<Vec<Vec<OrderToSend>>, FatalError> {
+    let (rehearsals, mut drops, mut parcels) = (Rehearsals::read(view)?, DropCache::default(), Vec::new());
+    for order in orders {
+        let (id, mut together) = (order.id, Vec::new());
+        for other in orders::same_parcel(view, &order)? {
+            if is_to_send(view, &rehearsals, &other)? {
+                together.push(other);
+            }
+        }
+        if order.units_left() > 0 {
+            together.push(order);
+        }
+        together.sort_by_key(|order| (order.placed_index, order.id));
+        if together.first().is_some_and(|oldest| oldest.id == id) {
+            parcels.push(OrderToSend::read_all(view, &mut drops, together)?);
+        }
+    }
+    Ok(parcels)
 }
 
-/// The CSV rows of orders that are to be sent.
-pub async fn parcel_rows(state: &AppState, parcels: Vec<(String, OrderToSend)>) -> Result<String, Problem> {
-    let (products, orders): (Vec<String>, Vec<OrderToSend>) = parcels.into_iter().unzip();
-    let parcels = parcel_shapes(state, orders).await?.into_iter().zip(products);
-    Ok(parcels.map(|(parcel, product)| shipments_csv(&product, &[parcel], false)).collect())
+/// A CSV row for each parcel.
+pub async fn parcel_rows(state: &AppState, parcels: Vec<Vec<OrderToSend>>) -> Result<String, Problem> {
+    let mut rows = String::new();
+    for orders in parcels {
+        rows += &shipment_row(&parcel_shapes(state, orders).await?);
+    }
+    Ok(rows)
 }
 
 fn csv(state: &AppState, drop: DropId) -> ApiResponse<Raw> {
@@ -167,8 +212,7 @@ fn csv(state: &AppState, drop: DropId) -> ApiResponse<Raw> {
         async move {
             let read = read_state(&*state.backend, |view| {
                 let (found, next) = to_send(view, drop, after, CHUNK_ORDERS)?;
-                let named = found.into_iter().map(|found| Ok((names::product(view, &found.0)?, found)));
-                Ok((named.collect::<Result<Vec<_>, FatalError>>()?, next))
+                Ok((read_parcels(view, found)?, next))
             })?;
             let (parcels, next) = read.value;
             // The header, before the first chunk.

@@ -17,6 +17,7 @@ use super::parse_id;
 use super::status::ensure_owner;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
+use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::problem::{Problem, list_of, requested_language};
 use crate::rest::response::ApiResponse;
@@ -64,7 +65,8 @@ async fn refund_orders(
     validator.ensure(body.dry_run || body.max_amount.is_some(), "/max_amount", text("field-max-amount"));
     validator.finish()?;
     let get = |view: &dyn View| {
-        let found = body.order_ids.iter().map(|order_id| read_order(view, order_id, creator_id));
+        let mut cache = DropCache::default();
+        let found = body.order_ids.iter().map(|order_id| read_order(view, &mut cache, order_id, creator_id));
         Ok((drop_id.map(|id| drops::get(view, id)).transpose()?, found.collect::<Result<Vec<_>, _>>()?))
     };
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
@@ -110,12 +112,13 @@ async fn refund_orders(
 /// `None` unless it is an order of one of the creator's drops.
 fn read_order(
     view: &dyn View,
+    drops: &mut DropCache,
     id: &str,
     creator_id: AccountId,
 ) -> Result<Option<(Order, Option<Payment>)>, FatalError> {
     let Ok(id) = id.parse::<OrderId>() else { return Ok(None) };
     let Some(order) = orders::get(view, id)? else { return Ok(None) };
-    if drops::get(view, order.drop_id)?.is_none_or(|drop| drop.creator_id != creator_id) {
+    if drops.of(view, &order)?.creator_id != creator_id {
         return Ok(None);
     }
     Ok(Some((order, payments::get(view, id)?)))

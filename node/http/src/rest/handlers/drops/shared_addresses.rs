@@ -9,7 +9,7 @@ use std::collections::{HashMap, HashSet};
 use axum::extract::{Path, State};
 use livedrop_domain::orders::{self, Order, Position, Status};
 use livedrop_domain::sales::{self, Filter, Scope};
-use livedrop_domain::{AccountId, DropId, FatalError, OrderId, Timestamp, View, drops, names, shipping};
+use livedrop_domain::{AccountId, DropId, FatalError, OrderId, Timestamp, View, drops, shipping};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
@@ -21,6 +21,7 @@ use super::status::ensure_owner;
 use crate::rest::AppState;
 use crate::rest::handlers::delivery::decrypt;
 use crate::rest::handlers::sales::catch_up;
+use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::long_reads::{LongRead, STEP_ORDERS};
 use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::{Cursor, Paged};
@@ -51,6 +52,8 @@ struct Member {
     order_id: OrderId,
     buyer_id: AccountId,
     is_shipped: bool,
+    /// The first order of its parcel. Orders that merely share one are no finding.
+    parcel: OrderId,
 }
 
 /// The orders to each building, newest first.
@@ -109,7 +112,8 @@ async fn respond(
     let rank = |members: &[Member]| Rank(Reverse(members.len() as u64), members[members.len() - 1].order_id);
     let mut groups: Vec<(Rank, Vec<Member>)> = buildings
         .into_values()
-        .filter(|members| members.len() > 1 && members.iter().any(|member| !member.is_shipped))
+        .filter(|members| members.iter().any(|member| member.parcel != members[0].parcel))
+        .filter(|members| members.iter().any(|member| !member.is_shipped))
         .map(|members| (rank(&members), members))
         .filter(|(rank, _)| paged.request.after.is_none_or(|after| *rank > after))
         .collect();
@@ -155,7 +159,8 @@ async fn add_members(
 ) -> Result<(), Problem> {
     for (order, stored) in paid {
         if let Some(address) = decrypt(state, order.id, stored).await? {
-            let member = Member { order_id: order.id, buyer_id: order.buyer_id, is_shipped: !order.awaits_parcel() };
+            let (is_shipped, parcel) = (!order.awaits_parcel(), order.ships_with().unwrap_or(order.id));
+            let member = Member { order_id: order.id, buyer_id: order.buyer_id, is_shipped, parcel };
             buildings.entry(Building::of(&address)).or_default().push(member);
         }
     }
@@ -183,18 +188,20 @@ async fn group_shape(
     let step = move |view: &dyn View| {
         let found = listed.iter().map(|id| orders::get(view, *id)).collect::<Result<Vec<_>, _>>()?;
         let paid = with_addresses(view, found.into_iter().flatten())?.into_iter();
-        paid.map(|(order, stored)| Ok((names::product(view, &order)?, order, stored)))
+        let mut drops = DropCache::default();
+        paid.map(|(order, stored)| Ok((drops.named_lines(view, &order)?, order, stored)))
             .collect::<Result<Vec<_>, FatalError>>()
     };
     let mut orders = Vec::new();
-    for (product_name, order, stored) in read.step(step).await? {
+    for (lines, order, stored) in read.step(step).await? {
         let Some(address) = decrypt(state, order.id, stored).await? else { continue };
         let shape = api::SharedAddressOrder::builder()
             .order_id(order.id.to_string())
             .buyer_id(order.buyer_id.to_string())
             .drop_id(order.drop_id.to_string())
-            .product_name(product_name)
-            .quantity(order.units_left())
+            .maybe_product_name(lines[0].product.clone())
+            .quantity(lines[0].units_left())
+            .lines(lines)
             .sku(order.sku)
             .ordered_at(format::time(order.created_at))
             .maybe_shipped_at(order.shipping.and_then(|shipping| shipping.shipped_at).map(format::time))

@@ -2,16 +2,18 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::{FatalError, OrderId, View, drops, names, orders, seller_details};
+use livedrop_domain::{FatalError, OrderId, View, names, orders, seller_details};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery::{OrderNames, ReadOrderNames};
 use livedrop_proto::rest::list::LIMIT_MAX;
+use livedrop_schema::order_json::named_lines;
 use livedrop_texts::text;
 
 use super::read::may_see;
 use crate::auth::Identity;
 use crate::rest::body::Params;
+use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::middleware::identity::Caller;
 use crate::rest::problem::{Problem, list_of};
 use crate::rest::response::ApiResponse;
@@ -30,18 +32,31 @@ pub async fn read(
         return Err(Problem::field("ids", list_of(LIMIT_MAX as usize)));
     }
     let get = |view: &dyn View| {
-        ids.iter().filter_map(|id| load(view, &caller.0, *id).transpose()).collect::<Result<Vec<_>, FatalError>>()
+        let mut drops = DropCache::default();
+        ids.iter()
+            .filter_map(|id| load(view, &mut drops, &caller.0, *id).transpose())
+            .collect::<Result<Vec<_>, FatalError>>()
     };
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     Ok(ApiResponse::ok(&rest::List { items: read.value, has_more: false, next_cursor: None }).at(read.index))
 }
 
 /// The names of an order, if the caller is its buyer, the creator of its drop or an operator.
-fn load(view: &dyn View, caller: &Identity, id: OrderId) -> Result<Option<OrderNames>, FatalError> {
+fn load(
+    view: &dyn View,
+    drops: &mut DropCache,
+    caller: &Identity,
+    id: OrderId,
+) -> Result<Option<OrderNames>, FatalError> {
     let Some(order) = orders::get(view, id)? else { return Ok(None) };
-    let is_allowed = |drop: &drops::Drop| may_see(caller, &order) || drop.creator_id == caller.account_id;
-    let Some(drop) = drops::get(view, order.drop_id)?.filter(is_allowed) else { return Ok(None) };
-    let mut found = OrderNames::new(id.to_string(), names::product(view, &order)?, names::seller(view, &order, &drop)?);
+    let drop = drops.of(view, &order)?;
+    if !may_see(caller, &order) && drop.creator_id != caller.account_id {
+        return Ok(None);
+    }
+    let lines = named_lines(view, &order, drop)?;
+    let product = lines[0].product.clone().unwrap_or_default();
+    let mut found = OrderNames::new(id.to_string(), product, names::seller(view, &order, drop)?);
+    (found.lines, found.drop_title) = (lines, drop.options.title.clone());
     found.seller_email = seller_details::get(view, drop.creator_id)?.map(|details| details.email);
     Ok(Some(found))
 }

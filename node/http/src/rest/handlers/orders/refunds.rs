@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::orders::{self, Order};
+use livedrop_domain::orders::{self, LineUnits, Order};
 use livedrop_domain::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems};
 use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View, drops};
 use livedrop_payments::stripe::amounts;
@@ -12,6 +12,7 @@ use livedrop_proto::rest::{Consistency, models};
 use livedrop_schema::format;
 use livedrop_texts::text;
 
+use super::line_units::{checked_lines, parse_line_units};
 use super::order_response;
 use crate::rest::body::{self, Json, Params};
 use crate::rest::context::Context;
@@ -31,12 +32,14 @@ pub async fn quote(
     headers: HeaderMap,
 ) -> Result<ApiResponse<api::RefundQuote>, Problem> {
     let id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
-    let items = checked_items(query.units, query.shipping, query.amount)?;
     let read = |view: &dyn View| managed_order(view, &manager, id);
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, read).await?;
     let (order, payment) = read.value.ok_or_else(|| Problem::not_found("order"))?;
     let payment = payment.ok_or(Rejection::Payments(payments::Rejection::WrongStatus { status: order.status }))?;
-    let quote = payments::quote_refund(&order, &payment, items).map_err(Rejection::Payments)?;
+    let lines = query.line_units.as_deref().map(|typed| parse_line_units(&order, typed)).transpose()?;
+    let items = checked_items(query.units, lines.as_deref(), query.shipping, query.amount)?;
+    let quote =
+        payments::quote_refund(&order, &payment, items, &lines.unwrap_or_default()).map_err(Rejection::Payments)?;
     ensure_divisible(&payment, items)?;
     let money = |amount| format::money(Money { amount, ..payment.amount });
     let quote = api::RefundQuote::builder()
@@ -63,14 +66,18 @@ pub async fn create(
     let idempotency = required_key(&headers, account, "POST", &format!("/v1/orders/{id}/refunds"), &context.body)?;
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let body: api::NewRefund = body::parse(&headers, &context.body)?;
-    let items = checked_items(body.units, body.shipping, body.amount)?;
+    // As with `units`, a form may name no line beside the shipping cost or an amount.
+    let is_void =
+        body.lines.as_ref().is_some_and(Vec::is_empty) && (body.shipping == Some(true) || body.amount.is_some());
+    let lines = checked_lines(&state, body.lines.filter(|_| !is_void))?;
+    let items = checked_items(body.units, lines.as_deref(), body.shipping, body.amount)?;
     // Everything else is left to the state machine, so that a repeated request gets its first response.
     if let Some((_, Some(payment))) = read_state(&*state.backend, |view| managed_order(view, &manager, order_id))?.value
     {
         ensure_divisible(&payment, items)?;
     }
     let (restock, expected_refundable) = (body.restock == Some(true), body.expected_refundable);
-    let refund = ItemizedRefund { order_id, creator_id, items, restock, expected_refundable };
+    let refund = ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines };
     let ((order, payment), commit) = propose_idempotent_as(&state, &context, operator, idempotency, refund).await?;
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
@@ -91,12 +98,21 @@ pub async fn record_outside(
 }
 
 /// Only a request that names nothing refunds everything; one that names no units and no shipping is a mistake.
-fn checked_items(units: Option<u32>, shipping: Option<bool>, amount: Option<u64>) -> Result<RefundItems, Problem> {
+fn checked_items(
+    units: Option<u32>,
+    lines: Option<&[LineUnits]>,
+    shipping: Option<bool>,
+    amount: Option<u64>,
+) -> Result<RefundItems, Problem> {
     let items = RefundItems { units: units.filter(|units| *units > 0), shipping: shipping == Some(true), amount };
-    if amount.is_some() && (items.units.is_some() || items.shipping) {
+    let has_lines = lines.is_some_and(|lines| !lines.is_empty());
+    if has_lines && items.units.is_some() {
+        return Err(Problem::field("/units", text("field-units-or-lines")));
+    }
+    if amount.is_some() && (items.units.is_some() || has_lines || items.shipping) {
         return Err(Problem::field("/amount", text("field-amount-or-items")));
     }
-    if items == RefundItems::default() && (units.is_some() || shipping.is_some()) {
+    if items == RefundItems::default() && !has_lines && (units.is_some() || lines.is_some() || shipping.is_some()) {
         return Err(Problem::field("/units", text("field-nothing-to-refund")));
     }
     Ok(items)

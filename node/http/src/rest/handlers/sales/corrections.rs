@@ -2,8 +2,9 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
+use livedrop_domain::orders::{self, Status};
 use livedrop_domain::shipping::{self, CorrectAddress, CorrectShipment, UndoShipment};
-use livedrop_domain::{OrderId, Rejection, Request, View, orders};
+use livedrop_domain::{AccountId, Country, OrderId, Rejection, Request, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery::{NewParcel, NewShipment};
 use livedrop_proto::rest::models::ShippingAddress;
@@ -60,18 +61,40 @@ pub async fn correct_address(
 ) -> Result<ApiResponse<api::Sale>, Problem> {
     let (reader, order_id) = (Reader::new(seller, &caller), parse_id(&id)?);
     let (address, country) = checked_address(&state, body)?;
-    let mut index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
+    let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     read_one(&state, reader, order_id).await?;
+    let destination = (&address, country);
+    let mut index = replace_address(&state, &context, reader.creator_id, order_id, destination, index).await?;
+    // A parcel has one address. If this fails halfway, the same request corrects the rest.
+    let read =
+        |view: &dyn View| orders::get(view, order_id)?.map_or(Ok(Vec::new()), |it| orders::same_parcel(view, &it));
+    let others = consistency::read_after(&state, index, read).await.map_err(Problem::after_change)?.value;
+    for other in others.iter().filter(|other| other.status == Status::Confirmed && other.awaits_parcel()) {
+        let replaced = replace_address(&state, &context, reader.creator_id, other.id, destination, index).await;
+        index = replaced.map_err(Problem::after_change)?;
+    }
+    respond(&state, reader, order_id, index).await
+}
+
+/// Corrects the address of one order, unless it has this one at `index`. Returns the log index from which it does.
+async fn replace_address(
+    state: &AppState,
+    context: &Context,
+    creator_id: AccountId,
+    order_id: OrderId,
+    (address, country): (&ShippingAddress, Country),
+    mut index: u64,
+) -> Result<u64, Problem> {
     // A second try follows if the same request came twice at once, or a key has just ended.
     for is_last_try in [false, true] {
         let read = |view: &dyn View| orders::get(view, order_id)?.map_or(Ok(None), |it| shipping::address(view, &it));
-        let stored = consistency::read_after(&state, index, read).await?.value;
+        let stored = consistency::read_after(state, index, read).await?.value;
         let replaces = stored.as_ref().map(|stored| stored.address.clone());
-        if decrypt_with_phone(&state, order_id, stored).await?.as_ref() == Some(&address) {
+        if decrypt_with_phone(state, order_id, stored).await?.as_ref() == Some(address) {
             break;
         }
-        let address = seal_address(&state, order_id, &address).await?;
-        let command = CorrectAddress { creator_id: reader.creator_id, order_id, country, address, replaces };
+        let address = seal_address(state, order_id, address).await?;
+        let command = CorrectAddress { creator_id, order_id, country, address, replaces };
         let request = Request::new(context.request_id.as_str(), command);
         let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?;
         index = outcome.index;
@@ -81,7 +104,7 @@ pub async fn correct_address(
             break;
         }
     }
-    respond(&state, reader, order_id, index).await
+    Ok(index)
 }
 
 fn parse_shipment(id: &str) -> Result<u32, Problem> {

@@ -3,6 +3,7 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
+use livedrop_domain::earnings::Totals;
 use livedrop_domain::payments::Rehearsals;
 use livedrop_domain::sales::{self, Filter, Position, Scope};
 use livedrop_domain::{Timestamp, View, orders};
@@ -14,10 +15,11 @@ use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::sales as api;
 
 use super::selection::Selection;
+use super::shape::totals_shape;
 use super::{NO_ORDER, Reader, catch_up};
 use crate::rest::AppState;
 use crate::rest::body::Params;
-use crate::rest::handlers::drops::parcels::{parcel_rows, read_parcel};
+use crate::rest::handlers::drops::parcels::{parcel_rows, read_parcels};
 use crate::rest::long_reads::STEP_ORDERS;
 use crate::rest::middleware::identity::{Caller, Seller};
 use crate::rest::problem::Problem;
@@ -29,7 +31,7 @@ const HEADER: &str = "id,reference,paid_at,status,fulfillment,dispute,drop_id,pr
                       refunded_units,currency,livemode,unit_price,total,sales,shipping,refunds,disputes,fee,net,tax,\
                       revenue,tax_percent,country,buyer_id,buyer_name,buyer_email,name,line1,line2,postal_code,city,\
                       region,phone,carrier,tracking_number,shipped_at,withdrawn_at,pickup_name,pickup_starts_at,\
-                      pickup_ends_at,collected_at\r\n";
+                      pickup_ends_at,collected_at,line,variant\r\n";
 
 /// Download paid orders of the caller's drops as CSV, newest first.
 pub async fn export(
@@ -46,7 +48,7 @@ pub async fn export(
         async move {
             let (found, next) = selection.page(&state, before, STEP_ORDERS).await?;
             let mut rows = if before.is_none() { HEADER.to_owned() } else { String::new() };
-            rows.extend(found.iter().map(row));
+            rows.extend(found.iter().flat_map(|sale| (0..sale.lines.len()).map(move |index| row(sale, index))));
             tokio::task::yield_now().await;
             Ok::<_, Problem>((rows, next.map(Some)))
         }
@@ -68,15 +70,15 @@ pub async fn export_to_ship(
             let read = |view: &dyn View| {
                 let found = sales::list(view, Scope::Creator(creator_id), Filter::ToShip, range, STEP_ORDERS)?;
                 let rehearsals = Rehearsals::read(view)?;
-                let mut parcels = Vec::new();
+                let mut to_ship = Vec::new();
                 for (_, id) in &found {
                     if !rehearsals.has_order(view, *id)?
                         && let Some(order) = orders::get(view, *id)?
                     {
-                        parcels.push(read_parcel(view, order)?);
+                        to_ship.push(order);
                     }
                 }
-                Ok((parcels, found.last().copied().filter(|_| found.len() == STEP_ORDERS)))
+                Ok((read_parcels(view, to_ship)?, found.last().copied().filter(|_| found.len() == STEP_ORDERS)))
             };
             let (parcels, next) = read_state(&*state.backend, read)?.value;
             let rows = shipments_csv("", &[], before.is_none()) + &parcel_rows(&state, parcels).await?;
@@ -95,7 +97,13 @@ pub fn money_cells(totals: &api::SalesTotals, currency: &str) -> String {
         .join(",")
 }
 
-fn row(sale: &api::Sale) -> String {
+/// The row of one line. The amounts of the order are in that of the first, so that the columns add up.
+fn row(sale: &api::Sale, index: usize) -> String {
+    let (line, currency) = (&sale.lines[index], &sale.amount.currency);
+    let (total, totals) = match index {
+        0 => (sale.amount.decimal(), money_cells(&sale.totals, currency)),
+        _ => (signed_decimal(0, currency), money_cells(&totals_shape(Totals::default()), currency)),
+    };
     let quoted = |text: Option<&str>| text.filter(|text| !text.is_empty()).map(quoted_cell).unwrap_or_default();
     let of_address = |field: fn(&ShippingAddress) -> Option<&str>| quoted(sale.address.as_ref().and_then(field));
     let of_shipments = |field: fn(&api::SaleShipment) -> Option<&str>| {
@@ -111,16 +119,16 @@ fn row(sale: &api::Sale) -> String {
         name_of(sale.fulfillment),
         name_of(sale.dispute),
         sale.drop_id.clone(),
-        sale.product_id.clone(),
-        quoted_cell(&sale.product),
-        quoted_cell(&sale.sku),
-        sale.quantity.to_string(),
-        sale.refunded_units.to_string(),
-        sale.amount.currency.clone(),
+        line.product_id.clone(),
+        quoted_cell(line.product.as_deref().unwrap_or_default()),
+        quoted_cell(&line.sku),
+        line.quantity.to_string(),
+        line.refunded_units.unwrap_or_default().to_string(),
+        currency.clone(),
         sale.livemode.to_string(),
-        sale.unit_price.decimal(),
-        sale.amount.decimal(),
-        money_cells(&sale.totals, &sale.amount.currency),
+        line.unit_price.decimal(),
+        total,
+        totals,
         sale.tax_percent.clone().unwrap_or_default(),
         sale.country.clone().unwrap_or_default(),
         sale.buyer_id.clone(),
@@ -141,6 +149,8 @@ fn row(sale: &api::Sale) -> String {
         pickup.map(|pickup| pickup.slot.starts_at.clone()).unwrap_or_default(),
         pickup.map(|pickup| pickup.slot.ends_at.clone()).unwrap_or_default(),
         pickup.and_then(|pickup| pickup.collected_at.clone()).unwrap_or_default(),
+        (index + 1).to_string(),
+        quoted(line.variant.as_deref()),
     ];
     cells.join(",") + "\r\n"
 }

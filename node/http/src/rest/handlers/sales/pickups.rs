@@ -1,23 +1,24 @@
 //! A creator's orders that are picked up: their totals by slot, and marking them as collected.
 
 use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::drops::{self, Slot};
+use livedrop_domain::drops::Slot;
 use livedrop_domain::orders::{self, Order};
 use livedrop_domain::payments::Rehearsals;
 use livedrop_domain::sales::{self, Position, Scope};
 use livedrop_domain::shipping::SetCollected;
 use livedrop_domain::view::ScanOrder;
-use livedrop_domain::{FatalError, ProductId, Timestamp, View, names};
+use livedrop_domain::{FatalError, Timestamp, View};
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::pickup::{ItemTotals, Pickups, PickupsQuery, SlotTotals};
 use livedrop_proto::rest::sales::Sale;
 use livedrop_schema::format;
 
 use super::corrections::respond;
+use super::drop_cache::DropCache;
 use super::selection::own_scope;
 use super::{NO_ORDER, Reader, catch_up, parse_id};
 use crate::rest::AppState;
@@ -70,7 +71,7 @@ impl Tally {
         let range = from..(Timestamp::NEVER, NO_ORDER);
         let mut found = sales::pickups(view, scope, range, ScanOrder::Forward, STEP_ORDERS + 1)?;
         let next = if found.len() > STEP_ORDERS { found.pop() } else { None };
-        let rehearsals = Rehearsals::read(view)?;
+        let (rehearsals, mut drops) = (Rehearsals::read(view)?, DropCache::default());
         for (starts_at, id) in found {
             let is_new = self.slots.last().is_none_or(|last| last.slot.starts_at != starts_at);
             if is_new && !self.slots.is_empty() && (self.slots.len() == SLOTS_MAX || self.orders_read >= ORDERS_MAX) {
@@ -84,11 +85,10 @@ impl Tally {
                 continue;
             }
             if is_new {
-                let time_zone = drops::get(view, order.drop_id)?.map(|drop| format::time_zone(&drop).1);
-                let time_zone = time_zone.unwrap_or_default();
+                let time_zone = format::time_zone(drops.of(view, &order)?).1;
                 self.slots.push(SlotTally { slot, time_zone, orders: 0, collected: 0, items: BTreeMap::new() });
             }
-            self.slots.last_mut().expect("the slot was added").add(view, &order, slot)?;
+            self.slots.last_mut().expect("the slot was added").add(&order, drops.named_lines(view, &order)?, slot);
         }
         Ok(Tally { next, ..self })
     }
@@ -99,26 +99,25 @@ struct SlotTally {
     time_zone: String,
     orders: u64,
     collected: u64,
-    items: BTreeMap<(ProductId, String), ItemTotals>,
+    /// By product id and sku.
+    items: BTreeMap<(String, String), ItemTotals>,
 }
 
 impl SlotTally {
-    fn add(&mut self, view: &dyn View, order: &Order, slot: Slot) -> Result<(), FatalError> {
-        let item = match self.items.entry((order.product_id, order.sku.clone())) {
-            Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(new) => {
-                let item = ItemTotals::builder().product_id(order.product_id.to_string()).sku(order.sku.as_str());
-                new.insert(item.product(names::product(view, order)?).units(0).collected_units(0).build())
-            }
-        };
+    fn add(&mut self, order: &Order, lines: Vec<OrderLine>, slot: Slot) {
+        let is_collected = order.collected_at().is_some();
         self.slot.ends_at = self.slot.ends_at.max(slot.ends_at);
         self.orders += 1;
-        item.units += u64::from(order.units_left());
-        if order.collected_at().is_some() {
-            self.collected += 1;
-            item.collected_units += u64::from(order.units_left());
+        self.collected += u64::from(is_collected);
+        for line in lines.into_iter().filter(|line| line.units_left() > 0) {
+            let units = u64::from(line.units_left());
+            let item = self.items.entry((line.product_id.clone(), line.sku.clone())).or_insert_with(|| {
+                let item = ItemTotals::builder().product_id(line.product_id).sku(line.sku).maybe_variant(line.variant);
+                item.product(line.product.unwrap_or_default()).units(0).collected_units(0).build()
+            });
+            item.units += units;
+            item.collected_units += if is_collected { units } else { 0 };
         }
-        Ok(())
     }
 
     fn into_shape(self) -> SlotTotals {

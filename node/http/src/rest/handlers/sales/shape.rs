@@ -3,19 +3,21 @@
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Account, GUEST_NAME};
 use livedrop_domain::earnings::{self, DayFigures, Totals};
-use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::payments::{self, Payment, Rehearsals, StripeModes};
+use livedrop_domain::orders::{self, Line, Order, Status};
+use livedrop_domain::payments::{self, Payment, Refund, Rehearsals, StripeModes};
 use livedrop_domain::sales::{self, Filter, Mode, Sale};
 use livedrop_domain::shipping::{self, CORRECTIONS_MAX, Correction, CorrectionKind, Shipment, StoredAddress};
-use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View, drops, names};
+use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View};
 use livedrop_proto::input::format_percent;
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::pickup::SalePickup;
 use livedrop_proto::rest::sales::{self as api, SaleEventKind as Kind};
 use livedrop_schema::format;
-use livedrop_schema::order_json::{dispute_shape, tracking_link};
+use livedrop_schema::order_json::{dispute_shape, line_units_shape, named_lines, tracking_link};
 
 use super::Reader;
+use super::drop_cache::DropCache;
 use crate::rest::AppState;
 use crate::rest::handlers::delivery::recipient::Recipient;
 use crate::rest::problem::Problem;
@@ -28,7 +30,8 @@ pub async fn read_all(
     filter: Filter,
 ) -> Result<Vec<api::Sale>, Problem> {
     let read = |view: &dyn View| {
-        let found = ids.into_iter().filter_map(|id| Rows::read(view, reader, id, filter).transpose());
+        let mut drops = DropCache::default();
+        let found = ids.into_iter().filter_map(|id| Rows::read(view, &mut drops, reader, id, filter).transpose());
         found.collect::<Result<Vec<Rows>, FatalError>>()
     };
     let found = read_state(&*state.backend, read)?.value;
@@ -68,10 +71,10 @@ pub fn totals_shape(totals: Totals) -> api::SalesTotals {
 }
 
 /// Counts the units of an order that is refunded in full, too.
-pub fn refunded_units(order: &Order) -> u32 {
+pub fn refunded_units(order: &Order, line: Line<'_>) -> u32 {
     match order.status {
-        Status::Refunding | Status::Refunded => order.quantity,
-        _ => order.refunded_units.unwrap_or_default(),
+        Status::Refunding | Status::Refunded => line.quantity,
+        _ => line.refunded_units,
     }
 }
 
@@ -80,7 +83,9 @@ struct Rows {
     sale: Sale,
     order: Order,
     payment: Payment,
-    product: String,
+    lines: Vec<OrderLine>,
+    drop_title: Option<String>,
+    same_parcel: Vec<String>,
     tax_rate: Option<u32>,
     livemode: bool,
     is_rehearsal: bool,
@@ -94,27 +99,38 @@ struct Rows {
 }
 
 impl Rows {
-    fn read(view: &dyn View, reader: Reader, id: OrderId, filter: Filter) -> Result<Option<Rows>, FatalError> {
+    fn read(
+        view: &dyn View,
+        drops: &mut DropCache,
+        reader: Reader,
+        id: OrderId,
+        filter: Filter,
+    ) -> Result<Option<Rows>, FatalError> {
         let sale = sales::get(view, id)?.filter(|sale| sale.creator_id == reader.creator_id && sale.is_in(filter));
         let Some(sale) = sale else { return Ok(None) };
-        let found = orders::get(view, id)?.zip(payments::get(view, id)?).zip(drops::get(view, sale.drop_id)?);
-        let ((order, payment), drop) =
-            found.ok_or_else(|| FatalError::new("reading a sale", format!("{id} lacks its payment or drop")))?;
+        let found = orders::get(view, id)?.zip(payments::get(view, id)?);
+        let (order, payment) =
+            found.ok_or_else(|| FatalError::new("reading a sale", format!("{id} lacks its payment")))?;
+        let drop = drops.of(view, &order)?;
+        let same_parcel =
+            orders::same_parcel(view, &order)?.into_iter().filter(|other| other.status == Status::Confirmed);
         let buyer = accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.closed_at.is_none());
         let ships = order.shipping.is_some();
         let is_awaited = sale.is_in(Filter::ToShip) || sale.pickup_at.is_some() && order.collected_at().is_none();
         let shows_address =
             (ships || order.pickup.is_some()) && reader.sees_addresses && (buyer.is_some() || is_awaited);
         let pickup = order.slot().zip(drop.pickup()).map(|(slot, terms)| {
-            let pickup = SalePickup::builder().place(terms.place.as_str()).time_zone(format::time_zone(&drop).1);
+            let pickup = SalePickup::builder().place(terms.place.as_str()).time_zone(format::time_zone(drop).1);
             pickup.slot(format::slot(slot)).maybe_collected_at(order.collected_at().map(format::time)).build()
         });
         let corrections = if ships { shipping::corrections(view, id)? } else { Vec::new() };
         let shipments = if order.is_shipped() { shipping::shipments(view, id)? } else { Vec::new() };
         let modes = if sale.mode == Mode::Assumed { StripeModes::read(view)? } else { StripeModes::default() };
         Ok(Some(Rows {
-            product: names::product(view, &order)?,
-            tax_rate: earnings::tax_rate(&drop, &order),
+            lines: named_lines(view, &order, drop)?,
+            drop_title: drop.options.title.clone(),
+            same_parcel: same_parcel.map(|other| other.id.to_string()).collect(),
+            tax_rate: earnings::tax_rate(drop, &order),
             livemode: sale.mode.is_live(&modes),
             is_rehearsal: sale.mode == Mode::Test && Rehearsals::read(view)?.has(&payment),
             address: if shows_address { shipping::address(view, &order)? } else { None },
@@ -148,16 +164,22 @@ impl Rows {
             .reference(order_reference(&order.id.to_string()))
             .drop_id(order.drop_id.to_string())
             .product_id(order.product_id.to_string())
-            .product(self.product)
+            .product(self.lines[0].product.clone().unwrap_or_default())
             .sku(order.sku.as_str())
             .quantity(order.quantity)
-            .refunded_units(refunded_units(&order))
+            .refunded_units(self.lines[0].refunded_units.unwrap_or_default())
+            .lines(self.lines)
+            .maybe_drop_title(self.drop_title)
+            .same_parcel(self.same_parcel)
             .status(format::order_status_shape(order.status))
             .fulfillment(fulfillment)
             .maybe_dispute(payment.dispute.map(dispute_shape))
             .created_at(format::time(order.created_at))
             .paid_at(format::time(sale.paid_at))
             .maybe_withdrawn_at(order.withdrawn_at.map(format::time))
+            .maybe_withdrawn_lines(
+                payments::unrefunded_withdrawal(&order, Some(&payment)).as_deref().map(line_units_shape),
+            )
             .buyer_id(order.buyer_id.to_string())
             .maybe_buyer_name(buyer.as_ref().and_then(chosen_name))
             .maybe_buyer_email(email.filter(|email| reader.sees_addresses && !email.is_empty()))
@@ -183,16 +205,18 @@ impl Rows {
     fn timeline(&self) -> Vec<api::SaleEvent> {
         let Rows { order, payment, .. } = self;
         let mut events = Vec::new();
-        let mut add = |at: Timestamp, kind, amount: Option<u64>, units: Option<u32>, shipment: Option<&Shipment>| {
-            let event = api::SaleEvent::builder()
-                .at(format::time(at))
-                .kind(kind)
-                .maybe_amount(amount.map(|amount| format::money(Money { amount, ..payment.amount })))
-                .maybe_units(units)
-                .maybe_carrier(shipment.map(|shipment| shipment.carrier.clone()))
-                .maybe_number(shipment.and_then(|shipment| shipment.number.clone()));
-            events.push((at, event.build()));
-        };
+        let mut add =
+            |at: Timestamp, kind, amount: Option<u64>, refund: Option<&Refund>, shipment: Option<&Shipment>| {
+                let event = api::SaleEvent::builder()
+                    .at(format::time(at))
+                    .kind(kind)
+                    .maybe_amount(amount.map(|amount| format::money(Money { amount, ..payment.amount })))
+                    .maybe_units(refund.and_then(|refund| refund.units))
+                    .maybe_lines(refund.and_then(|refund| refund.lines.as_deref()).map(line_units_shape))
+                    .maybe_carrier(shipment.map(|shipment| shipment.carrier.clone()))
+                    .maybe_number(shipment.and_then(|shipment| shipment.number.clone()));
+                events.push((at, event.build()));
+            };
         add(order.created_at, Kind::Placed, None, None, None);
         add(self.sale.paid_at, Kind::Paid, Some(payment.amount.amount), None, None);
         for (_, shipment) in &self.shipments {
@@ -217,7 +241,7 @@ impl Rows {
                 Some(_) if refund.is_by_bank() => Kind::DisputeLost,
                 Some(_) => Kind::Refunded,
             };
-            add(refund.done_at.unwrap_or(refund.requested_at), kind, Some(refund.amount), refund.units, None);
+            add(refund.done_at.unwrap_or(refund.requested_at), kind, Some(refund.amount), Some(refund), None);
         }
         if let Some(at) = order.withdrawn_at {
             add(at, Kind::Withdrawn, None, None, None);

@@ -26,7 +26,8 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::CreateWithdrawalNotice, _>(withdrawals::create)
         .needs(Feature::WithdrawalNotices)
-        .rejects(&[&INVALID_REQUEST, &TOO_MANY_REQUESTS]);
+        .rejects(&[&INVALID_REQUEST, &TOO_MANY_REQUESTS])
+        .rejects_if(&NOT_FOUND, "`lines` are named, and the order is not the caller's.");
     routes
         .add::<op::ReadWithdrawalNotice, _>(withdrawals::read)
         .scope(Right::Fulfil)
