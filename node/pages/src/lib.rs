@@ -220,6 +220,7 @@ fn routes() -> Router<Pages> {
         .route("/drops/{id}", get(shop::drop::show))
         // People come back to the address of a form when they have signed in or try again.
         .route("/drops/{id}/buy", get(shop::drop::back).post(shop::actions::buy))
+        .route("/drops/{id}/cart", get(shop::actions::show_cart).post(shop::actions::change_cart))
         .route("/drops/{id}/wait", get(shop::drop::back).post(shop::actions::wait))
         .route("/drops/{id}/leave", get(shop::drop::back).post(shop::actions::leave))
         .route("/drops/{id}/enter", get(shop::drop::back).post(shop::actions::enter))

@@ -1,6 +1,7 @@
 //! The page with the planner's form.
 
 use askama::Template;
+use livedrop_proto::input::country::OTHER;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
@@ -54,7 +55,7 @@ struct PlannerPage<'a> {
     preview: Option<Preview>,
     /// Whether programs of the creator may meet their first order with several lines.
     warns_of_lines: bool,
-    /// The countries that a drop which has opened ships to.
+    /// The countries that a drop which has opened ships to. Empty if none can be added.
     fixed_countries: String,
     sizes: RowsView,
     rates: RowsView,
@@ -109,7 +110,8 @@ pub async fn render(
     let product = product.filter(|_| drop.is_some() || !has_table);
     let finder = if has_table { Finder::load(context, form).await? } else { None };
     let warns_of_lines = has_table && !drop.is_some_and(Drop::has_cart) && is_first_cart_of_integrator(context).await;
-    let fixed = drop.filter(|_| is_selling).map(|drop| rows_of(&drop.shipping_rates(), currency)).unwrap_or_default();
+    let extensible = drop.filter(|drop| is_selling && drop.ships_to.iter().all(|to| to.country != OTHER));
+    let fixed = extensible.map(|drop| rows_of(&drop.shipping_rates(), currency)).unwrap_or_default();
     let back_url = drop.map_or_else(|| "/studio/drops".to_owned(), |drop| format!("/studio/drops/{}", drop.id));
     let page = PlannerPage {
         frame: context.frame().with_linked_styles(),
