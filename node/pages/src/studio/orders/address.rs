@@ -3,7 +3,6 @@
 use askama::Template;
 use axum::extract::Path;
 use http::StatusCode;
-use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_proto::rest::operations as op;
 
 use super::order::SellerOrder;
@@ -42,7 +41,7 @@ pub async fn save(
     let Some(known) = order.sale.address.clone() else { return Ok(Page::redirect(&order.url())) };
     let (status, wrong, summary) = match address::parse(&typed) {
         Err(wrong) => (StatusCode::UNPROCESSABLE_ENTITY, wrong, None),
-        Ok(corrected) => match correct(&context, &order, corrected).await {
+        Ok(corrected) => match context.api().request(op::CorrectAddress::new(&id, corrected)).execute().await {
             Ok(()) => return Ok(Page::redirect(&format!("{}?done=address", order.url()))),
             Err(error) => {
                 let wrong = match &error {
@@ -62,14 +61,4 @@ pub async fn save(
         status,
         &AddressPage { frame: context.frame().with_linked_styles(), order, fields, summary },
     )
-}
-
-/// Also for the other orders of its parcel. They come first, because they are found by the address that this one has.
-async fn correct(context: &RequestContext, order: &SellerOrder, address: ShippingAddress) -> Result<(), PageError> {
-    let mut others = if order.can_correct_address() { order.same_parcel(context).await? } else { Vec::new() };
-    others.retain(SellerOrder::can_correct_address);
-    for other in &others {
-        context.api().request(op::CorrectAddress::new(&other.sale.id, address.clone())).execute().await?;
-    }
-    context.api().request(op::CorrectAddress::new(&order.sale.id, address)).execute().await
 }
