@@ -100,7 +100,7 @@ impl ItemCache {
 
 /// The product whose name and pictures replace those of a cover that is taken down: that of the first other item.
 pub fn stand_in(view: &dyn View, drop: &Drop, cover: &Product) -> Result<Option<Product>, FatalError> {
-    if drop.item_terms().is_empty() || !sellers::is_product_hidden(view, cover)? {
+    if drop.item_terms().is_empty() || !sellers::is_product_hidden(view, cover)? || drops::is_taken_down(view, drop)? {
         return Ok(None);
     }
     for (index, terms) in drop.item_terms().iter().enumerate() {

@@ -122,6 +122,15 @@ pub async fn terms(
     resolve(state, cover, &given, &kept, &[]).map(Some)
 }
 
+/// The item terms of a main drop, in which the items at its own price have `price`, that of its early access.
+pub fn for_early_access(main: &Drop, price: Money) -> Vec<ItemTerms> {
+    let mut all = main.item_terms().to_vec();
+    for terms in all.iter_mut().filter(|terms| (terms.product_id, terms.price) == (main.product_id, main.unit_price)) {
+        terms.price = price;
+    }
+    all
+}
+
 /// Fills in what the items leave out. `sold` has the products of the drop's other items.
 fn resolve(
     state: &AppState,

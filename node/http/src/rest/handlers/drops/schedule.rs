@@ -121,9 +121,9 @@ pub(super) async fn schedule(
         return Err(Problem::field("/product_id", detail));
     }
     let mut terms = terms.checked(state, unit_price)?;
-    let known = main.as_ref().map_or(copied_terms.as_slice(), drops::Drop::item_terms);
+    let known = main.map_or(copied_terms, |main| items::for_early_access(&main, unit_price));
     let cover = Cover { creator_id, product_id, price: unit_price };
-    options.item_terms = items::terms(state, cover, (&items, given), known).await?;
+    options.item_terms = items::terms(state, cover, (&items, given), &known).await?;
     let rates = terms.as_ref().and_then(|terms| terms.ships_to.as_deref()).unwrap_or_default();
     price::ensure_items_fit(state, options.item_terms.as_deref().unwrap_or_default(), rates)?;
     if code.is_some() {
