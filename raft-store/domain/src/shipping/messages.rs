@@ -158,6 +158,7 @@ pub struct AddressChange {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+#[expect(clippy::large_enum_variant, reason = "it is part of a reply that has room for an order anyway")]
 pub enum Reply {
     #[n(0)]
     AddressSet(#[n(0)] Order),
