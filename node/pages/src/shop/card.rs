@@ -86,8 +86,10 @@ impl ProductCard {
         let link = links.get(&found.id);
         let sku = link.and_then(|link| link.sku.clone());
         let (is_part, prices_differ) = (sku.is_some(), link.is_some_and(|link| link.prices_differ));
-        let drop = found.drop.as_ref().and_then(|drop| DropView::from_search(drop, now));
-        let drop = drop.map(|drop| DropView { is_part, prices_differ, ..drop });
+        let mut drop = found.drop.as_ref().and_then(|drop| DropView::from_search(drop, now));
+        if let Some(drop) = &mut drop {
+            (drop.is_part, drop.prices_differ) = (is_part, prices_differ);
+        }
         let url = match (link.filter(|link| link.path.starts_with("/@")), &drop) {
             (Some(readable), _) => readable.path.clone(),
             (None, Some(drop)) => format!("/drops/{}", drop.id),
