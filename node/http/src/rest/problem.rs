@@ -625,6 +625,9 @@ fn payment(rejection: payments::Rejection) -> Problem {
         AddressRequired => Problem::new(&error_codes::ADDRESS_REQUIRED, text("detail-address-required")),
         SlotRequired => Problem::new(&error_codes::ADDRESS_REQUIRED, text("detail-slot-required")),
         BadUnits { left } => Problem::field("/units", text("field-units-left").with("left", left)),
+        LinesRequired => Problem::field("/units", text("field-lines-required")),
+        BadLine(line) => super::handlers::orders::line_units::bad_line(line),
+        FreeUnits => Problem::field("/lines", text("field-free-units")),
         TooManyRefunds => {
             let detail = text("detail-refunds-full").with("most", payments::REFUNDS_MAX);
             Problem::new(&error_codes::TOO_MANY_REFUNDS, detail)

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use livedrop_domain::draws::{self, Stage};
 use livedrop_domain::drops::Drop;
-use livedrop_domain::{AccountId, DropId, Event, FatalError, Timestamp, View, drops, orders, products, waitlist};
+use livedrop_domain::{AccountId, DropId, Event, FatalError, Timestamp, View, drops, orders, waitlist};
 use livedrop_proto::input::single_line;
 use serde_json::{Value, json};
 
@@ -14,6 +14,8 @@ use livedrop_schema::event_schema::{
 };
 use livedrop_schema::format::time as rfc3339;
 use livedrop_schema::order_json::embedded_order;
+
+use crate::wording::drop_name;
 
 /// Caches the creators of drops.
 #[derive(Default)]
@@ -80,8 +82,7 @@ pub fn discord_body(view: &dyn View, event: &Event, public_url: &str) -> Result<
     if drops::is_taken_down(view, &drop)? {
         return Ok(None);
     }
-    let product = products::get(view, crate::search::representative(&drop))?;
-    let name = escape_markdown(&drop.options.title.clone().or(product.map(|product| product.name)).unwrap_or_default());
+    let name = escape_markdown(&drop_name(view, &drop)?);
     // All others can buy later, whatever becomes of the units for some.
     let subject = if drop.is_early_access() { format!("**{name}** (early access)") } else { format!("**{name}**") };
     let Some(news) = discord_news(event, &drop, &subject) else { return Ok(None) };

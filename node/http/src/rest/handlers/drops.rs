@@ -104,9 +104,7 @@ pub async fn read_unrouted(
         None => {
             let read = read_state(&*state.backend, |view| {
                 let Some(drop) = drops::get(view, id)? else { return Ok(None) };
-                let (is_hidden, items) =
-                    (drops::is_taken_down(view, &drop)?, state.drop_cache().items.get(view, &drop)?);
-                Ok(Some((is_hidden, DropDetails { items, ..load_details(state, view, drop)? })))
+                Ok(Some((drops::is_taken_down(view, &drop)?, load_with_items(state, view, drop, true)?)))
             })?;
             let (is_hidden, details) = read.value.ok_or_else(|| Problem::not_found("drop").at(read.index))?;
             if is_hidden {
@@ -130,15 +128,17 @@ pub async fn list(
     headers: HeaderMap,
 ) -> Result<ApiResponse<rest::List<models::Drop>>, Problem> {
     let viewer = Viewer::of(&state, &headers).await?;
-    list_for(state, uri, headers, viewer).await
+    list_for(state, uri, headers, viewer, false).await
 }
 
-/// Hidden drops are only in lists of a creator or a product, and only for those who may see them.
+/// Hidden drops are only in lists of a creator or a product, and only for those who may see them. An
+/// export has the details of items, and what only the creator may read.
 pub async fn list_for(
     state: AppState,
     uri: Uri,
     headers: HeaderMap,
     viewer: Viewer,
+    is_export: bool,
 ) -> Result<ApiResponse<rest::List<models::Drop>>, Problem> {
     let (query, api::OfProduct { product_id, .. }): (api::ListDrops, _) = split_params(&uri, "product_id")?;
     let page_request = PageRequest::<DropId>::new(query.limit, query.cursor.as_deref())?;
@@ -163,14 +163,19 @@ pub async fn list_for(
             |after, limit| Ok(drops::list(view, filter, after, limit)?.into_iter().map(|it| (it.id, it)).collect());
         let listing = |drop: &Drop| Ok(Listing::new(drops::is_taken_down(view, drop)?, viewer, drop.creator_id));
         let page = visible_page((page_request.after, page_request.limit), fetch, listing)?;
-        let found =
-            page.items.into_iter().map(|drop| load_details(&state, view, drop)).collect::<Result<Vec<_>, _>>()?;
+        let found = page
+            .items
+            .into_iter()
+            .map(|drop| load_with_items(&state, view, drop, is_export))
+            .collect::<Result<Vec<_>, _>>()?;
         Ok((found, page.next, page.is_private))
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
     let ((found, next, is_private), now) = (read.value, state.now());
-    let page = page_request.respond_until(&uri, found.iter().map(|details| details.shape(now)).collect(), next);
-    let page = if is_private { private(page) } else { cacheable_list(page, query.consistency, "drops", creator) };
+    let shape = if is_export { DropDetails::shape_for_manager } else { DropDetails::shape };
+    let page = page_request.respond_until(&uri, found.iter().map(|details| shape(details, now)).collect(), next);
+    let page =
+        if is_private || is_export { private(page) } else { cacheable_list(page, query.consistency, "drops", creator) };
     Ok(page.at(read.index))
 }
 
@@ -189,6 +194,11 @@ fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDet
     let stock = drops::stock(view, drop.id)?;
     let (checks, stand_in) = (checks::load(view, &drop)?, item_details::stand_in(view, &drop, &product)?);
     Ok(DropDetails { drop, stock, product, stand_in, items: None, draw, checks, paused_by_restore })
+}
+
+fn load_with_items(state: &AppState, view: &dyn View, drop: Drop, with_items: bool) -> Result<DropDetails, FatalError> {
+    let items = if with_items { state.drop_cache().items.get(view, &drop)? } else { None };
+    Ok(DropDetails { items, ..load_details(state, view, drop)? })
 }
 
 /// The details of a drop as a command has left it.

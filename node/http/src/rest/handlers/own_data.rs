@@ -72,7 +72,7 @@ static PARTS: [(&str, Read); 22] = [
     }),
     ("drops", |call| {
         let uri = call.uri_of_creator();
-        untyped(drops::list_for(call.state, uri, HeaderMap::new(), Viewer::Account(call.identity.account_id)))
+        untyped(drops::list_for(call.state, uri, HeaderMap::new(), Viewer::Account(call.identity.account_id), true))
     }),
     ("payouts", |call| {
         untyped(

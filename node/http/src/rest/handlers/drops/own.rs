@@ -12,7 +12,7 @@ use livedrop_proto::rest::drops::DropStage;
 use livedrop_proto::rest::studio as api;
 use livedrop_proto::rest::{self, Consistency, models};
 
-use super::{DropDetails, load_details};
+use super::load_with_items;
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::PageRequest;
@@ -66,10 +66,7 @@ pub async fn list(
         };
         // Only here can the creator read a drop with what is not public.
         let is_by_id = words.parse::<DropId>().is_ok();
-        let load = |drop: Drop| -> Result<DropDetails, FatalError> {
-            let items = if is_by_id { state.drop_cache().items.get(view, &drop)? } else { None };
-            Ok(DropDetails { items, ..load_details(&state, view, drop)? })
-        };
+        let load = |drop| load_with_items(&state, view, drop, is_by_id);
         Ok((found.into_iter().map(load).collect::<Result<Vec<_>, _>>()?, next))
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
