@@ -362,3 +362,23 @@ async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError>
         &context.signed_in(&what, async |client| client.create_refund(&id, &refund, &key).await).await?.body,
     )
 }
+
+#[cfg(test)]
+mod tests {
+    use livedrop_proto::rest::Money;
+
+    use super::*;
+
+    #[test]
+    fn lines_are_quoted_in_the_order_of_the_order() {
+        let price = Money { amount: 100, currency: "EUR".to_owned() };
+        let line = |sku: &str| OrderLine::builder().sku(sku).product_id("prd_1").quantity(3).unit_price(price.clone());
+        let lines = ["mug", "cup", "size=L"].map(|sku| line(sku).build());
+        let quoted = |typed: &[&str]| {
+            line_units(&lines, &typed.iter().map(|typed| parse_line(typed).unwrap()).collect::<Vec<_>>())
+        };
+        assert_eq!(quoted(&["size=L=2", "mug=1"]), Ok("1,0,2".to_owned()));
+        assert!(quoted(&["vase=1"]).is_err() && quoted(&["mug=1", "mug=2"]).is_err());
+        assert!(parse_line("mug").is_err() && parse_line("mug=0").is_err());
+    }
+}

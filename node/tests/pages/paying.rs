@@ -211,7 +211,7 @@ async fn the_seller_gets_the_phone_number_and_earlier_clients_do_not() {
         assert!(released.is_ok(), "{released:?}");
     }
     let file = Browser::signed_in(&shop, "mira").await.get("/studio/drops/drp_live/parcels.csv").await.text;
-    assert!(file.contains("\tphone\r\n") && file.contains("\t0351 123456\r\n"), "{file}");
+    assert!(file.contains("\tphone\t") && file.contains("\t0351 123456\t"), "{file}");
 }
 
 #[tokio::test]

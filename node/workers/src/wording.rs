@@ -4,11 +4,13 @@ use std::collections::BTreeSet;
 
 use livedrop_domain::accounts::Account;
 use livedrop_domain::drops::Drop;
-use livedrop_domain::{FatalError, Timestamp, View, products, sellers};
+use livedrop_domain::{FatalError, Timestamp, View, products};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::money::minor_digits;
 use livedrop_schema::format::{self, time_zone};
 use livedrop_texts::{Language, TimeStyle};
+
+use crate::search::representative;
 
 /// The language that the owner of an account reads; English if it is unknown.
 pub fn language_of(account: &Account) -> Language {
@@ -30,21 +32,12 @@ pub fn money(money: &Money) -> String {
     livedrop_texts::money(money.amount, minor_digits(&money.currency), &money.currency)
 }
 
-/// The title of a drop, or else the name of its product. If that is taken down and others are still sold, the first of
-/// them stands in.
+/// The title of a drop, or else the name of the product that stands for it.
 pub fn drop_name(view: &dyn View, drop: &Drop) -> Result<String, FatalError> {
-    if let Some(title) = &drop.options.title {
-        return Ok(title.clone());
+    match &drop.options.title {
+        Some(title) => Ok(title.clone()),
+        None => Ok(products::get(view, representative(drop))?.map(|product| product.name).unwrap_or_default()),
     }
-    let mut product = products::get(view, drop.product_id)?;
-    let mut others =
-        drop.item_terms().iter().filter(|terms| terms.product_id != drop.product_id && !terms.is_taken_down());
-    if let Some((other, cover)) = others.next().zip(product.as_ref())
-        && sellers::is_product_hidden(view, cover)?
-    {
-        product = products::get(view, other.product_id)?;
-    }
-    Ok(product.map(|product| product.name).unwrap_or_default())
 }
 
 /// What the items of a drop cost, without those that are taken down.

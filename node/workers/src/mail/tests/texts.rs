@@ -28,7 +28,7 @@ fn shop() -> FakeBackend {
         hold_ms: DAY_MS,
         time_zone: Some("Europe/Berlin".into()),
         terms: Some(NewTerms {
-            ships_to: Some(vec![Destination { country, postage: 490, tax_rate: None }]),
+            ships_to: Some(vec![Destination { country, postage: 490, tax_rate: None, additional_postage: None }]),
             tax_rate: Some(19_000),
             seller: Some("Ada's Lamps\nHauptstraße 5".into()),
             ..NewTerms::default()
@@ -44,7 +44,13 @@ fn reserve(backend: &FakeBackend, n: u128) -> OrderId {
     backend.execute(orders::Command::Place(PlaceOrder { order_id, buyer_id, drop_id: LAMP, sku: None, quantity: 2 }));
     let address = SealedAddress { day: NOW.day() + 90, key_id: [1; 8], sealed: vec![1] };
     let country = "DE".parse().unwrap();
-    backend.execute(shipping::Command::SetAddress(SetAddress { order_id, buyer_id, country, address }));
+    backend.execute(shipping::Command::SetAddress(SetAddress {
+        order_id,
+        buyer_id,
+        country,
+        address,
+        ships_with: None,
+    }));
     order_id
 }
 
@@ -612,6 +618,60 @@ fn news(backend: &FakeBackend, drop_id: DropId, kind: Kind, created_at: Timestam
     let now = backend.now();
     let written = read_state(backend, |view| content::news(view, &broadcast, buyer(1), now));
     written.unwrap().value.map(|(address, content)| (address, whole_text(&content)))
+}
+
+/// A drop with a title, of a lamp for 49.99 and a shade for 12.50.
+fn add_collection(backend: &FakeBackend) -> DropId {
+    backend.activate_version(5);
+    let schedule = livedrop_testing::drop(5);
+    let item_terms =
+        [("lamp", None, 4_999), ("shade", Some("Shade"), 1_250)].map(|(sku, variant, amount)| drops::ItemTerms {
+            sku: sku.into(),
+            product_id: schedule.product_id,
+            price: livedrop_domain::Money { amount, currency: livedrop_domain::Currency::EUR },
+            variant: variant.map(str::to_owned),
+            picture_id: None,
+            product_limit: None,
+            taken_down: None,
+        });
+    let items = item_terms.iter().map(|terms| NewItem { sku: terms.sku.clone(), stock: 5 }).collect();
+    let (title, item_terms) = (Some("Winter lights".to_owned()), Some(item_terms.into()));
+    let options = drops::DropOptions { title, cart: Some(true), item_terms, ..Default::default() };
+    let drop_id = schedule.drop_id;
+    backend.execute(Schedule { items, options, per_customer_limit: 0, ..schedule });
+    drop_id
+}
+
+#[test]
+fn a_drop_of_many_items_is_announced_by_its_title_and_lowest_price() {
+    let backend = shop();
+    let (_, text) = news(&backend, add_collection(&backend), Kind::Opening, NOW).unwrap();
+    assert!(text.starts_with("Winter lights is live\n"), "{text}");
+    assert!(text.contains("Winter lights by Ada is on sale now.\n\nPrices start at €12.50.\n"), "{text}");
+}
+
+#[test]
+fn receipt_and_refund_list_their_lines() {
+    let backend = shop();
+    let (drop_id, order_id, buyer_id) = (add_collection(&backend), OrderId::from_u128(1), buyer(1));
+    backend.execute(PlaceOrder { order_id, buyer_id, drop_id, sku: Some("lamp".into()), quantity: 1 });
+    backend.execute(orders::SetLine { order_id, buyer_id, sku: "shade".into(), quantity: 3 });
+    pay(&backend, 1);
+    let about = |kind| text(&backend, &mail(kind, buyer_id, Some(order_id))).unwrap();
+    let receipt = about(Kind::Receipt);
+    assert!(receipt.contains("1 × Lamp: €49.99\n3 × Lamp, Shade: €37.50\nTotal: €87.49\n"), "{receipt}");
+    backend.execute(payments::ItemizedRefund {
+        order_id,
+        creator_id: None,
+        items: payments::RefundItems::default(),
+        restock: false,
+        expected_refundable: None,
+        lines: Some(vec![orders::LineUnits { sku: "shade".into(), units: 2 }]),
+    });
+    let result = RefundOutcome::Done { refund_id: "re_1".into() };
+    backend.execute(ReportRefund { order_id, number: 1, attempt: 1, result });
+    let refund = about(Kind::Refunded);
+    assert!(refund.contains("Item: 2 × Lamp, Shade\nPaid: €87.49\nRefunded: €25.00\n"), "{refund}");
 }
 
 #[test]
