@@ -11,6 +11,7 @@ mod connections;
 mod cors;
 mod delivery;
 mod draws;
+mod drop_items;
 mod drops;
 mod earnings;
 mod events;

@@ -6,6 +6,7 @@
 pub mod buyer_email;
 pub mod by_reference;
 mod free_items;
+pub mod line_units;
 pub mod lines;
 pub mod names;
 pub mod pay;

@@ -1,6 +1,7 @@
 //! Tests of a creator's orders across drops.
 
 mod books;
+mod carts;
 mod search;
 
 use livedrop_domain::accounts::{Register, Role};
