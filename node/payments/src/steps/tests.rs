@@ -135,6 +135,7 @@ fn payment_with_refund(attempt: u32) -> Payment {
         manual_amount: None,
         shipping: None,
         undeliverable: None,
+        lines: None,
     };
     Payment { refunds: vec![refund], ..payment(Stage::Charged) }
 }
