@@ -216,6 +216,7 @@ fn extend_main_stock(
     if stock.0.len() == known {
         return Ok(false);
     }
+    main.sold_out &= main.for_sale(&stock) == 0;
     table::put_stock(tx, main.id, &stock);
     for (index, item) in stock.0.iter().enumerate().skip(known) {
         ledger::record(tx, entry, main, ChangeKind::Stocked, index as u16, item.stock, None);

@@ -65,6 +65,13 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
         if payment.refunds.iter().filter_map(|refund| refund.units).sum::<u32>() != order.units() - order.units_left() {
             return violation("its refunds are of as many units as the order counts");
         }
+        let of_line = |sku: &str| -> u32 {
+            let named = payment.refunds.iter().flat_map(|refund| refund.lines.iter().flatten());
+            named.filter(|line| line.sku == sku).map(|line| line.units).sum()
+        };
+        if order.has_several_lines() && order.lines().any(|line| line.refunded_units != of_line(line.sku)) {
+            return violation("its refunds name the lines that count them");
+        }
         // After a decline, the buyer may have chosen another country or other lines.
         if payment.amount != order.amount() && payment.stage != Stage::Declined {
             return violation("its amount is the order's");
@@ -205,6 +212,7 @@ mod tests {
             manual_amount: None,
             shipping: None,
             undeliverable: None,
+            lines: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));
     }

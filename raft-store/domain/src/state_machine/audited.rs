@@ -361,7 +361,10 @@ fn payment_event(
             Some(event(actor, Action::OrderRefunded, it.order_id, format!("amount={} paid_outside=true", it.amount)))
         }
         ItemizedRefund(it) => {
+            let named = it.lines.iter().flatten().fold(0, |sum: u32, line| sum.saturating_add(line.units));
+            let has_lines = named > 0 && Feature::Carts.is_active(view)?;
             let what = match it.items {
+                items if has_lines => format!("units={named} shipping={}", items.shipping),
                 payments::RefundItems { amount: Some(amount), .. } => format!("amount={amount}"),
                 payments::RefundItems { units: None, shipping: false, .. } => "amount=all".to_owned(),
                 items => format!("units={} shipping={}", items.units.unwrap_or_default(), items.shipping),

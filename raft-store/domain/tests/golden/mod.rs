@@ -7,6 +7,7 @@
 mod accounts;
 mod backups;
 mod bounces;
+mod carts;
 mod cdn;
 mod claims;
 mod clock;
@@ -67,6 +68,7 @@ fn commands_keep_their_bytes() {
         sales::commands(),
         backups::commands(),
         clock::commands(),
+        carts::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));
@@ -95,6 +97,7 @@ fn replies_keep_their_bytes() {
         sales::replies(),
         backups::replies(),
         clock::replies(),
+        carts::replies(),
     ];
     let all = [values::replies(), modules.concat()].concat();
     check("replies.txt", variants::replies(all));
@@ -124,6 +127,7 @@ fn rejections_keep_their_bytes() {
         planning::rejections(),
         sales::rejections(),
         backups::rejections(),
+        carts::rejections(),
     ];
     let all = [values::rejections(), modules.concat()].concat();
     check("rejections.txt", variants::rejections(all));
@@ -141,6 +145,7 @@ fn events_keep_their_bytes() {
         notices::events(),
         studio::events(),
         sales::events(),
+        carts::events(),
     ];
     let all = [values::events(), modules.concat()].concat();
     check("events.txt", variants::events(all));

@@ -210,6 +210,7 @@ pub fn refunded_payment() -> Payment {
         manual_amount: None,
         shipping: None,
         undeliverable: None,
+        lines: None,
     };
     let left = Refund {
         number: 2,
@@ -224,6 +225,7 @@ pub fn refunded_payment() -> Payment {
         manual_amount: None,
         shipping: None,
         undeliverable: None,
+        lines: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);
     Payment { stage: Stage::Charged, attempt: 2, intent_id, refunds, ..payment() }

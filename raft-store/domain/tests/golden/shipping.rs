@@ -60,8 +60,8 @@ fn sealed_address() -> SealedAddress {
     SealedAddress { day: 20_810, key_id: [0xdd; 8], sealed: vec![0xee; 40] }
 }
 
-fn set_address() -> SetAddress {
-    SetAddress { order_id: ORDER, buyer_id: BUYER, country: country(), address: sealed_address() }
+pub fn set_address() -> SetAddress {
+    SetAddress { order_id: ORDER, buyer_id: BUYER, country: country(), address: sealed_address(), ships_with: None }
 }
 
 fn ship() -> Ship {
@@ -84,7 +84,7 @@ pub fn shipments() -> Vec<Shipment> {
 }
 
 pub fn sent_parcel() -> Shipping {
-    Shipping { country: Some(country()), postage: 1_490, shipped_at: Some(NOW) }
+    Shipping { country: Some(country()), postage: 1_490, shipped_at: Some(NOW), ships_with: None, joined_by: None }
 }
 
 /// An order with all optional fields.

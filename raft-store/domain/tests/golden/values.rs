@@ -634,7 +634,7 @@ pub fn drop_with_draw() -> Drop {
 
 pub fn sale_terms() -> SaleTerms {
     SaleTerms {
-        ships_to: vec![destination(), Destination { country: Country::OTHER, postage: 2_490, tax_rate: None }],
+        ships_to: vec![destination(), Destination { country: Country::OTHER, postage: 2_490, tax_rate: None, additional_postage: None }],
         ships_by: Some(20_720),
         delay_reason: Some("The glass broke.".into()),
         tax_rate: Some(19_000),
@@ -656,7 +656,7 @@ pub fn sale_terms_for_early_access() -> SaleTerms {
 }
 
 pub fn destination() -> Destination {
-    Destination { country: "CH".parse().expect("two letters"), postage: 1_490, tax_rate: Some(8_100) }
+    Destination { country: "CH".parse().expect("two letters"), postage: 1_490, tax_rate: Some(8_100), additional_postage: None }
 }
 
 pub fn stock() -> Stock {
@@ -687,6 +687,9 @@ pub fn order() -> Order {
         withdrawn_at: None,
         pickup: None,
         claims: None,
+        more_lines: None,
+        withdrawn_units: None,
+        placed_line: None,
     }
 }
 

@@ -159,6 +159,10 @@ variants! { commands of Command:
     Command::Payments(payments::Command::RecordOutsideRefund(_)) => "payments::RecordOutsideRefund",
     Command::Backups(livedrop_domain::backups::Command::Record(_)) => "backups::Record",
     Command::Members(members::Command::ConfirmTime(_)) => "members::ConfirmTime",
+    Command::Drops(drops::Command::AddItems(_)) => "drops::AddItems",
+    Command::Orders(orders::Command::SetLine(_)) => "orders::SetLine",
+    Command::Orders(orders::Command::LeaveParcel(_)) => "orders::LeaveParcel",
+    Command::Payments(payments::Command::PlaceAndPayAmount(_)) => "payments::PlaceAndPayAmount",
 }
 
 variants! { replies of Reply:
@@ -247,6 +251,7 @@ variants! { replies of Reply:
     Reply::Shipping(shipping::Reply::Corrected) => "shipping::Corrected",
     Reply::Backups(livedrop_domain::backups::Reply::Recorded) => "backups::Recorded",
     Reply::Members(members::Reply::TimeConfirmed(_)) => "members::TimeConfirmed",
+    Reply::Orders(orders::Reply::Changed(_)) => "orders::Changed",
 }
 
 variants! { rejections of Rejection:
@@ -450,6 +455,27 @@ variants! { rejections of Rejection:
     Rejection::Shipping(shipping::Rejection::NoPickup) => "shipping::NoPickup",
     Rejection::Shipping(shipping::Rejection::SlotNotOffered) => "shipping::SlotNotOffered",
     Rejection::Backups(livedrop_domain::backups::Rejection::BadField) => "backups::BadField",
+    Rejection::Drops(drops::Rejection::ItemProduct { .. }) => "drops::ItemProduct",
+    Rejection::Drops(drops::Rejection::ItemCurrency { .. }) => "drops::ItemCurrency",
+    Rejection::Drops(drops::Rejection::ItemTakenDown { .. }) => "drops::ItemTakenDown",
+    Rejection::Drops(drops::Rejection::SkuTaken { .. }) => "drops::SkuTaken",
+    Rejection::Drops(drops::Rejection::ItemLimit { .. }) => "drops::ItemLimit",
+    Rejection::Drops(drops::Rejection::TooManyItems) => "drops::TooManyItems",
+    Rejection::Orders(orders::Rejection::ItemUnavailable) => "orders::ItemUnavailable",
+    Rejection::Orders(orders::Rejection::ProductLimitReached { .. }) => "orders::ProductLimitReached",
+    Rejection::Orders(orders::Rejection::NotFound) => "orders::NotFound",
+    Rejection::Orders(orders::Rejection::NoCart) => "orders::NoCart",
+    Rejection::Orders(orders::Rejection::WrongStatus { .. }) => "orders::WrongStatus",
+    Rejection::Orders(orders::Rejection::HoldOver) => "orders::HoldOver",
+    Rejection::Orders(orders::Rejection::CartFull) => "orders::CartFull",
+    Rejection::Orders(orders::Rejection::LongHold) => "orders::LongHold",
+    Rejection::Orders(orders::Rejection::AmountRequired) => "orders::AmountRequired",
+    Rejection::Orders(orders::Rejection::ParcelClosed) => "orders::ParcelClosed",
+    Rejection::Shipping(shipping::Rejection::SharedParcel) => "shipping::SharedParcel",
+    Rejection::Payments(payments::Rejection::LinesRequired) => "payments::LinesRequired",
+    Rejection::Payments(payments::Rejection::BadLine(_)) => "payments::BadLine",
+    Rejection::Payments(payments::Rejection::FreeUnits) => "payments::FreeUnits",
+    Rejection::Withdrawals(withdrawals::Rejection::BadLine(_)) => "withdrawals::BadLine",
 }
 
 variants! { events of Event:
@@ -506,6 +532,7 @@ variants! { events of Event:
     Event::Orders(orders::Event::ShipmentUndone(_)) => "orders::ShipmentUndone",
     Event::Orders(orders::Event::AddressCorrected(_)) => "orders::AddressCorrected",
     Event::Payments(payments::Event::RefundUndeliverable { .. }) => "payments::RefundUndeliverable",
+    Event::Orders(orders::Event::Changed(_)) => "orders::Changed",
 }
 
 variants! { roles of Role:
@@ -672,6 +699,7 @@ variants! { change_kinds of drops::ChangeKind:
     drops::ChangeKind::SetAside => "set aside",
     drops::ChangeKind::GivenBack => "given back",
     drops::ChangeKind::Offered => "offered",
+    drops::ChangeKind::Held => "held",
 }
 
 variants! { notice_kinds of notifications::Kind:

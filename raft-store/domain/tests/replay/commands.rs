@@ -5,6 +5,7 @@
 
 mod accounts;
 mod backups;
+mod carts;
 mod cdn;
 mod connect;
 mod draws;
@@ -26,6 +27,7 @@ mod waitlist;
 mod webhooks;
 
 pub use accounts::register;
+pub use carts::{paid_cart, rates, second_product, with_cart};
 pub use connect::{connected_creator, direct};
 pub use draws::drop_with_draw;
 use livedrop_domain::drops::{self, NewItem};
@@ -76,6 +78,7 @@ fn modules() -> Vec<(u32, BoxedStrategy<Command>)> {
         (8, members::member_commands()),
         (24, shipping::shipping_commands()),
         (12, sales::sales_commands()),
+        (30, carts::cart_commands()),
         (24, messaging::messaging_commands()),
         (14, pictures::picture_commands()),
         (3, seller_details::seller_details_commands()),
@@ -168,6 +171,7 @@ fn any_schedule() -> impl Strategy<Value = drops::Schedule> {
             }
             6 | 7 => (drop.options.timed_edition, drop.low_stock_threshold) = (Some(flaw == 6), 0),
             8..=11 => drop.options.pickup = Some(Box::new(sales::pickup(if flaw == 8 { 1 } else { 2 }))),
+            12..=14 => drop = carts::with_cart(drop),
             _ => {}
         }
         drops::Schedule { draw: draw.map(Box::new), ..drop }

@@ -54,11 +54,12 @@ pub fn history() -> impl Strategy<Value = Vec<Proposal>> {
 /// Two creators with a product each, two buyers, two live drops of the first creator and one with a draw, a paid order,
 /// some pictures, a payment intent and a webhook endpoint, with any supported state version, mostly the latest. The
 /// buyers share a mailbox, and sometimes the second drop and the draw are protected. The second drop may be the early access
-/// of a third.
+/// of a third, or a timed edition. Sometimes the drops have carts, and then a second order joins the parcel of the paid one.
 fn setup_requests() -> impl Strategy<Value = Vec<TestRequest>> {
     let drops = (commands::schedule(1), commands::schedule(2), commands::drop_with_draw());
     let version = prop_oneof![2 => Just(state_version::LATEST), 1 => 1..state_version::LATEST];
-    (drops, version, prop::bool::weighted(0.3)).prop_map(|((one, mut other, mut drawn), version, is_protected)| {
+    let kinds = (prop::bool::weighted(0.3), prop::bool::weighted(0.35));
+    (drops, version, kinds).prop_map(|((mut one, mut other, mut drawn), version, (is_protected, has_carts))| {
         let is_early_access = other.hold_ms % 4 == 0;
         let mut opening = vec![members::Command::ActivateVersion(members::ActivateVersion { version }).into()];
         for n in [1, 2] {
@@ -77,6 +78,17 @@ fn setup_requests() -> impl Strategy<Value = Vec<TestRequest>> {
             let terms = drops::NewTerms { verified_email: Some(true), per_card: Some(true), ..Default::default() };
             (other.terms, drawn.terms) = (Some(terms.clone()), Some(terms));
         }
+        if has_carts {
+            opening.push(commands::second_product());
+            let terms = Some(drops::NewTerms { ships_to: Some(commands::rates(1)), ..Default::default() });
+            let per_customer_limit = one.per_customer_limit * 6;
+            one = commands::with_cart(drops::Schedule { terms, per_customer_limit, ..one });
+            (other, drawn) = (commands::with_cart(other), commands::with_cart(drawn));
+        }
+        if other.hold_ms % 16 == 1 {
+            (other.options.timed_edition, other.low_stock_threshold) = (Some(true), 0);
+            other.ends_at = Some(livedrop_domain::Timestamp(600_000));
+        }
         let one = drops::Schedule { starts_at: None, ends_at: None, ..one };
         opening.extend(commands::connected_creator());
         let other = commands::direct(drops::Schedule { starts_at: None, ..other });
@@ -85,7 +97,7 @@ fn setup_requests() -> impl Strategy<Value = Vec<TestRequest>> {
             true => opening.extend(as_early_access(other)),
             false => opening.push(drops::Command::Schedule(other).into()),
         }
-        opening.extend(commands::paid_order());
+        opening.extend(if has_carts { commands::paid_cart() } else { commands::paid_order() });
         opening.extend(commands::stored_pictures());
         opening.push(sandbox::Command::Create(commands::intent(1)).into());
         opening.push(webhooks::Command::Create(commands::endpoint(1)).into());

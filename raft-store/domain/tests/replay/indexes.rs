@@ -74,7 +74,7 @@ fn drops(view: &MemView) -> CheckResult {
     assert_same_entries("drops by stage", by_stage, index_entries(view, keys::DROP_BY_STAGE))?;
     let by_creator = drops.iter().map(|drop| [drop.creator_id.bytes(), drop.id.bytes()].concat());
     assert_same_entries("drops by creator", by_creator, index_entries(view, keys::DROP_BY_CREATOR))?;
-    let by_product = drops.iter().map(|drop| [drop.product_id.bytes(), drop.id.bytes()].concat());
+    let by_product = drops.iter().flat_map(|drop| drop.product_ids().into_iter().map(move |id| [id.bytes(), drop.id.bytes()].concat()));
     assert_same_entries("drops by product", by_product, index_entries(view, keys::DROP_BY_PRODUCT))?;
     let due = drops.iter().filter_map(|drop| {
         let at = match drop.phase {
@@ -121,9 +121,15 @@ fn customers(view: &MemView) -> CheckResult {
     for order in decoded::<Order>(view, keys::ORDER) {
         let drop = drops::get(view, order.drop_id).expect("in-memory reads do not fail").expect("the drop exists");
         let payment = payments::get(view, order.id).expect("in-memory reads do not fail");
-        let counted = units_of_buyer(&order, payment.as_ref());
-        if counted > 0 && drop.per_customer_limit > 0 {
-            *units.entry([drop.limit_drop_id().bytes(), order.buyer_id.bytes()].concat()).or_default() += counted;
+        let customer = [drop.limit_drop_id().bytes(), order.buyer_id.bytes()].concat();
+        for line in order.lines() {
+            let counted = units_of_buyer(&order, &line, payment.as_ref());
+            if counted > 0 && drop.per_customer_limit > 0 {
+                *units.entry(customer.clone()).or_default() += counted;
+            }
+            if counted > 0 && drop.terms_of(line.sku).is_some_and(|terms| terms.product_limit.is_some()) {
+                *units.entry([&customer[..], &line.product_id.bytes()].concat()).or_default() += counted;
+            }
         }
     }
     let counted = units.into_iter().map(|(customer, units)| [customer, codec::encode(&units)].concat());

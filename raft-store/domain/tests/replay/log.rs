@@ -8,7 +8,7 @@ use livedrop_domain::{
 use crate::replay::commands::CURRENT_VERSION;
 use crate::replay::history::{Proposal, TestRequest};
 use crate::replay::replica::Replica;
-use crate::replay::targets::{resolve_messaging_target, resolve_shipping_target, resolve_target};
+use crate::replay::targets::{resolve_messaging_target, resolve_order_target, resolve_shipping_target, resolve_target};
 
 /// The time of the first proposal.
 const START: Timestamp = Timestamp(1_000_000_000);
@@ -113,6 +113,7 @@ fn resolve_placeholders(replica: &Replica, now: Timestamp, command: &mut Command
             let account = accounts::get(&replica.view, *account_id).expect("in-memory reads do not fail");
             *epoch = account.and_then(|account| account.session_epoch);
         }
+        Command::Orders(command) => resolve_order_target(replica, command),
         Command::Payments(command) => resolve_target(replica, command),
         Command::Shipping(command) => resolve_shipping_target(replica, command),
         Command::Messaging(command) => resolve_messaging_target(replica, command),

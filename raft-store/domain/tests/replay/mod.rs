@@ -171,8 +171,10 @@ fn generated_histories_cover_every_command_reply_rejection_event_and_stage() {
                 command.check_reply(reply.clone()).unwrap_or_else(|error| panic!("{command:?}: {error}"));
                 covered.insert(format!("command {}", variant_name(command)));
             }
-            let payments = payments_of(&leader.replica).into_iter();
-            covered.extend(payments.map(|(payment, order)| format!("payment {:?} {:?}", payment.stage, order.status)));
+            for (payment, order) in payments_of(&leader.replica) {
+                covered.insert(format!("payment {:?} {:?}", payment.stage, order.status));
+                covered.extend(uses_of_carts(&order, &payment).map(|what| format!("cart {what} {:?}", order.status)));
+            }
         }
         for applied in leader.replica.applied {
             covered.extend(applied.outcomes.iter().map(|outcome| match &outcome.result {
@@ -183,6 +185,16 @@ fn generated_histories_cover_every_command_reply_rejection_event_and_stage() {
         }
     }
     expect_file!["coverage.txt"].assert_eq(&covered.into_iter().map(|line| line + "\n").collect::<String>());
+}
+
+fn uses_of_carts(order: &Order, payment: &Payment) -> impl Iterator<Item = &'static str> {
+    let uses = [
+        ("with several lines", order.has_several_lines()),
+        ("in a shared parcel", order.ships_with().is_some()),
+        ("refunded by line", payment.refunds.iter().any(|refund| refund.lines.is_some())),
+        ("withdrawn by line", order.lines().any(|line| line.withdrawn_units > 0)),
+    ];
+    uses.into_iter().filter_map(|(what, is_used)| is_used.then_some(what))
 }
 
 /// The commands of an entry that succeeded, with their replies. Replays are left out: histories send different commands

@@ -228,6 +228,7 @@ fn reply(reply: Reply) -> Reply {
         Reply::Drops(drops::Reply::Scheduled(row, stock)) => drops::Reply::Scheduled(drop(row), stock).into(),
         Reply::Drops(drops::Reply::Changed(row, stock)) => drops::Reply::Changed(drop(row), stock).into(),
         Reply::Orders(orders::Reply::Placed(row)) => orders::Reply::Placed(order(row)).into(),
+        Reply::Orders(orders::Reply::Changed(row)) => orders::Reply::Changed(order(row)).into(),
         Reply::Orders(orders::Reply::Unlocked) => reply,
         Reply::Payments(payments::Reply::Changed(row, paid)) => {
             payments::Reply::Changed(order(row), payment(*paid).into()).into()

@@ -3,7 +3,7 @@
 use livedrop_domain::OrderId;
 use livedrop_domain::claims::Digest;
 use livedrop_domain::payments::{
-    Cancel, Command, Dispute, ExternalRefund, Gateway, Outcome, Pay, PaymentTerms, PlaceAndPay, RefundOutcome, Report,
+    Cancel, Command, Dispute, ExternalRefund, Gateway, Outcome, Pay, PaymentTerms, PlaceAndPay, PlaceAndPayAmount, RefundOutcome, Report,
     ReportDispute, ReportExternalRefunds, ReportRefund, RequestRefund,
 };
 use proptest::option;
@@ -20,6 +20,10 @@ pub fn command() -> BoxedStrategy<Command> {
             Command::PayAmount(livedrop_domain::payments::PayAmount { pay: Pay { order_id, buyer_id, terms }, amount })
         }),
         16 => (any_place_order(), payment_terms()).prop_map(|(place, terms)| Command::PlaceAndPay(PlaceAndPay { place, terms })),
+        3 => (any_place_order(), payment_terms(), prop_oneof![Just(4_999_u64), Just(900)]).prop_map(|(place, terms, price)| {
+            let amount = price * u64::from(place.quantity);
+            Command::PlaceAndPayAmount(PlaceAndPayAmount { purchase: PlaceAndPay { place, terms }, amount })
+        }),
         10 => (order_id(), buyer())
             .prop_map(|(order_id, buyer_id)| Command::Cancel(Cancel { order_id, buyer_id })),
         3 => (order_id(), proptest::option::of(buyer())).prop_map(|(order_id, creator_id)| {

@@ -1,6 +1,6 @@
 //! Resolves the targets of random commands of payments, parcels and messages: hardly any would match a row by chance.
 
-use livedrop_domain::orders::{Order, Status};
+use livedrop_domain::orders::{self, Order, Status};
 use livedrop_domain::payments::{self, Command, Outcome, Payment, RefundOutcome, Stage};
 use livedrop_domain::{AccountId, OrderId, accounts, codec, keys, messaging, shipping};
 
@@ -89,7 +89,16 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
                 (report.version, report.known) = (payment.version, payment.refunds.len() as u32);
             }
         }
-        Command::PlaceAndPay(_) | Command::ReportGateway(_) => {}
+        Command::PlaceAndPay(_) | Command::PlaceAndPayAmount(_) | Command::ReportGateway(_) => {}
+    }
+}
+
+/// Resolves the order of a line or a parcel, and its buyer.
+pub fn resolve_order_target(replica: &Replica, command: &mut orders::Command) {
+    use orders::Command::*;
+    if let SetLine(orders::SetLine { order_id, buyer_id, .. }) | LeaveParcel(orders::LeaveParcel { order_id, buyer_id }) = command {
+        let order = resolve_order(replica, order_id, |order, _| order.status == Status::Reserved);
+        *buyer_id = order.map_or(*buyer_id, |order| order.buyer_id);
     }
 }
 

@@ -31,7 +31,7 @@ impl Waitlists {
             if let Event::Waitlist(WaitlistEvent::Offered { drop_id, account_id, order_id, .. }) = event {
                 let order =
                     orders::get(after, *order_id).expect("in-memory reads do not fail").expect("an offer is an order");
-                let item = item_of(after, *drop_id, &order.sku);
+                let item = item_of(after, *drop_id, order.as_first_held().sku);
                 offered.entry((*drop_id, item)).or_default().push(*account_id);
             }
         }
@@ -61,8 +61,8 @@ impl Waitlists {
 
     /// A purchase must not take units that are reserved for a waitlist.
     fn check_purchase(&self, view: &MemView, command: &Command, applied: &Applied) -> Result<(), TestCaseError> {
-        let (Command::Orders(orders::Command::Place(_)) | Command::Payments(payments::Command::PlaceAndPay(_))) =
-            command
+        use payments::Command::{PlaceAndPay, PlaceAndPayAmount};
+        let (Command::Orders(orders::Command::Place(_)) | Command::Payments(PlaceAndPay(_) | PlaceAndPayAmount(_))) = command
         else {
             return Ok(());
         };

@@ -28,7 +28,7 @@ pub fn notice_commands() -> BoxedStrategy<Command> {
             |(n, takedown, content, mail_id)| Decide { id: ReportId::from_u128(n), takedown, content, mail_id }.into()
         ),
         2 => (order(), content(), mail_id(), mail_id()).prop_map(|(order_id, content, buyer_mail_id, creator_mail_id)| {
-            withdrawals::Submit { order_id, content, buyer_mail_id, creator_mail_id }.into()
+            withdrawals::Submit { order_id, content, buyer_mail_id, creator_mail_id, lines: None }.into()
         }),
         2 => (order(), revoker, mail_id())
             .prop_map(|(order_id, buyer_id, creator_mail_id)| Revoke { order_id, buyer_id, creator_mail_id }.into()),
@@ -36,7 +36,7 @@ pub fn notice_commands() -> BoxedStrategy<Command> {
     .boxed()
 }
 
-fn content() -> impl Strategy<Value = SealedAddress> {
+pub(super) fn content() -> impl Strategy<Value = SealedAddress> {
     let bytes = prop_oneof![20 => Just(9), 1 => Just(0)];
     (0..3_u32, bytes).prop_map(|(day, bytes)| SealedAddress { day, key_id: [7; 8], sealed: vec![9; bytes] })
 }

@@ -47,7 +47,7 @@ pub fn sales_commands() -> BoxedStrategy<Command> {
             SetCollected { creator_id, order_id, is_collected }.into()
         }),
         3 => refund.prop_map(|(order_id, creator_id, items, restock, expected_refundable)| {
-            ItemizedRefund { order_id, creator_id, items, restock, expected_refundable }.into()
+            ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines: None }.into()
         }),
     ]
     .boxed()

@@ -52,7 +52,7 @@ fn creator_name() -> impl Strategy<Value = CreatorName> {
 fn subject() -> impl Strategy<Value = Subject> {
     prop_oneof![
         drop_id().prop_map(Subject::Drop),
-        (1..3_u128).prop_map(|n| Subject::Product(ProductId::from_u128(n))),
+        (1..4_u128).prop_map(|n| Subject::Product(ProductId::from_u128(n))),
         creator().prop_map(Subject::Creator),
     ]
 }

@@ -1,0 +1,136 @@
+//! Items with their own terms, orders with several lines, and parcels that are shared.
+
+use livedrop_domain::drops::{self, Destination, Drop, DropOptions, ItemTerms, NewItem, Schedule};
+use livedrop_domain::orders::{self, LineUnits, Order, OrderSummary, Shipping, StoredLine};
+use livedrop_domain::payments::{self, BadLine, ItemizedRefund, Refund, RefundItems};
+use livedrop_domain::state_machine::testing::Machine;
+use livedrop_domain::{
+    Command, Event, OrderId, PictureId, ProductId, Rejection, Reply, keys, members, sample_shop, shipping, withdrawals,
+};
+
+use crate::golden::file::{check, check_bytes, hex};
+use crate::golden::shipping::{sent_parcel, set_address, stored_address};
+use crate::golden::values::{self, BUYER, CREATOR, DROP, ORDER, PRODUCT};
+use crate::golden::money;
+
+const OTHER_ORDER: OrderId = OrderId::from_u128(0x04d2);
+
+pub fn commands() -> Vec<Command> {
+    let (items, terms) = (vec![NewItem { sku: "mug".into(), stock: 3 }], vec![item_terms()]);
+    let seller_terms = Some(Box::new(livedrop_domain::connect::SellerTerms::default()));
+    let purchase = payments::PlaceAndPay { place: values::place(), terms: money::payment_terms() };
+    vec![
+        drops::AddItems { drop_id: DROP, creator_id: CREATOR, items, terms, seller_terms }.into(),
+        orders::SetLine { order_id: ORDER, buyer_id: BUYER, sku: "mug".into(), quantity: 2 }.into(),
+        orders::LeaveParcel { order_id: ORDER, buyer_id: BUYER }.into(),
+        payments::PlaceAndPayAmount { purchase, amount: 9_998 }.into(),
+    ]
+}
+
+pub fn replies() -> Vec<Reply> {
+    vec![orders::Reply::Changed(cart()).into()]
+}
+
+pub fn rejections() -> Vec<Rejection> {
+    let bad_line = BadLine { index: 1, left: Some(2) };
+    vec![
+        drops::Rejection::ItemProduct { item: 3 }.into(),
+        drops::Rejection::ItemCurrency { item: 3 }.into(),
+        drops::Rejection::ItemTakenDown { item: 3 }.into(),
+        drops::Rejection::SkuTaken { item: 3 }.into(),
+        drops::Rejection::ItemLimit { item: 3 }.into(),
+        drops::Rejection::TooManyItems.into(),
+        orders::Rejection::ItemUnavailable.into(),
+        orders::Rejection::ProductLimitReached { limit: 2 }.into(),
+        orders::Rejection::NotFound.into(),
+        orders::Rejection::NoCart.into(),
+        orders::Rejection::WrongStatus { status: orders::Status::Paying }.into(),
+        orders::Rejection::HoldOver.into(),
+        orders::Rejection::CartFull.into(),
+        orders::Rejection::LongHold.into(),
+        orders::Rejection::AmountRequired.into(),
+        orders::Rejection::ParcelClosed.into(),
+        shipping::Rejection::SharedParcel.into(),
+        payments::Rejection::LinesRequired.into(),
+        payments::Rejection::BadLine(bad_line).into(),
+        payments::Rejection::FreeUnits.into(),
+        withdrawals::Rejection::BadLine(bad_line).into(),
+    ]
+}
+
+pub fn events() -> Vec<Event> {
+    vec![orders::Event::Changed(OrderSummary { order_id: ORDER, drop_id: DROP, buyer_id: BUYER, quantity: 5 }).into()]
+}
+
+fn item_terms() -> ItemTerms {
+    ItemTerms {
+        sku: "mug".into(),
+        product_id: PRODUCT,
+        price: values::drop().unit_price,
+        variant: Some("Blue".into()),
+        picture_id: Some(PictureId::from_u128(0x06f1)),
+        product_limit: Some(2),
+        taken_down: None,
+    }
+}
+
+/// An order with all fields of lines.
+fn cart() -> Order {
+    let line = StoredLine {
+        product_id: PRODUCT,
+        sku: "mug".into(),
+        quantity: 4,
+        unit_price: values::drop().unit_price,
+        refunded_units: Some(3),
+        restocked_units: Some(2),
+        withdrawn_units: Some(1),
+    };
+    let placed_line = Some(Box::new(line.clone()));
+    Order { more_lines: Some(vec![line]), withdrawn_units: Some(1), placed_line, ..values::order() }
+}
+
+#[test]
+fn items_keep_their_bytes() {
+    let marked = ItemTerms { taken_down: Some(true), ..item_terms() };
+    let options = DropOptions::default().title(Some("Winter kiln".into())).cart(Some(true)).item_terms(Some(vec![marked]));
+    check("drops-with-items.txt", vec![("title, cart and item terms", Drop { options, ..values::drop() })]);
+    let destination = Destination { additional_postage: Some(150), ..values::destination() };
+    check("destinations.txt", vec![("with a rate for further units", destination)]);
+}
+
+#[test]
+fn lines_keep_their_bytes() {
+    let with = |shipping: Shipping| Order { shipping: Some(shipping.into()), ..values::order() };
+    let orders = vec![
+        ("with several lines", cart()),
+        ("that joins a parcel", with(Shipping { ships_with: Some(OTHER_ORDER), ..sent_parcel() })),
+        ("whose parcel is joined", with(Shipping { joined_by: Some(vec![OTHER_ORDER]), ..sent_parcel() })),
+    ];
+    check("orders-with-lines.txt", orders);
+    let lines = || Some(vec![LineUnits { sku: "mug".into(), units: 2 }]);
+    check("refunds-of-lines.txt", vec![("refund", Refund { lines: lines(), ..money::refunded_payment().refunds.remove(0) })]);
+    let (order_id, items) = (ORDER, RefundItems { units: None, shipping: true, amount: None });
+    let refund = ItemizedRefund { order_id, creator_id: None, items, restock: true, expected_refundable: None, lines: lines() };
+    let content = stored_address().address;
+    let notice = withdrawals::Submit { order_id, content, buyer_mail_id: None, creator_mail_id: None, lines: lines() };
+    let commands: Vec<(&str, Command)> = vec![
+        ("refund", refund.into()),
+        ("withdrawal notice", notice.into()),
+        ("address of a shared parcel", shipping::SetAddress { ships_with: Some(OTHER_ORDER), ..set_address() }.into()),
+    ];
+    check("commands-with-lines.txt", commands);
+}
+
+#[test]
+fn rows_of_items_keep_their_keys() {
+    let mut machine = Machine::with_product();
+    machine.run(members::ActivateVersion { version: 5 }).expect("the version is supported");
+    machine.run(sample_shop::product(2, 1)).expect("the id is free");
+    let price = sample_shop::product(2, 1).price;
+    let terms = ItemTerms { sku: "default".into(), product_id: ProductId::from_u128(2), price, ..item_terms() };
+    let options = DropOptions::default().item_terms(Some(vec![terms]));
+    machine.run(Schedule { options, ..sample_shop::drop(1) }).expect("the creator is allowed");
+    machine.place(1, 1, 2).expect("two are allowed");
+    let own = machine.view.0.into_iter().filter(|(key, _)| [keys::CUSTOMER_UNITS, keys::DROP_BY_PRODUCT].contains(&key[0]));
+    check_bytes("rows-of-items.txt", own.map(|(key, value)| (hex(&key), value)).collect());
+}

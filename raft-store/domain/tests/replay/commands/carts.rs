@@ -1,0 +1,113 @@
+//! Random commands of items with their own terms, of lines, and of shared parcels.
+
+use livedrop_domain::drops::{self, AddItems, Destination, ItemTerms, NewItem, NewTerms, Schedule};
+use livedrop_domain::orders::{LeaveParcel, LineUnits, PlaceOrder, QUANTITY_MAX, SetLine};
+use livedrop_domain::payments::{ItemizedRefund, RefundItems};
+use livedrop_domain::sellers::{Ground, Restore, Subject, TakeDown};
+use livedrop_domain::shipping::{self, SealedAddress, SetAddress};
+use livedrop_domain::state_machine::testing::empty_edit;
+use livedrop_domain::{AccountId, Command, Currency, DropId, Money, OrderId, ProductId, orders, withdrawals};
+use proptest::collection::vec;
+use proptest::option;
+use proptest::prelude::*;
+use proptest::sample::select;
+
+use super::shipping::{address, country, order_id, paid_order};
+use super::{buyer, create, creator, drop_id, euro_cents, notices, sale_commands, sku};
+
+/// The first creator's second product.
+const SECOND: u128 = 3;
+/// The order that every history has paid.
+const PAID: OrderId = OrderId::from_u128(1);
+
+pub fn second_product() -> Command {
+    create(SECOND, 1, 901, vec![])
+}
+
+fn terms(sku: &str, product: u128, price: Money, product_limit: Option<u32>) -> ItemTerms {
+    let product_id = ProductId::from_u128(product);
+    ItemTerms { sku: sku.into(), product_id, price, variant: None, picture_id: None, product_limit, taken_down: None }
+}
+
+/// The drop with a cart, and the second product as its second item.
+pub fn with_cart(drop: Schedule) -> Schedule {
+    let stock = drop.items.first().map_or(0, |item| item.stock) + 3;
+    let items = ["s", "m"].map(|sku| NewItem { sku: sku.into(), stock }).into();
+    let limit = (stock % 2 == 1).then_some(3);
+    let item_terms = vec![terms("s", 1, euro_cents(4_999), None), terms("m", SECOND, euro_cents(900), limit)];
+    Schedule { items, options: drop.options.cart(Some(true)).item_terms(Some(item_terms)), ..drop }
+}
+
+/// The rates of the first `countries` countries.
+pub fn rates(countries: usize) -> Vec<Destination> {
+    let to = |(country, postage): (&str, u64)| {
+        let country = country.parse().expect("two letters");
+        Destination { country, postage, tax_rate: None, additional_postage: Some(150) }
+    };
+    [("DE", 490), ("FR", 1_490), ("ZZ", 90)].into_iter().take(countries).map(to).collect()
+}
+
+/// [`paid_order`] with a second line, and a reserved order that joins its parcel.
+pub fn paid_cart() -> Vec<Command> {
+    let (buyer_id, drop_id, later) = (AccountId::from_u128(0), DropId::from_u128(1), OrderId::from_u128(2));
+    let place = |order_id, quantity| PlaceOrder { order_id, buyer_id, drop_id, sku: Some("s".into()), quantity };
+    let line = SetLine { order_id: PAID, buyer_id, sku: "m".into(), quantity: 2 };
+    let address = SealedAddress { day: 30, key_id: [30; 8], sealed: vec![9; 9] };
+    let join = SetAddress { order_id: later, buyer_id, country: rates(1)[0].country, address, ships_with: Some(PAID) };
+    let paying = paid_order().into_iter().filter(|command| !matches!(command, Command::Orders(orders::Command::Place(_))));
+    let filled: [Command; 2] = [place(PAID, 2).into(), line.into()];
+    filled.into_iter().chain(paying).chain([place(later, 1).into(), join.into()]).collect()
+}
+
+pub fn cart_commands() -> BoxedStrategy<Command> {
+    let quantity = prop_oneof![30 => 0..4_u32, 1 => Just(QUANTITY_MAX), 1 => Just(QUANTITY_MAX + 1)];
+    let earlier = prop_oneof![3 => Just(PAID), 1 => super::order_id()];
+    let refund = (order_id(), creator(), lines(), any::<bool>(), any::<bool>());
+    let product = || select(vec![1, SECOND]).prop_map(|n| Subject::Product(ProductId::from_u128(n)));
+    prop_oneof![
+        20 => sale_commands(),
+        16 => (order_id(), buyer(), sku(), quantity)
+            .prop_map(|(order_id, buyer_id, sku, quantity)| SetLine { order_id, buyer_id, sku, quantity }.into()),
+        6 => (order_id(), buyer(), country(), address(), earlier).prop_map(|(order_id, buyer_id, country, address, first)| {
+            SetAddress { order_id, buyer_id, country, address, ships_with: Some(first) }.into()
+        }),
+        2 => (order_id(), buyer()).prop_map(|(order_id, buyer_id)| LeaveParcel { order_id, buyer_id }.into()),
+        1 => creator().prop_map(|creator_id| {
+            let parcel = shipping::NewParcel { order_id: PAID, carrier: "DHL".into(), number: None, link: None };
+            shipping::Ship { creator_id, parcels: vec![parcel] }.into()
+        }),
+        4 => refund.prop_map(|(order_id, creator_id, lines, shipping, restock)| {
+            let (items, creator_id) = (RefundItems { units: None, shipping, amount: None }, Some(creator_id));
+            ItemizedRefund { order_id, creator_id, items, restock, expected_refundable: None, lines: Some(lines) }.into()
+        }),
+        1 => (notices::content(), lines()).prop_map(|(content, lines)| {
+            let (order_id, lines) = (PAID, Some(lines));
+            withdrawals::Submit { order_id, content, buyer_mail_id: None, creator_mail_id: None, lines }.into()
+        }),
+        4 => add_items(),
+        1 => (drop_id(), 1..4_usize).prop_map(|(drop_id, countries)| {
+            let terms = Some(NewTerms { ships_to: Some(rates(countries)), ..NewTerms::default() });
+            drops::Edit { drop_id, terms, ..empty_edit() }.into()
+        }),
+        1 => product().prop_map(|subject| TakeDown { subject, ground: Ground::Terms, reason: "A copy".into() }.into()),
+        3 => product().prop_map(|subject| Restore { subject }.into()),
+    ]
+    .boxed()
+}
+
+fn lines() -> impl Strategy<Value = Vec<LineUnits>> {
+    let units = prop_oneof![8 => 1..3_u32, 1 => Just(0), 1 => Just(u32::MAX)];
+    vec((sku(), units).prop_map(|(sku, units)| LineUnits { sku, units }), 0..3)
+}
+
+/// Mostly valid, and sometimes free.
+fn add_items() -> impl Strategy<Value = Command> {
+    let product = prop_oneof![4 => Just(1), 4 => Just(SECOND), 1 => Just(2)];
+    let dollars = Money { amount: 900, currency: "USD".parse::<Currency>().expect("three letters") };
+    let price = prop_oneof![6 => Just(euro_cents(700)), 2 => Just(euro_cents(0)), 1 => Just(dollars)];
+    let item = (select(vec!["m", "xl", "xl"]), 1..4_u64, product, price, option::weighted(0.2, 1..4_u32));
+    (drop_id(), creator(), item).prop_map(|(drop_id, creator_id, (sku, stock, product, price, limit))| {
+        let (items, terms) = (vec![NewItem { sku: sku.into(), stock }], vec![terms(sku, product, price, limit)]);
+        AddItems { drop_id, creator_id, items, terms, seller_terms: None }.into()
+    })
+}
