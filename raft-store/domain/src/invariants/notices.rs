@@ -53,7 +53,13 @@ mod tests {
         let report = reports::Submit { id, content: content(), network: 1, mailbox: None, mail_id: None };
         machine.run(report).expect("it is the first");
         let order_id = OrderId::from_u128(1);
-        let notice = withdrawals::Submit { order_id, content: content(), buyer_mail_id: None, creator_mail_id: None, lines: None };
+        let notice = withdrawals::Submit {
+            order_id,
+            content: content(),
+            buyer_mail_id: None,
+            creator_mail_id: None,
+            lines: None,
+        };
         machine.run(notice).expect("notices are not rejected");
         for prefix in
             [keys::REPORT_EXPIRY, keys::REPORT_OPEN, keys::REPORT_OPEN_COUNT, keys::WITHDRAWAL_EXPIRY, keys::ORDER]

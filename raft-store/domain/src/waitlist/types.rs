@@ -63,6 +63,7 @@ pub struct WaitlistEntry {
 
 /// The status of an account in a waitlist.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::large_enum_variant, reason = "it is read for one account at a time, and not kept")]
 pub enum WaitlistStatus {
     Waiting {
         /// The index of the variant in the stock of the drop.

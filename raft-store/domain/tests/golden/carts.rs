@@ -9,9 +9,9 @@ use livedrop_domain::{
 };
 
 use crate::golden::file::{check, check_bytes, hex};
+use crate::golden::money;
 use crate::golden::shipping::{sent_parcel, set_address, stored_address};
 use crate::golden::values::{self, BUYER, CREATOR, DROP, ORDER, PRODUCT};
-use crate::golden::money;
 
 const OTHER_ORDER: OrderId = OrderId::from_u128(0x04d2);
 
@@ -92,7 +92,8 @@ fn cart() -> Order {
 #[test]
 fn items_keep_their_bytes() {
     let marked = ItemTerms { taken_down: Some(true), ..item_terms() };
-    let options = DropOptions::default().title(Some("Winter kiln".into())).cart(Some(true)).item_terms(Some(vec![marked]));
+    let options =
+        DropOptions::default().title(Some("Winter kiln".into())).cart(Some(true)).item_terms(Some(vec![marked]));
     check("drops-with-items.txt", vec![("title, cart and item terms", Drop { options, ..values::drop() })]);
     let destination = Destination { additional_postage: Some(150), ..values::destination() };
     check("destinations.txt", vec![("with a rate for further units", destination)]);
@@ -108,9 +109,13 @@ fn lines_keep_their_bytes() {
     ];
     check("orders-with-lines.txt", orders);
     let lines = || Some(vec![LineUnits { sku: "mug".into(), units: 2 }]);
-    check("refunds-of-lines.txt", vec![("refund", Refund { lines: lines(), ..money::refunded_payment().refunds.remove(0) })]);
+    check(
+        "refunds-of-lines.txt",
+        vec![("refund", Refund { lines: lines(), ..money::refunded_payment().refunds.remove(0) })],
+    );
     let (order_id, items) = (ORDER, RefundItems { units: None, shipping: true, amount: None });
-    let refund = ItemizedRefund { order_id, creator_id: None, items, restock: true, expected_refundable: None, lines: lines() };
+    let refund =
+        ItemizedRefund { order_id, creator_id: None, items, restock: true, expected_refundable: None, lines: lines() };
     let content = stored_address().address;
     let notice = withdrawals::Submit { order_id, content, buyer_mail_id: None, creator_mail_id: None, lines: lines() };
     let commands: Vec<(&str, Command)> = vec![
@@ -131,6 +136,7 @@ fn rows_of_items_keep_their_keys() {
     let options = DropOptions::default().item_terms(Some(vec![terms]));
     machine.run(Schedule { options, ..sample_shop::drop(1) }).expect("the creator is allowed");
     machine.place(1, 1, 2).expect("two are allowed");
-    let own = machine.view.0.into_iter().filter(|(key, _)| [keys::CUSTOMER_UNITS, keys::DROP_BY_PRODUCT].contains(&key[0]));
+    let own =
+        machine.view.0.into_iter().filter(|(key, _)| [keys::CUSTOMER_UNITS, keys::DROP_BY_PRODUCT].contains(&key[0]));
     check_bytes("rows-of-items.txt", own.map(|(key, value)| (hex(&key), value)).collect());
 }

@@ -30,7 +30,8 @@ pub fn commands() -> Vec<domain::Command> {
     vec![
         reports::Submit { id: REPORT, content: content(), network: 513, mailbox: Some(770), mail_id }.into(),
         Decide { id: REPORT, takedown: Some(takedown), content: content(), mail_id }.into(),
-        withdrawals::Submit { order_id, content: content(), buyer_mail_id: mail_id, creator_mail_id, lines: None }.into(),
+        withdrawals::Submit { order_id, content: content(), buyer_mail_id: mail_id, creator_mail_id, lines: None }
+            .into(),
         Revoke { order_id, buyer_id: BUYER, creator_mail_id }.into(),
     ]
 }
@@ -85,7 +86,14 @@ pub fn shop() -> MemView {
         drops::Command::Schedule(drop(1)).into(),
         PlaceAndPay { place, terms: super::money::payment_terms() }.into(),
         reports::Submit { id: REPORT, content: content(), network: 513, mailbox: Some(770), mail_id: None }.into(),
-        withdrawals::Submit { order_id: ORDER, content: content(), buyer_mail_id: None, creator_mail_id: None, lines: None }.into(),
+        withdrawals::Submit {
+            order_id: ORDER,
+            content: content(),
+            buyer_mail_id: None,
+            creator_mail_id: None,
+            lines: None,
+        }
+        .into(),
     ];
     let mut entry = BatchBuilder::new();
     for command in commands {

@@ -25,7 +25,12 @@ pub fn rejections() -> Vec<Rejection> {
 
 fn defaults() -> DropDefaults {
     DropDefaults {
-        ships_to: vec![Destination { country: "CH".parse().expect("two letters"), postage: 900, tax_rate: Some(0), additional_postage: None }],
+        ships_to: vec![Destination {
+            country: "CH".parse().expect("two letters"),
+            postage: 900,
+            tax_rate: Some(0),
+            additional_postage: None,
+        }],
         currency: Some(Currency::EUR),
         tax_rate: Some(19_000),
         seller: Some("Small business".into()),

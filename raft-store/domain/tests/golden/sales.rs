@@ -22,8 +22,15 @@ pub fn commands() -> Vec<Command> {
         CorrectShipment { creator_id, shipment_id: 2, parcel: NewParcel { order_id, carrier, number, link } }.into(),
         UndoShipment { creator_id, order_id, shipment_id: 2 }.into(),
         CorrectAddress { creator_id, order_id, country, replaces: Some(address.clone()), address }.into(),
-        ItemizedRefund { order_id, creator_id: Some(CREATOR), items, restock: true, expected_refundable: Some(4), lines: None }
-            .into(),
+        ItemizedRefund {
+            order_id,
+            creator_id: Some(CREATOR),
+            items,
+            restock: true,
+            expected_refundable: Some(4),
+            lines: None,
+        }
+        .into(),
         shipping::SetPickup { order_id, buyer_id: BUYER, starts_at: NOW, name: stored_address().address }.into(),
         shipping::SetCollected { creator_id, order_id, is_collected: true }.into(),
         payments::RecordOutsideRefund { order_id, creator_id: Some(CREATOR), amount: 3 }.into(),

@@ -634,7 +634,10 @@ pub fn drop_with_draw() -> Drop {
 
 pub fn sale_terms() -> SaleTerms {
     SaleTerms {
-        ships_to: vec![destination(), Destination { country: Country::OTHER, postage: 2_490, tax_rate: None, additional_postage: None }],
+        ships_to: vec![
+            destination(),
+            Destination { country: Country::OTHER, postage: 2_490, tax_rate: None, additional_postage: None },
+        ],
         ships_by: Some(20_720),
         delay_reason: Some("The glass broke.".into()),
         tax_rate: Some(19_000),
@@ -656,7 +659,12 @@ pub fn sale_terms_for_early_access() -> SaleTerms {
 }
 
 pub fn destination() -> Destination {
-    Destination { country: "CH".parse().expect("two letters"), postage: 1_490, tax_rate: Some(8_100), additional_postage: None }
+    Destination {
+        country: "CH".parse().expect("two letters"),
+        postage: 1_490,
+        tax_rate: Some(8_100),
+        additional_postage: None,
+    }
 }
 
 pub fn stock() -> Stock {

@@ -74,7 +74,9 @@ fn drops(view: &MemView) -> CheckResult {
     assert_same_entries("drops by stage", by_stage, index_entries(view, keys::DROP_BY_STAGE))?;
     let by_creator = drops.iter().map(|drop| [drop.creator_id.bytes(), drop.id.bytes()].concat());
     assert_same_entries("drops by creator", by_creator, index_entries(view, keys::DROP_BY_CREATOR))?;
-    let by_product = drops.iter().flat_map(|drop| drop.product_ids().into_iter().map(move |id| [id.bytes(), drop.id.bytes()].concat()));
+    let by_product = drops
+        .iter()
+        .flat_map(|drop| drop.product_ids().into_iter().map(move |id| [id.bytes(), drop.id.bytes()].concat()));
     assert_same_entries("drops by product", by_product, index_entries(view, keys::DROP_BY_PRODUCT))?;
     let due = drops.iter().filter_map(|drop| {
         let at = match drop.phase {

@@ -3,8 +3,8 @@
 use livedrop_domain::OrderId;
 use livedrop_domain::claims::Digest;
 use livedrop_domain::payments::{
-    Cancel, Command, Dispute, ExternalRefund, Gateway, Outcome, Pay, PaymentTerms, PlaceAndPay, PlaceAndPayAmount, RefundOutcome, Report,
-    ReportDispute, ReportExternalRefunds, ReportRefund, RequestRefund,
+    Cancel, Command, Dispute, ExternalRefund, Gateway, Outcome, Pay, PaymentTerms, PlaceAndPay, PlaceAndPayAmount,
+    RefundOutcome, Report, ReportDispute, ReportExternalRefunds, ReportRefund, RequestRefund,
 };
 use proptest::option;
 use proptest::prelude::*;

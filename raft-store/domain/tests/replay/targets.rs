@@ -96,7 +96,9 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
 /// Resolves the order of a line or a parcel, and its buyer.
 pub fn resolve_order_target(replica: &Replica, command: &mut orders::Command) {
     use orders::Command::*;
-    if let SetLine(orders::SetLine { order_id, buyer_id, .. }) | LeaveParcel(orders::LeaveParcel { order_id, buyer_id }) = command {
+    if let SetLine(orders::SetLine { order_id, buyer_id, .. })
+    | LeaveParcel(orders::LeaveParcel { order_id, buyer_id }) = command
+    {
         let order = resolve_order(replica, order_id, |order, _| order.status == Status::Reserved);
         *buyer_id = order.map_or(*buyer_id, |order| order.buyer_id);
     }

@@ -62,7 +62,8 @@ impl Waitlists {
     /// A purchase must not take units that are reserved for a waitlist.
     fn check_purchase(&self, view: &MemView, command: &Command, applied: &Applied) -> Result<(), TestCaseError> {
         use payments::Command::{PlaceAndPay, PlaceAndPayAmount};
-        let (Command::Orders(orders::Command::Place(_)) | Command::Payments(PlaceAndPay(_) | PlaceAndPayAmount(_))) = command
+        let (Command::Orders(orders::Command::Place(_)) | Command::Payments(PlaceAndPay(_) | PlaceAndPayAmount(_))) =
+            command
         else {
             return Ok(());
         };

@@ -54,7 +54,8 @@ pub fn paid_cart() -> Vec<Command> {
     let line = SetLine { order_id: PAID, buyer_id, sku: "m".into(), quantity: 2 };
     let address = SealedAddress { day: 30, key_id: [30; 8], sealed: vec![9; 9] };
     let join = SetAddress { order_id: later, buyer_id, country: rates(1)[0].country, address, ships_with: Some(PAID) };
-    let paying = paid_order().into_iter().filter(|command| !matches!(command, Command::Orders(orders::Command::Place(_))));
+    let paying =
+        paid_order().into_iter().filter(|command| !matches!(command, Command::Orders(orders::Command::Place(_))));
     let filled: [Command; 2] = [place(PAID, 2).into(), line.into()];
     filled.into_iter().chain(paying).chain([place(later, 1).into(), join.into()]).collect()
 }

@@ -10,7 +10,12 @@ use super::creator;
 
 pub fn drop_defaults_commands() -> BoxedStrategy<AnyCommand> {
     let set = |(creator_id, postage, tax_rate): (_, Option<u64>, _)| {
-        let ships_to = postage.map(|postage| Destination { country: Country::OTHER, postage, tax_rate: None, additional_postage: Some(postage / 2) });
+        let ships_to = postage.map(|postage| Destination {
+            country: Country::OTHER,
+            postage,
+            tax_rate: None,
+            additional_postage: Some(postage / 2),
+        });
         let currency = postage.map(|_| Currency::EUR);
         let defaults = DropDefaults { ships_to: ships_to.into_iter().collect(), currency, tax_rate, seller: None };
         AnyCommand::from(Command::Set(Set { creator_id, defaults }))

@@ -53,7 +53,12 @@ pub fn paid_order() -> Vec<AnyCommand> {
 
 /// Mostly valid terms, with and without parcels.
 pub fn terms() -> impl Strategy<Value = NewTerms> {
-    let to = |country: Country, postage| Destination { country, postage, tax_rate: None, additional_postage: Some(postage / 10) };
+    let to = |country: Country, postage| Destination {
+        country,
+        postage,
+        tax_rate: None,
+        additional_postage: Some(postage / 10),
+    };
     let all = vec![to(parse("DE"), 490), to(parse("FR"), 1_490), to(Country::OTHER, 0)];
     let repeated = vec![to(parse("DE"), 490), to(parse("DE"), 500)];
     let ships_to = prop_oneof![40 => subsequence(all, 0..4), 1 => Just(repeated)];
