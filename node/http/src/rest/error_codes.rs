@@ -389,7 +389,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 63] = [
+pub static ALL: [&ErrorCode; 68] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,

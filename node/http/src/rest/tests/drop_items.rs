@@ -322,3 +322,34 @@ async fn details_are_fresh_after_an_edit_and_a_takedown_of_a_product() {
     let copy = shop.post(&format!("{path}/duplicate"), json!({})).await.expect(201).json();
     assert_eq!(details(&copy, "sku"), json!(["bowl"]));
 }
+
+#[tokio::test]
+async fn a_cart_keeps_to_the_limits_and_is_paid_without_an_item_that_was_taken_down() {
+    let shop = Pottery::new().await;
+    let listed = json!([
+        {"sku": "mug", "stock": 5},
+        {"sku": "S", "stock": 5, "product_id": shop.bowl, "product_limit": 1},
+        {"sku": "L", "stock": 5, "product_id": shop.bowl},
+    ]);
+    let drop = shop.create(json!({"cart": true, "per_customer_limit": 3, "items": listed})).await.expect(201);
+    let buyer = shop.node.account("kim", "buyer").await;
+    let first = shop.node.post("/v1/orders", json!({"drop_id": drop.text_at("id"), "sku": "S", "quantity": 1}));
+    let id = first.token(&buyer).header("idempotency-key", "cart").send().await.expect(201).text_at("id");
+    let set = async |sku: &str, quantity: u32| {
+        let line = shop.node.call("PUT", &format!("/v1/orders/{id}/lines/{sku}"));
+        line.json(json!({"quantity": quantity})).token(&buyer).send().await
+    };
+    let pay = async |key: &str| {
+        let payment = shop.node.post(&format!("/v1/orders/{id}/pay"), json!({"payment_method": "pm_card_ok"}));
+        payment.token(&buyer).header("idempotency-key", key).send().await
+    };
+    set("L", 1).await.expect_problem(409, "product_limit_reached");
+    set("mug", 3).await.expect_problem(409, "limit_reached");
+    assert_eq!(set("mug", 2).await.expect(200).json()["amount"], euros(17_600));
+
+    let takedown = shop.node.call("PUT", &format!("/v1/admin/takedowns/{}", shop.bowl));
+    takedown.json(json!({"ground": "terms", "reason": "A copy."})).token(OPERATOR_TOKEN).send().await.expect(200);
+    pay("with").await.expect_problem(409, "item_unavailable");
+    set("S", 0).await.expect(200);
+    assert_eq!(pay("without").await.expect(202).json()["amount"], euros(12_800));
+}

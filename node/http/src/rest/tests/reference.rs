@@ -138,6 +138,8 @@ async fn page_of_limits_is_up_to_date() {
         messaging::RETENTION_MS,
         notifications::RETENTION_MS,
         orders::QUANTITY_MAX,
+        orders::LINES_MAX,
+        orders::JOINED_MAX,
         payments::REFUNDS_MAX,
         pictures::PENDING_MS,
         pictures::UNUSED_MS,
@@ -153,7 +155,12 @@ async fn page_of_limits_is_up_to_date() {
         webhooks::RETENTION_MS,
     ];
     let rows = fixed.map(|(module, name, value)| {
-        let file = format!("raft-store/domain/src/{module}/types.rs");
+        let file = match name {
+            "LINES_MAX" => "lines",
+            "JOINED_MAX" => "parcel",
+            _ => "types",
+        };
+        let file = format!("raft-store/domain/src/{module}/{file}.rs");
         let meaning = doc_comment(&file, "", &format!("pub const {name}"));
         assert!(!meaning.contains("milliseconds"), "{module}::{name}: the page shows durations in larger units");
         let value = value.as_u64().expect("a limit is a whole number");
