@@ -33,7 +33,7 @@ mod set_line;
 mod stats;
 mod table;
 #[cfg(test)]
-mod test_cart;
+mod testing;
 mod transitions;
 mod types;
 

@@ -140,3 +140,18 @@ fn rows_of_items_keep_their_keys() {
         machine.view.0.into_iter().filter(|(key, _)| [keys::CUSTOMER_UNITS, keys::DROP_BY_PRODUCT].contains(&key[0]));
     check_bytes("rows-of-items.txt", own.map(|(key, value)| (hex(&key), value)).collect());
 }
+
+#[test]
+fn lapse_of_a_cart_keeps_its_bytes() {
+    let mut machine = Machine::with_product();
+    machine.run(members::ActivateVersion { version: 5 }).expect("the version is supported");
+    let items = ["mug", "bowl"].map(|sku| NewItem { sku: sku.into(), stock: 1 }).into();
+    let options = DropOptions::default().cart(Some(true));
+    machine.run(Schedule { items, options, ..sample_shop::drop(1) }).expect("the creator is allowed");
+    let order = machine.place_sku(1, 1, Some("mug"), 1).expect("there is one");
+    let line = orders::SetLine { order_id: order.id, buyer_id: order.buyer_id, sku: "bowl".into(), quantity: 1 };
+    machine.run(line).expect("there is one");
+    machine.cancel(1, 1).expect("it is reserved");
+    let own = machine.view.0.into_iter().filter(|(key, _)| key[0] == keys::CONDUCT);
+    check_bytes("rows-of-lapsed-carts.txt", own.map(|(key, value)| (hex(&key), value)).collect());
+}

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_domain::accounts::{Account, Session};
 use livedrop_domain::drops::{self, Drop, Phase};
-use livedrop_domain::orders::{Order, Status};
+use livedrop_domain::orders::{Line, Order, Status};
 use livedrop_domain::payments::{self, Payment, Stage};
 use livedrop_domain::products::Product;
 use livedrop_domain::webhooks::{self, Delivery};
@@ -138,8 +138,8 @@ fn customers(view: &MemView) -> CheckResult {
     assert_same_entries("units of customers", counted, index_entries(view, keys::CUSTOMER_UNITS))
 }
 
-/// How many units of an order count as the buyer's.
-fn units_of_buyer(order: &Order, payment: Option<&Payment>) -> u32 {
+/// How many units of a line count as the buyer's.
+fn units_of_buyer(order: &Order, line: &Line, payment: Option<&Payment>) -> u32 {
     let was_cancelled = payment.is_some_and(|payment| payment.cancel_reason.is_some());
     let restocked = payment.is_some_and(|payment| payment.refunds.iter().any(|refund| refund.restock));
     let units_restocked = payment.is_some_and(|payment| payment.units_restocked == Some(true));
@@ -150,8 +150,8 @@ fn units_of_buyer(order: &Order, payment: Option<&Payment>) -> u32 {
         Status::Cancelled | Status::Expired | Status::Failed => false,
     };
     // Units that were refunded earlier without restocking them are not returned later, either.
-    let units = if are_kept { order.quantity } else { order.refunded_units.unwrap_or_default() };
-    units - order.restocked_units.unwrap_or_default()
+    let units = if are_kept { line.quantity } else { line.refunded_units };
+    units - line.restocked_units
 }
 
 fn idempotency(view: &MemView) -> CheckResult {

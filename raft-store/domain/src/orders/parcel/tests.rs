@@ -1,6 +1,6 @@
 use super::*;
 use crate::drops::{Destination, NewTerms, Schedule};
-use crate::orders::test_cart::{cart, charge, fill, set, shop};
+use crate::orders::testing::{cart, charge, fill, set, shop};
 use crate::shipping::{self, NewParcel, SealedAddress, SetAddress, Ship};
 use crate::state_machine::testing::{Machine, drop, terms};
 

@@ -1,7 +1,7 @@
 use super::*;
 use crate::accounts::{self, Role};
 use crate::drops::{NewItem, NewTerms, Schedule};
-use crate::orders::test_cart::{cart, charge, counts, fill, lines, set, shop};
+use crate::orders::testing::{cart, charge, counts, fill, lines, set, shop};
 use crate::orders::{MovementKind, PlaceOrder, late_purchase, movements, stats};
 use crate::payments::{self, Outcome, Pay, PayAmount, PaymentTerms, PlaceAndPay, PlaceAndPayAmount};
 use crate::sellers::{Ground, Subject, TakeDown};

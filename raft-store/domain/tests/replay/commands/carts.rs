@@ -29,12 +29,13 @@ fn terms(sku: &str, product: u128, price: Money, product_limit: Option<u32>) -> 
     ItemTerms { sku: sku.into(), product_id, price, variant: None, picture_id: None, product_limit, taken_down: None }
 }
 
-/// The drop with a cart, and the second product as its second item.
+/// The drop with a cart, and the second product as its second item, which is sometimes free.
 pub fn with_cart(drop: Schedule) -> Schedule {
     let stock = drop.items.first().map_or(0, |item| item.stock) + 3;
     let items = ["s", "m"].map(|sku| NewItem { sku: sku.into(), stock }).into();
     let limit = (stock % 2 == 1).then_some(3);
-    let item_terms = vec![terms("s", 1, euro_cents(4_999), None), terms("m", SECOND, euro_cents(900), limit)];
+    let price = euro_cents(if stock % 5 == 4 { 0 } else { 900 });
+    let item_terms = vec![terms("s", 1, euro_cents(4_999), None), terms("m", SECOND, price, limit)];
     Schedule { items, options: drop.options.cart(Some(true)).item_terms(Some(item_terms)), ..drop }
 }
 
@@ -85,7 +86,7 @@ pub fn cart_commands() -> BoxedStrategy<Command> {
             let (order_id, lines) = (PAID, Some(lines));
             withdrawals::Submit { order_id, content, buyer_mail_id: None, creator_mail_id: None, lines }.into()
         }),
-        4 => add_items(),
+        4 => prop_oneof![30 => add_items(), 1 => drop_id().prop_map(too_many_items)],
         1 => (drop_id(), 1..4_usize).prop_map(|(drop_id, countries)| {
             let terms = Some(NewTerms { ships_to: Some(rates(countries)), ..NewTerms::default() });
             drops::Edit { drop_id, terms, ..empty_edit() }.into()
@@ -99,6 +100,13 @@ pub fn cart_commands() -> BoxedStrategy<Command> {
 fn lines() -> impl Strategy<Value = Vec<LineUnits>> {
     let units = prop_oneof![8 => 1..3_u32, 1 => Just(0), 1 => Just(u32::MAX)];
     vec((sku(), units).prop_map(|(sku, units)| LineUnits { sku, units }), 0..3)
+}
+
+/// Every drop has an item already.
+fn too_many_items(drop_id: DropId) -> Command {
+    let items: Vec<NewItem> = (0..drops::ITEMS_MAX).map(|n| NewItem { sku: n.to_string(), stock: 1 }).collect();
+    let terms = items.iter().map(|item| terms(&item.sku, 1, euro_cents(700), None)).collect();
+    AddItems { drop_id, creator_id: AccountId::from_u128(1), items, terms, seller_terms: None }.into()
 }
 
 /// Mostly valid, and sometimes free.
