@@ -65,8 +65,8 @@ mail-receipt-subject = Tu recibo: { $product } (pedido { $reference })
 mail-receipt-text = Gracias por tu pedido del { $date }.
 mail-receipt-parcel = Te avisaremos por correo cuando se envíe.
 mail-receipt-postage = Envío
-# As in English
 mail-receipt-joins = Se envía junto con el pedido
+# As in English
 mail-receipt-total = Total
 mail-receipt-tax = Impuestos incluidos ({ $percent } %)
 mail-receipt-seller = Vendido por

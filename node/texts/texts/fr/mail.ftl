@@ -64,8 +64,8 @@ mail-receipt-subject = Votre reçu : { $product } (commande { $reference })
 mail-receipt-text = Merci pour votre commande du { $date }.
 mail-receipt-parcel = Nous vous préviendrons par e-mail dès son expédition.
 mail-receipt-postage = Livraison
-# As in English
 mail-receipt-joins = Expédiée avec la commande
+# As in English
 mail-receipt-total = Total
 mail-receipt-tax = Taxe incluse ({ $percent } %)
 mail-receipt-seller = Vendu par
