@@ -7,7 +7,7 @@ use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::push_service::PushService;
 use livedrop_harness::relay::{Relay, Upstream};
 use livedrop_scenarios::{
-    come_back, many_followers, many_pages, opening, push, reach, search, sign_in_rush, slow_disk,
+    come_back, many_followers, many_items, many_pages, opening, push, reach, search, sign_in_rush, slow_disk,
 };
 
 use crate::seed;
@@ -93,4 +93,12 @@ async fn a_leader_with_a_slow_disk_steps_down() {
     let seed = seed("a_leader_with_a_slow_disk_steps_down");
     let run = async |cluster: &mut Cluster| slow_disk::run(cluster, &seed, false).await;
     Cluster::with(slow_disk::options(Options::three()), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn drops_of_many_items_are_bought_read_and_updated_live() {
+    let seed = seed("drops_of_many_items_are_bought_read_and_updated_live");
+    let size = many_items::Parameters { items: [10, 120], rounds: 1, round: Duration::from_millis(200) };
+    let run = async |cluster: &mut Cluster| many_items::measure(cluster, &seed, size).await;
+    Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
 }

@@ -87,9 +87,7 @@ async fn a_drop_of_many_items_is_made_from_a_file_extended_and_run_again() {
     let shell = cluster.shell();
     shell.run("product create --token ada --name Heron --price 5").await;
     shell.run("product create --token ada --name Otter --price 7").await;
-    let folder = tempfile::tempdir().expect("a folder");
-    let file = folder.path().join("items.csv");
-    std::fs::write(&file, "sku,stock,product_id,price\nheron,1,,\notter,2,prd_2,8.50\n").expect("the folder exists");
+    let file = shell.file("items.csv", "sku,stock,product_id,price\nheron,1,,\notter,2,prd_2,8.50\n");
     let rest = ["--ships-to", "DE 4", "--additional-shipping", "DE 1", "--items-file", file.to_str().expect("UTF-8")];
     let created = shell.run_with("drop create --token ada --product prd_1 --title Kiln --cart", &rest).await;
     for part in ["Kiln", "5.00 to 8.50 EUR", "Otter (prd_2) for 8.50 EUR", "DE for 4.00 EUR plus 1.00 EUR"] {

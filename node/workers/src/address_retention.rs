@@ -219,7 +219,7 @@ mod tests {
         backend.activate_version(3);
         backend.add_product();
         let country: Country = "DE".parse().unwrap();
-        let ships_to = Some(vec![Destination { country, postage: 490, tax_rate: None }]);
+        let ships_to = Some(vec![Destination { country, postage: 490, tax_rate: None, additional_postage: None }]);
         let terms = Some(NewTerms { ships_to, ..NewTerms::default() });
         backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_testing::drop(1) }));
         for order_id in [PAID, UNPAID] {
