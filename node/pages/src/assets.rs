@@ -86,22 +86,23 @@ struct Asset {
 
 /// Files that are served as one, so that a page needs fewer requests: the name, and the parts in their order. Their
 /// scripts get no `TEXTS`.
-const BUNDLES: [(&str, [&str; 2]); 4] = [
+const BUNDLES: [(&str, &[&str]); 5] = [
     // For live updates. The second script extends the first and must be there when that starts.
-    ("live.js", ["vendor/htmx-4.0.1.min.js", "vendor/hx-sse-4.0.1.min.js"]),
-    ("shop.css", ["components.css", "layout.css"]),
-    ("admin.css", ["tables.css", "admin.css"]),
-    ("shop.js", ["components.js", "shop.js"]),
+    ("live.js", &["vendor/htmx-4.0.1.min.js", "vendor/hx-sse-4.0.1.min.js"]),
+    ("shop.css", &["components.css", "layout.css"]),
+    ("tables.css", &["tables.css", "facts.css"]),
+    ("admin.css", &["tables.css", "facts.css", "admin.css"]),
+    ("shop.js", &["components.js", "shop.js"]),
 ];
 
 static ASSETS: LazyLock<BTreeMap<String, Asset>> = LazyLock::new(|| {
     let embedded = |name: &str| Some(Embedded::get(name)?.data);
-    // Some pages load tables.css alone.
-    let is_part = |name: &str| name != "tables.css" && BUNDLES.iter().any(|(_, parts)| parts.contains(&name));
+    // A drop with items loads facts.css alone.
+    let is_part = |name: &str| name != "facts.css" && BUNDLES.iter().any(|(_, parts)| parts.contains(&name));
     let alone = Embedded::iter().filter(|name| !is_part(name));
     let files = alone.filter_map(|name| Some((name.to_string(), embedded(&name)?)));
     let bundles = BUNDLES.into_iter().map(|(name, parts)| {
-        let parts: Vec<Cow<[u8]>> = parts.into_iter().filter_map(embedded).collect();
+        let parts: Vec<Cow<[u8]>> = parts.iter().copied().filter_map(embedded).collect();
         let separator: &[u8] = if name.ends_with(".js") { b";\n" } else { b"\n" };
         (name.to_owned(), parts.join(separator).into())
     });
@@ -164,16 +165,37 @@ pub fn gzip(bytes: &[u8], level: Compression) -> std::io::Result<Bytes> {
     packing.finish().map(Bytes::from)
 }
 
-/// The scripts of the checkout, which has the most. They must have no `/**` in a string, and no multi-line strings.
-const COMPACTED_SCRIPTS: [&str; 3] = ["pay.js", "push.js", "shop.js"];
+/// The scripts of the checkout and of a drop, which have the most. They must have no `/**` in a string, and no multi-line
+/// strings.
+const COMPACTED_SCRIPTS: [&str; 6] = ["cart.js", "drop.js", "gallery.js", "pay.js", "push.js", "shop.js"];
 
-/// Removes JSDoc, comments on their own lines and indentation. Line breaks stay, since they can end statements.
+/// Removes JSDoc, comments on their own lines and needless spaces. Line breaks stay where they can end a statement.
 fn compact_script(script: &str) -> String {
     let mut parts = script.split("/**");
     let mut code = parts.next().unwrap_or_default().to_owned();
     parts.for_each(|part| code += part.split_once("*/").map_or("", |(_, after)| after));
     let lines = code.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with("//"));
-    lines.collect::<Vec<_>>().join("\n")
+    lines.map(compact_line).fold(String::new(), |all, line| {
+        let is_closed = line.ends_with([';', '{', ',', '(']) && !line.contains("//");
+        all + &line + if is_closed { "" } else { "\n" }
+    })
+}
+
+/// Removes the spaces around punctuation, up to the first character that may begin a template, a regular expression or
+/// an escape.
+fn compact_line(line: &str) -> String {
+    let (plain, rest) = line.split_at(line.find(['`', '/', '\\', '\'']).unwrap_or(line.len()));
+    let is_word = |character: char| character.is_alphanumeric() || matches!(character, '_' | '$');
+    let is_sign = |character: char| matches!(character, '+' | '-');
+    let (mut short, mut is_in_string) = (String::with_capacity(line.len()), false);
+    for (at, character) in plain.char_indices() {
+        is_in_string ^= character == '"';
+        let is_between = |kind: fn(char) -> bool| short.ends_with(kind) && line[at + 1..].starts_with(kind);
+        if character != ' ' || is_in_string || is_between(is_word) || is_between(is_sign) {
+            short.push(character);
+        }
+    }
+    short + rest
 }
 
 /// Removes comments, needless whitespace and leading zeros from a stylesheet, also within its strings.
@@ -317,6 +339,18 @@ mod tests {
         assert_eq!(minify_css(css), ".a,.a>.b~.c{margin:0 calc(1px + 2px);font:1rem serif}");
         let css = ".a :checked { padding: 0.5rem 0.25rem 10.5rem 0; scale: min(0.9, 0.8); }";
         assert_eq!(minify_css(css), ".a :checked{padding:.5rem .25rem 10.5rem 0;scale:min(.9,.8)}");
+    }
+
+    #[test]
+    fn compacting_a_script_changes_no_meaning() {
+        for (script, short) in [
+            ("// Why.\n  const a = /** @type {B} */ (b) - -c;", "const a=(b)- -c;"),
+            ("a();\nb(); // Why,\nc\nd;", "a();b();// Why,\nc\nd;"),
+            ("return find(\"a, b\") ?? `${c} + d`;", "return find(\"a, b\")??`${c} + d`;"),
+            ("a = \"b / c, d\" + e.replace(/ , /, f);", "a=\"b / c, d\" + e.replace(/ , /, f);"),
+        ] {
+            assert_eq!(compact_script(script), short);
+        }
     }
 
     #[test]

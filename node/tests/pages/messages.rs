@@ -305,8 +305,8 @@ async fn the_browser_asks_about_alerts_only_after_a_press() {
     let (before, _) = page.split_once("/push.js\"").expect("the page has the script");
     let script = ada.get(&format!("{}/push.js", before.rsplit('"').next().unwrap())).await.text;
     let (loading, pressed) = script.split_once("addEventListener(\"submit\"").expect("it waits for a press");
-    let (_, turn_on) = loading.split_once("const turnOn = ").expect("a function asks");
-    assert!(turn_on.split("\n  };").next().unwrap().contains("requestPermission()"));
+    let (_, turn_on) = loading.split_once("const turnOn=").expect("a function asks");
+    assert!(turn_on.split("const turnOff=").next().unwrap().contains("requestPermission()"));
     assert_eq!(script.matches("requestPermission").count(), 1);
     assert_eq!((script.matches("turnOn").count(), pressed.matches("turnOn").count()), (2, 1));
 }

@@ -153,24 +153,29 @@ async fn pages_are_small_and_load_only_files_of_this_site() {
     ];
     for (mut browser, addresses) in visitors {
         for address in addresses {
-            let page = browser.get(address).await;
-            assert_eq!(page.status, StatusCode::OK, "{address}: {}", page.text);
-            assert!(page.size <= HTML_MAX, "{address}: {} bytes", page.size);
-            let (mut css, mut scripts) = (0, 0);
-            for file in linked_files(&page.text) {
-                assert!(file.starts_with('/') && !file.starts_with("//"), "{address} asks for {file}");
-                let found = browser.get(&file).await;
-                assert_eq!(found.status, StatusCode::OK, "{address}: {file}");
-                match found.header(header::CONTENT_TYPE) {
-                    kind if kind.starts_with("text/css") => css += found.size,
-                    kind if kind.starts_with("text/javascript") => scripts += found.size,
-                    _ => {}
-                }
-            }
-            assert!(css > 0 && css <= CSS_MAX, "{address}: {css} bytes of styles");
-            assert!(scripts <= SCRIPTS_MAX, "{address}: {scripts} bytes of scripts");
+            assert_is_small(&mut browser, address).await;
         }
     }
+}
+
+/// Checks a page against the limits, and that all its files are on this site.
+pub async fn assert_is_small(browser: &mut Browser, address: &str) {
+    let page = browser.get(address).await;
+    assert_eq!(page.status, StatusCode::OK, "{address}: {}", page.text);
+    assert!(page.size <= HTML_MAX, "{address}: {} bytes", page.size);
+    let (mut css, mut scripts) = (0, 0);
+    for file in linked_files(&page.text) {
+        assert!(file.starts_with('/') && !file.starts_with("//"), "{address} asks for {file}");
+        let found = browser.get(&file).await;
+        assert_eq!(found.status, StatusCode::OK, "{address}: {file}");
+        match found.header(header::CONTENT_TYPE) {
+            kind if kind.starts_with("text/css") => css += found.size,
+            kind if kind.starts_with("text/javascript") => scripts += found.size,
+            _ => {}
+        }
+    }
+    assert!(css > 0 && css <= CSS_MAX, "{address}: {css} bytes of styles");
+    assert!(scripts <= SCRIPTS_MAX, "{address}: {scripts} bytes of scripts");
 }
 
 /// The files that a page loads: scripts, styles, images, and what `shop.js` prefetches.

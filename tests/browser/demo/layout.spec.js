@@ -22,7 +22,9 @@ async function loadWithinBudgets(page, path) {
   await page.goto(path);
   await waitForHtmx(page);
   page.off("response", record);
-  for (const [type, budget] of Object.entries(BYTE_BUDGETS)) {
+  // A grid has all its items on one page.
+  const budgets = { ...BYTE_BUDGETS, document: BYTE_BUDGETS.document + KIB * (await page.locator(".pick").count()) };
+  for (const [type, budget] of Object.entries(budgets)) {
     const ofType = responses.filter(
       (response) => response.request().resourceType() === type && response.status() !== 303,
     );
