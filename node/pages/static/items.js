@@ -68,7 +68,7 @@
       row.classList.toggle("further", product !== "" && seen.has(product));
       seen.add(product);
       const count = picturesOf(row).length;
-      one(row, "a").dataset.count = count > 1 ? String(count) : "";
+      if (count > 1) one(row, "a").dataset.count = String(count);
     });
     tools.hidden = rows().length < 2 && pending.size === 0;
     changed();

@@ -73,7 +73,8 @@ pub async fn show(
 ) -> Result<Page, PageError> {
     let drop = load_own(&context, &id).await?;
     let table = ItemTable::load(&context, &drop, params, Reader::Creator).await?;
-    Page::render(&ItemsPage { frame: context.frame(), back: BackLink::to(&drop), is_open: is_open(&drop), table })
+    let frame = context.frame().with_linked_styles();
+    Page::render(&ItemsPage { frame, back: BackLink::to(&drop), is_open: is_open(&drop), table })
 }
 
 fn is_open(drop: &Drop) -> bool {
