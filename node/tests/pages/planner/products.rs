@@ -92,6 +92,7 @@ async fn the_picker_is_skipped_if_there_is_no_choice() {
     let shop = sample_shop().await;
     shop.add_account("noor", "creator").await;
     let mut noor = Browser::signed_in(&shop, "noor").await;
+    assert!(noor.get("/studio").await.text.contains(">Create drop</a>"), "it needs no product");
     assert_eq!(noor.get(PLANNER).await.location(), "/studio/drops/new?items=on");
     shop.add_product("noor", "prd_only", json!({"name": "Map", "price": euros(900)})).await;
     assert_eq!(noor.get(PLANNER).await.location(), "/studio/drops/new?product=prd_only");
