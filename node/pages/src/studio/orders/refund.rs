@@ -13,6 +13,7 @@ use super::refund_form::{RefundForm, Refusal};
 use super::row::{Item, items, items_left, product_with_variant};
 use crate::error_page::PageError;
 use crate::form::{UploadForm, field_error_text};
+use crate::html::{self, HtmlText};
 use crate::layout::{Frame, Page};
 use crate::orders::lines::distinct_names;
 use crate::request_context::RequestContext;
@@ -41,7 +42,7 @@ struct RefundPage {
 /// The field for the units of a line.
 struct LineField<'a> {
     id: String,
-    label: String,
+    label: HtmlText,
     hint: String,
     typed: &'a str,
     error: Option<&'a str>,
@@ -61,7 +62,7 @@ impl RefundPage {
             let hint = text("refund-units-hint").with("amount", format::money(&line.unit_price));
             fields.push(LineField {
                 id: if position == 0 { "units".to_owned() } else { format!("units-{position}") },
-                label: text("refund-units-of").with("item", product_with_variant(&product, &variant)).to_string(),
+                label: html::t("refund-units-of").with("item", product_with_variant(&product, &variant)),
                 hint: hint.with("count", line.units_left()).to_string(),
                 typed: self.typed.units.get(position).map_or("", String::as_str),
                 error: self.refusal.at_line(position),
