@@ -23,16 +23,22 @@ const TYPICAL_BYTES: usize = 14 << 10;
 pub struct Frame {
     context: RequestContext,
     links_styles: bool,
+    has_live_updates: bool,
 }
 
 impl Frame {
     pub fn new(context: RequestContext) -> Self {
-        Frame { links_styles: context.has_cached_assets(), context }
+        Frame { links_styles: context.has_cached_assets(), has_live_updates: true, context }
     }
 
     /// Links the stylesheets on a first visit too. For long lists of the studio, which need the room.
     pub fn with_linked_styles(self) -> Self {
         Frame { links_styles: true, ..self }
+    }
+
+    /// Leaves out `live.js`, so that `hx-` attributes have no effect. For forms whose own scripts need the room.
+    pub fn without_live_updates(self) -> Self {
+        Frame { has_live_updates: false, ..self }
     }
 
     /// When the page was rendered, in milliseconds since 1970: the reference for countdowns on the page.

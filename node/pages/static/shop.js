@@ -67,7 +67,7 @@
   new PerformanceObserver((_, paint) => {
     paint.disconnect();
     page.classList.add("seen");
-    document.head.append(Object.assign(document.createElement("script"), { src: then }));
+    if (then) document.head.append(Object.assign(document.createElement("script"), { src: then }));
     for (const { dataset } of all("style[data-file]")) {
       const link = { rel: "prefetch", as: "style", href: dataset.file };
       document.head.append(Object.assign(document.createElement("link"), link));

@@ -203,7 +203,7 @@ async fn a_withdrawn_line_is_suggested_for_its_refund_and_restocked() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     assert_page(&mira.get("/studio/orders/ord_1").await, 200, &["Partially withdrawn", "1 withdrawn"]);
     let refund = "/studio/orders/ord_1/refund";
-    assert_page(&mira.get(refund).await, 200, &["Quantity of Deep Bowl", "field-units-1-hint\" value=\"1\""]);
+    assert_page(&mira.get(refund).await, 200, &["Quantity of <bdi>Deep Bowl", "field-units-1-hint\" value=\"1\""]);
     let too_many = mira.get(&format!("{refund}/review?what=items&units=&units=2")).await;
     assert_page(&too_many, 422, &["field-units-1-error\">Enter 1 or fewer."]);
     let review = mira.get(&format!("{refund}/review?what=items&units=&units=1")).await;

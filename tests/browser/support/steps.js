@@ -76,8 +76,11 @@ export async function pay(page) {
   await expect(paidOrder(page)).toBeVisible();
 }
 
-/** Pages load htmx after their first paint, which can be later than the load event. */
-export const waitForHtmx = (page) => page.waitForFunction(() => window.htmx);
+/** Pages load htmx after their first paint, which can be later than the load event. The planner loads none. */
+export const waitForHtmx = (page) =>
+  page.waitForFunction(
+    () => window.htmx || (document.readyState === "complete" && !document.querySelector("[data-then]")),
+  );
 
 export const isLiveStreamOf = (dropId) => (request) => request.url().includes(`/live?drops=${dropId}`);
 

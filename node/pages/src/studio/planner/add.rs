@@ -110,7 +110,7 @@ async fn render(
     form.set(Field::Edition, if drop.is_timed_edition() { "on" } else { "" });
     let finder = Finder::load(context, &form).await?;
     let page = AddPage {
-        frame: context.frame().with_linked_styles(),
+        frame: context.frame().with_linked_styles().without_live_updates(),
         action: format!("/studio/drops/{}/add", drop.id),
         back_url: format!("/studio/drops/{}", drop.id),
         name: drop_name(drop),

@@ -114,7 +114,7 @@ pub async fn render(
     let fixed = extensible.map(|drop| rows_of(&drop.shipping_rates(), currency)).unwrap_or_default();
     let back_url = drop.map_or_else(|| "/studio/drops".to_owned(), |drop| format!("/studio/drops/{}", drop.id));
     let page = PlannerPage {
-        frame: context.frame().with_linked_styles(),
+        frame: context.frame().with_linked_styles().without_live_updates(),
         action: format!("{back_url}/{}", if drop.is_some() { "edit" } else { "new" }),
         back_url,
         form,
