@@ -165,6 +165,13 @@ impl LinkPreview {
         LinkPreview { data: Some(data), ..preview }
     }
 
+    /// For a page of several products, which the description of one does not describe.
+    pub fn remove_product_description(&mut self) {
+        if let Some(data) = self.data.as_mut().and_then(|data| data.as_object_mut()) {
+            data.remove("description");
+        }
+    }
+
     /// Without data for search engines: they reject a product that has no offer.
     pub fn for_product(branding: &Branding, product: &Product, creator: &str) -> Self {
         let title = format!("{} · {}", product.name, format::money(&product.price));

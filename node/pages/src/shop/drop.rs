@@ -24,7 +24,8 @@ struct DropPage<'a> {
     grid: Option<String>,
     /// The way from an item's view back to the grid, and the drop's name.
     back: Option<(&'a str, &'a str)>,
-    is_creator: bool,
+    /// The creator cannot buy, so the styles hide the buttons of the cached items.
+    shows_own_items: bool,
     feedback: &'a Feedback,
     /// Screen readers interrupt for an `alert`.
     notice_role: &'static str,
@@ -93,7 +94,7 @@ pub async fn render(
         grid: cart.as_ref().filter(|_| item.is_none()).map(|cart| shared.grid_html(cart)),
         cart,
         back: item.and_then(|item| Some((item.grid_url.as_deref()?, listing.drop.name()))),
-        is_creator: visitor.is_creator,
+        shows_own_items: visitor.is_creator && listing.has_items(),
         feedback,
         notice_role: if status == StatusCode::OK { "status" } else { "alert" },
     };
