@@ -28,7 +28,7 @@ async fn shop_with(terms: Value) -> Shop {
         items.push(json!({"sku": sku, "stock": 3, "product_id": format!("prd_{id}"), "price": euros(price)}));
     }
     let mut all = json!({"title": "Winter kiln", "cart": true, "items": items, "stock": null, "per_customer_limit": 0});
-    all["low_stock_threshold"] = Value::Null;
+    all["low_stock_threshold"] = json!(0);
     all.as_object_mut().unwrap().extend(terms.as_object().unwrap().clone());
     add_drop_of(&shop, "kiln", "prd_mug", all).await;
     shop

@@ -169,7 +169,7 @@ async fn refund_or_dispute(
         }
         _ => {}
     }
-    let (path, first) = (format!("/v1/orders/{}/refund", order.order_id), rng.below(count as u64) as usize);
+    let (path, first) = (format!("/v1/orders/{}/refunds", order.order_id), rng.below(count as u64) as usize);
     for step in 0..refunded_lines.min(count) {
         let line = &mut cart.lines[(first + step) % count];
         (line.is_refunded, line.is_restocked) = (true, rng.below(2) == 0);

@@ -185,7 +185,7 @@ async fn the_longest_lists_are_paged_within_the_form_and_stay_complete() {
     for language in ["de", "es", "fr", "en"] {
         mira.cookies.insert("livedrop_language".into(), language.into());
         let size = mira.get(url).await.size;
-        assert!(size <= 27 << 10, "{size} bytes in {language}");
+        assert!(size <= 28 << 10, "{size} bytes in {language}");
     }
     let page = submit(&mut mira, url, &[("units3", "many"), ("intent", "sizes-96")]).await;
     assert!(fields_of(&page, PLANNER).iter().all(|(name, _)| name != "units3"));

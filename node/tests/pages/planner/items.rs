@@ -261,6 +261,7 @@ async fn an_integrator_is_told_about_lines_before_the_first_cart() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let mut is_told = async || mira.get(TABLE).await.text.contains("<code>lines</code>");
     assert!(!is_told().await);
+    shop.sign_in("mira").await;
     shop.call("mira", "POST /v1/me/api_keys", json!({"name": "Stock sheet", "rights": ["read"]})).await;
     assert!(is_told().await);
     add_kiln(&shop, None).await;

@@ -3,7 +3,8 @@
 use livedrop_proto::rest;
 use serde_json::{Value, json};
 
-use super::{Node, OPERATOR_TOKEN, TestResponse, items};
+use super::messaging::with_mail;
+use super::{Node, OPERATOR_TOKEN, TestResponse, caller_limits, items};
 
 const LATER: &str = "2040-01-01T00:00:00Z";
 const END: &str = "2040-01-03T00:00:00Z";
@@ -194,7 +195,9 @@ async fn the_new_fields_wait_for_state_version_5() {
 #[tokio::test]
 #[allow(deprecated)]
 async fn released_types_read_the_new_responses() {
-    let shop = Pottery::new().await;
+    let (node, _outbox) = with_mail(caller_limits());
+    node.backend.activate_version(5);
+    let shop = Pottery::on(node).await;
     let defaults = shop.node.call("PUT", "/v1/me/drop_defaults").json(json!({"ships_to": [rate("DE", 490, 100)]}));
     let defaults = defaults.token(&shop.creator).send().await.expect(200).json();
     let further = json!([{"country": "DE", "postage": euros(100)}]);
