@@ -45,6 +45,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/notices.ftl")),
             include_str!(concat!("../texts/", $folder, "/order_changes.ftl")),
             include_str!(concat!("../texts/", $folder, "/checks.ftl")),
+            include_str!(concat!("../texts/", $folder, "/entries.ftl")),
             include_str!(concat!("../texts/", $folder, "/guests.ftl")),
             include_str!(concat!("../texts/", $folder, "/imports.ftl")),
         ]

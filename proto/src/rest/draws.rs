@@ -74,7 +74,7 @@ pub struct DropDraw {
     pub failed_because: Option<String>,
 }
 
-/// `PUT /v1/drops/{id}/entry`.
+/// `PUT /v1/drops/{id}/entry` without choices.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -87,7 +87,7 @@ pub struct EnterDraw {
     pub quantity: Option<u32>,
 }
 
-/// The caller's entry in a draw.
+/// The caller's entry in a draw or a waiting room.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DrawEntry {
@@ -101,7 +101,7 @@ pub struct DrawEntry {
     /// `in`, `left`, or `disabled` if the account was when the list was fixed.
     #[schema(example = "in")]
     pub standing: String,
-    /// The position drawn among the entrants for the same variant; absent before the draw, and for excluded entrants.
+    /// The position among the entrants who chose `sku`; absent before the draw or the opening, and for excluded entrants.
     #[schema(minimum = 1)]
     pub place: Option<u64>,
     /// A statement that proves the entry; absent if the entry no longer counts.

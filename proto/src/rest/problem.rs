@@ -89,6 +89,12 @@ pub mod code {
     pub const MAILBOX_LIMIT_REACHED: &str = "mailbox_limit_reached";
     pub const TOO_MANY_UNPAID_HOLDS: &str = "too_many_unpaid_holds";
     pub const TOO_MANY_DECLINES: &str = "too_many_declines";
+    /// 409: buyers on the same network or email domain hold their share of the units unpaid. Join the waitlist.
+    pub const SHARE_REACHED: &str = "share_reached";
+    /// 409: the buyer has unpaid orders in as many of this creator's drops as allowed.
+    pub const TOO_MANY_UNPAID: &str = "too_many_unpaid";
+    /// 409: people have entered the waiting room, and the change would invalidate their entries.
+    pub const HAS_ENTRANTS: &str = "has_entrants";
     /// 409: there is nothing to wait for, as units are for sale.
     pub const UNITS_AVAILABLE: &str = "units_available";
     /// 409: the account is already on the waiting list, for another variant or for fewer units.

@@ -142,6 +142,28 @@ pub static TOO_MANY_DECLINES: ErrorCode = code(
     "problem-too_many_declines",
     "Ten payments of this account were declined within an hour. `Retry-After` says when it may pay again.",
 );
+pub static SHARE_REACHED: ErrorCode = code(
+    409,
+    named::SHARE_REACHED,
+    "problem-share_reached",
+    "One network or email domain holds at most a tenth of a drop's units unpaid, but always two orders. Join the \
+     waitlist, which offers units as those orders are paid or end. For a line of a cart, try again later.",
+);
+pub static TOO_MANY_UNPAID: ErrorCode = code(
+    409,
+    named::TOO_MANY_UNPAID,
+    "problem-too_many_unpaid",
+    "The buyer has unpaid orders in five other drops of this creator that have a limit. Pay or cancel one, and order \
+     again with a new idempotency key.",
+);
+pub static HAS_ENTRANTS: ErrorCode = code(
+    409,
+    named::HAS_ENTRANTS,
+    "problem-has_entrants",
+    "People have entered the waiting room. It cannot be removed, items cannot be removed or reordered, and the checks \
+     of buyers cannot change. Times, prices and stock can change, and items can be appended. Otherwise cancel the \
+     drop and schedule another.",
+);
 pub static UNITS_AVAILABLE: ErrorCode = code(
     409,
     named::UNITS_AVAILABLE,
@@ -234,7 +256,8 @@ pub static DRAW_CLOSED: ErrorCode = code(
     409,
     named::DRAW_CLOSED,
     "problem-draw_closed",
-    "The list of entrants is fixed, so nothing can be added or removed. `GET /v1/drops/{id}/draw` shows it.",
+    "The list of entrants is fixed, so nothing can be added or removed. `GET /v1/drops/{id}/draw` shows that of a draw. \
+     Once a drop with a waiting room has opened, place an order or join the waitlist.",
 );
 pub static ACCESS_NEEDED: ErrorCode = code(
     409,
@@ -389,7 +412,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 68] = [
+pub static ALL: [&ErrorCode; 71] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,
@@ -412,6 +435,9 @@ pub static ALL: [&ErrorCode; 68] = [
     &MAILBOX_LIMIT_REACHED,
     &TOO_MANY_UNPAID_HOLDS,
     &TOO_MANY_DECLINES,
+    &SHARE_REACHED,
+    &TOO_MANY_UNPAID,
+    &HAS_ENTRANTS,
     &UNITS_AVAILABLE,
     &ALREADY_WAITING,
     &LINE_FULL,

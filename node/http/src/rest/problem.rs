@@ -482,6 +482,7 @@ fn drop(rejection: drops::Rejection) -> Problem {
         SkuTaken { item } => Problem::field(format!("/items/{item}/sku"), text("field-item-sku")),
         ItemLimit { item } => Problem::field(format!("/items/{item}/product_limit"), text("field-item-limit")),
         TooManyItems => Problem::field("/items", text("field-items-full").with("most", drops::ITEMS_MAX)),
+        HasEntrants => Problem::new(&error_codes::HAS_ENTRANTS, text("detail-has-entrants")),
         BadDraw => Problem::field("/draw_at", text("field-draw-at")),
         TakenDown => Problem::new(&error_codes::TAKEN_DOWN, text("detail-taken-down")),
     }
@@ -499,6 +500,10 @@ fn order(rejection: orders::Rejection) -> Problem {
         LimitReached { limit } => limit_reached(limit),
         MailboxLimitReached { limit } => mailbox_limit(text("detail-mailbox-limit").with("limit", limit)),
         MustWait { wait_ms } => must_wait(&error_codes::TOO_MANY_UNPAID_HOLDS, text("detail-unpaid-holds"), wait_ms),
+        ShareReached => Problem::new(&error_codes::SHARE_REACHED, text("detail-share-reached")),
+        TooManyUnpaid { limit } => {
+            Problem::new(&error_codes::TOO_MANY_UNPAID, text("detail-too-many-unpaid").with("limit", limit))
+        }
         SoldOut => Problem::new(&error_codes::SOLD_OUT, text("detail-sold-out")),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-order-unknown")),
         EmailNotVerified => email_not_verified(),
@@ -582,6 +587,7 @@ fn draw(rejection: draws::Rejection) -> Problem {
         Full => Problem::new(&error_codes::LINE_FULL, text("detail-draw-full").with("most", draws::ENTRANTS_MAX)),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-entry-unknown")),
         MailboxEntered => mailbox_limit(text("detail-mailbox-entered")),
+        BadChoices => Problem::field("/choices", text("field-choices").with("most", draws::CHOICES_MAX)),
         WrongRound => Problem::field("/signature", text("field-draw-round")),
     }
 }

@@ -12,6 +12,7 @@ use crate::rest::checks::DropChecks;
 use crate::rest::delivery::Destination;
 use crate::rest::draws::{DropDraw, DropMode};
 use crate::rest::drops::{DropAccess, DropProduct, DropStatus, Item, NewItem};
+use crate::rest::entries::WaitingRoom;
 use crate::rest::items::{self, AdditionalPostage, ItemDetails, ItemSummary, NewDropItem, ShippingRate};
 use crate::rest::pickup::Pickup;
 use crate::rest::seller_details::SellerDetails;
@@ -108,6 +109,13 @@ pub struct NewDrop {
     /// With `mode` `draw`: when entries close, after `starts_at`. The draw comes ten minutes later, before `ends_at`.
     #[schema(format = DateTime)]
     pub draw_at: Option<String>,
+    /// `true`: buyers enter during the last 30 minutes before `starts_at`, and the opening gives them holds in a shuffled
+    /// order. Not for a draw or a timed edition.
+    pub waiting_room: Option<bool>,
+    /// Whether one network or email domain holds at most a tenth of the units unpaid. When absent, this applies to
+    /// everybody with a waiting room, otherwise to guests if there is a `per_customer_limit`. Send `false` if your server
+    /// orders for all buyers, or for a sale at a venue.
+    pub share_per_source: Option<bool>,
     /// Only buyers with this code may order. Case is ignored.
     #[schema(min_length = 6, max_length = 64)]
     pub access_code: Option<String>,
@@ -126,8 +134,8 @@ pub struct NewDrop {
 
 /// `PATCH /v1/drops/{id}`: what is given changes, the rest stays. Bounds as in [`NewDrop`].
 ///
-/// While the drop sells, `title`, `ends_at`, `hold_seconds`, `offer_seconds` and `low_stock_threshold` can change,
-/// `per_customer_limit` can be raised, and `ships_to` can gain countries.
+/// While the drop sells, `title`, `ends_at`, `hold_seconds`, `offer_seconds`, `low_stock_threshold` and
+/// `share_per_source` can change, `per_customer_limit` can be raised, and `ships_to` can gain countries.
 /// `message_after_payment` can change then, and on its own also after the end.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
@@ -194,6 +202,10 @@ pub struct ChangeDrop {
     pub verified_email: Option<bool>,
     /// `false` also removes `verified_email`, unless the request sets that.
     pub protected: Option<bool>,
+    /// Cannot be removed once somebody has entered.
+    pub waiting_room: Option<bool>,
+    /// Whether one network or email domain holds at most a tenth of the units unpaid.
+    pub share_per_source: Option<bool>,
     /// An empty text removes it.
     #[schema(max_length = 64)]
     pub access_code: Option<String>,
@@ -287,8 +299,13 @@ pub struct Drop {
     pub protected: Option<bool>,
     /// The checks that run or ran; absent if the limit applies per account only.
     pub checks: Option<DropChecks>,
-    /// Absent for first come, first served.
+    /// Absent without a draw.
     pub draw: Option<DropDraw>,
+    /// Absent without a waiting room.
+    pub waiting_room: Option<WaitingRoom>,
+    /// `true` if one network or email domain holds at most a tenth of the units unpaid, and `false` if that was switched
+    /// off. When absent, it applies to guests if there is a `per_customer_limit`.
+    pub share_per_source: Option<bool>,
     /// Units that the creator took off sale; absent if there are none.
     pub set_aside: Option<u64>,
     /// Who may order, by a code or a date; absent without either.
@@ -401,6 +418,8 @@ drop_options! {
         pickup: Pickup,
         title: String,
         cart: bool,
+        waiting_room: bool,
+        share_per_source: bool,
     }
     NewDrop also has {
         product_id, starts_at, ends_at, items, stock, per_customer_limit, low_stock_threshold, mode, draw_at,

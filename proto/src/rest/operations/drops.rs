@@ -2,33 +2,35 @@
 
 use super::Raw;
 use crate::rest::list::Page;
-use crate::rest::{List, checks, delivery, draws, drops, models, waitlist};
+use crate::rest::{List, checks, delivery, draws, drops, entries, models, waitlist};
 
 operations! {
-    /// Enter the draw of a drop.
+    /// Enter the waiting room or the draw of a drop.
     ///
-    /// Each account has one entry, or each mailbox if the drop has that check, and all have the same chance. Until entries
-    /// close, the request can be repeated to change the variant or the quantity.
-    EnterDraw(id: "`drp_…`") {
+    /// Each account has one entry, or each mailbox if the drop has that check, and entering early gives no advantage. Until
+    /// entries close, the request can be repeated to change the choices or the quantity.
+    EnterDrop(id: "`drp_…`") {
         PUT "/v1/drops/{id}/entry",
         tag: "drops",
-        body: draws::EnterDraw,
-        response: draws::DrawEntry,
+        released_id: "enter_draw",
+        body: entries::NewEntry,
+        response: entries::DropEntry,
         200: "The entry, with a statement that proves it.",
     }
 
-    /// Read the caller's entry in the draw of a drop.
+    /// Read the caller's entry in the waiting room or the draw of a drop.
     ///
-    /// After the draw it has the number with which the caller was drawn.
-    ReadDrawEntry(id: "`drp_…`") {
+    /// After the opening or the draw it has the caller's place.
+    ReadEntry(id: "`drp_…`") {
         GET "/v1/drops/{id}/entry",
         tag: "drops",
+        released_id: "read_draw_entry",
         query: drops::ReadDrop,
-        response: draws::DrawEntry,
+        response: entries::DropEntry,
         200: "The entry, with a statement that proves it.",
     }
 
-    /// Leave the draw of a drop, before entries close.
+    /// Leave the waiting room or the draw of a drop, before entries close.
     ///
     /// Has no effect if the caller has not entered.
     LeaveDraw(id: "`drp_…`") {
@@ -190,12 +192,14 @@ operations! {
 
     /// Read the sales statistics of a drop.
     ///
-    /// Units sold, revenue, and the share of holds that were paid. For its creator and for operators.
-    ReadDropStats(id: "`drp_…`") {
+    /// Units sold, revenue, the share of holds that were paid, and how many wait for each item. For its creator and for
+    /// operators.
+    ReadDetailedStats(id: "`drp_…`") {
         GET "/v1/drops/{id}/stats",
         tag: "drops",
+        released_id: "read_drop_stats",
         query: drops::ReadDrop,
-        response: drops::DropStats,
+        response: entries::DetailedStats,
         200: "The statistics.",
     }
 
@@ -285,21 +289,22 @@ operations! {
     ///
     /// Units that become available are offered in the order of joining, as orders that are held for at least ten minutes;
     /// other buyers cannot buy them. Repeating the request keeps the position, and returns an open offer of the variant.
-    JoinWaitlist(id: "`drp_…`") {
+    EnterWaitlist(id: "`drp_…`") {
         PUT "/v1/drops/{id}/waitlist",
         tag: "drops",
         released_id: "join",
         body: waitlist::JoinWaitlist,
-        response: waitlist::WaitlistPlace,
+        response: entries::WaitlistEntry,
         200: "The position or the open offer.",
     }
 
     /// Read the caller's position on the waitlist, or the open offer.
-    ReadWaitlistPlace(id: "`drp_…`") {
+    ReadWaitlistEntry(id: "`drp_…`") {
         GET "/v1/drops/{id}/waitlist",
         tag: "drops",
+        released_id: "read_waitlist_place",
         query: drops::ReadDrop,
-        response: waitlist::WaitlistPlace,
+        response: entries::WaitlistEntry,
         200: "The position or the open offer.",
     }
 

@@ -6,6 +6,7 @@ use livedrop_domain::orders::Order;
 use livedrop_domain::waitlist::{self, Join, Leave, Position, QUANTITY_MAX, WaitlistStatus};
 use livedrop_domain::{AccountId, DropId, FatalError, View, drops};
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::entries::WaitlistEntry;
 use livedrop_proto::rest::waitlist as api;
 
 use super::drops::parse_id;
@@ -26,7 +27,7 @@ pub async fn join(
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<api::JoinWaitlist>,
-) -> Result<ApiResponse<api::WaitlistPlace>, Problem> {
+) -> Result<ApiResponse<WaitlistEntry>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let quantity = body.quantity.unwrap_or(1);
     if !(1..=QUANTITY_MAX).contains(&quantity) {
@@ -48,9 +49,9 @@ pub async fn read(
     Path(id): Path<String>,
     uri: Uri,
     headers: HeaderMap,
-) -> Result<ApiResponse<api::WaitlistPlace>, Problem> {
+) -> Result<ApiResponse<WaitlistEntry>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
-    let get = |view: &dyn View| read_place(view, drop_id, account_id);
+    let get = |view: &dyn View| read_entry(view, drop_id, account_id);
     let read =
         consistency::read(&state, &headers, consistency::requested(&uri)?, Consistency::Linearizable, get).await?;
     let place = read.value.ok_or_else(|| not_waiting().at(read.index))?;
@@ -79,16 +80,21 @@ pub fn read_place(
     drop_id: DropId,
     account: AccountId,
 ) -> Result<Option<api::WaitlistPlace>, FatalError> {
+    Ok(read_entry(view, drop_id, account)?.map(|entry| entry.place))
+}
+
+/// As [`read_place`], with whether the account is passed over.
+pub fn read_entry(view: &dyn View, drop_id: DropId, account: AccountId) -> Result<Option<WaitlistEntry>, FatalError> {
     let Some(status) = waitlist::status(view, drop_id, account)? else { return Ok(None) };
     Ok(Some(match status {
-        WaitlistStatus::Waiting { item, quantity, position } => {
+        WaitlistStatus::Waiting { item, quantity, position, is_passed_over } => {
             // Waitlists are limited to far fewer entries.
             let clamp = |number: u64| Some(u32::try_from(number).unwrap_or(u32::MAX));
             let (position, position_at_least) = match position {
                 Position::Exact(position) => (clamp(position), None),
                 Position::AtLeast(position) => (None, clamp(position)),
             };
-            api::WaitlistPlace {
+            let place = api::WaitlistPlace {
                 drop_id: drop_id.to_string(),
                 sku: sku_of(view, drop_id, item)?,
                 quantity,
@@ -97,26 +103,27 @@ pub fn read_place(
                 position_at_least,
                 order_id: None,
                 offer_expires_at: None,
-            }
+            };
+            WaitlistEntry::builder().place(place).passed_over(is_passed_over).build()
         }
         WaitlistStatus::Offered(order) => offer_shape(&order),
     }))
 }
 
-/// As [`read_place`], for an account that has just joined: if units were available, it already has an order.
+/// As [`read_entry`], for an account that has just joined: if units were available, it already has an order.
 fn read_place_or_order(
     view: &dyn View,
     drop_id: DropId,
     account: AccountId,
-) -> Result<Option<api::WaitlistPlace>, FatalError> {
-    match read_place(view, drop_id, account)? {
+) -> Result<Option<WaitlistEntry>, FatalError> {
+    match read_entry(view, drop_id, account)? {
         Some(place) => Ok(Some(place)),
         None => Ok(waitlist::confirmed_offer(view, drop_id, account)?.as_ref().map(offer_shape)),
     }
 }
 
-fn offer_shape(order: &Order) -> api::WaitlistPlace {
-    api::WaitlistPlace {
+fn offer_shape(order: &Order) -> WaitlistEntry {
+    let place = api::WaitlistPlace {
         drop_id: order.drop_id.to_string(),
         sku: order.sku.clone(),
         quantity: order.quantity,
@@ -125,7 +132,8 @@ fn offer_shape(order: &Order) -> api::WaitlistPlace {
         position_at_least: None,
         order_id: Some(order.id.to_string()),
         offer_expires_at: Some(format::time(order.held_until())),
-    }
+    };
+    WaitlistEntry::builder().place(place).build()
 }
 
 fn sku_of(view: &dyn View, drop_id: DropId, item: u16) -> Result<String, FatalError> {

@@ -5,7 +5,7 @@
 use std::ops::RangeInclusive;
 
 use livedrop_domain::Feature;
-use livedrop_domain::drops::{Drop, DropOptions, TITLE_MAX};
+use livedrop_domain::drops::{Drop, DropOptions, ShareRule, Shares, TITLE_MAX};
 use livedrop_proto::input::{format_day, format_percent, is_control, trim_invisible};
 use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
 use livedrop_schema::format;
@@ -44,6 +44,8 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         pickup,
         title,
         cart,
+        waiting_room,
+        share_per_source,
     } = given;
     let hold_ms = checked_ms(validator, hold_seconds, ApiOptions::HOLD_SECONDS, "/hold_seconds");
     let offer_ms = checked_ms(validator, offer_seconds, ApiOptions::OFFER_SECONDS, "/offer_seconds");
@@ -58,6 +60,8 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         cart,
         // They need the products: see `items::terms`.
         item_terms: None,
+        waiting_room,
+        shares: share_per_source.map(|applies| if applies { Shares::Everybody } else { Shares::Nobody }),
     };
     // Older nodes could not decode the command.
     for rule in options.rules() {
@@ -78,8 +82,18 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
 
 /// The options that a request for this drop would have.
 fn to_api(drop: &Drop) -> ApiOptions {
-    let DropOptions { offer_ms, message_after_payment, price, timed_edition, pickup, title, cart, item_terms: _ } =
-        &drop.options;
+    let DropOptions {
+        offer_ms,
+        message_after_payment,
+        price,
+        timed_edition,
+        pickup,
+        title,
+        cart,
+        item_terms: _,
+        waiting_room,
+        shares,
+    } = &drop.options;
     let terms = drop.terms.as_deref();
     ApiOptions {
         hold_seconds: Some(seconds(drop.hold_ms)),
@@ -99,6 +113,8 @@ fn to_api(drop: &Drop) -> ApiOptions {
         pickup: pickup.as_deref().map(pickup::shape),
         title: title.clone(),
         cart: *cart,
+        waiting_room: *waiting_room,
+        share_per_source: shares.map(|shares| shares == Shares::Everybody),
     }
 }
 
@@ -132,7 +148,11 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         pickup,
         title,
         cart,
+        // Needs the entrants: see `waiting_room::load`.
+        waiting_room: _,
+        share_per_source,
     } = to_api(drop);
+    response.share_per_source = share_per_source.or((drop.share_rule() == ShareRule::Everybody).then_some(true));
     response.title = title;
     response.cart = cart;
     response.pickup = pickup;

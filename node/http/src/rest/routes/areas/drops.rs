@@ -117,7 +117,7 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&WRONG_STATUS, "the sum is more than `max_amount`. Nothing was refunded.")
         .rejects_with(422, "`invalid_request`, also if an order is not of this drop. Nothing was refunded.");
     routes
-        .add::<op::JoinWaitlist, _>(waitlist::join)
+        .add::<op::EnterWaitlist, _>(waitlist::join)
         .scope(Right::Buy)
         .rejects(&[
             &UNITS_AVAILABLE,
@@ -135,13 +135,13 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_with(425, "`drop_not_open`, with `opens_at`");
     routes
-        .add::<op::ReadWaitlistPlace, _>(waitlist::read)
+        .add::<op::ReadWaitlistEntry, _>(waitlist::read)
         .scope(Right::Read)
         .cors_any_origin()
         .rejects_if(&NOT_FOUND, "not on the waitlist.");
     routes.add::<op::LeaveWaitlist, _>(waitlist::leave).scope(Right::Buy).rejects_if(&NOT_FOUND, "the id is invalid.");
     routes
-        .add::<op::EnterDraw, _>(draws::enter)
+        .add::<op::EnterDrop, _>(draws::enter)
         .scope(Right::Buy)
         .needs(Feature::Draws)
         .rejects(&[
@@ -155,10 +155,10 @@ pub fn register(routes: &mut Registry) {
             &INVALID_REQUEST,
         ])
         .rejects_if(&NOT_FOUND, "no such drop.")
-        .rejects_with(409, "`line_full`; `wrong_status`: nothing is drawn in this drop.")
+        .rejects_with(409, "`line_full`; `wrong_status`: the drop has no waiting room and no draw.")
         .rejects_with(425, "`drop_not_open`, with `opens_at`");
     routes
-        .add::<op::ReadDrawEntry, _>(draws::read)
+        .add::<op::ReadEntry, _>(draws::read)
         .scope(Right::Read)
         .cors_any_origin()
         .rejects_if(&NOT_FOUND, "the caller has not entered.");
@@ -196,7 +196,11 @@ pub fn register(routes: &mut Registry) {
         .cors_any_origin()
         .rejects_if(&NOT_FOUND, "no such drop, or one from before ledgers were kept.")
         .rejects_if(&INVALID_REQUEST, "the statement is not about a late purchase of this drop.");
-    routes.add::<op::ReadDropStats, _>(drops::stats::read).scope(Right::Read).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::ReadDetailedStats, _>(drops::stats::read)
+        .scope(Right::Read)
+        .cors_any_origin()
+        .rejects(&[&NOT_FOUND]);
     routes
         .add::<op::StreamDropEvents, _>(events::of_drop)
         .cors_any_origin()

@@ -1,0 +1,14 @@
+### Errors of waiting rooms, choices and shares per source.
+
+problem-share_reached = Zu viele unbezahlte Bestellungen aus deinem Netzwerk oder deiner E-Mail-Domain
+problem-too_many_unpaid = Unbezahlte Bestellungen in zu vielen Drops
+problem-has_entrants = Im Warteraum sind schon Leute
+detail-share-reached = Aus deinem Netzwerk oder deiner E-Mail-Domain sind schon viele Stücke reserviert und unbezahlt. Setz dich auf die Warteliste, oder versuch es wieder, wenn einige davon bezahlt sind.
+detail-share-reached-line = Aus deinem Netzwerk oder deiner E-Mail-Domain sind schon viele Stücke reserviert und unbezahlt. Bezahle, was du hast, oder versuch es wieder, wenn einige davon bezahlt sind.
+detail-too-many-unpaid = Du hast in { $limit } anderen Drops dieses Creators unbezahlte Bestellungen. Bezahle oder storniere zuerst eine davon.
+detail-has-entrants = Im Warteraum sind schon Leute. Darum kannst du ihn nicht entfernen, keine Artikel entfernen oder umsortieren und die Prüfung der Käufer nicht ändern. Zeiten, Preise und Bestand kannst du ändern und Artikel am Ende anfügen.
+field-choices = muss 1 bis { $most } verschiedene Artikel des Drops nennen
+field-choices-or-sku = geht nicht zusammen mit sku
+field-room-draw = geht nicht zusammen mit einer Verlosung
+field-room-edition = geht nicht zusammen mit einer zeitlich limitierten Edition
+field-room-start = muss bei einem Drop mit Warteraum in der Zukunft liegen

@@ -1,0 +1,14 @@
+### Errors of waiting rooms, choices and shares per source.
+
+problem-share_reached = Demasiados pedidos sin pagar desde tu red o tu dominio de correo
+problem-too_many_unpaid = Pedidos sin pagar en demasiados drops
+problem-has_entrants = Ya hay gente en la sala de espera
+detail-share-reached = Ya hay muchas unidades reservadas y sin pagar desde tu red o tu dominio de correo. Únete a la lista de espera, o vuelve a intentarlo cuando se hayan pagado algunas.
+detail-share-reached-line = Ya hay muchas unidades reservadas y sin pagar desde tu red o tu dominio de correo. Paga lo que tienes, o vuelve a intentarlo cuando se hayan pagado algunas.
+detail-too-many-unpaid = Tienes pedidos sin pagar en otros { $limit } drops de este creador. Paga o cancela primero uno de ellos.
+detail-has-entrants = Ya hay gente en la sala de espera, así que no puedes quitarla, quitar o reordenar artículos ni cambiar los controles de los compradores. Puedes cambiar horarios, precios y existencias, y añadir artículos al final.
+field-choices = debe indicar de 1 a { $most } artículos distintos del drop
+field-choices-or-sku = no se puede indicar junto con sku
+field-room-draw = no se puede combinar con un sorteo
+field-room-edition = no se puede combinar con una edición por tiempo limitado
+field-room-start = debe estar en el futuro en un drop con sala de espera

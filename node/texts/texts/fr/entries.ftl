@@ -1,0 +1,14 @@
+### Errors of waiting rooms, choices and shares per source.
+
+problem-share_reached = Trop de commandes non payées depuis votre réseau ou votre domaine de messagerie
+problem-too_many_unpaid = Des commandes non payées dans trop de drops
+problem-has_entrants = Des personnes sont dans la salle d'attente
+detail-share-reached = Beaucoup d'exemplaires sont déjà réservés et non payés depuis votre réseau ou votre domaine de messagerie. Inscrivez-vous sur la liste d'attente, ou réessayez quand certains seront payés.
+detail-share-reached-line = Beaucoup d'exemplaires sont déjà réservés et non payés depuis votre réseau ou votre domaine de messagerie. Payez ce que vous avez, ou réessayez quand certains seront payés.
+detail-too-many-unpaid = Vous avez des commandes non payées dans { $limit } autres drops de ce créateur. Payez ou annulez d'abord l'une d'elles.
+detail-has-entrants = Des personnes sont dans la salle d'attente. Vous ne pouvez donc ni la supprimer, ni retirer ou réordonner des articles, ni changer les contrôles des acheteurs. Vous pouvez modifier les horaires, les prix et le stock, et ajouter des articles à la fin.
+field-choices = doit nommer de 1 à { $most } articles différents du drop
+field-choices-or-sku = ne peut pas être indiqué avec sku
+field-room-draw = ne peut pas être combiné avec un tirage au sort
+field-room-edition = ne peut pas être combiné avec une édition limitée dans le temps
+field-room-start = doit être dans le futur pour un drop avec salle d'attente

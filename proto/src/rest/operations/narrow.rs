@@ -1,0 +1,51 @@
+//! Released operations whose types cannot gain fields. Each calls the route of a wider operation, and reads a part of
+//! its response.
+
+use crate::rest::{draws, drops, waitlist};
+
+operations! {
+    /// [`EnterDrop`](super::EnterDrop) without choices.
+    EnterDraw(id: "`drp_…`") {
+        PUT "/v1/drops/{id}/entry",
+        tag: "drops",
+        body: draws::EnterDraw,
+        response: draws::DrawEntry,
+        200: "The entry, with a statement that proves it.",
+    }
+
+    /// [`ReadEntry`](super::ReadEntry) without choices.
+    ReadDrawEntry(id: "`drp_…`") {
+        GET "/v1/drops/{id}/entry",
+        tag: "drops",
+        query: drops::ReadDrop,
+        response: draws::DrawEntry,
+        200: "The entry, with a statement that proves it.",
+    }
+
+    /// [`ReadDetailedStats`](super::ReadDetailedStats) without `waiting_per_item`.
+    ReadDropStats(id: "`drp_…`") {
+        GET "/v1/drops/{id}/stats",
+        tag: "drops",
+        query: drops::ReadDrop,
+        response: drops::DropStats,
+        200: "The statistics.",
+    }
+
+    /// [`EnterWaitlist`](super::EnterWaitlist) without `passed_over`.
+    JoinWaitlist(id: "`drp_…`") {
+        PUT "/v1/drops/{id}/waitlist",
+        tag: "drops",
+        body: waitlist::JoinWaitlist,
+        response: waitlist::WaitlistPlace,
+        200: "The position or the open offer.",
+    }
+
+    /// [`ReadWaitlistEntry`](super::ReadWaitlistEntry) without `passed_over`.
+    ReadWaitlistPlace(id: "`drp_…`") {
+        GET "/v1/drops/{id}/waitlist",
+        tag: "drops",
+        query: drops::ReadDrop,
+        response: waitlist::WaitlistPlace,
+        200: "The position or the open offer.",
+    }
+}
