@@ -8,6 +8,7 @@
 //! addresses of that entry, and substitutes its id in `data_dir`.
 
 mod cross_checks;
+mod email_domains;
 mod error;
 mod ip_network;
 mod layers;

@@ -299,6 +299,7 @@ async fn serve(
         branding,
         time_zone: settings::time_zone(config),
         sellers: rest::SellerPolicy::from(&config.sellers),
+        source_policy: rest::SourcePolicy::from(&config.limits),
         relying_party: RelyingParty::new(&public_url),
         public_url,
         card_payments: settings::card_payments(config),

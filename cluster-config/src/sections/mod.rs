@@ -11,6 +11,7 @@ use std::net::SocketAddr;
 use serde::Serialize;
 
 use self::tls::{HttpTls, PeerTls};
+use crate::email_domains::EmailDomains;
 use crate::ip_network::{IpNetwork, IpNetworks};
 use crate::parser::section;
 use crate::value::{Boolean, OneOf, SocketAddress, Text, bytes, count, milliseconds, seconds};
@@ -169,7 +170,7 @@ section! {
 section! {
     /// Request sizes, the deadline, and rate limits.
     Limits = "limits", own {
-        /// Whether rate limits apply (429). Size limits and the deadline always apply.
+        /// Whether rate limits (429) and the shares per source in drops apply. Size limits and the deadline always apply.
         enabled: bool = true, Boolean;
         /// The maximum size of a request's body; a longer one gets 413. Products, tables and pictures may be larger.
         body_bytes: usize = 65_536, bytes(1_024..=1_048_576);
@@ -201,6 +202,15 @@ section! {
         /// Guest accounts that one IP address can create at once, across all nodes, and separately the emails that it can
         /// request, such as sign-in codes. A tenth of them is restored every minute.
         guests_address: u32 = 500, count("accounts", 10..=100_000_000);
+        /// Payments that one network (an IPv4 address or an IPv6 /56) can start at once, across all nodes, for accounts
+        /// that had a decline within the last hour. A tenth of them is restored every minute.
+        payments_after_decline_address: u32 = 100, count("payments", 10..=100_000_000);
+        /// Networks that may hold more than one source's share of a drop: a campus, a venue, or a server that orders for
+        /// its customers. 127.0.0.1 and ::1 are always exempt. Rate limits still apply.
+        share_exempt_networks: Vec<IpNetwork> = Vec::new(), IpNetworks;
+        /// Email domains, with their subdomains, that may hold more than one source's share of a drop. Well-known mail
+        /// providers are always exempt.
+        share_exempt_domains: Vec<String> = Vec::new(), EmailDomains;
     }
 }
 

@@ -140,6 +140,10 @@ pub(super) fn rate_limits(config: &NodeConfig) -> limits::Options {
         account: Rate { per_minute: limits.account_per_minute, burst: limits.account_burst },
         address: Rate { per_minute: limits.address_per_minute, burst: limits.address_burst },
         guests: Rate { per_minute: limits.guests_address / 10, burst: limits.guests_address },
+        declines: Rate {
+            per_minute: limits.payments_after_decline_address / 10,
+            burst: limits.payments_after_decline_address,
+        },
         free_failures: limits.sign_in_failures,
         failures_per_address: Rate {
             per_minute: limits.sign_in_failures_address / 10,

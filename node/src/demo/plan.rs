@@ -198,6 +198,7 @@ fn write_configuration(file: &Path, directory: &Path, members: &[Member], connec
     // All clients of a demo, including benchmarks, share one address.
     text += "\n[limits]\naccount_per_minute = 1000000\naccount_burst = 1000000\n";
     text += "address_per_minute = 100000000\naddress_burst = 100000000\nguests_address = 100000000\n";
+    text += "payments_after_decline_address = 100000000\nshare_exempt_domains = [\"demo.example\"]\n";
     if connect {
         text += "\n[sellers]\npayment = \"connect\"\nfee_percent = 5\n";
         text += "countries = [\"DE\", \"ES\", \"FR\", \"GB\", \"US\"]\n";

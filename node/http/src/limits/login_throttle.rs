@@ -59,7 +59,7 @@ impl LoginThrottle {
             Policy::Account => self.record_for_account(step, subject.name, now),
             Policy::Address => self.record_for_address(step, subject.name, now),
             // Keys are too long to be guessed.
-            Policy::Key { .. } | Policy::Guests | Policy::Mails => 0,
+            Policy::Key { .. } | Policy::Guests | Policy::Mails | Policy::Declines => 0,
         }
     }
 

@@ -61,6 +61,8 @@ pub enum Policy {
     Guests,
     /// The mails that an address requests. Each guest may need one, so the rate is the same.
     Mails,
+    /// The payments from a network whose accounts have recently had a decline.
+    Declines,
     /// A key of a program, which has a bucket of its own: a sixth of its requests per minute at once, at least ten.
     Key {
         per_minute: u32,
@@ -80,6 +82,7 @@ pub struct Options {
     pub account: Rate,
     pub address: Rate,
     pub guests: Rate,
+    pub declines: Rate,
     /// Consecutive wrong passwords for one account without a wait.
     pub free_failures: u32,
     /// Limit of wrong passwords per address.
@@ -152,6 +155,7 @@ impl ClusterLimiter {
             Policy::Account => self.options.account,
             Policy::Address => self.options.address,
             Policy::Guests | Policy::Mails => self.options.guests,
+            Policy::Declines => self.options.declines,
             Policy::Key { per_minute } => {
                 // The limit of accounts may have been lowered since the key was made.
                 let per_minute = per_minute.min(self.options.account.per_minute);
@@ -314,6 +318,7 @@ fn subject_to_pb(subject: Subject) -> pb::Subject {
         Policy::Address => 2,
         Policy::Guests => 3,
         Policy::Mails => 4,
+        Policy::Declines => 5,
         Policy::Key { per_minute } => KEY_POLICY | per_minute,
     };
     pb::Subject { policy, name: Bytes::copy_from_slice(&subject.name.to_be_bytes()) }
@@ -325,6 +330,7 @@ fn subject_from_pb(subject: &pb::Subject) -> Option<Subject> {
         2 => Policy::Address,
         3 => Policy::Guests,
         4 => Policy::Mails,
+        5 => Policy::Declines,
         key if key >= KEY_POLICY => Policy::Key { per_minute: key - KEY_POLICY },
         _ => return None,
     };

@@ -42,7 +42,8 @@ const RATE: Rate = Rate { per_minute: 60, burst: 600 };
 
 fn three_nodes(account: Rate) -> (Arc<InProcessPeers>, Vec<Arc<ClusterLimiter>>) {
     let peers = Arc::new(InProcessPeers::default());
-    let options = Options { account, address: RATE, guests: RATE, free_failures: 3, failures_per_address: RATE };
+    let options =
+        Options { account, address: RATE, guests: RATE, declines: RATE, free_failures: 3, failures_per_address: RATE };
     let mut nodes = Vec::new();
     for own in 1..=3 {
         let (limits, refills) = ClusterLimiter::new(own, options.clone(), peers.clone());

@@ -140,7 +140,8 @@ pub static TOO_MANY_DECLINES: ErrorCode = code(
     409,
     named::TOO_MANY_DECLINES,
     "problem-too_many_declines",
-    "Ten payments of this account were declined within an hour. `Retry-After` says when it may pay again.",
+    "Ten payments of this account were declined within an hour, or one of its and many of its network. \
+     `Retry-After` says when it may pay again.",
 );
 pub static SHARE_REACHED: ErrorCode = code(
     409,

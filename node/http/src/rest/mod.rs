@@ -27,6 +27,7 @@ mod problem;
 mod response;
 mod routes;
 pub mod server;
+mod sources;
 pub mod starting;
 #[cfg(test)]
 mod tests;
@@ -54,6 +55,7 @@ pub use middleware::metrics::install as install_metrics;
 pub use operator_token::{OPERATOR_TOKEN_FILE, OperatorToken, load_or_create_operator_token};
 pub use page_engine::PageEngine;
 pub use server::{HttpService, RequestLimits};
+pub use sources::SourcePolicy;
 
 use crate::auth::{Auth, RelyingParty};
 use crate::event_streams::Hub;
@@ -86,6 +88,7 @@ struct Inner {
     parts: Parts,
     drop_cache: drops::DropCache,
     free_items: orders::FreeItems,
+    share_rules: sources::ShareRules,
     /// The newest state version that [`AppState::is_active`] has read.
     known_version: AtomicU32,
     /// Requests in flight.
@@ -147,6 +150,8 @@ pub struct Parts {
     pub time_zone: Option<String>,
     /// Who may sell, and who sees followers.
     pub sellers: SellerPolicy,
+    /// Which networks and email domains have a share of a drop.
+    pub source_policy: SourcePolicy,
     /// Demo accounts with a button on the sign-in page.
     pub demo_sign_ins: &'static [DemoAccount],
     /// The event streams of this node.
@@ -175,6 +180,7 @@ impl AppState {
             parts,
             drop_cache: drops::DropCache::default(),
             free_items: orders::FreeItems::default(),
+            share_rules: sources::ShareRules::default(),
             known_version: AtomicU32::new(0),
             in_flight: AtomicUsize::new(0),
             page_sign_ins: AtomicUsize::new(0),

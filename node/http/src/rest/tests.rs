@@ -54,6 +54,7 @@ mod session_revocation;
 mod shared_addresses;
 mod sign_in_queue;
 mod single_lines;
+mod sources;
 mod sse_reader;
 mod statements;
 mod stream_resume;
@@ -126,7 +127,14 @@ static PICTURE_FILES: LazyLock<PictureFiles> = LazyLock::new(|| {
 /// Limits that no test reaches by accident.
 fn caller_limits() -> CallerOptions {
     let rate = Rate { per_minute: 60_000, burst: 100_000 };
-    CallerOptions { account: rate, address: rate, guests: rate, free_failures: 3, failures_per_address: rate }
+    CallerOptions {
+        account: rate,
+        address: rate,
+        guests: rate,
+        declines: rate,
+        free_failures: 3,
+        failures_per_address: rate,
+    }
 }
 
 /// A cluster without other nodes.
@@ -254,6 +262,7 @@ impl Node {
             branding: Branding::plain(PUBLIC_URL),
             time_zone: None,
             sellers: super::SellerPolicy::default(),
+            source_policy: super::SourcePolicy::from(&config().limits),
             demo_sign_ins: &[],
             doctor: None,
             search: Some(Search::default()),

@@ -142,6 +142,7 @@ impl Node {
             branding: Branding::plain(PUBLIC_URL),
             time_zone: None,
             sellers: livedrop_http::rest::SellerPolicy::from(&shared.config.sellers),
+            source_policy: rest::SourcePolicy::from(&shared.config.limits),
             demo_sign_ins: &[],
             doctor: None,
             event_hub,

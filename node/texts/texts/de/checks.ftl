@@ -25,6 +25,10 @@ detail-unpaid-holds = Mindestens zwei deiner Bestellungen bei diesem Drop bliebe
         [one] einer Minute
        *[other] { $minutes } Minuten
     }.
+detail-network-declines = Aus deinem Netzwerk wurden viele Zahlungen abgelehnt. Bezahlen kannst du wieder in { $minutes ->
+        [one] einer Minute
+       *[other] { $minutes } Minuten
+    }.
 detail-declines = Mehrere deiner Zahlungen wurden abgelehnt. Frag bei deiner Bank nach. Bezahlen kannst du wieder in { $minutes ->
         [one] einer Minute
        *[other] { $minutes } Minuten

@@ -25,6 +25,10 @@ detail-unpaid-holds = Two or more of your orders for this drop ended unpaid whil
         [one] one minute
        *[other] { $minutes } minutes
     }.
+detail-network-declines = Many payments from your network were declined. You can pay again in { $minutes ->
+        [one] one minute
+       *[other] { $minutes } minutes
+    }.
 detail-declines = Several of your payments were declined. Check your card with your bank. You can pay again in { $minutes ->
         [one] one minute
        *[other] { $minutes } minutes

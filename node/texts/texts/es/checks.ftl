@@ -25,6 +25,10 @@ detail-unpaid-holds = Dos o más pedidos tuyos de este drop quedaron sin pagar m
         [one] un minuto
        *[other] { $minutes } minutos
     }.
+detail-network-declines = Se han rechazado muchos pagos desde tu red. Podrás volver a pagar en { $minutes ->
+        [one] un minuto
+       *[other] { $minutes } minutos
+    }.
 detail-declines = Varios de tus pagos han sido rechazados. Consulta con tu banco. Podrás volver a pagar en { $minutes ->
         [one] un minuto
        *[other] { $minutes } minutos

@@ -25,6 +25,10 @@ detail-unpaid-holds = Au moins deux de vos commandes sont restées impayées alo
         [one] une minute
        *[other] { $minutes } minutes
     }.
+detail-network-declines = De nombreux paiements provenant de votre réseau ont été refusés. Vous pourrez payer à nouveau dans { $minutes ->
+        [one] une minute
+       *[other] { $minutes } minutes
+    }.
 detail-declines = Plusieurs de vos paiements ont été refusés. Renseignez-vous auprès de votre banque. Vous pourrez payer à nouveau dans { $minutes ->
         [one] une minute
        *[other] { $minutes } minutes

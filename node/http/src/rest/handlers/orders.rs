@@ -5,6 +5,7 @@
 
 pub mod buyer_email;
 pub mod by_reference;
+mod declines;
 mod free_items;
 pub mod line_units;
 pub mod lines;
@@ -115,7 +116,8 @@ async fn propose_purchase(
         ensure_sold_by(state, creator_id, drop_id).await?;
     }
     let order_id = ids::order(context.arrived_at);
-    let place = PlaceOrder { order_id, buyer_id, drop_id, sku: body.sku, quantity: body.quantity };
+    let sources = state.sources(context, buyer_id, drop_id)?;
+    let place = PlaceOrder { order_id, buyer_id, drop_id, sku: body.sku, quantity: body.quantity, sources };
     // Before state version 3, clients that pay a free order afterwards would be rejected.
     let is_free =
         body.payment_method.is_none() && state.free_items().contains(&*state.backend, drop_id, place.sku.as_deref())?;
@@ -123,7 +125,10 @@ async fn propose_purchase(
         true => Some(payments::FREE_METHOD.to_owned()),
         false => body.payment_method,
     };
-    let terms = method.map(|method| pay::payment_terms(state, buyer_id, method)).transpose()?;
+    let terms = match method {
+        Some(method) => Some(pay::payment_terms(state, context, buyer_id, method).await?),
+        None => None,
+    };
     if terms.is_some() && amount.is_some() {
         state.require(Feature::Carts)?;
     }

@@ -2,9 +2,10 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, Uri};
+use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders::Order;
 use livedrop_domain::waitlist::{self, Join, Leave, Position, QUANTITY_MAX, WaitlistStatus};
-use livedrop_domain::{AccountId, DropId, FatalError, View, drops};
+use livedrop_domain::{AccountId, DropId, FatalError, Feature, View, accounts, drops};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::entries::WaitlistEntry;
 use livedrop_proto::rest::waitlist as api;
@@ -33,13 +34,25 @@ pub async fn join(
     if !(1..=QUANTITY_MAX).contains(&quantity) {
         return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
     }
-    let join = Join { drop_id, account_id, sku: body.sku, quantity, order_id: ids::order(state.now()) };
+    let sources = state.sources(&context, account_id, drop_id)?;
+    let is_unconfirmed = is_unconfirmed(&state, account_id)?.then_some(true);
+    let order_id = ids::order(state.now());
+    let join = Join { drop_id, account_id, sku: body.sku, quantity, order_id, sources, is_unconfirmed };
     let (_, index) = state.propose(&context.request_id, join).await?;
     // The position, or an offer that was made meanwhile, is read from the state.
     let read =
         consistency::read_own_change(&state, index, |view| read_place_or_order(view, drop_id, account_id)).await?;
     let place = read.value.ok_or_else(|| not_waiting().at(read.index))?;
     Ok(ApiResponse::ok(&place).at(read.index))
+}
+
+/// Whether the account could have confirmed its email address, and has not. The state machine looks again at the offer.
+fn is_unconfirmed(state: &AppState, id: AccountId) -> Result<bool, FatalError> {
+    if state.mailer.is_none() || !state.is_active(Feature::WaitingRooms) {
+        return Ok(false);
+    }
+    let account = read_state(&*state.backend, |view| accounts::get(view, id))?.value;
+    Ok(account.is_none_or(|account| account.email_verified_at.is_none()))
 }
 
 /// Read the caller's position on the waitlist, or the open offer.

@@ -77,7 +77,7 @@ fn initialize_counters() {
             metrics::counter!(name, label => *value).increment(0);
         }
     };
-    counter("livedrop_limits_refused_total", "policy", &["account", "address", "guests", "key", "mails"]);
+    counter("livedrop_limits_refused_total", "policy", &["account", "address", "declines", "guests", "key", "mails"]);
     counter("livedrop_event_cuts_total", "reason", &["slow", "gap", "fault", "stalled"]);
     for name in
         ["livedrop_limits_unanswered_total", "livedrop_sign_ins_held_back_total", "livedrop_search_rebuilds_total"]

@@ -116,7 +116,9 @@ impl RateLimiter {
         let policy = match policy {
             Policy::Account => self.account.clone(),
             Policy::Address => self.address.clone(),
-            Policy::Key { .. } | Policy::Guests | Policy::Mails => policy_header(&self.limits, policy),
+            Policy::Key { .. } | Policy::Guests | Policy::Mails | Policy::Declines => {
+                policy_header(&self.limits, policy)
+            }
         };
         RateLimitStatus { policy, remaining: left }
     }
@@ -158,6 +160,7 @@ pub(super) fn policy_name(policy: Policy) -> &'static str {
         Policy::Address => "address",
         Policy::Guests => "guests",
         Policy::Mails => "mails",
+        Policy::Declines => "declines",
         Policy::Key { .. } => "key",
     }
 }

@@ -89,6 +89,26 @@ async fn page_sessions_are_valid_on_every_node() {
 }
 
 #[tokio::test]
+async fn an_order_on_a_page_counts_for_the_network_of_its_visitor() {
+    let node = Node::new();
+    node.backend.activate_version(5);
+    let creator = node.account("nora", "creator").await;
+    let drop = node.drop(&creator, json!({"stock": 5, "per_customer_limit": 1, "share_per_source": true})).await;
+    for name in ["ada", "ben"] {
+        node.account(name, "buyer").await;
+        let session = node.sign_in_by_form(name).await;
+        let visit = |method: &str, path: String| {
+            node.call(method, &path).header("host", "localhost").header("cookie", &session).with_peer("192.0.2.1")
+        };
+        let page = visit("GET", format!("/drops/{drop}")).send().await.expect(200).text;
+        let fields = format!("form_token={}&key={}&quantity=1", hidden(&page, "form_token"), hidden(&page, "key"));
+        visit("POST", format!("/drops/{drop}/buy")).body(fields).send().await.expect(303);
+    }
+    let kim = node.account("kim", "buyer").await;
+    node.buy(&kim, &drop, 1, "key").with_peer("192.0.2.1").send().await.expect_problem(409, "share_reached");
+}
+
+#[tokio::test]
 async fn those_in_line_get_a_page_that_goes_on_by_itself() {
     let node = Node::new();
     let other = Node::with_backend(node.backend.clone());

@@ -8,7 +8,7 @@ use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_texts::text;
 
-use super::order_response;
+use super::{declines, order_response};
 use crate::rest::AppState;
 use crate::rest::body;
 use crate::rest::consistency;
@@ -17,7 +17,7 @@ use crate::rest::error_codes;
 use crate::rest::middleware::idempotency::{propose_idempotent, propose_idempotent_as, required_key};
 use crate::rest::middleware::identity::{Caller, Manager};
 use crate::rest::middleware::rights;
-use crate::rest::problem::{Problem, must_wait};
+use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::amount_detail;
 use livedrop_consensus::backend::read_state;
@@ -25,8 +25,13 @@ use livedrop_domain::OperatorIdentity;
 use livedrop_domain::accounts::{Right, Role};
 use livedrop_payments::stripe::{amounts, is_card_token};
 
-/// The terms of a payment with this method. Rejects malformed methods, and buyers with too many declines.
-pub fn payment_terms(state: &AppState, buyer_id: AccountId, method: String) -> Result<PaymentTerms, Problem> {
+/// The terms of a payment with this method. Rejects malformed methods, and buyers or networks with too many declines.
+pub async fn payment_terms(
+    state: &AppState,
+    context: &Context,
+    buyer_id: AccountId,
+    method: String,
+) -> Result<PaymentTerms, Problem> {
     let allowed = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
     if !(1..=METHOD_MAX).contains(&method.len()) || !method.bytes().all(allowed) {
         return Err(invalid_method());
@@ -38,21 +43,9 @@ pub fn payment_terms(state: &AppState, buyer_id: AccountId, method: String) -> R
         return Err(Rejection::from(payments::Rejection::WrongGateway).into());
     }
     if method != payments::FREE_METHOD {
-        ensure_few_declines(state, buyer_id)?;
+        declines::admit_payment(state, buyer_id, context.client).await?;
     }
     Ok(state.payments.terms(method))
-}
-
-/// Like the other rate limits, this is checked by the node and is off without `limits.enabled`.
-fn ensure_few_declines(state: &AppState, buyer_id: AccountId) -> Result<(), Problem> {
-    if state.limits.is_none() {
-        return Ok(());
-    }
-    let now = state.now();
-    match read_state(&*state.backend, |view| orders::wait_after_declines(view, buyer_id, now))?.value {
-        Some(wait_ms) => Err(must_wait(&error_codes::TOO_MANY_DECLINES, text("detail-declines"), wait_ms)),
-        None => Ok(()),
-    }
 }
 
 /// Whether this node uses the sandbox only by default, in a shop that seems to use Stripe. Once the shop's gateway is
@@ -92,7 +85,8 @@ pub async fn pay(
     let body: api::PayOrder = body::parse(&headers, &context.body)?;
     // Older nodes do not know the option, so it is ignored until all are upgraded: a decline then ends the order.
     let hold_on_decline = (hold_on_decline_requested && state.is_active(Feature::HoldOnDecline)).then_some(true);
-    let terms = PaymentTerms { hold_on_decline, ..payment_terms(&state, buyer_id, body.payment_method)? };
+    let terms = payment_terms(&state, &context, buyer_id, body.payment_method).await?;
+    let terms = PaymentTerms { hold_on_decline, ..terms };
     let pay = payments::Pay { order_id, buyer_id, terms };
     let paid = match expected_amount {
         Some(amount) if state.is_active(Feature::ExpectedAmount) => {
