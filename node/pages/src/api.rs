@@ -151,6 +151,10 @@ impl ApiClient {
         self.api.engine.now()
     }
 
+    pub fn has_waiting_rooms(&self) -> bool {
+        self.api.engine.has_waiting_rooms()
+    }
+
     /// See [`Engine::read_account`].
     pub async fn read_account(&self, checks_inbox: bool) -> Result<SignedIn, PageError> {
         self.result_of(false, self.api.engine.read_account(self.call(), checks_inbox).await)

@@ -21,6 +21,9 @@ pub trait Engine: Send + Sync + 'static {
     /// The log index that this node has applied.
     fn applied(&self) -> u64;
 
+    /// Whether drops can have a waiting room and shares per source, which need state version 5.
+    fn has_waiting_rooms(&self) -> bool;
+
     /// Reads the caller's account from this node, as `GET /v1/me` does, and with `checks_inbox` the unread mark.
     fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn>;
 

@@ -126,6 +126,10 @@ impl Engine for PageEngine {
         self.state.backend.applied()
     }
 
+    fn has_waiting_rooms(&self) -> bool {
+        self.state.is_active(livedrop_domain::Feature::WaitingRooms)
+    }
+
     fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn> {
         Box::pin(async move { self.reply(call, self.account(call, checks_inbox).await) })
     }

@@ -56,6 +56,10 @@ impl Engine for FaultyEngine {
         self.engine.applied()
     }
 
+    fn has_waiting_rooms(&self) -> bool {
+        self.engine.has_waiting_rooms()
+    }
+
     fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn> {
         self.call("GET /v1/me".into(), String::new(), self.engine.read_account(call, checks_inbox))
     }
