@@ -141,7 +141,8 @@ pub struct DropStats {
     pub drop_id: String,
     /// The counts of each variant, in units.
     pub items: Vec<Item>,
-    /// How many people are on the waitlists of all variants.
+    /// How many people are on the waitlists of all variants, where one with several choices is on each. Before the opening,
+    /// the entrants of the waiting room.
     pub waiting: u64,
     /// Orders that were paid, including those that were refunded later.
     pub confirmed_orders: u64,

@@ -99,6 +99,12 @@ impl Problem {
             .with(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer realm=\"livedrop\""))
     }
 
+    /// Replaces the detail, where the handler knows more than the state machine's rejection.
+    pub fn with_detail(mut self, detail: Text) -> Self {
+        self.0.detail = detail;
+        self
+    }
+
     /// Adds a sentence to the detail.
     pub fn add_detail(mut self, sentence: impl Into<Text>) -> Self {
         self.0.addition = Some(sentence.into());
@@ -164,6 +170,10 @@ impl Problem {
     /// The log index of the rejection.
     pub fn index(&self) -> Option<u64> {
         self.0.index
+    }
+
+    pub fn opens_at(&self) -> Option<&str> {
+        self.0.opens_at.as_deref()
     }
 
     pub fn detail(&self) -> &Text {
@@ -587,7 +597,7 @@ fn draw(rejection: draws::Rejection) -> Problem {
         Full => Problem::new(&error_codes::LINE_FULL, text("detail-draw-full").with("most", draws::ENTRANTS_MAX)),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-entry-unknown")),
         MailboxEntered => mailbox_limit(text("detail-mailbox-entered")),
-        BadChoices => Problem::field("/choices", text("field-choices").with("most", draws::CHOICES_MAX)),
+        BadChoices => super::handlers::draws::choices::invalid(),
         WrongRound => Problem::field("/signature", text("field-draw-round")),
     }
 }

@@ -109,8 +109,8 @@ pub struct NewDrop {
     /// With `mode` `draw`: when entries close, after `starts_at`. The draw comes ten minutes later, before `ends_at`.
     #[schema(format = DateTime)]
     pub draw_at: Option<String>,
-    /// `true`: buyers enter during the last 30 minutes before `starts_at`, and the opening gives them holds in a shuffled
-    /// order. Not for a draw or a timed edition.
+    /// `true`: buyers enter during the last 30 minutes before `starts_at`, which it needs, and the opening gives them holds
+    /// in a shuffled order. Not for a draw or a timed edition.
     pub waiting_room: Option<bool>,
     /// Whether one network or email domain holds at most a tenth of the units unpaid. When absent, this applies to
     /// everybody with a waiting room, otherwise to guests if there is a `per_customer_limit`. Send `false` if your server

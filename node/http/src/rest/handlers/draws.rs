@@ -1,5 +1,7 @@
-//! Draws: entering and leaving, the file with which anybody can repeat a draw, and the beacon that decides it.
+//! Entering and leaving a draw or a waiting room, the file with which anybody can repeat a draw, and the beacon that
+//! decides it.
 
+pub mod choices;
 mod places;
 
 use std::fmt::Write;
@@ -11,12 +13,14 @@ use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, Stage};
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::orders::{self, Status};
 use livedrop_domain::waitlist::QUANTITY_MAX;
-use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View, accounts};
+use livedrop_domain::{AccountId, AliasId, DropId, FatalError, Feature, View, accounts};
 use livedrop_pages::engine::Entry;
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::DrawFile;
 use livedrop_proto::rest::draws as api;
+use livedrop_proto::rest::entries::{DropEntry, NewEntry};
+use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 
 use super::drops::{checks, parse_id};
@@ -38,39 +42,70 @@ const ENTRANTS_PER_READ: usize = 1_000;
 /// An earlier purchase is looked for among this many of the newest orders.
 const ORDERS_SEARCHED: usize = 20;
 
-/// Enter the draw of a drop.
+/// Enter the waiting room or the draw of a drop.
 pub async fn enter(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
     context: Context,
-    Json(body): Json<api::EnterDraw>,
-) -> Result<ApiResponse<api::DrawEntry>, Problem> {
+    Json(body): Json<NewEntry>,
+) -> Result<ApiResponse<DropEntry>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let quantity = body.quantity.unwrap_or(1);
     if !(1..=QUANTITY_MAX).contains(&quantity) {
         return Err(Problem::field("/quantity", from_to(1, QUANTITY_MAX)));
     }
+    let has_choices = body.choices.is_some();
+    let choices::Choices { first: sku, further: choices } = choices::checked(body.sku, body.choices)?;
+    if choices.is_some() {
+        state.require(Feature::WaitingRooms)?;
+    }
+    // The sources depend on the drop, which a node that lags may not have yet.
+    let has_room = has_room(&state, drop_id).await?;
     let alias = state.statement_key()?.alias(drop_id, account_id);
     let get = |view: &dyn View| Ok((accounts::is_email_verified(view, account_id)?, has_bought(view, account_id)?));
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let (is_verified, is_returning) = read.value;
     let order_id = ids::order(state.now());
-    let enter = Enter { drop_id, alias, account_id, sku: body.sku, quantity, order_id, is_verified, is_returning };
-    let (_, index) = state.propose(&context.request_id, enter).await?;
+    let sources = state.sources(&context, account_id, drop_id)?;
+    let enter =
+        Enter { drop_id, alias, account_id, sku, quantity, order_id, is_verified, is_returning, choices, sources };
+    let (_, index) = state.propose(&context.request_id, enter).await.map_err(|problem| match problem.code().name {
+        // The state machine calls the first choice `sku`.
+        code::INVALID_REQUEST if has_choices => choices::invalid(),
+        _ if has_room => reworded_for_room(problem),
+        _ => problem,
+    })?;
     let read = consistency::read_own_change(&state, index, |view| load_entry(view, drop_id, alias)).await?;
     entry_response(&state, drop_id, alias, read).await
 }
 
-/// Read the caller's entry in the draw of a drop.
+async fn has_room(state: &AppState, drop_id: DropId) -> Result<bool, Problem> {
+    let drop = consistency::read_existing(state, |view| drops::get(view, drop_id)).await?;
+    Ok(drop.ok_or_else(|| Problem::not_found("drop"))?.has_room())
+}
+
+/// The state machine rejects entries of waiting rooms as those of draws.
+fn reworded_for_room(problem: Problem) -> Problem {
+    let detail = match problem.code().name {
+        code::DROP_NOT_OPEN => text("detail-room-opens").with("at", problem.opens_at().unwrap_or_default().to_owned()),
+        code::DRAW_CLOSED => text("detail-room-closed"),
+        code::LINE_FULL => text("detail-room-full").with("most", draws::ENTRANTS_MAX),
+        code::MAILBOX_LIMIT_REACHED => text("detail-room-mailbox"),
+        _ => return problem,
+    };
+    problem.with_detail(detail)
+}
+
+/// Read the caller's entry in the waiting room or the draw of a drop.
 pub async fn read(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
     uri: Uri,
     headers: HeaderMap,
-) -> Result<ApiResponse<api::DrawEntry>, Problem> {
+) -> Result<ApiResponse<DropEntry>, Problem> {
     let drop_id = parse_id(&id)?;
     let alias = state.statement_key()?.alias(drop_id, caller.account_id());
     let get = |view: &dyn View| load_entry(view, drop_id, alias);
@@ -79,7 +114,7 @@ pub async fn read(
     entry_response(&state, drop_id, alias, read).await
 }
 
-/// Leave the draw of a drop, before entries close.
+/// Leave the waiting room or the draw of a drop, before entries close.
 pub async fn leave(
     State(state): State<AppState>,
     caller: Caller,
@@ -89,8 +124,13 @@ pub async fn leave(
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
     let alias = state.statement_key()?.alias(drop_id, account_id);
     let command = draws::Leave { drop_id, alias, account_id };
-    let (_, index) = state.propose(&context.request_id, command).await?;
-    Ok(ApiResponse::no_content().at(index))
+    match state.propose(&context.request_id, command).await {
+        Ok((_, index)) => Ok(ApiResponse::no_content().at(index)),
+        Err(problem) if problem.code().name == code::DRAW_CLOSED && has_room(&state, drop_id).await? => {
+            Err(problem.with_detail(text("detail-room-closed-leave")))
+        }
+        Err(problem) => Err(problem),
+    }
 }
 
 /// Read the list of entrants of a draw, with everything that is needed to verify it.
@@ -202,21 +242,36 @@ pub async fn hand_in(
 pub struct FoundEntry {
     entrant: Entrant,
     sku: String,
-    /// Decides the places, once there has been a draw.
+    /// All skus in order of preference, beginning with `sku`.
+    choices: Vec<String>,
+    price_has_risen: bool,
+    /// Decides the places, once there has been a draw or the waiting room has closed.
     seed: Option<[u8; 32]>,
 }
 
-pub fn load_entry(view: &dyn View, drop: DropId, alias: AliasId) -> Result<Option<FoundEntry>, FatalError> {
-    let Some(entrant) = draws::entrant(view, drop, alias)? else { return Ok(None) };
-    let item = drops::stock(view, drop)?.0.into_iter().nth(entrant.item.into());
-    let item = item.ok_or_else(|| FatalError::new("reading an entrant", format!("{drop} has no such variant")))?;
-    let draw = draws::get(view, drop)?.filter(|draw| draw.stage == Stage::Drawn);
-    let seed = draw.and_then(|draw| Some(draws::seed(drop, &draw.root?, &draws::randomness(&draw.signature?))));
-    Ok(Some(FoundEntry { entrant, sku: item.sku, seed }))
+pub fn load_entry(view: &dyn View, drop_id: DropId, alias: AliasId) -> Result<Option<FoundEntry>, FatalError> {
+    let Some(entrant) = draws::entrant(view, drop_id, alias)? else { return Ok(None) };
+    let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
+    let stock = drops::stock(view, drop_id)?.0;
+    let no_variant = || FatalError::new("reading an entrant", format!("{drop_id} has no such variant"));
+    let sku_of = |item: u16| stock.get(usize::from(item)).map(|item| item.sku.clone()).ok_or_else(no_variant);
+    let sku = sku_of(entrant.item)?;
+    let choices = entrant.items().map(sku_of).collect::<Result<Vec<_>, _>>()?;
+    let price_has_risen = entrant.status == EntrantStatus::In && entrant.has_price_risen(&drop);
+    Ok(Some(FoundEntry { entrant, sku, choices, price_has_risen, seed: load_seed(view, &drop)? }))
+}
+
+/// What decides the places; `None` while they are unknown or secret.
+fn load_seed(view: &dyn View, drop: &Drop) -> Result<Option<[u8; 32]>, FatalError> {
+    if drop.has_room() {
+        return (!drop.awaits_room()).then(|| draws::room_key(view, drop.id)).transpose();
+    }
+    let draw = draws::get(view, drop.id)?.filter(|draw| draw.stage == Stage::Drawn);
+    Ok(draw.and_then(|draw| Some(draws::seed(drop.id, &draw.root?, &draws::randomness(&draw.signature?)))))
 }
 
 impl FoundEntry {
-    /// The entrant's place, once the draw has taken place.
+    /// The entrant's place, once the draw has taken place or the waiting room has closed.
     async fn place(&self, state: &AppState, drop_id: DropId, alias: AliasId) -> Result<Option<u64>, Problem> {
         let Some(seed) = self.seed.filter(|_| self.entrant.status == EntrantStatus::In) else { return Ok(None) };
         Ok(Some(state.places().number(state, drop_id, &seed, (alias, self.entrant.item)).await?))
@@ -234,10 +289,10 @@ async fn entry_response(
     drop_id: DropId,
     alias: AliasId,
     read: Versioned<Option<FoundEntry>>,
-) -> Result<ApiResponse<api::DrawEntry>, Problem> {
+) -> Result<ApiResponse<DropEntry>, Problem> {
     let found = read.value.ok_or_else(|| Problem::missing("detail-no-draw-entry").at(read.index))?;
     let place = found.place(state, drop_id, alias).await?;
-    let FoundEntry { entrant, sku, .. } = found;
+    let FoundEntry { entrant, sku, choices, price_has_risen, .. } = found;
     let statement = || api::Statement {
         iss: state.public_url.clone(),
         kind: api::StatementKind::Entry,
@@ -260,6 +315,7 @@ async fn entry_response(
         place,
         statement,
     };
+    let entry = DropEntry::builder().entry(entry).choices(choices).price_has_risen(price_has_risen).build();
     Ok(ApiResponse::ok(&entry).at(read.index))
 }
 

@@ -17,17 +17,19 @@ pub mod parcels;
 mod pickup;
 mod price;
 pub mod refunds;
+pub mod room_file;
 pub mod schedule;
 pub mod shared_addresses;
 pub mod stats;
 pub mod status;
 pub mod terms;
+mod waiting_room;
 
 use std::sync::Arc;
 
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, HeaderValue, Uri};
-use livedrop_domain::draws::{self, Draw};
+use livedrop_domain::draws::Draw;
 use livedrop_domain::drops::{self, Drop, Filter, Item, Stage, Stock};
 use livedrop_domain::products::{self, Product};
 use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View, codec};
@@ -53,7 +55,7 @@ use item_details::Items;
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 
-/// A drop with its stock, its product and its draw.
+/// A drop with its stock, its product, and its draw or waiting room.
 struct DropDetails {
     drop: Drop,
     stock: Stock,
@@ -62,8 +64,10 @@ struct DropDetails {
     stand_in: Option<Product>,
     /// Absent in lists, and for a drop without item terms.
     items: Option<Arc<Items>>,
-    /// Also absent until the first person enters.
+    /// Has the counts of a waiting room too. Also absent until the first person enters.
     draw: Option<Draw>,
+    /// Present exactly if the drop has a waiting room.
+    room_key_hash: Option<[u8; 32]>,
     checks: Option<DropChecks>,
     /// Follows from the drop's version. A command that changes the drop ends it.
     paused_by_restore: bool,
@@ -187,13 +191,13 @@ pub(super) fn parse_id(id: &str) -> Result<DropId, Problem> {
 fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDetails, FatalError> {
     let product = products::get(view, drop.product_id)?;
     let product = product.ok_or_else(|| FatalError::new("reading a drop", format!("{} has no product", drop.id)))?;
-    // Most drops have no draw, and need no lookup.
-    let draw = if drop.draw.is_some() { draws::get(view, drop.id)? } else { None };
+    let draw = waiting_room::load_entrants(view, &drop)?;
+    let room_key_hash = waiting_room::load_key_hash(view, &drop)?;
     let paused_by_restore = livedrop_domain::restore_marker::has_paused(view, &drop)?
         || state.doctor.as_ref().is_some_and(|doctor| doctor.has_paused(&drop));
     let stock = drops::stock(view, drop.id)?;
     let (checks, stand_in) = (checks::load(view, &drop)?, item_details::stand_in(view, &drop, &product)?);
-    Ok(DropDetails { drop, stock, product, stand_in, items: None, draw, checks, paused_by_restore })
+    Ok(DropDetails { drop, stock, product, stand_in, items: None, draw, room_key_hash, checks, paused_by_restore })
 }
 
 fn load_with_items(state: &AppState, view: &dyn View, drop: Drop, with_items: bool) -> Result<DropDetails, FatalError> {
@@ -208,12 +212,13 @@ fn details_after_change(
     product: Product,
 ) -> Result<DropDetails, Problem> {
     let load = |view: &dyn View| {
-        let draw = if drop.draw.is_some() { draws::get(view, drop.id)? } else { None };
+        let draw = (waiting_room::load_entrants(view, &drop)?, waiting_room::load_key_hash(view, &drop)?);
         let items = (state.drop_cache().items.get(view, &drop)?, item_details::stand_in(view, &drop, &product)?);
         Ok((draw, items, checks::load(view, &drop)?, livedrop_domain::restore_marker::has_paused(view, &drop)?))
     };
-    let (draw, (items, stand_in), checks, paused_by_restore) = read_state(&*state.backend, load)?.value;
-    Ok(DropDetails { drop, stock, product, stand_in, items, draw, checks, paused_by_restore })
+    let ((draw, room_key_hash), (items, stand_in), checks, paused_by_restore) =
+        read_state(&*state.backend, load)?.value;
+    Ok(DropDetails { drop, stock, product, stand_in, items, draw, room_key_hash, checks, paused_by_restore })
 }
 
 async fn load_product(state: &AppState, id: ProductId) -> Result<Product, Problem> {
@@ -234,6 +239,7 @@ impl DropDetails {
         if let Some(draw) = &self.draw {
             codec::encode_into(draw, &mut parts);
         }
+        parts.extend(self.room_key_hash.iter().flatten());
         parts.extend(self.checks.map(|checks| u8::from(checks.partial)));
         parts.extend_from_slice(&self.product.version.to_be_bytes());
         parts.extend(self.stand_in.iter().flat_map(|product| product.id.bytes()));
@@ -256,7 +262,8 @@ impl DropDetails {
     }
 
     fn shape_at(&self, server_time: String) -> models::Drop {
-        let DropDetails { drop, stock, product, stand_in, items, draw, checks, paused_by_restore } = self;
+        let DropDetails { drop, stock, product, stand_in, items, draw, room_key_hash, checks, paused_by_restore } =
+            self;
         let shown = stand_in.as_ref().unwrap_or(product);
         let terms = drop.terms.as_deref();
         let response = models::Drop::builder()
@@ -285,6 +292,7 @@ impl DropDetails {
             .maybe_seller_details(drop.seller_details.as_deref().map(super::seller_details::shape))
             .maybe_checks(*checks)
             .maybe_draw(draw_shape(drop, draw.as_ref()))
+            .maybe_waiting_room(room_key_hash.map(|hash| waiting_room::shape(drop, draw.as_ref(), &hash)))
             .maybe_set_aside(drop.set_aside)
             .maybe_main_drop_id(drop.main_drop_id.map(|id| id.to_string()))
             .maybe_early_drop_id(drop.early_drop_id.map(|id| id.to_string()))

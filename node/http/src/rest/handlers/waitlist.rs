@@ -88,15 +88,6 @@ fn not_waiting() -> Problem {
 }
 
 /// The position or the open offer of an account.
-pub fn read_place(
-    view: &dyn View,
-    drop_id: DropId,
-    account: AccountId,
-) -> Result<Option<api::WaitlistPlace>, FatalError> {
-    Ok(read_entry(view, drop_id, account)?.map(|entry| entry.place))
-}
-
-/// As [`read_place`], with whether the account is passed over.
 pub fn read_entry(view: &dyn View, drop_id: DropId, account: AccountId) -> Result<Option<WaitlistEntry>, FatalError> {
     let Some(status) = waitlist::status(view, drop_id, account)? else { return Ok(None) };
     Ok(Some(match status {

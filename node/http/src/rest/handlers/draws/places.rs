@@ -1,11 +1,13 @@
-//! The numbers with which people were drawn. The waiting list knows them only near its ends and while they wait.
+//! The places of entrants, after a draw or the opening of a waiting room. The waitlist knows them only near its ends and
+//! while they wait.
 
 use std::sync::Arc;
 
 use livedrop_domain::draws::{self, EntrantStatus};
 use livedrop_domain::waitlist::Sequence;
 use livedrop_domain::{AliasId, DropId};
-use quick_cache::sync::Cache;
+use quick_cache::sync::{Cache, DefaultLifecycle};
+use quick_cache::{DefaultHashBuilder, OptionsBuilder, Weighter};
 use tokio::task::yield_now;
 
 use super::ENTRANTS_PER_READ;
@@ -13,23 +15,34 @@ use crate::rest::AppState;
 use crate::rest::problem::Problem;
 use livedrop_consensus::backend::read_state;
 
-/// Draws that people ask about at the same time. One takes at most 8 MB.
-const CACHED_DRAWS: usize = 4;
+/// The largest draw takes 40 MB, with five choices for each entrant. Many drops open on the same hour, and one that is
+/// not cached costs a scan of its entrants.
+const CACHED_BYTES: u64 = 64 << 20;
+/// An estimate, to size the cache.
+const CACHED_DROPS: usize = 256;
+/// Estimated overhead per drop.
+const DROP_BYTES: usize = 256;
 
-/// The sorted places of those who were drawn, for each variant.
+/// For each item, the sorted places of those who have it among their choices.
 type SortedPlaces = Arc<Vec<Vec<Sequence>>>;
 
-/// The places of the draws that were last asked about.
-pub struct Places(Cache<DropId, SortedPlaces>);
+/// The places of the drops that were last asked about.
+pub struct Places(Cache<DropId, SortedPlaces, ByteWeighter>);
 
 impl Default for Places {
     fn default() -> Self {
-        Places(Cache::new(CACHED_DRAWS))
+        let mut options = OptionsBuilder::new();
+        // An entry must fit into its shard.
+        options.shards(1).estimated_items_capacity(CACHED_DROPS).weight_capacity(CACHED_BYTES);
+        let options = options.build().expect("both capacities are set");
+        Places(Cache::with_options(options, ByteWeighter, DefaultHashBuilder::default(), DefaultLifecycle::default()))
     }
 }
 
 impl Places {
-    /// The number of an entrant among those who want the same variant, from 1. The drop must have been drawn.
+    /// The number of an entrant among those who want the same item, from 1. The list of entrants must be fixed.
+    ///
+    /// The first caller sorts, and the others wait for that. Afterwards this is a binary search.
     pub async fn number(
         &self,
         state: &AppState,
@@ -44,6 +57,16 @@ impl Places {
     }
 }
 
+#[derive(Clone)]
+struct ByteWeighter;
+
+impl Weighter<DropId, SortedPlaces> for ByteWeighter {
+    fn weight(&self, _: &DropId, sorted: &SortedPlaces) -> u64 {
+        let of_item = |places: &Vec<Sequence>| size_of::<Vec<Sequence>>() + size_of_val(places.as_slice());
+        (DROP_BYTES + sorted.iter().map(of_item).sum::<usize>()) as u64
+    }
+}
+
 /// Reads all entrants. Other requests get their turn in between.
 async fn sort(state: &AppState, drop: DropId, seed: &[u8; 32]) -> Result<SortedPlaces, Problem> {
     let mut sorted: Vec<Vec<Sequence>> = Vec::new();
@@ -51,11 +74,13 @@ async fn sort(state: &AppState, drop: DropId, seed: &[u8; 32]) -> Result<SortedP
     loop {
         let read = read_state(&*state.backend, |view| draws::entrants(view, drop, after, ENTRANTS_PER_READ))?;
         for (alias, entrant) in read.value.iter().filter(|(_, entrant)| entrant.status == EntrantStatus::In) {
-            let item = usize::from(entrant.item);
-            if sorted.len() <= item {
-                sorted.resize_with(item + 1, Vec::new);
+            let place = draws::place(seed, *alias);
+            for item in entrant.items().map(usize::from) {
+                if sorted.len() <= item {
+                    sorted.resize_with(item + 1, Vec::new);
+                }
+                sorted[item].push(place);
             }
-            sorted[item].push(draws::place(seed, *alias));
         }
         after = read.value.last().map(|(alias, _)| *alias);
         if read.value.len() < ENTRANTS_PER_READ {
@@ -63,6 +88,9 @@ async fn sort(state: &AppState, drop: DropId, seed: &[u8; 32]) -> Result<SortedP
         }
         yield_now().await;
     }
-    sorted.iter_mut().for_each(|places| places.sort_unstable());
+    for places in &mut sorted {
+        places.sort_unstable();
+        places.shrink_to_fit();
+    }
     Ok(Arc::new(sorted))
 }

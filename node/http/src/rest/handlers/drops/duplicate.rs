@@ -127,6 +127,10 @@ fn copy(
     if given.iter().flatten().any(|item| item.stock.is_some()) {
         options.timed_edition = None;
     }
+    // A drop that opens at once has no time for a waiting room.
+    if request.starts_at.is_none() && options.waiting_room.take().is_some() {
+        options.share_per_source.get_or_insert(true);
+    }
     let (items, skus) = match given {
         Some(given) => (Some(given), None),
         None if original.is_timed_edition() => (None, Some(totals.into_iter().map(|item| item.sku).collect())),

@@ -148,7 +148,7 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         pickup,
         title,
         cart,
-        // Needs the entrants: see `waiting_room::load`.
+        // Needs the entrants: see `waiting_room::shape`.
         waiting_room: _,
         share_per_source,
     } = to_api(drop);

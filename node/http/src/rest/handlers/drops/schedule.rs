@@ -14,7 +14,7 @@ use livedrop_texts::text;
 use super::items::{self, Cover};
 use super::options::{self, Requested, milliseconds};
 use super::status::ensure_owner;
-use super::{checks, details_after_change, edition, load_product, parse_id, price};
+use super::{checks, details_after_change, edition, load_product, parse_id, price, waiting_room};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::caching::{Precondition, if_match};
@@ -66,6 +66,7 @@ pub(super) async fn schedule(
     let time_zone = zone_of(state, &[&body.starts_at, &body.ends_at, &body.draw_at, &first_slot]);
     let time_zone = time_zone.or_else(|| state.time_zone.clone().filter(|_| state.is_active(Feature::TimeZones)));
     let draw = checked_draw(state, &mut validator, (body.mode, body.draw_at.as_deref()), ends_at);
+    waiting_room::check_new(&mut validator, &body);
     let is_edition = body.timed_edition == Some(true);
     validator.ensure(is_edition || body.skus.is_none(), "/skus", text("field-only-in-edition"));
     let given = body.take_items();
@@ -181,6 +182,7 @@ pub async fn edit(
     let Requested { hold_ms, mut options, terms } = options::from_api(&state, &mut validator, body.take_options())?;
     check_threshold(&mut validator, body.low_stock_threshold.unwrap_or_default());
     validator.finish()?;
+    waiting_room::ensure_fits(&state, (drop_id, creator_id), &options).await?;
     let has_new_charges = !terms.is_empty() || options.price.is_some();
     let terms = if has_new_charges || items.is_some() {
         // The checks depend on the kind, the price and the rates, which may just have been changed on another node.

@@ -2,11 +2,12 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::drops::Drop;
+use livedrop_domain::drops::{Drop, Stage};
 use livedrop_domain::orders::{self, DropStats, MinuteBucket};
-use livedrop_domain::{FatalError, MINUTE_MS, Money, View, drops, waitlist};
+use livedrop_domain::{FatalError, MINUTE_MS, Money, View, draws, drops, waitlist};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops as api;
+use livedrop_proto::rest::entries::DetailedStats;
 
 use super::{item_shape, parse_id};
 use crate::rest::AppState;
@@ -27,7 +28,7 @@ pub async fn read(
     Path(id): Path<String>,
     Params(query): Params<api::ReadDrop>,
     headers: HeaderMap,
-) -> Result<ApiResponse<api::DropStats>, Problem> {
+) -> Result<ApiResponse<DetailedStats>, Problem> {
     let id = parse_id(&id)?;
     let first = (state.now().0 / MINUTE_MS).saturating_sub(MINUTES as u64 - 1);
     let get = |view: &dyn View| {
@@ -36,7 +37,10 @@ pub async fn read(
             Some(drop) => Some(drops::stock(view, drop.id)?),
             None => None,
         };
-        let waiting = drop.as_ref().map(|drop| waitlist_length(view, drop)).transpose()?.unwrap_or_default();
+        let waiting = match drop.as_ref().zip(stock.as_ref()) {
+            Some((drop, stock)) => count_waiting(view, drop, stock.0.len())?,
+            None => Waiting::default(),
+        };
         Ok((drop, stock, waiting, orders::stats(view, id)?, orders::minute_buckets(view, id, first, MINUTES)?))
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
@@ -54,7 +58,7 @@ pub async fn read(
     let stats = api::DropStats {
         drop_id: id.to_string(),
         items: stock.0.iter().map(item_shape).collect(),
-        waiting,
+        waiting: waiting.people,
         confirmed_orders: totals.confirmed_orders,
         failed_orders: totals.failed_orders,
         expired_orders: totals.expired_orders,
@@ -67,16 +71,30 @@ pub async fn read(
         hold_conversion: conversion(&totals),
         per_minute: minutes.into_iter().map(minute).collect(),
     };
+    let stats = DetailedStats::builder().stats(stats).waiting_per_item(waiting.per_item).build();
     Ok(ApiResponse::ok(&stats).at(read.index))
 }
 
-/// The number of accounts on the waitlists of a drop.
-fn waitlist_length(view: &dyn View, drop: &Drop) -> Result<u64, FatalError> {
-    let mut waiting = 0;
-    for item in drop.waitlisted_items.iter().flatten() {
-        waiting += waitlist::get(view, drop.id, *item)?.waiting;
+/// Who waits on the waitlists of a drop, or in its waiting room.
+#[derive(Default)]
+struct Waiting {
+    people: u64,
+    /// A person counts for each of their choices.
+    per_item: Vec<u64>,
+}
+
+fn count_waiting(view: &dyn View, drop: &Drop, items: usize) -> Result<Waiting, FatalError> {
+    let mut per_item = vec![0; items];
+    for (item, list) in waitlist::waitlists(view, drop.id, items)? {
+        if let Some(people) = per_item.get_mut(usize::from(item)) {
+            *people = list.total();
+        }
     }
-    Ok(waiting)
+    let people = match drop.awaits_room() && drop.stage() != Stage::Ended {
+        true => draws::get(view, drop.id)?.map_or(0, |counts| counts.entrants),
+        false => per_item.iter().sum(),
+    };
+    Ok(Waiting { people, per_item })
 }
 
 /// The share of ended holds that were paid.

@@ -172,7 +172,7 @@ pub(super) async fn drop_response(
     ((drop, stock), at): ((Drop, Stock), CommitInfo),
 ) -> Result<ApiResponse<models::Drop>, Problem> {
     let product = load_product(state, drop.product_id).await.map_err(Problem::after_change)?;
-    if drop.draw.is_some() || !drop.item_terms().is_empty() {
+    if drop.draw.is_some() || drop.has_room() || !drop.item_terms().is_empty() {
         // The change is made. After an error it would be made again, so a node that lags answers with older counts of
         // entrants and older names of items.
         let _late = state.backend.wait_applied(at.index).await;

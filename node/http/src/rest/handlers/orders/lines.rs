@@ -6,6 +6,7 @@ use livedrop_domain::orders::{QUANTITY_MAX, SetLine};
 use livedrop_domain::payments;
 use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::models;
+use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 
 use super::order_response;
@@ -35,7 +36,12 @@ pub async fn set(
         return Err(Problem::field("/sku", text("field-variant-needed")));
     }
     let command = SetLine { order_id, buyer_id: caller.account_id(), sku, quantity: body.quantity };
-    let (order, index) = state.propose(&context.request_id, command).await?;
+    let (order, index) =
+        state.propose(&context.request_id, command).await.map_err(|problem| match problem.code().name {
+            // The waitlist would not add to this order.
+            code::SHARE_REACHED => problem.with_detail(text("detail-share-reached-line")),
+            _ => problem,
+        })?;
     // Only an order that was declined before has a payment.
     let payment = match order.extended_to {
         Some(_) => consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value,

@@ -25,7 +25,7 @@ pub fn register(routes: &mut Registry) {
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
         .header(Header::new("If-Match").optional().about("The `ETag` of the version that was read."))
-        .rejects(&[&CHANGED_SINCE, &INVALID_REQUEST])
+        .rejects(&[&CHANGED_SINCE, &HAS_ENTRANTS, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the drop is over, or this can only change before it starts.");
     routes
         .add::<op::DuplicateDrop, _>(drops::duplicate::create)
@@ -173,6 +173,11 @@ pub fn register(routes: &mut Registry) {
         .cors_any_origin()
         .rejects_if(&NOT_FOUND, "nothing is drawn there.")
         .rejects_if(&WRONG_STATUS, "the list is not fixed yet.");
+    routes
+        .add::<op::ReadWaitingRoom, _>(drops::room_file::read)
+        .cors_any_origin()
+        .rejects_if(&NOT_FOUND, "no such drop, or it has no waiting room.")
+        .rejects_if(&WRONG_STATUS, "the drop has not opened yet.");
     routes
         .add::<op::HandInBeacon, _>(draws::hand_in)
         .needs(Feature::Draws)
