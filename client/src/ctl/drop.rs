@@ -20,7 +20,7 @@ use super::error::{CommandError, ErrorContext, Exit};
 use super::output::print_note;
 use super::pickup::{PickupFlags, show_slot};
 use super::product::{PageFlags, print_next_cursor};
-use super::{checks, delivery, draw, money, prompt, shared_addresses, shipping_rates};
+use super::{checks, delivery, draw, drop_stats, money, prompt, shared_addresses, shipping_rates};
 
 const HOUR_SECONDS: u32 = 3_600;
 /// Stands for the units of a timed edition.
@@ -40,6 +40,8 @@ pub enum Command {
         #[arg(long)]
         private: bool,
     },
+    /// Show a drop's orders and revenue, and how many wait for each item, also before the opening (its creator)
+    Stats { id: String },
     /// List drops
     // The aliases in this list are abbreviations that were unique in the release.
     #[command(alias = "l")]
@@ -155,6 +157,9 @@ pub struct CreateDropArgs {
     /// Sell by a draw among all who enter before this time [default: first come, first served]
     #[arg(long, value_name = "TIME")]
     draw_at: Option<String>,
+    /// Let buyers enter during the last 30 minutes before --starts-at, and give them holds in a shuffled order
+    #[arg(long, requires = "starts_at", conflicts_with_all = ["draw_at", "timed_edition"])]
+    waiting_room: bool,
     /// Sell only to those who know this code; with --followers-since, to these followers as well
     #[arg(long, value_name = "CODE")]
     access_code: Option<String>,
@@ -190,6 +195,12 @@ pub struct EditDropArgs {
     /// Allow one item per order; only before the start
     #[arg(long, conflicts_with = "cart")]
     no_cart: bool,
+    /// Let buyers enter before the start, and give them holds in a shuffled order; only before the start
+    #[arg(long)]
+    waiting_room: bool,
+    /// Sell first come, first served; only until somebody has entered the waiting room
+    #[arg(long, conflicts_with = "waiting_room")]
+    no_waiting_room: bool,
     /// More countries to ship to, with their rates, such as "CH 12.00, NO 14.00"; the others keep theirs
     #[arg(long, value_name = "LIST")]
     add_ships_to: Option<String>,
@@ -212,6 +223,12 @@ struct OptionFlags {
     /// Let buyers order several items at once; fixed once the drop opens
     #[arg(long)]
     cart: bool,
+    /// Let one network or email domain hold at most a tenth of the units unpaid; initially on with a waiting room
+    #[arg(long)]
+    share_per_source: bool,
+    /// Let one network or email domain hold any number of units, as for a sale at a venue
+    #[arg(long, conflicts_with = "share_per_source")]
+    no_share_per_source: bool,
     /// How long units are held for each new unpaid order
     #[arg(long, value_name = "SECONDS")]
     hold_seconds: Option<u32>,
@@ -230,13 +247,24 @@ struct OptionFlags {
 
 impl OptionFlags {
     fn into_options(self, currency: &str, zone: Option<&str>) -> Result<DropOptions, CommandError> {
-        let OptionFlags { title, cart, hold_seconds, offer_hours, price, message_after_payment, pickup } = self;
+        let OptionFlags {
+            title,
+            cart,
+            share_per_source,
+            no_share_per_source,
+            hold_seconds,
+            offer_hours,
+            price,
+            message_after_payment,
+            pickup,
+        } = self;
         let price = price.map(|typed| money::read(&typed, currency)).transpose();
         let advice = "use the format --price 49.99";
         Ok(DropOptions {
             price: price.map_err(|why| CommandError::new(Exit::Usage, "--price is invalid", why, advice))?,
             title,
             cart: cart.then_some(true),
+            share_per_source: (share_per_source || no_share_per_source).then_some(share_per_source),
             message_after_payment,
             pickup: pickup.into_pickup(zone)?,
             hold_seconds,
@@ -311,6 +339,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 .await?
                 .body
         }
+        Command::Stats { id } => return drop_stats::show(context, &id).await,
         Command::List(args) => return list(context, args).await,
         Command::Edit(args) => edit(context, *args).await?,
         Command::AddItems(args) => drop_items::add(context, args).await?,
@@ -397,6 +426,7 @@ async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandErro
         .maybe_per_customer_limit(args.per_customer_limit)
         .maybe_protected((args.protected || args.open).then_some(args.protected))
         .maybe_cart(args.no_cart.then_some(false))
+        .maybe_waiting_room((args.waiting_room || args.no_waiting_room).then_some(args.waiting_room))
         .build()
         .with_options(options);
     context.signed_in(&what, async |client| client.sales().edit_drop(&id, &change).await).await
@@ -495,6 +525,10 @@ fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     }
     fields.extend(drop.draw.iter().map(|draw| ("draw", draw::status_words(draw))));
     fields.extend(drop.draw.iter().map(|draw| ("entries close", draw.draw_at.clone())));
+    fields.extend(drop.waiting_room.iter().flat_map(draw::room_fields));
+    fields.extend(
+        drop.share_per_source.map(|applies| ("share per source", if applies { "on" } else { "off" }.to_owned())),
+    );
     fields.extend(drop.time_zone.iter().map(|zone| ("time zone", zone.clone())));
     let edition_field =
         |item: &Item| ("stock", format!("{}: {UNLIMITED}, {} held, {} sold", item.sku, item.held, item.sold));
@@ -595,6 +629,7 @@ impl CreateDropArgs {
             .maybe_protected(self.protected.then_some(true))
             .maybe_mode(self.draw_at.is_some().then_some(DropMode::Draw))
             .maybe_draw_at(self.draw_at)
+            .maybe_waiting_room(self.waiting_room.then_some(true))
             .maybe_access_code(self.access_code)
             .maybe_followers_since(self.followers_since)
             .maybe_main_drop_id(self.main_drop)

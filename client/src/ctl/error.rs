@@ -170,6 +170,8 @@ fn advice_on(code: &str, status: u16) -> &'static str {
             "`livedropctl buy` without --pay holds the units; then set the address with `livedropctl order address`, and pay with `livedropctl order pay`"
         }
         (code::DRAW_ONLY, _) => "enter with `livedropctl draw enter`",
+        (code::SHARE_REACHED, _) => "wait for your turn with `livedropctl waitlist join`",
+        (code::TOO_MANY_UNPAID, _) => "find them with `livedropctl order list`",
         (code::ACCESS_NEEDED, _) => "if you have its code, open it with `livedropctl drop unlock`",
         (code::EMAIL_TAKEN, _) => "sign in to that account, or use another email address",
         (code::EMAIL_NOT_VERIFIED, _) => {

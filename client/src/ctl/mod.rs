@@ -23,6 +23,7 @@ mod drain;
 mod draw;
 mod drop;
 mod drop_items;
+mod drop_stats;
 mod duplicate;
 mod earnings;
 mod error;

@@ -145,7 +145,7 @@ pub enum Command {
     /// Manage drops: timed sales with limited stock
     #[command(subcommand)]
     Drop(drop::Command),
-    /// Enter draws and verify their results
+    /// Enter draws and waiting rooms, and verify their results
     #[command(subcommand)]
     Draw(draw::Command),
     /// Manage orders

@@ -1,7 +1,8 @@
 //! `waitlist`
 
 use clap::{Args, Subcommand};
-use livedrop_proto::rest::waitlist::{JoinWaitlist, WaitlistPlace, WaitlistStatus};
+use livedrop_proto::rest::entries::WaitlistEntry;
+use livedrop_proto::rest::waitlist::{JoinWaitlist, WaitlistStatus};
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -32,7 +33,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Join(JoinWaitlistArgs { drop, sku, quantity }) => {
             let (what, request) =
                 (format!("you cannot join the waitlist of {drop}"), JoinWaitlist { sku, quantity: Some(quantity) });
-            let position = context.signed_in(&what, async |client| client.join_waitlist(&drop, &request).await).await?;
+            let position =
+                context.signed_in(&what, async |client| client.enter_waitlist(&drop, &request).await).await?;
             show(context, &position)?;
         }
         Command::Leave { drop } => {
@@ -41,7 +43,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
         Command::Show { drop } => {
             let what = format!("your position on the waitlist of {drop} cannot be shown");
-            let position = context.signed_in(&what, async |client| client.waitlist_place(&drop).await).await?;
+            let position = context.signed_in(&what, async |client| client.waitlist_entry(&drop).await).await?;
             let nothing = || {
                 let why = "you are not on the waitlist and have no open offer".to_owned();
                 CommandError::new(Exit::NotFound, &what, why, "join with `livedropctl waitlist join`")
@@ -52,7 +54,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     Ok(Exit::Ok)
 }
 
-fn show(context: &Context, entry: &WaitlistPlace) -> Result<(), CommandError> {
+fn show(context: &Context, found: &WaitlistEntry) -> Result<(), CommandError> {
+    let entry = &found.place;
     let mut fields = vec![
         ("drop", entry.drop_id.clone()),
         ("sku", entry.sku.clone()),
@@ -64,9 +67,12 @@ fn show(context: &Context, entry: &WaitlistPlace) -> Result<(), CommandError> {
         let position = exact.or_else(|| entry.position_at_least.map(|position| format!("{position} or more")));
         fields.extend(position.map(|position| ("position", position)));
     }
+    if found.passed_over {
+        fields.push(("passed over", "while your network or email domain holds its share unpaid".to_owned()));
+    }
     fields.extend(entry.order_id.clone().map(|id| ("order", id)));
     fields.extend(entry.offer_expires_at.clone().map(|at| ("pay before", at)));
-    Ok(context.output.record(entry, fields)?)
+    Ok(context.output.record(found, fields)?)
 }
 
 fn status_word(status: WaitlistStatus) -> &'static str {

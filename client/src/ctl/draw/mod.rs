@@ -1,5 +1,6 @@
 //! `draw`
 
+mod entry;
 mod verify;
 
 use std::path::{Path, PathBuf};
@@ -7,7 +8,8 @@ use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use livedrop_proto::beacon::QUICKNET_URL;
-use livedrop_proto::rest::draws::{BeaconName, DrawEntry, DrawStatus, DropDraw, EnterDraw};
+use livedrop_proto::rest::draws::{BeaconName, DrawStatus, DropDraw};
+use livedrop_proto::rest::entries::{DropEntry, WaitingRoom};
 use serde::{Deserialize, Serialize};
 
 use super::catalog;
@@ -15,35 +17,25 @@ use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
 use super::output::print_note;
 use crate::response::root_cause;
+pub use entry::room_fields;
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Enter a draw, or change your entry; safe to repeat
-    Enter(EnterDrawArgs),
+    /// Enter a draw or a waiting room, or change your entry; safe to repeat
+    Enter(entry::EnterArgs),
     /// Withdraw your entry, before entries close
     Leave { drop: String },
-    /// Show a draw and your place in it
+    /// Show a draw or a waiting room, and your place in it
     Show {
         drop: String,
         /// Also write the entries and the beacon to this file, for `draw verify`; possible once entries have closed
         #[arg(long, value_name = "FILE")]
         file: Option<PathBuf>,
     },
-    /// Verify a draw or a drop's stock ledger from its file, without contacting a node; exit code 1 if a check fails
+    /// Verify a draw, a waiting room or a stock ledger from its file, offline; exit code 1 if a check fails
     Verify(verify::VerifyArgs),
     /// Submit the beacon's random value for a draw, if the nodes cannot fetch it; anybody may do this
     Beacon(BeaconArgs),
-}
-
-#[derive(Debug, Args)]
-pub struct EnterDrawArgs {
-    drop: String,
-    /// The variant; needed when there are several
-    #[arg(long)]
-    sku: Option<String>,
-    /// The maximum number of units that you want
-    #[arg(long, default_value_t = 1)]
-    quantity: u32,
 }
 
 #[derive(Debug, Args)]
@@ -60,7 +52,14 @@ pub struct BeaconArgs {
 #[derive(Serialize)]
 struct DrawWithEntry<'a> {
     draw: &'a DropDraw,
-    entry: Option<&'a DrawEntry>,
+    entry: Option<&'a DropEntry>,
+}
+
+/// The same for a waiting room.
+#[derive(Serialize)]
+struct RoomWithEntry<'a> {
+    waiting_room: &'a WaitingRoom,
+    entry: Option<&'a DropEntry>,
 }
 
 impl Command {
@@ -71,15 +70,9 @@ impl Command {
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     match command {
-        Command::Enter(EnterDrawArgs { drop, sku, quantity }) => {
-            let (what, entry) =
-                (format!("you cannot enter the draw of {drop}"), EnterDraw { sku, quantity: Some(quantity) });
-            let entry = context.signed_in(&what, async |client| client.enter_draw(&drop, &entry).await).await?;
-            context.output.record(&entry, entry_fields(&entry))?;
-            print_note("keep the statement: it proves your entry");
-        }
+        Command::Enter(args) => entry::enter(context, args).await?,
         Command::Leave { drop } => {
-            let what = format!("you cannot leave the draw of {drop}");
+            let what = format!("you cannot withdraw your entry for {drop}");
             context.signed_in(&what, async |client| client.leave_draw(&drop).await).await?;
         }
         Command::Show { drop, file } => show(context, &drop, file.as_deref()).await?,
@@ -98,12 +91,12 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 
 async fn show(context: &Context, drop: &str, file: Option<&Path>) -> Result<(), CommandError> {
     let what = format!("the draw of {drop} cannot be shown");
-    let draw = find(context, drop, &what).await?;
-    let is_signed_in = !context.has_no_token_flag() || context.stored_session()?.is_some();
-    let entry = match is_signed_in {
-        true => context.signed_in(&what, async |client| client.draw_entry(drop).await).await?,
-        false => None,
-    };
+    let found = context.client.sales().drop(drop, None).await.context(&what)?.body;
+    if let Some(room) = &found.waiting_room {
+        return show_room(context, drop, room, file).await;
+    }
+    let draw = found.draw.ok_or_else(|| no_draw(&what))?;
+    let entry = entry::find(context, drop, &what).await?;
     if let Some(file) = file {
         save(context, file, &context.client.draw_file(drop).await.context(what)?)?;
     }
@@ -120,20 +113,19 @@ async fn show(context: &Context, drop: &str, file: Option<&Path>) -> Result<(), 
         fields.push(("had bought before", draw.returning.to_string()));
         fields.push(("root", root.clone()));
     }
-    fields.extend(entry.iter().flat_map(entry_fields));
+    fields.extend(entry.iter().flat_map(entry::fields));
     Ok(context.output.record(&DrawWithEntry { draw: &draw, entry: entry.as_ref() }, fields)?)
 }
 
-fn entry_fields(entry: &DrawEntry) -> Vec<(&'static str, String)> {
-    let mut fields = vec![
-        ("you are", entry.alias.clone()),
-        ("sku", entry.sku.clone()),
-        ("units", entry.quantity.to_string()),
-        ("standing", entry.standing.clone()),
-    ];
-    fields.extend(entry.place.map(|place| ("place", place.to_string())));
-    fields.extend(entry.statement.clone().map(|statement| ("statement", statement)));
-    fields
+async fn show_room(context: &Context, drop: &str, room: &WaitingRoom, file: Option<&Path>) -> Result<(), CommandError> {
+    let what = format!("the waiting room of {drop} cannot be shown");
+    let entry = entry::find(context, drop, &what).await?;
+    if let Some(file) = file {
+        save(context, file, &context.client.room_file(drop).await.context(what)?)?;
+    }
+    let mut fields = room_fields(room);
+    fields.extend(entry.iter().flat_map(entry::fields));
+    Ok(context.output.record(&RoomWithEntry { waiting_room: room, entry: entry.as_ref() }, fields)?)
 }
 
 /// How far a draw has come.
@@ -158,10 +150,11 @@ fn beacon_words(beacon: BeaconName) -> &'static str {
 
 async fn find(context: &Context, drop: &str, what: &str) -> Result<DropDraw, CommandError> {
     let drop = context.client.sales().drop(drop, None).await.context(what)?.body;
-    drop.draw.ok_or_else(|| {
-        let why = "it has no draw: it sells first come, first served";
-        CommandError::new(Exit::NotFound, what, why, "buy with `livedropctl buy`")
-    })
+    drop.draw.ok_or_else(|| no_draw(what))
+}
+
+fn no_draw(what: &str) -> CommandError {
+    CommandError::new(Exit::NotFound, what, "it has no draw", "see how it sells with `livedropctl drop show`")
 }
 
 /// The signature of the round that a draw waits for.

@@ -1,0 +1,60 @@
+//! `draw enter`, and how entries and waiting rooms are shown.
+
+use clap::Args;
+use livedrop_proto::rest::entries::{DropEntry, NewEntry, WaitingRoom};
+
+use crate::ctl::context::Context;
+use crate::ctl::error::CommandError;
+use crate::ctl::output::print_note;
+
+#[derive(Debug, Args)]
+pub struct EnterArgs {
+    drop: String,
+    /// The variant; needed when there are several
+    #[arg(long)]
+    sku: Option<String>,
+    /// In place of --sku: up to five variants in order of preference; you get the first that is still available
+    #[arg(long = "choice", value_name = "SKU", conflicts_with = "sku")]
+    choices: Vec<String>,
+    /// The maximum number of units that you want
+    #[arg(long, default_value_t = 1)]
+    quantity: u32,
+}
+
+pub async fn enter(context: &Context, args: EnterArgs) -> Result<(), CommandError> {
+    let EnterArgs { drop, sku, choices, quantity } = args;
+    let choices = Some(choices).filter(|choices| !choices.is_empty());
+    let request = NewEntry::builder().maybe_sku(sku).maybe_choices(choices).quantity(quantity).build();
+    let what = format!("you cannot enter {drop}");
+    let entry = context.signed_in(&what, async |client| client.enter_drop(&drop, &request).await).await?;
+    context.output.record(&entry, fields(&entry))?;
+    print_note("keep the statement: it proves your entry");
+    Ok(())
+}
+
+/// The entry of the account that is signed in, if there is one.
+pub async fn find(context: &Context, drop: &str, what: &str) -> Result<Option<DropEntry>, CommandError> {
+    if context.has_no_token_flag() && context.stored_session()?.is_none() {
+        return Ok(None);
+    }
+    context.signed_in(what, async |client| client.drop_entry(drop).await).await
+}
+
+pub fn fields(DropEntry { entry, choices, price_has_risen, .. }: &DropEntry) -> Vec<(&'static str, String)> {
+    let mut fields = vec![("you are", entry.alias.clone()), ("sku", entry.sku.clone())];
+    fields.extend(choices.iter().skip(1).map(|sku| ("otherwise", sku.clone())));
+    fields.push(("units", entry.quantity.to_string()));
+    fields.push(("standing", entry.standing.clone()));
+    fields.extend(price_has_risen.then(|| ("price", "has risen since you entered".to_owned())));
+    fields.extend(entry.place.map(|place| ("place", place.to_string())));
+    fields.extend(entry.statement.clone().map(|statement| ("statement", statement)));
+    fields
+}
+
+pub fn room_fields(room: &WaitingRoom) -> Vec<(&'static str, String)> {
+    let times = match &room.closed_at {
+        Some(closed_at) => format!("closed at {closed_at}"),
+        None => format!("from {}", room.opens_at),
+    };
+    vec![("waiting room", times), ("entrants", room.entrants.to_string()), ("key hash", room.key_hash.clone())]
+}
