@@ -19,7 +19,7 @@ use livedrop_texts::Language;
 use serde::de::DeserializeOwned;
 use tower::ServiceExt;
 
-use crate::engine::{Call, Engine, Participation, Reply, SignedIn};
+use crate::engine::{Call, Engine, Participation, Reply, RoomEntry, SignedIn};
 use crate::error_page::PageError;
 
 /// The extensions that the node attached to the page's request, wrapped in one type: the page router stores its path
@@ -163,6 +163,11 @@ impl ApiClient {
     /// See [`Engine::read_participation`].
     pub async fn read_participation(&self, drop_id: &str) -> Result<Participation, PageError> {
         self.result_of(false, self.api.engine.read_participation(self.call(), drop_id).await)
+    }
+
+    /// See [`Engine::read_room_entry`].
+    pub async fn read_room_entry(&self, drop_id: &str, account_id: &str) -> Result<Option<RoomEntry>, PageError> {
+        self.result_of(false, self.api.engine.read_room_entry(drop_id, account_id).await)
     }
 
     /// See [`Engine::place_order`].

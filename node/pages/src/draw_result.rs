@@ -8,6 +8,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::waitlist::WaitlistPlace;
 use livedrop_texts::Text;
 
+use crate::drop_page::load_drop;
 use crate::request_context::RequestContext;
 use crate::{format, text};
 
@@ -26,6 +27,8 @@ pub async fn find_place(context: &RequestContext, drop_id: &str) -> Option<Waitl
 /// Whether a draw has given the visitor a place, so that an offer to them is a win.
 pub async fn was_drawn(context: &RequestContext, drop_id: &str) -> bool {
     find_entry(context, drop_id).await.is_some_and(|entry| entry.place.is_some())
+        // A waiting room gives places too.
+        && load_drop(context, drop_id).await.is_ok_and(|drop| drop.draw.is_some())
 }
 
 /// `14th`; absent far down in a long waitlist, where positions are not counted.

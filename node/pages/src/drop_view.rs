@@ -2,11 +2,14 @@
 //!
 //! Its HTML fragments are the same for all visitors. They are part of pages, and are pushed again when they change.
 
+use std::time::Duration;
+
 use askama::Template;
 use jiff::Timestamp;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::draws::{DrawStatus, DropDraw};
 use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus, Item};
+use livedrop_proto::rest::entries::WaitingRoom;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::search::{FoundDrop, FoundStatus};
 
@@ -36,6 +39,8 @@ pub struct DropView {
     pub is_edition: bool,
     /// Absent if those who come first get the units.
     pub draw: Option<DrawView>,
+    /// Cards do not know it.
+    pub room: Option<WaitingRoom>,
     now: Timestamp,
     /// Only its creator and operators see such a drop.
     pub is_taken_down: bool,
@@ -79,6 +84,13 @@ struct DrawFragment<'a> {
     drop: &'a DropView,
 }
 
+/// When the waiting room opens and how it works; afterwards the link to its order.
+#[derive(Template)]
+#[template(path = "fragments/room.html")]
+struct RoomFragment<'a> {
+    drop: &'a DropView,
+}
+
 /// The variants to choose from.
 #[derive(Template)]
 #[template(path = "fragments/sizes.html")]
@@ -118,6 +130,7 @@ impl DropView {
             blocked: items.filter(|(_, details)| details.taken_down).map(|(item, _)| item.available).sum(),
             is_edition: drop.is_timed_edition(),
             draw: drop.draw.as_ref().map(DrawView::new),
+            room: drop.waiting_room.clone(),
             now,
         }
     }
@@ -156,6 +169,7 @@ impl DropView {
             blocked: 0,
             is_edition,
             draw,
+            room: None,
             now,
         })
     }
@@ -180,6 +194,21 @@ impl DropView {
     pub fn awaited_draw(&self) -> Option<&DrawView> {
         let draw = self.draw.as_ref().filter(|_| self.status == DropStatus::Live);
         draw.filter(|draw| matches!(draw.status, DrawStatus::Open | DrawStatus::Closed))
+    }
+
+    /// The waiting room of a drop that is still to open.
+    pub fn awaited_room(&self) -> Option<&WaitingRoom> {
+        self.room.as_ref().filter(|_| self.status == DropStatus::Upcoming)
+    }
+
+    /// The time until the waiting room opens, if that is still to come.
+    pub fn room_opens_in(&self) -> Option<Duration> {
+        let opens_at = format::parse_time(&self.awaited_room()?.opens_at)?;
+        (opens_at > self.now).then(|| opens_at.duration_since(self.now).unsigned_abs())
+    }
+
+    pub fn is_room_open(&self) -> bool {
+        self.awaited_room().is_some() && self.room_opens_in().is_none()
     }
 
     /// Whether it can still change.
@@ -237,6 +266,7 @@ impl DropView {
     /// page may miss any but the latest.
     pub fn announcement(&self) -> String {
         let status = t(match self.class() {
+            "upcoming" if self.is_room_open() => "room-page-open",
             "upcoming" => "live-upcoming",
             "entering" => "live-enter",
             "drawing" => "live-entries-closed",
@@ -270,6 +300,11 @@ impl DropView {
         render(&DrawFragment { drop: self })
     }
 
+    /// Empty without a waiting room.
+    pub fn room_html(&self) -> String {
+        render(&RoomFragment { drop: self })
+    }
+
     pub fn sizes_html(&self, selected: Option<&str>) -> String {
         render(&SizesFragment { drop: self, selected })
     }
@@ -293,6 +328,11 @@ impl DrawView {
 /// Whether a drop has item details or a cart, and so is shown item by item.
 pub fn has_items(drop: &Drop) -> bool {
     drop.has_cart() || drop.item_summary.is_some()
+}
+
+/// Whether a drop has a waiting room and is still to open.
+pub fn awaits_room(drop: &Drop) -> bool {
+    drop.waiting_room.is_some() && drop.status == DropStatus::Upcoming
 }
 
 /// The lowest and the highest price of a drop. Lists have only the summary of its items.

@@ -30,6 +30,15 @@ pub trait Engine: Send + Sync + 'static {
     /// Reads what the caller has to do with a drop, from one snapshot of this node.
     fn read_participation<'a>(&'a self, call: Call<'a>, drop_id: &'a str) -> Pending<'a, Participation>;
 
+    /// Whether the drop is live and has offered all that it can, so that an entrant without an offer has got none.
+    fn is_room_settled(&self, drop_id: &str) -> bool;
+
+    /// Reads an account's entry in a waiting room, without a scan.
+    ///
+    /// It takes no token: a live stream is authenticated when it connects, and may outlast its token. Otherwise the
+    /// opening would make every stream renew its session.
+    fn read_room_entry<'a>(&'a self, drop_id: &'a str, account_id: &'a str) -> Pending<'a, Option<RoomEntry>>;
+
     /// Places an order, as `POST /v1/orders` does, and returns its id.
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String>;
 }
@@ -63,7 +72,13 @@ pub struct SignedIn {
 #[derive(Default)]
 pub struct Participation {
     pub unpaid_order: Option<UnpaidOrder>,
+    /// Absent for an entrant of a waiting room who is still in line: `room` has their place.
     pub waiting: Option<WaitlistPlace>,
+    /// Whether later waiters are served first, because the account's source holds its share.
+    pub is_passed_over: bool,
+    pub room: Option<RoomEntry>,
+    /// For an entrant: see [`Engine::is_room_settled`].
+    pub is_room_settled: bool,
     /// Absent if the account has left the draw.
     pub entry: Option<Entry>,
     /// Before the opening, and only for a follower of the creator: how the account is notified.
@@ -92,6 +107,38 @@ pub struct UnpaidLine {
     pub quantity: u32,
     /// The price of all its units, in minor units of the drop's currency.
     pub amount: u64,
+}
+
+/// An entry in a waiting room.
+pub struct RoomEntry {
+    /// The indexes of the items, in order of preference.
+    pub choices: Vec<usize>,
+    /// What they cost when the entry was made, in minor units of the drop's currency.
+    pub prices: Vec<u64>,
+    pub quantity: u32,
+    pub outcome: RoomOutcome,
+}
+
+pub enum RoomOutcome {
+    /// The drop has not opened.
+    Pending,
+    /// For each choice, the place that the shuffle gave among all who chose it. They do not change.
+    Waiting {
+        places: Vec<u64>,
+        was_passed_over: bool,
+    },
+    Held {
+        order_id: String,
+        sku: String,
+        hold_expires_at: String,
+    },
+    Ordered {
+        order_id: String,
+    },
+    /// The offer was not paid.
+    Lapsed,
+    /// The entrant has left the waitlist, or was removed from it.
+    Out,
 }
 
 /// An entry in a draw.

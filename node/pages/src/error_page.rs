@@ -260,6 +260,7 @@ fn describe_problem(problem: &Problem) -> (String, String) {
         // The detail has the time for programs, and the page says when.
         code::DROP_NOT_OPEN => return (problem.title.clone(), String::new()),
         code::DROP_PAUSED => (t("page-error-paused"), t("page-error-paused-detail")),
+        code::SHARE_REACHED => return (problem.title.clone(), t("share-page-reached").to_owned()),
         code::HOLD_ENDED => (t("page-error-hold"), t("page-error-hold-detail")),
         code::IDEMPOTENCY_KEY_REUSED => (t("page-error-repeated"), t("page-error-repeated-detail")),
         code::INTERNAL => (t("page-error-internal"), t("page-error-internal-detail")),

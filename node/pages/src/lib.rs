@@ -128,6 +128,7 @@ struct Inner {
     settings: Settings,
     sessions: session::SessionRefresher,
     drop_feeds: live::DropFeeds,
+    room_feeds: live::RoomFeeds,
     /// Recent metrics and events of the cluster.
     monitor: Arc<ops::ClusterMonitor>,
 }
@@ -137,8 +138,9 @@ impl Pages {
     pub fn new(api: Router, engine: Arc<dyn engine::Engine>, cache: Arc<PageCache>, settings: Settings) -> Self {
         let api = ApiHandle { router: api, engine };
         let drop_feeds = live::DropFeeds::new(api.clone());
+        let room_feeds = live::RoomFeeds::new(api.clone());
         let monitor = ops::ClusterMonitor::start(api.clone());
-        Pages(Arc::new(Inner { api, cache, settings, sessions: Default::default(), drop_feeds, monitor }))
+        Pages(Arc::new(Inner { api, cache, settings, sessions: Default::default(), drop_feeds, room_feeds, monitor }))
     }
 
     /// The router of all pages.

@@ -171,7 +171,7 @@
   /** @type {HTMLElement | null} */
   let pressed = null;
   document.addEventListener("click", ({ target }) => {
-    const button = target instanceof Element ? target.closest("button.add") : null;
+    const button = target instanceof Element ? target.closest(".pick > button") : null;
     if (button instanceof HTMLElement) pressed = form().checkValidity() ? null : button;
   });
 

@@ -43,7 +43,7 @@
     const html = await (await fetch(`/drops/${id}`, { cache: "no-store" })).text();
     const page = new DOMParser().parseFromString(html, "text/html");
     if (!countdown()) return;
-    for (const part of page.querySelectorAll(".state, .price, .stock")) {
+    for (const part of page.querySelectorAll(".state, .price, .stock, #room")) {
       document.getElementById(part.id)?.replaceWith(part);
     }
   };
@@ -54,7 +54,8 @@
     while (countdown()) {
       await sleep(1_000);
       if (!isDue()) continue;
-      await sleep(3_000 + Math.random() * spread);
+      // Entrants of a waiting room need not hurry, so they wait out a slow opening.
+      await sleep((document.querySelector("#room .when") ? 30_000 : 3_000) + Math.random() * spread);
       if (isDue()) await showOpening().catch(() => {});
       spread = Math.min(2 * spread, 60_000);
     }

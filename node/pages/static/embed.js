@@ -31,6 +31,7 @@
    * @property {number} per_customer_limit
    * @property {{ postage: Money }[]} [ships_to]
    * @property {{ status: string }} [draw]
+   * @property {{ opens_at: string }} [waiting_room]
    * @property {string} status
    * @property {string} starts_at
    * @property {string} ends_at
@@ -114,8 +115,9 @@
   const emailField = create("label", {}, t("embed-email"), email);
   const button = create("button");
   const pickup = create("small", { dir: "auto" });
+  const room = create("small");
   const grid = create("div", { className: "items" });
-  const terms = [name, price, stock, shipping, pickup];
+  const terms = [name, price, stock, shipping, pickup, room];
   const form = create("form", {}, picture, ...terms, grid, sizeField, quantityField, emailField, button);
 
   const root = create("div").attachShadow({ mode: "open" });
@@ -159,6 +161,11 @@
     return others.some(({ amount }) => amount !== lowest.amount) ? t("embed-from", money(lowest)) : money(lowest);
   };
 
+  const describeDay = (/** @type {number} */ at) => {
+    const day = /** @type {const} */ ({ weekday: "short", day: "numeric", month: "short" });
+    return new Date(at).toLocaleString(language, { ...day, hour: "numeric", minute: "2-digit" });
+  };
+
   const describeTime = (/** @type {number} */ at, isEnd = false) => {
     const left = Math.max(0, at - now());
     if (left < 86_400_000)
@@ -166,11 +173,7 @@
         isEnd ? "embed-ends-in" : "embed-opens-in",
         new Date(left).toISOString().slice(11, 19).replace(/^00:/, ""),
       );
-    const day = /** @type {const} */ ({ weekday: "short", day: "numeric", month: "short" });
-    return t(
-      isEnd ? "embed-ends" : "embed-opens",
-      new Date(at).toLocaleString(language, { ...day, hour: "numeric", minute: "2-digit" }),
-    );
+    return t(isEnd ? "embed-ends" : "embed-opens", describeDay(at));
   };
 
   const isOnSale = () => drop?.status === "live" && !["open", "closed"].includes(drop.draw?.status ?? "");
@@ -240,6 +243,20 @@
     sizeField.hidden = skus.length < 2 && skus[0] === "default";
   };
 
+  // Joining takes a confirmed address and an open page of the shop, so the button leads there.
+  const showRoom = (/** @type {Drop} */ { waiting_room, status, starts_at }) => {
+    room.textContent = "";
+    if (!waiting_room || status !== "upcoming") return;
+    const opensAt = Date.parse(waiting_room.opens_at);
+    if (opensAt > now()) {
+      room.textContent = `${t("embed-room-opens", describeDay(opensAt))} ${t("embed-room-fair")}`;
+      return;
+    }
+    room.textContent = t("embed-room-fair");
+    stock.textContent = describeTime(Date.parse(starts_at));
+    button.textContent = t("embed-room-join");
+  };
+
   const show = (/** @type {Drop} */ drop) => {
     const { product, items, status } = drop;
     const source = product.pictures ? `${shop}/pictures/${product.pictures[0]}/960` : product.image_url;
@@ -274,6 +291,7 @@
     else if (status === "sold_out") button.textContent = t("embed-sold-out");
     else if (isOnSale() && !sellsHere()) button.textContent = t("embed-all-items");
     else button.textContent = t(isOnSale() ? "embed-reserve" : "embed-draw");
+    showRoom(drop);
     if (!root.firstChild) root.append(form);
   };
 

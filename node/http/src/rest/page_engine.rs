@@ -1,12 +1,16 @@
 //! The typed calls of pages. They use the code of the handlers, without JSON or the router.
 
+mod room;
+
 use bytes::Bytes;
-use http::HeaderMap;
+use http::{Extensions, HeaderMap};
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::notifications::InboxQuery;
 use livedrop_domain::{AccountId, FatalError, View, accounts, follows, messaging, orders};
-use livedrop_pages::engine::{Call, Engine, Participation, Pending, Reply, SignedIn, UnpaidLine, UnpaidOrder};
+use livedrop_pages::engine::{
+    Call, Engine, Participation, Pending, Reply, RoomEntry, SignedIn, UnpaidLine, UnpaidOrder,
+};
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
 use livedrop_texts::text;
@@ -21,6 +25,7 @@ use super::problem::Problem;
 use super::web::INTERNAL_CLIENT;
 use super::{AppState, consistency};
 use crate::auth::ApiKeyToken;
+use room::FoundRoomEntry;
 
 /// An unpaid order is looked for among this many of the buyer's newest.
 const ORDERS_SEARCHED: usize = 20;
@@ -69,18 +74,39 @@ impl PageEngine {
         consistency::wait_for(state, call.min_index).await?;
         // Loading the key reads the state, which must not happen within another read.
         let key = state.statement_key().ok();
-        let Versioned { value: (mut participation, entry), index } = read_state(&*state.backend, |view| {
+        let Versioned { value: (mut participation, entry, room), index } = read_state(&*state.backend, |view| {
             let Some(drop) = drops::get(view, drop_id)? else { return Ok(Default::default()) };
             let entry = match key.filter(|_| drop.draw.is_some()).map(|key| key.alias(drop_id, account)) {
                 Some(alias) => draws::load_entry(view, drop_id, alias)?.map(|entry| (alias, entry)),
                 None => None,
             };
-            Ok((read_participation(view, &drop, account)?, entry))
+            let room = match key.filter(|_| drop.has_room()) {
+                Some(key) => room::load(view, drop_id, key.alias(drop_id, account))?,
+                None => None,
+            };
+            Ok((read_participation(view, &drop, account, room.as_ref())?, entry, room))
         })?;
         if let Some((alias, entry)) = entry {
             participation.entry = entry.for_page(state, drop_id, alias).await?;
         }
+        if let Some(room) = room {
+            participation.room = Some(room.for_page(state, drop_id).await?);
+        }
         Ok(Versioned { value: participation, index })
+    }
+
+    async fn room_entry(&self, drop_id: &str, account_id: &str) -> Result<Versioned<Option<RoomEntry>>, Problem> {
+        let state = &self.state;
+        let (Ok(drop_id), Ok(account)) = (drop_id.parse(), account_id.parse()) else {
+            return Ok(Versioned { value: None, index: state.backend.applied() });
+        };
+        let alias = state.statement_key()?.alias(drop_id, account);
+        let Versioned { value: found, index } = read_state(&*state.backend, |view| room::load(view, drop_id, alias))?;
+        let value = match found {
+            Some(found) => Some(found.for_page(state, drop_id).await?),
+            None => None,
+        };
+        Ok(Versioned { value, index })
     }
 
     async fn order(&self, call: Call<'_>, key: &str, order: PlaceOrder) -> Result<Versioned<String>, Problem> {
@@ -138,19 +164,45 @@ impl Engine for PageEngine {
         Box::pin(async move { self.reply(call, self.participation(call, drop_id).await) })
     }
 
+    fn is_room_settled(&self, drop_id: &str) -> bool {
+        let Ok(drop_id) = drop_id.parse() else { return false };
+        let is_settled =
+            |view: &dyn View| drops::get(view, drop_id)?.map_or(Ok(false), |drop| room::is_settled(view, &drop));
+        read_state(&*self.state.backend, is_settled).is_ok_and(|read| read.value)
+    }
+
+    fn read_room_entry<'a>(&'a self, drop_id: &'a str, account_id: &'a str) -> Pending<'a, Option<RoomEntry>> {
+        Box::pin(async move {
+            let call = Call { token: "", min_index: None, extensions: &Extensions::new() };
+            self.reply(call, self.room_entry(drop_id, account_id).await)
+        })
+    }
+
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {
         Box::pin(async move { self.reply(call, self.order(call, idempotency_key, order).await) })
     }
 }
 
-/// Everything but the entry in a draw.
-fn read_participation(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Participation, FatalError> {
+/// Everything but the entry in a draw or a waiting room.
+fn read_participation(
+    view: &dyn View,
+    drop: &Drop,
+    account: AccountId,
+    room: Option<&FoundRoomEntry>,
+) -> Result<Participation, FatalError> {
     if drop.phase == Phase::Scheduled {
         let follows = follows::edge(view, account, drop.creator_id)?.is_some();
         let channels = follows.then(|| messaging::channels(view, account)).transpose()?;
         return Ok(Participation { channels: channels.as_ref().map(channels_shape), ..Participation::default() });
     }
-    let waiting = waitlist::read_place(view, drop.id, account)?;
+    // An entrant's place is known without counting the waitlist.
+    let entry = match room.is_some_and(FoundRoomEntry::is_waiting) {
+        true => None,
+        false => waitlist::read_entry(view, drop.id, account)?,
+    };
+    let is_passed_over = entry.as_ref().is_some_and(|entry| entry.passed_over);
+    let waiting = entry.map(|entry| entry.place);
+    let is_room_settled = room.is_some() && room::is_settled(view, drop)?;
     // An offered order is as old as the place in line, so it may be far down in the list.
     let offered = waiting.as_ref().and_then(|place| place.order_id.as_ref()?.parse().ok());
     let order = match newest_unpaid(view, drop, account)? {
@@ -167,7 +219,7 @@ fn read_participation(view: &dyn View, drop: &Drop, account: AccountId) -> Resul
         is_paying: order.status == orders::Status::Paying,
         hold_expires_at: format::time(order.held_until()),
     });
-    Ok(Participation { unpaid_order, waiting, ..Participation::default() })
+    Ok(Participation { unpaid_order, waiting, is_passed_over, is_room_settled, ..Participation::default() })
 }
 
 fn newest_unpaid(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Option<orders::Order>, FatalError> {

@@ -10,6 +10,7 @@ use livedrop_proto::rest::items::ItemDetails;
 
 use super::panel::deadline;
 use super::purchase_form::hidden_fields;
+use super::room_choices::RoomChoices;
 use super::{Listing, Visitor, items};
 use crate::drop_view::render;
 use crate::engine::UnpaidOrder;
@@ -30,7 +31,12 @@ pub struct CartBar<'a> {
     page_url: String,
     feedback: &'a CartFeedback,
     needs_access_code: bool,
+    links_unpaid: bool,
     held: Option<Held>,
+    choices: Option<RoomChoices>,
+    /// The fields with which a buyer whose source holds its share joins the waitlist.
+    waitlist: Option<Vec<(&'static str, String)>>,
+    wait_url: String,
     asks_for_email: bool,
     /// Whether to offer the confirmation of the visitor's address during the countdown.
     offers_confirmation: bool,
@@ -85,8 +91,10 @@ impl<'a> CartBar<'a> {
     ) -> Self {
         let (drop, cart, account) = (&listing.drop, &feedback.cart, context.account());
         let mut hidden = hidden_fields(context, &Feedback::default());
+        let waitlist = feedback.over_share.as_ref().map(|choice| [hidden.clone(), choice.fields()].concat());
         hidden.extend(shown.map(|sku| ("shown", sku.to_owned())));
         hidden.extend(cart.pending.clone().map(|pending| ("pending", pending)));
+        hidden.extend(cart.pending_choice.clone().map(|sku| ("choose", sku)));
         hidden.extend(cart.code.as_ref().map(|_| ("email", cart.email.clone())));
         // An item's view has these in its purchase form.
         let identifies = shown.is_none() && context.offers_guests() && !visitor.is_creator && feedback.code.is_none();
@@ -96,7 +104,11 @@ impl<'a> CartBar<'a> {
             page_url: Choice { sku: shown.map(str::to_owned), quantity: None }.url(&drop.id),
             feedback: cart,
             needs_access_code: feedback.needs_access_code,
+            links_unpaid: feedback.links_unpaid,
             held: visitor.unpaid_order.as_ref().map(|order| Held::new(context, listing, order)),
+            choices: visitor.pending_entry().map(|entry| RoomChoices::new(listing, entry)),
+            waitlist,
+            wait_url: Action::Wait.url(&drop.id),
             asks_for_email: account.is_none() && (identifies || cart.email_error.is_some()),
             offers_confirmation: identifies && is_unconfirmed && needs_confirmed_email(drop),
             is_signed_in: account.is_some(),
@@ -105,9 +117,10 @@ impl<'a> CartBar<'a> {
         }
     }
 
-    /// The HTML of the visitor's lines, by the indexes of their items.
+    /// The HTML of the visitor's lines or choices, by the indexes of their items.
     pub fn controls(&self) -> impl Iterator<Item = (usize, &str)> {
-        self.held.iter().flat_map(|held| &held.lines).map(|line| (line.index, line.controls.as_str()))
+        let lines = self.held.iter().flat_map(|held| &held.lines).map(|line| (line.index, line.controls.as_str()));
+        lines.chain(self.choices.iter().flat_map(RoomChoices::controls))
     }
 }
 

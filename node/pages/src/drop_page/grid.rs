@@ -8,7 +8,7 @@ use livedrop_proto::rest::items::ItemDetails;
 use super::Listing;
 use super::cart_bar::CartBar;
 use super::items::{self, Availability};
-use crate::drop_view::{price_range, render};
+use crate::drop_view::{awaits_room, price_range, render};
 use crate::format;
 use crate::shop::feedback::Action;
 
@@ -34,6 +34,8 @@ struct GridTemplate<'a> {
     /// The id of the text on the buttons.
     action: &'static str,
     has_draw: bool,
+    /// Where a choice for the waiting room is sent, until the drop opens.
+    room_url: Option<String>,
 }
 
 /// The items that have the same product and picture: the sizes of a shirt share a tile, the colours of a yarn do not.
@@ -112,6 +114,7 @@ impl Grid {
             action_url: action.url(&drop.id),
             action: words,
             has_draw: drop.draw.is_some(),
+            room_url: awaits_room(drop).then(|| Action::Cart.url(&drop.id)),
         });
         Grid { parts: html.split(GAP).map(str::to_owned).collect(), gaps: listing.tiles.concat() }
     }

@@ -17,6 +17,8 @@ mod listing;
 mod panel;
 mod public_part;
 mod purchase_form;
+mod room_choices;
+mod room_standing;
 mod shared_drop;
 mod visitor;
 
@@ -25,6 +27,8 @@ pub use item_view::ItemView;
 pub use items::{Availability, ItemState, fingerprint, label as item_label};
 pub use listing::Listing;
 pub use panel::Panel;
-pub use public_part::PublicPart;
+pub use public_part::{PublicPart, RELOAD_MIN_S};
+pub use purchase_form::PLACE_MAX;
+pub use room_standing::{RoomFragment, RoomStanding};
 pub use shared_drop::{SharedDrop, load_drop};
 pub use visitor::Visitor;

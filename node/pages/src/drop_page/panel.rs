@@ -5,10 +5,12 @@
 
 use askama::Template;
 use askama::filters::HtmlSafe;
+use jiff::Timestamp;
+use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::waitlist::WaitlistPlace;
 
 use super::purchase_form::PurchaseForm;
-use super::{ItemView, Listing, Visitor, items};
+use super::{ItemView, Listing, RoomFragment, RoomStanding, Visitor, items};
 use crate::draw_result::position_in_line;
 use crate::drop_view::DropView;
 use crate::engine::UnpaidOrder;
@@ -17,6 +19,9 @@ use crate::html::{HtmlText, t};
 use crate::layout::Frame;
 use crate::request_context::RequestContext;
 use crate::shop::feedback::Feedback;
+
+/// An offer to an unconfirmed address lasts as long as a hold, or this long if that is more.
+const OFFER_MIN_S: u32 = 600;
 
 #[derive(Template)]
 #[template(path = "drop/panel.html")]
@@ -27,6 +32,10 @@ pub struct Panel<'a> {
     visitor: &'a Visitor,
     feedback: &'a Feedback,
     hold: Option<Hold>,
+    /// For everybody who is signed in, if the drop has a waiting room: they may join on another device.
+    room: Option<RoomStanding>,
+    /// How long an offer lasts at most while the waiter's address is unconfirmed, if that is less than usual.
+    short_offer_minutes: Option<u32>,
     /// The place on the waitlist or the result of the draw.
     standing: Option<Standing>,
     /// The item that the visitor waits for, if the drop has several.
@@ -67,10 +76,16 @@ impl<'a> Panel<'a> {
         let label = |sku: &str| listing.items.iter().find(|item| item.sku == sku).map(items::label);
         // The cart bar shows an order, but not that it is an offer.
         let hold = visitor.unpaid_order.as_ref().filter(|order| !listing.has_items() || is_offer(visitor, order));
+        let has_room = listing.drop.waiting_room.is_some() && context.account().is_some();
+        let room = has_room.then(|| visitor.room_standing(&listing.drop));
+        let hold = hold.filter(|order| room.as_ref().and_then(RoomStanding::order_id) != Some(&order.id));
+        let frame = context.frame();
         let entry = visitor.entry.as_ref().filter(|_| drop.has_sizes());
         let has_access_code = listing.drop.access.as_ref().is_some_and(|access| access.code);
         Panel {
-            frame: context.frame(),
+            short_offer_minutes: short_offer_minutes(&listing.drop).filter(|_| frame.has_unconfirmed_address()),
+            frame,
+            room,
             listing,
             visitor,
             feedback,
@@ -84,6 +99,15 @@ impl<'a> Panel<'a> {
             drop,
         }
     }
+
+    fn room_html(&self) -> Option<RoomFragment<'_>> {
+        Some(RoomFragment::new(&self.frame, &self.drop.id, self.room.as_ref()?))
+    }
+}
+
+fn short_offer_minutes(drop: &Drop) -> Option<u32> {
+    let seconds = drop.hold_seconds.max(OFFER_MIN_S);
+    drop.offer_seconds.is_some_and(|usual| usual > seconds).then(|| seconds.div_ceil(60))
 }
 
 impl Hold {
@@ -103,7 +127,10 @@ fn is_offer(visitor: &Visitor, order: &UnpaidOrder) -> bool {
 
 /// How long an order is held.
 pub fn deadline(context: &RequestContext, order: &UnpaidOrder) -> HtmlText {
-    let (until, now) = (&order.hold_expires_at, context.now());
+    deadline_at(context.now(), &order.hold_expires_at)
+}
+
+pub fn deadline_at(now: Timestamp, until: &str) -> HtmlText {
     match format::deadline(now, until) {
         Some(date) => t("drop-held-until").with("time", format::near_as(until, &date)),
         None => t("drop-held-for").with("time", format::timer(until, format::countdown(now, until))),

@@ -20,7 +20,7 @@ use crate::{checks, format, live, sale_terms};
 
 /// How often a page without JavaScript reloads while it waits for the opening or the draw, in seconds. Reloading
 /// discards what was typed, so it is rare while there is time.
-const RELOAD_MIN_S: i64 = 5;
+pub const RELOAD_MIN_S: i64 = 5;
 const RELOAD_MAX_S: i64 = 600;
 
 /// Rendered from a [`Listing`], the current language and a time. It has no access to the request.
@@ -134,6 +134,8 @@ impl PublicPart {
             preview.remove_product_description();
         }
         let live = live::stream_url(view.is_open().then_some(drop.id.as_str()));
+        let items = if listing.has_items() { "&items=true" } else { "" };
+        let room = if view.room.is_some() { "&room=true" } else { "" };
         PublicPart {
             title: Safe(title.to_string()),
             preview: preview.at(path.as_deref().unwrap_or(&listing.path)).html(),
@@ -141,7 +143,7 @@ impl PublicPart {
             summary: Safe(render(&summary)),
             conditions: Safe(render(&conditions)),
             details: Safe(render(&details)),
-            live: live.map(|url| if listing.has_items() { url + "&items=true" } else { url }),
+            live: live.map(|url| [url.as_str(), items, room].concat()),
             reload_after_s: reload_after_s(&view, now),
         }
     }
@@ -167,7 +169,9 @@ fn who_may_buy(sentence: &'static str, listing: &Listing, access: &DropAccess) -
 
 fn reload_after_s(drop: &DropView, now: Timestamp) -> Option<i64> {
     let awaited = match drop.class() {
-        "upcoming" => &drop.starts_at,
+        "upcoming" => {
+            drop.room.as_ref().filter(|_| !drop.is_room_open()).map_or(&drop.starts_at, |room| &room.opens_at)
+        }
         "drawing" => &drop.draw.as_ref()?.round_at,
         _ => return None,
     };

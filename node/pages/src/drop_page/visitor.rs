@@ -4,7 +4,8 @@ use livedrop_proto::rest::messaging::Channels;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::waitlist::WaitlistPlace;
 
-use crate::engine::{Entry, Participation, UnpaidOrder};
+use super::RoomStanding;
+use crate::engine::{Entry, Participation, RoomEntry, RoomOutcome, UnpaidOrder};
 use crate::request_context::RequestContext;
 
 /// The default is a stranger. It is read from this node: the min-index cookie covers the visitor's own changes.
@@ -13,7 +14,10 @@ pub struct Visitor {
     pub is_creator: bool,
     pub unpaid_order: Option<UnpaidOrder>,
     pub waiting: Option<WaitlistPlace>,
+    pub is_passed_over: bool,
     pub entry: Option<Entry>,
+    pub room: Option<RoomEntry>,
+    is_room_settled: bool,
     /// For a follower before the opening: the id of the text that says how they will be notified.
     pub notified_by: Option<&'static str>,
 }
@@ -26,10 +30,26 @@ impl Visitor {
             return Visitor { is_creator: true, ..Visitor::default() };
         }
         let participation = context.api().read_participation(&drop.id).await.unwrap_or_default();
-        let Participation { unpaid_order, waiting, entry, channels } = participation;
+        let Participation { unpaid_order, waiting, is_passed_over, room, is_room_settled, entry, channels } =
+            participation;
         let gets_mail = context.sends_mail() && account.email_verified_at.is_some();
         let notified_by = channels.map(|channels| notified_by(&channels, gets_mail));
-        Visitor { is_creator: false, unpaid_order, waiting, entry, notified_by }
+        Visitor { is_creator: false, unpaid_order, waiting, is_passed_over, entry, room, is_room_settled, notified_by }
+    }
+
+    /// Whether the visitor is on the waitlist or in the waiting room, or has an open offer.
+    pub fn is_in_line(&self) -> bool {
+        let waits = |entry: &RoomEntry| matches!(entry.outcome, RoomOutcome::Pending | RoomOutcome::Waiting { .. });
+        self.waiting.is_some() || self.room.as_ref().is_some_and(waits)
+    }
+
+    /// The entry in a waiting room, while it can be changed.
+    pub fn pending_entry(&self) -> Option<&RoomEntry> {
+        self.room.as_ref().filter(|entry| matches!(entry.outcome, RoomOutcome::Pending))
+    }
+
+    pub fn room_standing(&self, drop: &Drop) -> RoomStanding {
+        RoomStanding::new(Some(drop), self.is_room_settled, self.room.as_ref())
     }
 
     /// Whether the visitor has entered a draw that is still to come.

@@ -36,6 +36,9 @@ pub struct LiveParams {
     /// Whether the page shows the items of the first drop.
     #[serde(default)]
     items: bool,
+    /// Whether the page shows the waiting room of the first drop.
+    #[serde(default)]
+    room: bool,
     /// An order of the visitor.
     #[serde(default)]
     order: String,
@@ -76,6 +79,7 @@ pub async fn follow(
         let (fragments, item_updates) = pages.0.drop_feeds.subscribe_with_items(id);
         sources.push(with_end_marker(WatchStream::new(fragments)));
         sources.extend((params.items && place == 0).then(|| items::follow(item_updates)));
+        sources.extend((params.room && place == 0).then(|| pages.0.room_feeds.follow(&context, id)).flatten());
     }
     let beats =
         IntervalStream::new(interval_at(Instant::now() + HEARTBEAT, HEARTBEAT)).map(|_| Some(KEEP_ALIVE)).boxed();

@@ -14,7 +14,7 @@ use livedrop_proto::rest::drops::{DropStatus, ReadDrop};
 use livedrop_proto::rest::operations as op;
 use livedrop_texts::Language;
 use tokio::sync::watch;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, timeout, timeout_at};
 
 use super::items::ItemsUpdate;
 use crate::api::{ApiClient, ApiHandle};
@@ -30,6 +30,8 @@ const MISSING_DELAY: Duration = Duration::from_secs(10);
 /// and purchases need the CPU more. A new status is sent at once.
 const PAUSE_PER_PAGE: Duration = Duration::from_micros(250);
 const PAUSE_MAX: Duration = Duration::from_secs(5);
+/// How often the number of people in an open waiting room is updated.
+const ROOM_COUNT_INTERVAL: Duration = Duration::from_secs(30);
 
 #[derive(Clone)]
 pub struct DropFeeds(Arc<Inner>);
@@ -102,7 +104,7 @@ impl DropFeeds {
                             drop.status = DropStatus::Paused;
                             sender.send_replace(sse_message(&DropUpdate { drop }));
                         }
-                        let _timed_out = tokio::time::timeout(MISSING_DELAY, sender.closed()).await;
+                        let _timed_out = timeout(MISSING_DELAY, sender.closed()).await;
                     }
                 },
                 () = sender.closed() => {}
@@ -155,9 +157,13 @@ impl DropFeeds {
                     }
                     let update = DropUpdate { drop };
                     sender.send_replace(sse_message(&update));
+                    let refresh_in = room_refresh_in(&update.drop);
                     *before = Some(update.drop);
                     quiet_until = Instant::now() + pause(sender.receiver_count());
-                    next.await
+                    match refresh_in {
+                        Some(delay) => timeout(delay, next).await.unwrap_or(Some(FeedEvent::Changed)),
+                        None => next.await,
+                    }
                 }
             };
             match event {
@@ -169,8 +175,13 @@ impl DropFeeds {
     }
 }
 
+/// No event says that a waiting room has opened, or that somebody has joined it.
+fn room_refresh_in(drop: &DropView) -> Option<Duration> {
+    drop.awaited_room().map(|_| drop.room_opens_in().unwrap_or(ROOM_COUNT_INTERVAL))
+}
+
 /// The time between two updates of numbers for so many pages.
-fn pause(pages: usize) -> Duration {
+pub(super) fn pause(pages: usize) -> Duration {
     PAUSE_PER_PAGE.saturating_mul(u32::try_from(pages).unwrap_or(u32::MAX)).min(PAUSE_MAX)
 }
 
@@ -181,7 +192,8 @@ fn has_same_terms(before: &DropView, now: &DropView) -> bool {
         let sizes = drop.items.iter().filter(|_| !drop.has_items);
         let sizes_on_sale: Vec<bool> = sizes.map(|item| item.available > 0).collect();
         let draw = drop.draw.as_ref().map(|draw| (draw.status, draw.closes_at.clone()));
-        (drop.class(), drop.price.amount, drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
+        let status = (drop.class(), drop.is_room_open());
+        (status, drop.price.amount, drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
     };
     terms(before) == terms(now)
 }

@@ -11,7 +11,9 @@ mod connection;
 mod drops;
 mod items;
 mod order;
+mod room;
 
 pub use connection::{follow, stream_url};
 pub use drops::{DropFeeds, sse_message};
 pub use order::order_version;
+pub use room::RoomFeeds;

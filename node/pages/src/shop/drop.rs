@@ -5,7 +5,8 @@ use axum::extract::Path;
 use http::StatusCode;
 
 use super::feedback::{Choice, Feedback};
-use crate::drop_page::{CartBar, ItemView, Listing, Panel, PublicPart, SharedDrop, Visitor};
+use crate::drop_page::{CartBar, ItemView, Listing, Panel, PublicPart, RELOAD_MIN_S, SharedDrop, Visitor};
+use crate::drop_view::awaits_room;
 use crate::error_page::PageError;
 use crate::layout::{Frame, Page};
 use crate::request_context::RequestContext;
@@ -26,6 +27,9 @@ struct DropPage<'a> {
     back: Option<(&'a str, &'a str)>,
     /// The creator cannot buy, so the styles hide the buttons of the cached items.
     shows_own_items: bool,
+    has_room: bool,
+    /// The content of the `refresh` that a browser without JavaScript gets.
+    refresh: Option<String>,
     feedback: &'a Feedback,
     /// Screen readers interrupt for an `alert`.
     notice_role: &'static str,
@@ -95,16 +99,29 @@ pub async fn render(
         cart,
         back: item.and_then(|item| Some((item.grid_url.as_deref()?, listing.drop.name()))),
         shows_own_items: visitor.is_creator && listing.has_items(),
+        has_room: listing.drop.waiting_room.is_some(),
+        refresh: refresh(context, shared, visitor),
         feedback,
         notice_role: if status == StatusCode::OK { "status" } else { "alert" },
     };
     Page::render_with_status(status, &page)
 }
 
+/// The URL of a form is no page to reload, but an entrant must get their result from there too.
+fn refresh(context: &RequestContext, shared: &SharedDrop, visitor: &Visitor) -> Option<String> {
+    let drop = &shared.listing.drop;
+    let awaits_result = visitor.room_standing(drop).awaits_result();
+    let seconds = shared.public.reload_after_s.or(awaits_result.then_some(RELOAD_MIN_S))?;
+    match context.is_form() {
+        true => awaits_result.then(|| format!("{seconds}; url=/drops/{}", drop.id)),
+        false => Some(seconds.to_string()),
+    }
+}
+
 pub async fn express(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let SharedDrop { listing, public, .. } = &*SharedDrop::get(&context, &id).await?;
     // The embed links to the items of such a drop, but browsers may have an earlier version of it.
-    if listing.has_items() {
+    if listing.has_items() || awaits_room(&listing.drop) {
         return Ok(Page::redirect(&Choice::from_url(context.address()).url(&id)));
     }
     let visitor = Visitor::load(&context, &listing.drop).await;

@@ -20,6 +20,10 @@ pub struct Feedback {
     pub needs_access_code: bool,
     /// Whether to offer a link that confirms the visitor's email address.
     pub needs_confirmation: bool,
+    /// What was refused because the visitor's source holds its share. The waitlist takes them for it.
+    pub over_share: Option<Choice>,
+    /// Whether to link to the visitor's unpaid orders.
+    pub links_unpaid: bool,
     pub cart: CartFeedback,
 }
 
@@ -35,6 +39,8 @@ pub struct CartFeedback {
     pub code: Option<CodeStep>,
     /// What to add once the visitor is known, as `QUANTITY:SKU`.
     pub pending: Option<String>,
+    /// The sku to choose for the waiting room once the visitor is known.
+    pub pending_choice: Option<String>,
 }
 
 /// The size and quantity that the visitor has selected.
@@ -60,6 +66,12 @@ impl Choice {
     /// The link to a drop's page with this choice.
     pub fn url(&self, drop_id: &str) -> String {
         format!("/drops/{drop_id}{}", self.query())
+    }
+
+    /// As the fields of a form.
+    pub fn fields(&self) -> Vec<(&'static str, String)> {
+        let sku = self.sku.clone().map(|sku| ("sku", sku));
+        sku.into_iter().chain(self.quantity.map(|quantity| ("quantity", quantity.to_string()))).collect()
     }
 
     /// With its `?`; empty if nothing is selected.
@@ -90,7 +102,7 @@ pub enum Action {
     /// Confirms the email address before the drop opens.
     Verify,
     Unlock,
-    /// Adds an item to the cart, or changes one of its lines.
+    /// Adds an item to the cart, or changes one of its lines or a choice for the waiting room.
     Cart,
 }
 

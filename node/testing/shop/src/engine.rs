@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use livedrop_http::rest::PageEngine;
-use livedrop_pages::engine::{Call, Engine, Participation, Pending, Reply, SignedIn, Timestamp};
+use livedrop_pages::engine::{Call, Engine, Participation, Pending, Reply, RoomEntry, SignedIn, Timestamp};
 use livedrop_proto::rest::orders::PlaceOrder;
 
 use crate::Shop;
@@ -66,6 +66,14 @@ impl Engine for FaultyEngine {
 
     fn read_participation<'a>(&'a self, call: Call<'a>, drop_id: &'a str) -> Pending<'a, Participation> {
         self.call("GET /v1/me/orders".into(), String::new(), self.engine.read_participation(call, drop_id))
+    }
+
+    fn is_room_settled(&self, drop_id: &str) -> bool {
+        self.engine.is_room_settled(drop_id)
+    }
+
+    fn read_room_entry<'a>(&'a self, drop_id: &'a str, account_id: &'a str) -> Pending<'a, Option<RoomEntry>> {
+        self.engine.read_room_entry(drop_id, account_id)
     }
 
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {

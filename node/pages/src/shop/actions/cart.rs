@@ -14,7 +14,10 @@ use super::drop::Press;
 use super::identify::{Prompt, send_code};
 use super::intent::Intent;
 use super::public_form::browser_key;
+use super::refusal::offer_way_out;
+use super::room::{self, ChoiceEdit};
 use crate::drop_page::{Availability, CartBar, ItemState, Listing, SharedDrop, Visitor, item_label};
+use crate::drop_view::awaits_room;
 use crate::engine::UnpaidOrder;
 use crate::error_page::PageError;
 use crate::form::UploadForm;
@@ -55,8 +58,14 @@ pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, 
 
 /// Returns what the visitor should know beyond what the cart then shows.
 async fn change(context: &RequestContext, press: &Press) -> Result<Option<String>, PageError> {
+    if let Some(edit) = press.edit {
+        return room::edit(context, press, edit).await;
+    }
     // Without an item, the visitor has only said who they are.
-    let Some(sku) = &press.choice.sku else { return Ok(Some(t("cart-ready").to_owned())) };
+    let Some(sku) = &press.choice.sku else {
+        let has_room = awaits_room(&SharedDrop::get(context, &press.drop_id).await?.listing.drop);
+        return Ok(Some(t(if has_room { "room-page-ready" } else { "cart-ready" }).to_owned()));
+    };
     let quantity = press.choice.quantity.unwrap_or(1);
     let cart = context.api().read_participation(&press.drop_id).await?.unpaid_order;
     let set_line = |order: &UnpaidOrder| {
@@ -115,6 +124,16 @@ async fn refuse(context: &RequestContext, press: &Press, error: PageError) -> Re
             let visitor = Visitor::load(context, &shared.listing.drop).await;
             feedback.cart = explain_shortage(&shared.listing, &visitor, &press.choice);
         }
+        Some(code::SHARE_REACHED | code::TOO_MANY_UNPAID) => {
+            let visitor = Visitor::load(context, &SharedDrop::get(context, &press.drop_id).await?.listing.drop).await;
+            // The quantity of a line includes the units that it has.
+            let quantity = press.choice.quantity.filter(|_| press.order_id.is_none());
+            offer_way_out(&mut feedback, &visitor, &Choice { sku: press.choice.sku.clone(), quantity }, &error);
+            feedback.cart.notice = Some(error.message());
+        }
+        Some(code::DROP_NOT_OPEN | code::DRAW_CLOSED) if press.edit.is_some() => {
+            feedback.cart.notice = room::refusal(&SharedDrop::get(context, &press.drop_id).await?.listing.drop, &error);
+        }
         Some(code::HOLD_ENDED) => feedback.cart.notice = Some(t("cart-expired").to_owned()),
         // The outcome is not known, or the visitor has to sign in.
         None | Some(code::UNAUTHENTICATED) => return Err(error),
@@ -144,7 +163,7 @@ fn explain_shortage(listing: &Listing, visitor: &Visitor, choice: &Choice) -> Ca
     let item_url = Choice { sku: choice.sku.clone(), quantity: None }.url(&listing.drop.id);
     CartFeedback {
         notice: Some(notice.with("item", item_label(&listing.items[index])).to_string()),
-        waitlist_url: (can_wait && visitor.waiting.is_none()).then_some(item_url),
+        waitlist_url: (can_wait && !visitor.is_in_line()).then_some(item_url),
         ..CartFeedback::default()
     }
 }
@@ -153,9 +172,10 @@ fn explain_shortage(listing: &Listing, visitor: &Visitor, choice: &Choice) -> Ca
 pub async fn ask(context: &RequestContext, press: &Press, prompt: Prompt) -> Result<Page, PageError> {
     let status = prompt.status();
     let Prompt { email, awaits_code, error } = prompt;
-    let sku = press.choice.sku.as_ref().filter(|_| press.order_id.is_none());
+    let sku = press.choice.sku.as_ref().filter(|_| press.order_id.is_none() && press.edit.is_none());
     let pending = sku.map(|sku| format!("{}:{sku}", press.choice.quantity.unwrap_or(1)));
-    let mut cart = CartFeedback { email, pending, ..CartFeedback::default() };
+    let pending_choice = press.choice.sku.clone().filter(|_| press.edit == Some(ChoiceEdit::Add) && awaits_code);
+    let mut cart = CartFeedback { email, pending, pending_choice, ..CartFeedback::default() };
     if awaits_code {
         let sign_in_url = Intent::Drop(press.clone()).sign_in_url(context);
         cart.code = Some(CodeStep { action: Action::Cart, error, hidden: Vec::new(), sign_in_url });

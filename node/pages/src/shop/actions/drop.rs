@@ -11,9 +11,11 @@ use super::cart;
 use super::identify::{Credentials, Identity, identify, request_confirmation};
 use super::intent::Intent;
 use super::public_form::{PublicForm, browser_key};
-use super::refusal::{render_prompt, render_refusal};
+use super::refusal::{render_notice, render_prompt, render_refusal};
 use super::reserve::reserve;
+use super::room::{self, ChoiceEdit};
 use crate::drop_page::SharedDrop;
+use crate::drop_view::awaits_room;
 use crate::error_page::PageError;
 use crate::form::{EmptyForm, Form};
 use crate::layout::Page;
@@ -37,6 +39,9 @@ pub struct Press {
     /// For the cart: the order whose line is to have the chosen quantity; absent to add an item.
     #[serde(default)]
     pub order_id: Option<String>,
+    /// For the cart bar: what to do with the item among the choices for a waiting room, instead of reserving it.
+    #[serde(default)]
+    pub edit: Option<ChoiceEdit>,
 }
 
 impl Press {
@@ -96,6 +101,10 @@ async fn submit(
     let choice = Choice { sku: field("sku"), quantity };
     let (choice, order_id) =
         if action == Action::Cart { cart::read_choice(&form.fields, choice) } else { (choice, None) };
+    let (edit, choice) = match ChoiceEdit::read(&form.fields).filter(|_| action == Action::Cart) {
+        Some((edit, sku)) => (Some(edit), Choice { sku: Some(sku), quantity: None }),
+        None => (None, choice),
+    };
     let credentials = Credentials { email: field("email"), email_code: field("email_code"), resend: field("resend") };
     let key = match form.is_personal && !key.is_empty() {
         true => key,
@@ -111,12 +120,16 @@ async fn submit(
         is_personal: form.is_personal,
         shown: field("shown"),
         order_id,
+        edit,
     };
     let needs_proof = match action {
         Action::Verify => true,
         // For those who are signed in, the API decides. That saves the crowd a read.
         _ if action == Action::Unlock || context.account().is_some() => false,
-        _ => needs_confirmed_email(&SharedDrop::get(context, &press.drop_id).await?.listing.drop),
+        _ => {
+            let drop = &SharedDrop::get(context, &press.drop_id).await?.listing.drop;
+            needs_confirmed_email(drop) || awaits_room(drop)
+        }
     };
     // The rare paths are boxed, so that the future of a press stays small.
     let identity = match context.account().is_some() && !credentials.wants_code(needs_proof) {
@@ -136,9 +149,29 @@ pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, 
     if press.action == Action::Cart {
         return Box::pin(cart::carry_out(context, press)).await;
     }
+    if press.action == Action::Enter {
+        return Box::pin(enter_drop(context, press)).await;
+    }
     match next_url(context, press).await {
         Ok(url) => Ok(Page::redirect(&url)),
         Err(error) => Box::pin(render_refusal(context, press, error)).await,
+    }
+}
+
+/// The view of an item adds a choice for the waiting room. Other forms replace the entry.
+async fn enter_drop(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
+    let (id, Choice { sku, quantity }) = (&press.drop_id, press.choice.clone());
+    let shared = SharedDrop::get(context, id).await?;
+    let notice = match shared.listing.has_items() && shared.listing.drop.waiting_room.is_some() {
+        true => room::edit(context, press, ChoiceEdit::Add).await,
+        false => {
+            context.api().request(op::EnterDraw::new(id, EnterDraw { sku, quantity })).execute().await.map(|()| None)
+        }
+    };
+    match notice {
+        Ok(None) => Ok(Page::redirect(&format!("/drops/{id}"))),
+        Ok(Some(notice)) => render_notice(context, id, press.choice.clone(), notice).await,
+        Err(error) => render_refusal(context, press, error).await,
     }
 }
 
@@ -146,8 +179,7 @@ async fn next_url(context: &RequestContext, press: &Press) -> Result<String, Pag
     let (api, id, Choice { sku, quantity }) = (context.api(), &press.drop_id, press.choice.clone());
     match press.action {
         Action::Buy => return Ok(format!("/orders/{}", reserve(context, press).await?)),
-        Action::Verify | Action::Cart => return Ok(press.page_url()),
-        Action::Enter => api.request(op::EnterDraw::new(id, EnterDraw { sku, quantity })).execute().await?,
+        Action::Verify | Action::Cart | Action::Enter => return Ok(press.page_url()),
         Action::Unlock => {
             api.request(op::UnlockDrop::new(id, Unlock { code: press.access_code.clone() })).execute().await?;
         }
@@ -163,7 +195,7 @@ async fn next_url(context: &RequestContext, press: &Press) -> Result<String, Pag
     Ok(format!("/drops/{id}"))
 }
 
-/// Leaves the draw.
+/// Leaves the waiting room or the draw.
 pub async fn quit(
     context: RequestContext,
     Path(id): Path<String>,

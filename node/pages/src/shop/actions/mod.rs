@@ -1,4 +1,4 @@
-//! What visitors do in the shop: reserve, fill a cart, enter a draw, join a waitlist, follow.
+//! What visitors do in the shop: reserve, fill a cart, enter a waiting room or a draw, join a waitlist, follow.
 //! A stranger needs only an email address.
 //!
 //! ```text
@@ -16,6 +16,7 @@ mod intent;
 mod public_form;
 mod refusal;
 mod reserve;
+mod room;
 
 pub use cart::show_cart;
 pub use drop::{buy, change_cart, enter, leave, needs_confirmed_email, quit, unlock, verify, wait};

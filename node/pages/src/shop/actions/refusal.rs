@@ -8,7 +8,8 @@ use livedrop_proto::rest::problem::code;
 use super::drop::Press;
 use super::identify::{Prompt, send_code};
 use super::intent::Intent;
-use crate::drop_page::{SharedDrop, Visitor};
+use super::room;
+use crate::drop_page::{PLACE_MAX, SharedDrop, Visitor};
 use crate::error_page::PageError;
 use crate::layout::Page;
 use crate::request_context::RequestContext;
@@ -17,7 +18,9 @@ use crate::shop::feedback::{Action, Choice, CodeStep, Feedback, LatePress};
 use crate::t;
 
 /// The problems that are shown on the drop's page. Others get the error page.
-const ABOUT_THE_DROP: [&str; 17] = [
+const ABOUT_THE_DROP: [&str; 19] = [
+    code::SHARE_REACHED,
+    code::TOO_MANY_UNPAID,
     code::PRODUCT_LIMIT_REACHED,
     code::ITEM_UNAVAILABLE,
     code::SOLD_OUT,
@@ -82,7 +85,9 @@ pub async fn render_refusal(context: &RequestContext, press: &Press, error: Page
     if !shows_reason(&shared.listing.drop, &press.choice, &error) {
         shared = SharedDrop::latest(context, &press.drop_id).await?;
     }
-    feedback.notice = Some(notice);
+    let room_notice = room::refusal(&shared.listing.drop, &error).filter(|_| press.action == Action::Enter);
+    feedback.notice = room_notice.or(Some(notice));
+    offer_way_out(&mut feedback, &visitor, &press.choice, &error);
     feedback.needs_access_code = press.action == Action::Unlock || error.code() == Some(code::ACCESS_NEEDED);
     feedback.needs_confirmation = error.code() == Some(code::EMAIL_NOT_VERIFIED);
     if let PageError::Refused(problem) = error
@@ -102,6 +107,14 @@ pub async fn render_refusal(context: &RequestContext, press: &Press, error: Page
     render(context, &shared, &visitor, status, &feedback).await
 }
 
+/// Adds what the visitor can do about a share or about too many unpaid orders.
+pub fn offer_way_out(feedback: &mut Feedback, visitor: &Visitor, choice: &Choice, error: &PageError) {
+    let can_wait = error.code() == Some(code::SHARE_REACHED) && !visitor.is_in_line();
+    let quantity = choice.quantity.map(|quantity| quantity.min(PLACE_MAX));
+    feedback.over_share = can_wait.then(|| Choice { sku: choice.sku.clone(), quantity });
+    feedback.links_unpaid = error.code() == Some(code::TOO_MANY_UNPAID);
+}
+
 /// Whether a drop from the cache, which may be a moment behind, is in the state that the press was refused for.
 fn shows_reason(drop: &Drop, choice: &Choice, error: &PageError) -> bool {
     match (error.code(), drop.status) {
@@ -116,7 +129,18 @@ fn shows_reason(drop: &Drop, choice: &Choice, error: &PageError) -> bool {
 
 /// Shows the drop's current state with the reason why the API refused a form that has no fields.
 pub async fn render_problem(context: &RequestContext, drop_id: &str, error: PageError) -> Result<Page, PageError> {
-    let feedback = Feedback { notice: Some(message(&error)?), ..Feedback::default() };
+    let notice = message(&error)?;
+    let room_notice = room::refusal(&SharedDrop::get(context, drop_id).await?.listing.drop, &error);
+    render_notice(context, drop_id, Choice::default(), room_notice.unwrap_or(notice)).await
+}
+
+pub async fn render_notice(
+    context: &RequestContext,
+    drop_id: &str,
+    choice: Choice,
+    notice: String,
+) -> Result<Page, PageError> {
+    let feedback = Feedback { notice: Some(notice), choice, ..Feedback::default() };
     let shared = SharedDrop::latest(context, drop_id).await?;
     render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, StatusCode::CONFLICT, &feedback).await
 }

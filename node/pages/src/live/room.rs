@@ -1,0 +1,151 @@
+//! Live results of a waiting room, for each visitor who is signed in.
+//!
+//! ```text
+//!  one task per drop ──► snapshot ──► each stream: a few point reads ──► its standing, if that has changed
+//! ```
+//!
+//! The opening emits no event for those who get nothing, and an offer that moves on to the next in line changes no
+//! count. So the task polls the state of this node instead of following the drop's events.
+
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
+
+use askama::Template;
+use bytes::Bytes;
+use futures_util::stream::{self, BoxStream, StreamExt};
+use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::drops::ReadDrop;
+use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::operations as op;
+use tokio::sync::watch;
+use tokio::time::{Instant, sleep};
+
+use super::drops::{pause, sse_message};
+use crate::api::{ApiClient, ApiHandle};
+use crate::drop_page::{RoomFragment, RoomStanding};
+use crate::request_context::RequestContext;
+
+/// How often the task looks whether the opening is complete. The results are sent as soon as it is.
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
+/// The least time between two other snapshots. It grows with the audience.
+const PAUSE_MIN: Duration = Duration::from_secs(1);
+
+#[derive(Clone)]
+pub struct RoomFeeds(Arc<Inner>);
+
+struct Inner {
+    api: ApiHandle,
+    feeds: Mutex<HashMap<String, watch::Sender<Latest>>>,
+}
+
+/// `None` until the drop has been read.
+type Latest = Option<Arc<Snapshot>>;
+
+struct Snapshot {
+    /// Absent while it is taken down.
+    drop: Option<Drop>,
+    /// Whether the opening has made all its offers. Streams read their entries later, so nobody loses too early.
+    is_settled: bool,
+}
+
+#[derive(Template)]
+#[template(ext = "html", source = r##"<hx-partial hx-target="#room" hx-swap="outerMorph">{{ room }}</hx-partial>"##)]
+struct RoomUpdate<'a> {
+    room: RoomFragment<'a>,
+}
+
+impl RoomFeeds {
+    pub fn new(api: ApiHandle) -> Self {
+        RoomFeeds(Arc::new(Inner { api, feeds: Mutex::default() }))
+    }
+
+    /// The visitor's standing now, and whenever it changes. `None` for a stranger.
+    pub fn follow(&self, context: &RequestContext, drop_id: &str) -> Option<BoxStream<'static, Option<Bytes>>> {
+        let account_id = context.account()?.id.clone();
+        let snapshots = self.subscribe(drop_id);
+        let follower =
+            Follower { context: context.clone(), drop_id: drop_id.to_owned(), account_id, snapshots, shown: None };
+        // `None` ends the connection, and the page then reconnects.
+        Some(stream::unfold(follower, |mut follower| async move { Some((follower.next().await, follower)) }).boxed())
+    }
+
+    fn subscribe(&self, drop_id: &str) -> watch::Receiver<Latest> {
+        let mut feeds = self.feeds();
+        let sender = feeds.entry(drop_id.to_owned()).or_insert_with(|| {
+            let sender = watch::Sender::default();
+            tokio::spawn(self.clone().run_feed(drop_id.to_owned(), sender.clone()));
+            sender
+        });
+        let mut snapshots = sender.subscribe();
+        snapshots.mark_changed();
+        snapshots
+    }
+
+    fn feeds(&self) -> MutexGuard<'_, HashMap<String, watch::Sender<Latest>>> {
+        self.0.feeds.lock().expect("no panic while locked")
+    }
+
+    /// Removes a feed that has no subscribers.
+    fn retire(&self, drop_id: &str, sender: &watch::Sender<Latest>) -> bool {
+        let mut feeds = self.feeds();
+        sender.receiver_count() == 0 && feeds.remove(drop_id).is_some()
+    }
+
+    async fn run_feed(self, drop_id: String, sender: watch::Sender<Latest>) {
+        let (engine, api) = (&self.0.api.engine, ApiClient::anonymous(self.0.api.clone()));
+        let mut published = None;
+        let mut was_settled = false;
+        let mut quiet_until = Instant::now();
+        while !self.retire(&drop_id, &sender) {
+            let applied = Some(engine.applied());
+            let is_settled = was_settled || (applied != published && engine.is_room_settled(&drop_id));
+            if is_settled != was_settled || (applied != published && Instant::now() >= quiet_until) {
+                let read = op::ReadDrop::new(&drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
+                if let Ok(drop) = api.get_optional(read).await {
+                    sender.send_replace(Some(Arc::new(Snapshot { drop, is_settled })));
+                    published = applied;
+                    was_settled = is_settled;
+                }
+                quiet_until = Instant::now() + pause(sender.receiver_count()).max(PAUSE_MIN);
+            }
+            sleep(POLL_INTERVAL).await;
+        }
+    }
+}
+
+/// One connection, and what it has sent last.
+struct Follower {
+    context: RequestContext,
+    drop_id: String,
+    account_id: String,
+    snapshots: watch::Receiver<Latest>,
+    shown: Option<RoomStanding>,
+}
+
+impl Follower {
+    async fn next(&mut self) -> Option<Bytes> {
+        loop {
+            self.snapshots.changed().await.ok()?;
+            let Some(snapshot) = self.snapshots.borrow_and_update().clone() else { continue };
+            let entry = self.context.api().read_room_entry(&self.drop_id, &self.account_id).await.ok()?;
+            let standing = RoomStanding::new(snapshot.drop.as_ref(), snapshot.is_settled, entry.as_ref());
+            if self.shown.as_ref() == Some(&standing) {
+                continue;
+            }
+            let update = sse_message(&RoomUpdate { room: RoomFragment::new(&self.context, &self.drop_id, &standing) });
+            let message = [result_event(&standing).as_bytes(), &update].concat();
+            self.shown = Some(standing);
+            return Some(message.into());
+        }
+    }
+}
+
+/// The event for `room.js`, with the URL of the order if there is one. Empty while there is no result.
+fn result_event(standing: &RoomStanding) -> String {
+    match standing.order_id() {
+        Some(order_id) => format!("event: result\ndata: /orders/{order_id}\n\n"),
+        None if standing.awaits_result() || *standing == RoomStanding::Outside => String::new(),
+        None => "event: result\ndata:\n\n".to_owned(),
+    }
+}
