@@ -76,7 +76,7 @@ impl Client {
         Ok(self.execute(call).await?.body)
     }
 
-    async fn file<T: DeserializeOwned>(&self, mut call: Call<'_, T>) -> Result<T, Error> {
+    pub(crate) async fn file<T: DeserializeOwned>(&self, mut call: Call<'_, T>) -> Result<T, Error> {
         call.request.answer_max = FILE_MAX;
         Ok(self.with_longer_timeout(FILE_TIMEOUT).execute(call).await?.body)
     }

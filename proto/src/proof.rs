@@ -1,12 +1,15 @@
-//! Checks the files that a shop publishes about its draws and its stock.
+//! Checks the files that a shop publishes about its draws, its waiting rooms and its stock.
 //!
 //! It shares no code with the shop, so that it finds the shop's mistakes, too. Nothing here knows whether a root is the
 //! one that was announced: the caller compares it with a statement, or with the mail of the closing.
+
+mod room;
 
 use sha2::{Digest, Sha256};
 
 use crate::beacon;
 use crate::rest::draws::{DrawProof, Statement, StatementKind, StockLedger};
+pub use room::{CheckedOffers, RoomError, check_offers, check_room, find_room_entry};
 
 /// Why a file proves nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -41,21 +44,30 @@ pub fn check_draw(draw: &DrawProof) -> Result<Vec<&str>, ProofError> {
         return Err(ProofError::Beacon);
     }
     let seed = hash(&[draw.drop_id.as_bytes(), &root, &hash(&[&signature])]);
+    Ok(in_order(&draw.entries, &seed))
+}
+
+/// The entries that take part, in the order that this seed gives them.
+fn in_order<'a>(entries: &'a [String], seed: &[u8; 32]) -> Vec<&'a str> {
     let place = |line: &str| {
-        let digest = hash(&[&seed, alias(line).as_bytes()]);
+        let digest = hash(&[seed, alias(line).as_bytes()]);
         u64::from_be_bytes(*digest.first_chunk().expect("a hash has 32 bytes")) >> 1
     };
     let takes_part = |line: &&str| line.split(' ').nth(3) == Some("in");
-    let mut entries: Vec<&str> = draw.entries.iter().map(String::as_str).filter(takes_part).collect();
+    let mut entries: Vec<&str> = entries.iter().map(String::as_str).filter(takes_part).collect();
     entries.sort_by_cached_key(|line| (place(line), *line));
-    Ok(entries)
+    entries
 }
 
 /// The entry that a statement confirms.
 pub fn find_entry<'a>(draw: &'a DrawProof, statement: &Statement) -> Result<&'a str, ProofError> {
-    let is_about_it = statement.kind == StatementKind::Entry && statement.drop_id == draw.drop_id;
+    find_in(&draw.entries, &draw.drop_id, statement)
+}
+
+fn find_in<'a>(entries: &'a [String], drop_id: &str, statement: &Statement) -> Result<&'a str, ProofError> {
+    let is_about_it = statement.kind == StatementKind::Entry && statement.drop_id == drop_id;
     let confirmed = statement.alias.as_deref().filter(|_| is_about_it).ok_or(ProofError::Statement)?;
-    let mut entries = draw.entries.iter().map(String::as_str);
+    let mut entries = entries.iter().map(String::as_str);
     entries.find(|line| alias(line) == confirmed).ok_or(ProofError::LeftOut)
 }
 
@@ -210,6 +222,13 @@ mod tests {
         assert_eq!(check_draw(&draw()).as_deref(), Ok(&expected[..]));
         assert_eq!(check_draw(&DrawProof { signature: None, ..draw() }), Ok(Vec::new()), "the beacon has not come");
         assert_eq!(check_draw(&with_entries(Vec::clear)), Ok(Vec::new()));
+    }
+
+    #[test]
+    fn a_draw_may_have_further_choices() {
+        let draw = with_entries(|entries| entries[1].push_str(" choices=1"));
+        let order = check_draw(&draw).expect("the root fits");
+        assert!(order.len() == 4 && order.contains(&"als_1Z3E5R7T9YBXQ2W4N6MKJ8HGFD 0 2 in choices=1"), "{order:?}");
     }
 
     #[test]

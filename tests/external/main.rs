@@ -19,6 +19,7 @@ mod parcels;
 mod passkeys;
 mod pictures;
 mod reach;
+mod room_verifiers;
 mod sale;
 mod sellers;
 mod stripe_shapes;
@@ -45,6 +46,7 @@ fn main() -> ExitCode {
         passkeys::tests(),
         pictures::tests(),
         reach::tests(),
+        room_verifiers::tests(),
         sale::tests(),
         sellers::tests(),
         stripe_shapes::tests(),

@@ -1,9 +1,10 @@
 // Repeats a draw in the browser: the root of the list, the number of the beacon, and the order that follows from both.
+// For a waiting room: its key, the order that follows from it, and whether the ledger keeps to that order.
 (() => {
   "use strict";
   const { verifier } = document.currentScript.dataset;
   const [button, progress, findings] = ["check", "progress", "findings"].map((id) => document.getElementById(id));
-  const { list, alias, place } = button.dataset;
+  const { list, ledger, alias, place } = button.dataset;
   const { lang } = document.documentElement;
   const texts = JSON.parse(findings.dataset.texts);
   // Of drand's network for everybody, as drand publishes it.
@@ -52,17 +53,58 @@
   };
 
   // All who take part, in their order.
-  const orderOf = async ({ drop_id, entries }, root, randomness) => {
-    const seed = await sha(text(drop_id), root, randomness);
+  const orderOf = async (entries, seed) => {
     const people = [];
     for (const line of entries) {
       const [name, variant, , standing] = line.split(" ");
-      if (standing === "in") people.push({ name, variant });
+      const further = line.match(/ choices=(\S+)/)?.[1].split(",") ?? [];
+      if (standing === "in") people.push({ name, variant, choices: [variant, ...further] });
     }
     const hashes = new DataView((await hashAll(people.length, (index) => [seed, text(people[index].name)])).buffer);
     people.forEach((person, index) => { person.at = hashes.getBigUint64(index * 32) >> 1n; });
     const isBefore = (one, other) => (one.at === other.at ? one.name < other.name : one.at < other.at);
     return people.sort((one, other) => (isBefore(one, other) ? -1 : 1));
+  };
+
+  // Nobody gets a variant while an earlier entrant waits for it. Returns the number of entrants with an offer, or the first
+  // line that breaks the rule and whom it skips. A rank is an index in `order`.
+  const compareOffers = (order, exempt, changes) => {
+    const ranks = new Map(order.map(({ name }, rank) => [name, rank]));
+    const wishes = order.map(({ name, choices }) => (exempt.has(name) ? [] : choices));
+    // For each variant, the earliest entrant is last.
+    const queues = {};
+    for (let rank = order.length - 1; rank >= 0; rank--) {
+      for (const variant of wishes[rank]) (queues[variant] ??= []).push(rank);
+    }
+    const logEntries = new Map();
+    for (const change of changes) {
+      if (!logEntries.has(change.index)) logEntries.set(change.index, []);
+      logEntries.get(change.index).push(change);
+    }
+    const served = new Set();
+    // The lines of one log entry count together, since they are sorted by kind and not by time.
+    for (const logEntry of logEntries.values()) {
+      const takers = logEntry.filter(({ takes }) => takes);
+      const preferredBy = {};
+      const takerRanks = takers.map(({ kind, variant, name }) => {
+        const rank = ranks.get(name);
+        if (kind !== "offered" || rank === undefined || served.has(rank)) return Infinity;
+        served.add(rank);
+        // If the entry also frees units, a better choice may have come back after an entrant took a worse one.
+        for (const better of takers.length === logEntry.length ? wishes[rank] : []) {
+          if (better === variant) break;
+          preferredBy[better] = Math.min(preferredBy[better] ?? rank, rank);
+        }
+        return rank;
+      });
+      for (const [at, { line, variant }] of takers.entries()) {
+        const queue = queues[variant] ?? [];
+        while (served.has(queue.at(-1))) queue.pop();
+        const first = Math.min(queue.at(-1) ?? Infinity, preferredBy[variant] ?? Infinity);
+        if (first < takerRanks[at]) return { line, skipped: order[first].name };
+      }
+    }
+    return { served: served.size };
   };
 
   // By the network's own program, which asks no server here.
@@ -93,17 +135,21 @@
     }
   };
 
-  const checkPlace = (order, skus) => {
+  const checkPlace = (order, skus, id) => {
     const own = order.find(({ name }) => name === alias);
     if (!own) return;
-    const found = order.filter(({ variant }) => variant === own.variant).indexOf(own) + 1;
+    const found = order.filter(({ choices }) => choices.includes(own.variant)).indexOf(own) + 1;
     const isSame = !place || found === Number(place);
     const values = { place: ordinal(found), size: skus[own.variant] };
-    const sentence = t(skus.length > 1 ? "draw-finds-place-for" : "draw-finds-place", values);
-    say(isSame, isSame ? sentence : `${sentence} ${t("draw-finds-other-place", { place: ordinal(Number(place)) })}`);
+    const sentence = t(skus.length > 1 ? `${id}-for` : id, values);
+    say(isSame, isSame ? sentence : `${sentence} ${t(ledger ? "shuffle-finds-other-place" : "draw-finds-other-place", { place: ordinal(Number(place)) })}`);
   };
 
-  const check = async () => {
+  const checkEntry = (entries) => {
+    if (alias && !entries.some((line) => line.startsWith(`${alias} `))) say(false, t("draw-finds-no-entry"));
+  };
+
+  const checkDraw = async () => {
     const response = await fetch(list);
     if (!response.ok) throw new Error(t("draw-finds-nothing"));
     const draw = await response.json();
@@ -113,15 +159,58 @@
     const isSame = toHex(root) === document.getElementById("root").textContent;
     const values = { count: number(draw.entries.length), root: toHex(root) };
     say(isSame, t(isSame ? "draw-finds-list" : "draw-finds-other-list", values));
-    if (alias && !draw.entries.some((line) => line.startsWith(`${alias} `))) say(false, t("draw-finds-no-entry"));
+    checkEntry(draw.entries);
     if (draw.signature) {
       const randomness = await sha(fromHex(draw.signature));
       await checkBeacon(draw, randomness);
-      checkPlace(await orderOf(draw, root, randomness), draw.skus);
+      const seed = await sha(text(draw.drop_id), root, randomness);
+      checkPlace(await orderOf(draw.entries, seed), draw.skus, "draw-finds-place");
     } else {
       say(true, t("draw-finds-no-number"));
     }
     say(isRight, t(isRight ? "draw-finds-right" : "draw-finds-wrong"));
+  };
+
+  const checkOffers = async (room, order, { lines, root }) => {
+    if (toHex(await rootOf(lines)) !== root) return say(false, t("shuffle-finds-other-ledger"));
+    const changes = lines.map((line, at) => {
+      const [index, , kind, variant, , name] = line.split(" ");
+      return { line: at + 1, index, kind, variant, name, takes: kind === "offered" || kind === "held" };
+    });
+    // A cache may still have the room's file from before the last offers.
+    if (changes.some(({ takes, index }) => takes && BigInt(index) > BigInt(room.through))) {
+      throw new Error(t("shuffle-finds-nothing"));
+    }
+    const { served, line, skipped } = compareOffers(order, new Set(room.passed_over), changes);
+    if (skipped) say(false, t("shuffle-finds-overtaken", { count: number(line), alias: skipped }));
+    else say(true, t("shuffle-finds-offers", { count: number(served) }));
+  };
+
+  const checkRoom = async () => {
+    // The ledger comes first, so that the room's file names all who were passed over in it. It is refused with 409 until
+    // the drop has ended.
+    const ledgerResponse = await fetch(ledger);
+    const response = await fetch(list, { cache: "no-cache" });
+    if (!response.ok || !(ledgerResponse.ok || ledgerResponse.status === 409)) throw new Error(t("shuffle-finds-nothing"));
+    const room = await response.json();
+    const sales = ledgerResponse.ok ? await ledgerResponse.json() : undefined;
+    progress.max = room.entries.length * 3 + (room.passed_over.length + (sales?.lines.length ?? 0)) * 2;
+    const key = fromHex(room.key);
+    const isKey = toHex(await sha(key)) === document.getElementById("key-hash").textContent;
+    say(isKey, t(isKey ? "shuffle-finds-key" : "shuffle-finds-other-key"));
+    const isList = toHex(await rootOf(room.entries)) === room.root && toHex(await rootOf(room.passed_over)) === room.passed_over_root;
+    say(isList, t(isList ? "shuffle-finds-list" : "shuffle-finds-other-list", { count: number(room.entries.length) }));
+    checkEntry(room.entries);
+    const order = await orderOf(room.entries, key);
+    checkPlace(order, room.skus, "shuffle-finds-place");
+    if (room.passed_over.length) {
+      const sentence = t("shuffle-finds-passed-over", { count: number(room.passed_over.length) });
+      say(true, room.passed_over.includes(alias) ? `${sentence} ${t("shuffle-finds-you-passed-over")}` : sentence);
+    }
+    if (sales) await checkOffers(room, order, sales);
+    else say(true, t("shuffle-finds-offers-later"));
+    const verdict = sales ? "shuffle-finds-right" : "shuffle-finds-right-so-far";
+    say(isRight, t(isRight ? verdict : "draw-finds-wrong"));
   };
 
   button.hidden = false;
@@ -130,8 +219,8 @@
     [isRight, progress.value, progress.hidden, button.disabled] = [true, 0, false, true];
     try {
       // Browsers compute hashes on safe connections only.
-      if (!crypto.subtle) throw new Error(t("draw-finds-no-https"));
-      await check();
+      if (!crypto.subtle) throw new Error(t(ledger ? "shuffle-finds-no-https" : "draw-finds-no-https"));
+      await (ledger ? checkRoom() : checkDraw());
     } catch ({ message }) {
       say(false, message);
     }

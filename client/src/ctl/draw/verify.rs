@@ -1,7 +1,8 @@
-//! `draw verify`: checks the files of draws and ledgers. The data goes to standard output, what was checked to standard
-//! error. Text of the files is escaped, since a terminal would obey control characters.
+//! `draw verify`: checks the files of draws, waiting rooms and ledgers. The data goes to standard output, what was checked
+//! to standard error. Text of the files is escaped, since a terminal would obey control characters.
 
-use std::path::PathBuf;
+use std::error::Error;
+use std::path::{Path, PathBuf};
 
 use aws_lc_rs::signature::{ED25519, UnparsedPublicKey};
 use base64::Engine;
@@ -9,9 +10,11 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use clap::Args;
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::input::parse_timestamp;
-use livedrop_proto::proof::{self, ProofError};
+use livedrop_proto::proof::{self, ProofError, RoomError};
 use livedrop_proto::rest::checks::{DrawFile, DropChecks, LedgerFile};
 use livedrop_proto::rest::draws::{DrawProof, Statement, StatementKind, StockLedger};
+use livedrop_proto::rest::room_file::{RoomFile, RoomStatement};
+use serde::de::DeserializeOwned;
 
 use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, Exit};
@@ -32,6 +35,12 @@ pub struct VerifyArgs {
     /// The public key of the beacon, if the shop has announced a beacon other than quicknet
     #[arg(long, value_name = "HEX", value_parser = parse_hex::<96>)]
     beacon_key: Option<[u8; 96]>,
+    /// For a waiting room: the hash of its key, as `drop show` printed it before the opening
+    #[arg(long, value_name = "HEX", value_parser = parse_hex::<32>, conflicts_with = "beacon_key")]
+    key_hash: Option<[u8; 32]>,
+    /// For a waiting room: the file of `drop ledger --file`, whose offers must follow the order
+    #[arg(long, value_name = "FILE", conflicts_with = "beacon_key")]
+    ledger: Option<PathBuf>,
 }
 
 fn parse_hex<const N: usize>(text: &str) -> Result<[u8; N], String> {
@@ -40,9 +49,19 @@ fn parse_hex<const N: usize>(text: &str) -> Result<[u8; N], String> {
 
 pub fn run(context: &Context, args: &VerifyArgs) -> Result<Exit, CommandError> {
     let file = args.file.display();
-    let text = text_file::read(&args.file)
-        .map_err(|why| CommandError::new(Exit::NotFound, format!("{file} cannot be read"), why, "name another file"))?;
+    let text = read(&args.file)?;
     let wrong = |why: String| CommandError::new(Exit::Failed, format!("{file} proves nothing"), why, "");
+    if let Ok(room) = serde_json::from_str::<RoomFile>(&text) {
+        let ledger = args.ledger.as_deref().map(read_ledger).transpose()?;
+        let order = check_room(&room, ledger.as_ref(), args).map_err(|why| wrong(why.to_string()))?;
+        note_checks(room.checks);
+        print_order(context, &order)?;
+        return Ok(Exit::Ok);
+    }
+    if args.key_hash.is_some() || args.ledger.is_some() {
+        let (what, why) = (format!("{file} cannot be verified"), "it is not the file of a waiting room");
+        return Err(CommandError::new(Exit::Usage, what, why, "leave out --key-hash and --ledger"));
+    }
     if let Ok(file) = serde_json::from_str::<LedgerFile>(&text) {
         check_ledger(&file.ledger, args).map_err(|why| wrong(why.to_string()))?;
         note_checks(file.checks);
@@ -52,14 +71,32 @@ pub fn run(context: &Context, args: &VerifyArgs) -> Result<Exit, CommandError> {
     let DrawFile { proof: draw, checks, .. } = serde_json::from_str(&text).map_err(|why| wrong(why.to_string()))?;
     let order = check_draw(&draw, args).map_err(|why| wrong(why.to_string()))?;
     note_checks(checks);
+    print_order(context, &order)?;
+    check_beacon(&draw, args.beacon_key).map_err(wrong)?;
+    Ok(Exit::Ok)
+}
+
+fn read(file: &Path) -> Result<String, CommandError> {
+    text_file::read(file).map_err(|why| {
+        CommandError::new(Exit::NotFound, format!("{} cannot be read", file.display()), why, "name another file")
+    })
+}
+
+fn read_ledger(file: &Path) -> Result<StockLedger, CommandError> {
+    serde_json::from_str(&read(file)?).map_err(|why| {
+        let what = format!("{} is not a stock ledger", file.display());
+        CommandError::new(Exit::Failed, what, why.to_string(), "save it with `livedropctl drop ledger --file`")
+    })
+}
+
+fn print_order(context: &Context, order: &[&str]) -> Result<(), CommandError> {
     if context.output.is_table() {
         let lines: String = order.iter().map(|line| format!("{}\n", line.escape_debug())).collect();
         context.output.bytes(lines.as_bytes())?;
     } else {
         context.output.json(&order)?;
     }
-    check_beacon(&draw, args.beacon_key).map_err(wrong)?;
-    Ok(Exit::Ok)
+    Ok(())
 }
 
 fn note_checks(stated: Option<DropChecks>) {
@@ -89,6 +126,51 @@ fn check_draw<'a>(draw: &'a DrawProof, args: &VerifyArgs) -> Result<Vec<&'a str>
         let entry = proof::find_entry(draw, &open(token, &draw.statement_key, &draw.drop_id)?)?;
         print_note(&format!("your entry: {}", entry.escape_debug()));
     }
+    Ok(order)
+}
+
+/// Returns the entries that take part, in their order.
+fn check_room<'a>(
+    room: &'a RoomFile,
+    ledger: Option<&StockLedger>,
+    args: &VerifyArgs,
+) -> Result<Vec<&'a str>, Box<dyn Error>> {
+    let order = proof::check_room(room)?;
+    let claims: RoomStatement = signed_claims(&room.statement, &room.statement_key).ok_or(ProofError::Statement)?;
+    if claims != RoomStatement::new(&claims.iss, room) {
+        return Err(ProofError::Statement.into());
+    }
+    if args.root.is_some() && args.root != beacon::from_hex(&room.root) {
+        return Err(ProofError::Root.into());
+    }
+    let advice = match args.key_hash {
+        Some(announced) if beacon::from_hex(&room.key_hash) != Some(announced) => return Err(RoomError::Key.into()),
+        Some(_) => "as announced",
+        None => "compare it with the one that the drop had before the opening",
+    };
+    print_note(&format!("entries: {}, closed at {}", room.entries.len(), room.closed_at.escape_debug()));
+    print_note(&format!("key hash: {}, {advice}", room.key_hash.escape_debug()));
+    print_note(&format!("passed over: {}, according to the shop; others may overtake them", room.passed_over.len()));
+    if let Some(token) = &args.statement {
+        let entry = proof::find_room_entry(room, &open(token, &room.statement_key, &room.drop_id)?)?;
+        let is_passed_over = room.passed_over.iter().any(|alias| entry.split(' ').next() == Some(alias.as_str()));
+        print_note(&format!(
+            "your entry: {}{}",
+            entry.escape_debug(),
+            if is_passed_over { ", passed over" } else { "" }
+        ));
+    }
+    let Some(ledger) = ledger else {
+        print_note("offers: not checked; add --ledger once the drop has ended");
+        return Ok(order);
+    };
+    // With the room's key, so that both files are of the same shop.
+    let claims = open(&ledger.statement, &room.statement_key, &room.drop_id).map_err(|_| RoomError::OtherDrop)?;
+    if (claims.kind, claims.root.as_deref()) != (StatementKind::Ledger, Some(ledger.root.as_str())) {
+        return Err(ProofError::Statement.into());
+    }
+    let checked = proof::check_offers(room, ledger)?;
+    print_note(&format!("offers: in order; entrants with an offer: {}", checked.served));
     Ok(order)
 }
 
@@ -130,12 +212,14 @@ fn check_beacon(draw: &DrawProof, announced: Option<[u8; 96]>) -> Result<(), Str
 
 /// The claims of a statement about this drop that was signed with this key.
 fn open(token: &str, key: &str, drop: &str) -> Result<Statement, ProofError> {
-    let read = || {
-        let (signed, signature) = token.trim().rsplit_once('.')?;
-        let (_, claims) = signed.split_once('.')?;
-        let [key, signature, claims] = [key, signature, claims].map(|part| BASE64_URL_SAFE_NO_PAD.decode(part).ok());
-        UnparsedPublicKey::new(&ED25519, key?).verify(signed.as_bytes(), &signature?).ok()?;
-        serde_json::from_slice::<Statement>(&claims?).ok()
-    };
-    read().filter(|statement| statement.drop_id == drop).ok_or(ProofError::Statement)
+    signed_claims::<Statement>(token, key).filter(|statement| statement.drop_id == drop).ok_or(ProofError::Statement)
+}
+
+/// The claims of a token that was signed with this key.
+fn signed_claims<T: DeserializeOwned>(token: &str, key: &str) -> Option<T> {
+    let (signed, signature) = token.trim().rsplit_once('.')?;
+    let (_, claims) = signed.split_once('.')?;
+    let [key, signature, claims] = [key, signature, claims].map(|part| BASE64_URL_SAFE_NO_PAD.decode(part).ok());
+    UnparsedPublicKey::new(&ED25519, key?).verify(signed.as_bytes(), &signature?).ok()?;
+    serde_json::from_slice(&claims?).ok()
 }

@@ -1,4 +1,7 @@
-//! The page of a draw: how it goes, what is known of it, and how anybody can check it.
+//! The page of a draw: how it goes, what is known of it, and how anybody can check it. A waiting room has its
+//! page at the same URL.
+
+mod room;
 
 use std::collections::BTreeMap;
 
@@ -65,24 +68,31 @@ impl DrawPage {
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let drop = load_drop(&context, &id).await?;
-    let draw = drop.draw.clone().ok_or_else(PageError::not_found)?;
     let entry = match context.account() {
         Some(_) => find_entry(&context, &drop.id).await,
         None => None,
     };
+    if let Some(waiting_room) = &drop.waiting_room {
+        return room::show(&context, &drop, waiting_room, entry);
+    }
+    let draw = drop.draw.clone().ok_or_else(PageError::not_found)?;
     let view = DropView::new(&drop, context.now());
     let checks = crate::checks::describe_for_draw(&drop);
     Page::render(&DrawPage { frame: context.frame(), name: drop.name().to_owned(), drop: view, draw, checks, entry })
 }
 
+pub fn findings() -> String {
+    script_texts(&FINDINGS)
+}
+
 /// The texts of the script by id, as JSON. It replaces what stands in braces. `one`, `two`, `few` and `other` are ordinals
 /// of these kinds, in which it replaces the number.
-pub fn findings() -> String {
-    const VALUES: [&str; 6] = ["count", "root", "round", "time", "place", "size"];
+fn script_texts(ids: &[&'static str]) -> String {
+    const VALUES: [&str; 7] = ["count", "root", "round", "time", "place", "size", "alias"];
     let write = |id| VALUES.into_iter().fold(text(id), |text, name| text.with(name, format!("{{{name}}}"))).to_string();
     let ordinals =
         [("one", 1), ("two", 2), ("few", 3), ("other", 4)].map(|(kind, place)| (kind, format::ordinal(place)));
-    let texts: BTreeMap<&str, String> = FINDINGS.into_iter().map(|id| (id, write(id))).chain(ordinals).collect();
+    let texts: BTreeMap<&str, String> = ids.iter().map(|&id| (id, write(id))).chain(ordinals).collect();
     serde_json::to_string(&texts).expect("texts can be written as JSON")
 }
 
@@ -95,8 +105,9 @@ mod tests {
     #[test]
     fn the_script_can_fill_in_its_texts() {
         for language in Language::ALL {
-            let texts = language.within(findings);
-            assert!(!texts.contains("{$") && !texts.contains(":\"draw-finds"), "{language:?}: {texts}");
+            let texts = language.within(findings) + &language.within(room::findings);
+            let is_missing = ["{$", ":\"draw-finds", ":\"shuffle-finds"].iter().any(|mark| texts.contains(mark));
+            assert!(!is_missing, "{language:?}: {texts}");
         }
         assert!(findings().contains(r#""draw-finds-place":"You were drawn {place}.""#));
         assert!(Language::French.within(findings).contains(r#""one":"1er","other":"4e","two":"2e""#));

@@ -2,7 +2,7 @@
 
 use super::Raw;
 use crate::rest::list::Page;
-use crate::rest::{List, checks, delivery, draws, drops, entries, models, waitlist};
+use crate::rest::{List, checks, delivery, draws, drops, entries, models, room_file, waitlist};
 
 operations! {
     /// Enter the waiting room or the draw of a drop.
@@ -47,6 +47,17 @@ operations! {
         GET "/v1/drops/{id}/draw",
         tag: "drops",
         response: checks::DrawFile,
+        200: "The file.",
+    }
+
+    /// Read the key and the entrants of a waiting room, with which anybody can verify its order.
+    ///
+    /// It exists once the drop has opened. The entries never change, but more of them may be passed over.
+    /// `livedropctl draw verify` checks the file, and so does the page `/drops/{id}/draw`.
+    ReadWaitingRoom(id: "`drp_…`") {
+        GET "/v1/drops/{id}/waiting_room",
+        tag: "drops",
+        response: room_file::RoomFile,
         200: "The file.",
     }
 

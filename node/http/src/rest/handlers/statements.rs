@@ -20,6 +20,7 @@ use livedrop_proto::rest::accounts::Jwk;
 use livedrop_proto::rest::draws::{LatePurchase, Moment, ReadLatePurchase, Signed, Statement, StatementKind};
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_texts::text;
+use serde::Serialize;
 
 use super::drops::parse_id;
 use super::orders::PATH as ORDERS_PATH;
@@ -66,7 +67,7 @@ impl StatementKey {
         }
     }
 
-    pub fn sign(&self, statement: &Statement) -> String {
+    pub fn sign(&self, statement: &impl Serialize) -> String {
         let header = Header { typ: Some(TYPE.into()), kid: Some(KEY_ID.into()), ..Header::new(Algorithm::EdDSA) };
         jsonwebtoken::encode(&header, statement, &self.encoding).expect("a valid key can sign")
     }

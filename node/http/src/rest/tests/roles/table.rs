@@ -226,6 +226,7 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/drops/{id}/entry", "401 404 404 404 404", "401 404 404 404 404"),
     row("DELETE /v1/drops/{id}/entry", "401 204 204 204 204", "401 404 404 404 404"),
     row("GET /v1/drops/{id}/draw", "404 404 404 404 404", "404 404 404 404 404"),
+    row("GET /v1/drops/{id}/waiting_room", "404 404 404 404 404", "404 404 404 404 404"),
     row("POST /v1/drops/{id}/beacon", "409 409 409 409 409", "404 404 404 404 404"),
     // It is not over.
     row("GET /v1/drops/{id}/ledger", "409 409 409 409 409", "404 404 404 404 404"),

@@ -1,0 +1,160 @@
+use super::super::tree;
+use super::*;
+use crate::rest::Wide;
+use crate::rest::drops::Item;
+
+const KEY: [u8; 32] = [7; 32];
+/// In the order that the program in the documentation gives them with this key.
+const RANKED: [&str; 4] = [
+    "als_5T1R9Y7WQ2K4M6N8BXZC3V5DFG",
+    "als_1Z3E5R7T9YBXQ2W4N6MKJ8HGFD",
+    "als_6EME3RMCTB4G26KMASZY20PS1M",
+    "als_04QX7M2K9TRZB3W5N8VCD1FGHJ",
+];
+const LEFT: &str = "als_3M8K2Q7W5ZXR1T9YBN4VC6DFGH";
+/// Stands for a buyer who did not enter.
+const OUTSIDER: usize = 9;
+
+/// Log index, kind, variant, and the rank of the buyer. Each is about one unit.
+type Line = (u64, &'static str, usize, usize);
+
+fn to_hex(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// By rank, the entrants want variant 0 or 1, only 0, 0 or 1, and only 1.
+fn room(passed_over: &[usize]) -> RoomFile {
+    let wishes = ["0 1 in mail choices=1", "0 1 in", "0 1 in choices=1", "1 1 in mail bought"];
+    let mut entries: Vec<String> = RANKED.iter().zip(wishes).map(|(alias, wish)| format!("{alias} {wish}")).collect();
+    entries.push(format!("{LEFT} 1 1 left"));
+    entries.sort();
+    let mut passed_over: Vec<String> = passed_over.iter().map(|rank| RANKED[*rank].to_owned()).collect();
+    passed_over.sort();
+    RoomFile {
+        checks: None,
+        drop_id: "drp_1".to_owned(),
+        closed_at: "2027-03-05T17:00:00.000Z".to_owned(),
+        through: Wide(900),
+        key: to_hex(&KEY),
+        key_hash: "4bb06f8e4e3a7715d201d573d0aa423762e55dabd61a2c02278fa56cc6d294e0".to_owned(),
+        skus: vec!["M".to_owned(), "L".to_owned()],
+        root: to_hex(&tree(&entries)),
+        passed_over_root: to_hex(&tree(&passed_over)),
+        entries,
+        passed_over,
+        statement: String::new(),
+        statement_key: String::new(),
+    }
+}
+
+/// Each variant has one unit, in lines 1 and 2. Sums and root fit, as if the shop had sold in this way.
+fn ledger(changes: &[Line]) -> StockLedger {
+    let mut items = ["M", "L"].map(|sku| Item { sku: sku.to_owned(), stock: 1, available: 1, held: 0, sold: 0 });
+    let mut lines = vec!["1 - stocked 0 1 -".to_owned(), "1 - stocked 1 1 -".to_owned()];
+    for &(index, kind, variant, rank) in changes {
+        lines.push(format!("{index} - {kind} {variant} 1 {}", RANKED.get(rank).unwrap_or(&"als_7")));
+        let item = &mut items[variant];
+        item.stock += u64::from(kind == "restocked");
+        item.available = if matches!(kind, "offered" | "held") { item.available - 1 } else { item.available + 1 };
+        item.sold = item.stock - item.available;
+    }
+    StockLedger {
+        drop_id: "drp_1".to_owned(),
+        through: Wide(1_000),
+        skus: room(&[]).skus,
+        items: items.into(),
+        set_aside: 0,
+        root: to_hex(&tree(&lines)),
+        lines,
+        statement: String::new(),
+        statement_key: String::new(),
+    }
+}
+
+const OPENING: [Line; 2] = [(10, "offered", 0, 0), (10, "offered", 1, 2)];
+
+fn after_opening(changes: &[Line]) -> Vec<Line> {
+    [&OPENING, changes].concat()
+}
+
+#[test]
+fn entrants_are_ranked_as_by_the_documented_program() {
+    let room = room(&[]);
+    assert_eq!(check_room(&room).map(|order| order.into_iter().map(alias).collect()), Ok(RANKED.to_vec()));
+}
+
+#[test]
+fn each_change_of_the_file_is_found() {
+    type Change = fn(&mut RoomFile);
+    let changes: [(Change, RoomError); 6] = [
+        (|room| room.key.replace_range(..1, "1"), RoomError::Key),
+        (|room| room.key.clear(), RoomError::Key),
+        (|room| room.key_hash.clear(), RoomError::Key),
+        (|room| room.entries.truncate(4), ProofError::Root.into()),
+        (|room| room.passed_over.clear(), ProofError::Root.into()),
+        (
+            |room| {
+                room.entries.insert(0, room.entries[0].clone());
+                room.root = to_hex(&tree(&room.entries));
+            },
+            ProofError::Order.into(),
+        ),
+    ];
+    for (number, (change, error)) in changes.into_iter().enumerate() {
+        let mut room = room(&[1]);
+        change(&mut room);
+        assert_eq!(check_room(&room), Err(error), "change {number}");
+    }
+}
+
+#[test]
+fn offers_in_rank_order_are_accepted() {
+    let next_in_line = [(20, "given_back", 0, 0), (20, "offered", 0, 1)];
+    // Nobody waits for variant 0 any more.
+    let general_sale = [(30, "restocked", 0, OUTSIDER), (31, "held", 0, OUTSIDER)];
+    // An entrant buys something else, and keeps their place.
+    let meanwhile =
+        [(30, "restocked", 0, OUTSIDER), (31, "held", 0, 3), (40, "given_back", 1, 2), (40, "offered", 1, 3)];
+    // In one log entry, variant 1 came back and was offered before variant 0 came back.
+    let both_return =
+        [(20, "given_back", 1, 0), (20, "restocked", 0, OUTSIDER), (20, "offered", 1, 2), (20, "offered", 0, OUTSIDER)];
+    for (changes, passed_over, served) in [
+        (vec![], &[][..], 0),
+        (OPENING.to_vec(), &[], 2),
+        (vec![(10, "offered", 0, 0), (11, "offered", 1, 2)], &[], 2),
+        (after_opening(&[&next_in_line[..], &general_sale].concat()), &[], 3),
+        (after_opening(&[&next_in_line[..], &meanwhile].concat()), &[], 4),
+        ([&[(10, "offered", 0, 1), (11, "offered", 1, 0)][..], &both_return].concat(), &[0], 3),
+    ] {
+        let checked = check_offers(&room(passed_over), &ledger(&changes));
+        assert_eq!(checked, Ok(CheckedOffers { served, passed_over: passed_over.len() }), "{changes:?}");
+    }
+}
+
+#[test]
+fn a_changed_order_is_rejected_unless_the_entrant_was_passed_over() {
+    for (changes, line, skipped) in [
+        (vec![(10, "offered", 0, 1)], 3, 0),
+        (vec![(10, "offered", 0, 0), (10, "offered", 1, 3)], 4, 2),
+        // The first entrant gets their second choice, although the first was there.
+        (vec![(10, "offered", 1, 0), (10, "offered", 0, 1)], 4, 0),
+        (after_opening(&[(20, "given_back", 0, 0), (20, "offered", 0, OUTSIDER)]), 6, 1),
+        (after_opening(&[(20, "given_back", 0, 0), (20, "offered", 0, 0)]), 6, 1),
+        (after_opening(&[(20, "given_back", 1, 2), (21, "held", 1, OUTSIDER)]), 6, 3),
+    ] {
+        let ledger = ledger(&changes);
+        let overtaken = RoomError::Overtaken { line, alias: RANKED[skipped].to_owned() };
+        assert_eq!(check_offers(&room(&[]), &ledger), Err(overtaken), "{changes:?}");
+        assert_eq!(check_offers(&room(&[skipped]), &ledger).map(|checked| checked.passed_over), Ok(1), "{changes:?}");
+    }
+}
+
+#[test]
+fn files_that_do_not_belong_together_prove_nothing() {
+    let check = |room: RoomFile| check_offers(&room, &ledger(&OPENING));
+    assert_eq!(check(RoomFile { drop_id: "drp_2".to_owned(), ..room(&[]) }), Err(RoomError::OtherDrop));
+    assert_eq!(check(RoomFile { through: Wide(9), ..room(&[]) }), Err(RoomError::Outdated));
+    assert_eq!(check(RoomFile { skus: vec!["M".to_owned()], ..room(&[]) }), Err(RoomError::Choices));
+    let changed = StockLedger { root: ledger(&[]).root, ..ledger(&OPENING) };
+    assert_eq!(check_offers(&room(&[]), &changed), Err(ProofError::Root.into()));
+}
